@@ -148,9 +148,9 @@ fn bare_words_are_found_in_each_form() {
         (r#"<p>"Crash" " · " {t("Heal")} {verbatim("raftlab")} {name}</p>"#, &["Crash"][..]),
         ("<p>Crash</p>", &["Crash"]),
         (r#"<b class="leader" title="Crash" aria-label=t("Heal") />"#, &["Crash"]),
-        (r#"<b aria-label=move || if on() { says::PLAY } else { "Pause" } />"#, &["PLAY", "Pause"]),
+        (r#"<b aria-label=move || if on() { texts::PLAY } else { "Pause" } />"#, &["PLAY", "Pause"]),
         (r#"<p>{move || format!("{n} votes")} {format!("{n}%")}</p>"#, &[" votes"]),
-        ("<p>{says::votes(n).to_string()} {t(says::votes(n))}</p>", &["votes"]),
+        ("<p>{texts::votes(n).to_string()} {t(texts::votes(n))}</p>", &["votes"]),
         (r#"<Card title="Crash">{on.then(|| view! { <i>"Heal"</i> })}</Card>"#, &["Heal"]),
     ] {
         assert_eq!(bare_words(&format!("fn f() {{ view! {{ {view} }} }}")), found, "{view}");

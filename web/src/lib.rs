@@ -26,8 +26,8 @@
 //!   later has `Playback::version` beside it, which no two runs share.
 //! - **Feature folders.** `view.rs` has the browser code, and `text.rs` the sentences. A feature calls another one only
 //!   by `page.dispatch(Task::…)`, which ends in one `match` in `app/tasks.rs`.
-//! - **Highlighting.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
-//!   highlighted together.
+//! - **Emphasis.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
+//!   emphasized together.
 //! - **Views** are Leptos components. `use_page()` returns the `Page` from the context, and `page.state::<T>()` the state
 //!   of a feature, which outlives its views. `dom/flow.rs` says why `<When>`, `<Each>` and `<Anew>` stand in for `<Show>`
 //!   and `<For>`. `leptos-use` would replace about 50 lines for sizes, listeners and media queries, and add 33 crates to
@@ -36,7 +36,7 @@
 //!   shows it with `t(…)`. A gettext catalog in `www/lang` has the same template in another language, and the build
 //!   turns it into the tables that the page loads. A text without a translation stays in English. `?lang=ar-XB` is an
 //!   artificial right-to-left language for tests.
-//! - **Embedded figures** are the same page with fewer parts. `www/embed/v1.js` gives the frame all attributes, so new
+//! - **Embeds** are the same page with fewer parts. `www/embed/v1.js` gives the frame all attributes, so new
 //!   options of the page need no new version of this file.
 //! - **Storage.** All tabs share it, so a tab never stores its own copy of the reader's work: it applies its change to
 //!   the value that is stored at this moment (`dom/storage.rs`). A text is a list of versions, in which a tab replaces
@@ -60,7 +60,7 @@
 //! - **Two editors.** Programs have CodeMirror, and scenarios a text field of our own (`web/src/editor`). CodeMirror
 //!   with completion and error marks has 339 KB (109 KB compressed), and would replace only `field.rs` and
 //!   `completion.rs`, about 520 lines: colours, offers and errors come from the parser. The page as one file and
-//!   figures edit scenarios too, so each would have to contain it.
+//!   embeds edit scenarios too, so each would have to contain it.
 //!
 //! # Invariants
 //!

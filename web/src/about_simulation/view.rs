@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::text as words;
+use super::text as texts;
 use super::{Block, Span, read};
 use crate::components::modal::Modal;
 use crate::dom::browser;
@@ -28,7 +28,7 @@ pub fn AboutSimulationDialog(children: Children) -> impl IntoView {
     let text = RwSignal::new(Text::Coming);
     load(text);
     let body = move || match text.get() {
-        Text::Coming => view! { <p role="status">{t(words::COMING)}</p> }.into_any(),
+        Text::Coming => view! { <p role="status">{t(texts::COMING)}</p> }.into_any(),
         Text::Missing => view! { <NotLoaded file=FILE again=move || load(text) /> }.into_any(),
         // The text is available only in English.
         Text::Here(text) => view! {
@@ -39,10 +39,10 @@ pub fn AboutSimulationDialog(children: Children) -> impl IntoView {
         .into_any(),
     };
     view! {
-        <Modal title=words::TITLE>
+        <Modal title=texts::TITLE>
             <p>
                 <b>{verbatim(concat!("raft-core ", env!("CARGO_PKG_VERSION")))}</b>
-                {t(words::VERSION)}
+                {t(texts::VERSION)}
             </p>
             <div>
                 <Anew view=body />

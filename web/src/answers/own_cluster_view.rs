@@ -9,7 +9,7 @@ use raft_sim_engine::share_link::{View, encode};
 use raft_sim_scenario::text::Text;
 
 use super::chunks::TOOLS;
-use super::own_cluster_text as words;
+use super::own_cluster_text as texts;
 use crate::dom::fields::{Labelled, NumberField};
 use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler;
@@ -38,21 +38,21 @@ struct ForecastResults {
 pub fn OwnClusterCard() -> impl IntoView {
     let page = use_page();
     let card = move || {
-        scenarios::fix_name(page.library_scenario.get().filter(|_| !page.embed)?)?;
+        scenarios::fix_name(page.library_scenario.get().filter(|_| !page.is_embed)?)?;
         let has_numbers = page.state::<OwnNumbers>().0.get().is_some();
         let is_open =
-            RwSignal::new(matches!(page.layout.get_untracked(), Layout::Answer | Layout::Story) && has_numbers);
+            RwSignal::new(matches!(page.layout.get_untracked(), Layout::Answer | Layout::Viewer) && has_numbers);
         let is_closed = RwSignal::new(false);
         let compare = move |_| _ = page.dispatch(Task::CompareBranch(Some(0)));
         Some(view! {
-            <section class="lesson" hidden=move || is_closed.get() aria-label=t(words::TITLE)>
+            <section class="lesson" hidden=move || is_closed.get() aria-label=t(texts::TITLE)>
                 <div class="lesson-head">
-                    <h2>{t(words::TITLE)}</h2>
+                    <h2>{t(texts::TITLE)}</h2>
                     <button class="small" on:click=compare>
-                        {t(words::FIX)}
+                        {t(texts::FIX)}
                     </button>
-                    <Expander name=words::NUMBERS open=is_open class="small" />
-                    <CloseButton name=words::CLOSE close=move || is_closed.set(true) />
+                    <Expander name=texts::NUMBERS open=is_open class="small" />
+                    <CloseButton name=texts::CLOSE close=move || is_closed.set(true) />
                 </div>
                 <When holds=move || is_open.get()>{TOOLS.view(|tools| (tools.own_cluster)())}</When>
             </section>
@@ -80,7 +80,7 @@ pub(super) fn OwnClusterForm() -> impl IntoView {
             // A number outside the valid range becomes the nearest valid one, and the field shows it.
             numbers.update(|numbers| *numbers = changed(*numbers, place, value).valid());
         };
-        let name = words::FIELDS[place];
+        let name = texts::FIELDS[place];
         view! {
             <Labelled name>
                 <NumberField name most=60_000 value=move || value(numbers.get(), place) set />
@@ -90,20 +90,20 @@ pub(super) fn OwnClusterForm() -> impl IntoView {
     let item = move |summary: &Summary| {
         let numbers = numbers.get_untracked();
         let href = encode(&numbers.scenario(summary.fault, summary.seed), &View::default());
-        view! { <li>{t(words::result(numbers.numbers, summary))} " " <OuterLink href>{t(words::OPEN)}</OuterLink></li> }
+        view! { <li>{t(texts::result(numbers.numbers, summary))} " " <OuterLink href>{t(texts::OPEN)}</OuterLink></li> }
     };
     let results = move || view! { <ul>{known.get().summaries.iter().map(item).collect_view()}</ul> };
     let progress = move || match known.get().percent {
         100 => Text::default(),
-        percent => words::progress(percent),
+        percent => texts::progress(percent),
     };
     view! {
         <div class="own-cluster">
-            <div class="hunt-form">{(0..words::FIELDS.len()).map(field).collect_view()}</div>
+            <div class="hunt-form">{(0..texts::FIELDS.len()).map(field).collect_view()}</div>
             <Anew view=results />
             <p role="status">{move || t(progress())}</p>
             <EtcdSettings numbers />
-            <p class="why">{t(words::ABOUT)}</p>
+            <p class="why">{t(texts::ABOUT)}</p>
         </div>
     }
 }
@@ -116,11 +116,11 @@ fn EtcdSettings(numbers: RwSignal<Cluster>) -> impl IntoView {
         let apply = || {
             view! {
                 <button class="small" on:click=move |_| numbers.set(fitting)>
-                    {t(words::TRY)}
+                    {t(texts::TRY)}
                 </button>
             }
         };
-        view! { <p>{t(words::settings(fitting.numbers))} " " {(numbers.get() != fitting).then(apply)}</p> }
+        view! { <p>{t(texts::settings(fitting.numbers))} " " {(numbers.get() != fitting).then(apply)}</p> }
     };
     view! { <Anew view=settings /> }
 }

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use raft_library::answers::{Answer, answers};
 use raft_library::scenarios;
 
-use super::text as words;
+use super::text as texts;
 use crate::components::sentence::PointingSentence;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
@@ -44,31 +44,31 @@ fn refute(page: Page, answer: &Answer) {
 pub fn AnswerParts() -> impl IntoView {
     let page = use_page();
     let said = move || {
-        let told = page.answer.get()?;
+        let shown = page.answer.get()?;
         Some(view! {
             <div>
                 <h2 class="stop-heading" id="stop-says">
-                    {t(told.question)}
+                    {t(shown.question)}
                 </h2>
-                <AnswerText words=told.text />
-                <CommonBelief answer=told.text />
+                <AnswerText words=shown.text />
+                <CommonBelief answer=shown.text />
             </div>
         })
     };
-    let to_lesson = move || page.answer.get().map(|told| view! { <ToLessonButton told /> });
+    let to_chapter = move || page.answer.get().map(|shown| view! { <ToChapterButton shown /> });
     let has_no_story = move || {
         page.version.track();
-        !page.can_tell()
+        !page.can_open_in_viewer()
     };
     view! {
-        <section class="talk-text" id="answer" tabindex="0" aria-label=t(words::ANSWER)>
+        <section class="talk-text" id="answer" tabindex="0" aria-label=t(texts::ANSWER)>
             <Anew view=said />
         </section>
         <div class="talk-buttons">
-            <button class="primary" hidden=has_no_story on:click=move |_| page.tell_story(0)>
+            <button class="primary" hidden=has_no_story on:click=move |_| page.open_in_viewer(0)>
                 {t("Read from the start")}
             </button>
-            <Anew view=to_lesson />
+            <Anew view=to_chapter />
         </div>
     }
 }
@@ -90,12 +90,12 @@ fn AnswerText(words: &'static str) -> impl IntoView {
 fn CommonBelief(answer: &'static str) -> impl IntoView {
     let page = use_page();
     let answer = answers().into_iter().find(|known| known.text == answer && !known.belief.is_empty())?;
-    let thought = words::many_think(answer.belief);
+    let thought = texts::many_think(answer.belief);
     Some(view! {
         <p class="doubt">
             <span>{t(thought)}</span>
             <button class="small" on:click=move |_| refute(page, &answer)>
-                {t(words::WHY_NOT)}
+                {t(texts::WHY_NOT)}
             </button>
         </p>
     })
@@ -103,10 +103,10 @@ fn CommonBelief(answer: &'static str) -> impl IntoView {
 
 /// The button that leads to the lesson that explains the answer.
 #[component]
-fn ToLessonButton(told: ShownAnswer) -> impl IntoView {
+fn ToChapterButton(shown: ShownAnswer) -> impl IntoView {
     let page = use_page();
-    let lesson = told.lesson?;
-    let words = t(lesson_text::open(lesson, Course::first().chapters()));
+    let lesson = shown.lesson?;
+    let words = t(lesson_text::open(lesson, Course::first().chapter_count()));
     let go = move |_| chapter_link::go(page, lesson);
     Some(view! { <button on:click=go>{words}</button> })
 }
@@ -116,13 +116,13 @@ fn ToLessonButton(told: ShownAnswer) -> impl IntoView {
 pub fn AnswerNotice() -> impl IntoView {
     let page = use_page();
     let notice = move || {
-        let told = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
+        let shown = page.answer.get().filter(|_| page.layout.get() == Layout::Tools)?;
         Some(view! {
             <div class="notice calm" role="status">
-                <b>{t(told.question)}</b>
+                <b>{t(shown.question)}</b>
                 <CloseButton name="Dismiss" close=move || page.change_sandbox(|sandbox| sandbox.answer = None) />
-                <AnswerText words=told.text />
-                <ToLessonButton told />
+                <AnswerText words=shown.text />
+                <ToChapterButton shown />
             </div>
         })
     };

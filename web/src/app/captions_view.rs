@@ -17,7 +17,7 @@ use crate::text::language::{authored, t};
 use crate::whiteboard::notes_view::UnsavedNote;
 use crate::whiteboard::sandbox::{self, Caption};
 use crate::whiteboard::session;
-use crate::whiteboard::view::StoriesButton;
+use crate::whiteboard::view::SavedWorkButton;
 
 /// Saves each change of the sandbox's story, also while the card is closed. It shows nothing.
 #[component]
@@ -125,7 +125,7 @@ fn HistoryRow() -> impl IntoView {
     view! {
         <div class="caption-history">
             {button(t(common::UNDO), Editor::can_undo, Editor::undo)} {button(t("Redo"), Editor::can_redo, Editor::redo)}
-            <StoriesButton />
+            <SavedWorkButton />
         </div>
     }
 }

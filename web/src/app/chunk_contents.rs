@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::bars::OpenCard;
-use super::chunks::{BOARD, Board, COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools};
+use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
 use super::dialogs::{self, OpenDialog};
 use super::{
     captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
@@ -22,7 +22,7 @@ split_functions! {
         card = |popover| view! { <OpenCard popover /> }.into_any();
         panel = side_panel::tool_panel;
         story_session = || captions_view::StorySession().into_any();
-        lens_panel = || highlights::view::LensPanel().into_any();
+        highlight_panel = || highlights::view::HighlightPanel().into_any();
         library_parts = || library::LibraryParts().into_any();
         answer_parts = || answers::view::AnswerParts().into_any();
         task = tasks::tool_task;
@@ -35,7 +35,7 @@ split_functions! {
         grade_drop = grade::view::take_drop;
         start_program = own_program::start;
         follow_program = own_program::follow;
-        look_through_lens = highlights::view::look_through;
+        draw_highlight = highlights::view::draw_highlight;
     }
 }
 
@@ -58,8 +58,8 @@ split_functions! {
 }
 
 split_functions! {
-    BOARD: Board {
-        parts = || whiteboard_frame::BoardParts().into_any();
+    WHITEBOARD: Whiteboard {
+        parts = || whiteboard_frame::WhiteboardParts().into_any();
         command = whiteboard::story::command;
         template = whiteboard::draft::template;
         linked_logs = whiteboard::draft::linked_logs;
@@ -105,7 +105,7 @@ macro_rules! chunks {
 chunks! {
     course: Course, CourseCards, ExerciseCards;
     game: Game;
-    board: Board;
+    board: Whiteboard;
     details: Details;
     tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts;
 }

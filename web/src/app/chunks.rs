@@ -12,7 +12,7 @@ use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;
 use crate::state::activity::ShownAnswer;
 use crate::state::app_state::{Dialog, Model, Page};
-use crate::state::highlight::LensNotes;
+use crate::state::highlight::HighlightNotes;
 use crate::state::keymap::Command;
 use crate::state::popover::Popover;
 use crate::state::side_panel::{Panel, PanelId};
@@ -25,7 +25,7 @@ split_points! {
         card: fn(Popover) -> AnyView;
         panel: fn(PanelId) -> &'static Panel;
         story_session: fn() -> AnyView;
-        lens_panel: fn() -> AnyView;
+        highlight_panel: fn() -> AnyView;
         library_parts: fn() -> AnyView;
         answer_parts: fn() -> AnyView;
         task: fn(Page, Task) -> bool;
@@ -38,7 +38,7 @@ split_points! {
         grade_drop: fn(Page, &Event);
         start_program: fn(Page);
         follow_program: fn(Page);
-        look_through_lens: fn(&mut Model, Page, Option<&Frame>, bool) -> LensNotes;
+        draw_highlight: fn(&mut Model, Page, Option<&Frame>, bool) -> HighlightNotes;
     }
 }
 
@@ -64,7 +64,7 @@ split_points! {
 
 split_points! {
     /// The views and keys of the whiteboard, and the runs that it starts with.
-    pub(super) static BOARD: Board in Board {
+    pub(super) static WHITEBOARD: Whiteboard in Whiteboard {
         parts: fn() -> AnyView;
         command: fn(Page, Command) -> Option<bool>;
         template: fn(&str) -> Option<Labelled>;

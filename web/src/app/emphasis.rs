@@ -1,7 +1,7 @@
-//! Highlights the fact under the pointer in all pictures.
+//! Emphasizes the fact under the pointer in all pictures.
 //!
 //! Elements have their fact in `data-fact`. Messages and arrows have no elements of their own, because there are too
-//! many. They are found by their position, and a path above the picture highlights them.
+//! many. They are found by their position, and a path above the picture emphasizes them.
 
 use std::cell::Cell;
 
@@ -11,7 +11,7 @@ use leptos::wasm_bindgen::closure::Closure;
 use leptos::web_sys::{MutationObserver, MutationObserverInit};
 
 use crate::dom::browser;
-use crate::drawing::emphasis::{Fact, Highlight};
+use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::painter::fact_of;
 use crate::drawing::spacetime::Frame;
 use crate::inspector::clients_view;
@@ -19,40 +19,40 @@ use crate::spacetime::causality;
 use crate::state::app_state::{Model, Page};
 use crate::{highlights, spacetime};
 
-/// Looks for the places of the highlighted fact: when the reader points at another fact or does something, and ten times
+/// Looks for the places of the emphasized fact: when the reader points at another fact or does something, and ten times
 /// per second.
 pub fn find(model: &mut Model, page: Page, anew: bool) {
     let (fact, playback) = (page.focus.get_untracked().shown(), &model.playback);
-    if anew || model.highlight.fact != fact {
-        let of = |fact| Highlight::of(fact, playback.world(), playback.all_records(), playback.records().len());
-        model.highlight = fact.map(of).unwrap_or_default();
+    if anew || model.emphasis.fact != fact {
+        let of = |fact| Emphasis::of(fact, playback.world(), playback.all_records(), playback.records().len());
+        model.emphasis = fact.map(of).unwrap_or_default();
         watch(page);
     }
 }
 
-/// Highlights these places in the pictures that were painted just now.
+/// Emphasizes these places in the pictures that were painted just now.
 pub fn light(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) {
-    mark(&model.highlight);
+    mark(&model.emphasis);
     if let Some(frame) = diagram {
         spacetime::emphasis::paint(model, frame);
-        let Model { playback, painter, highlight, .. } = model;
-        clients_view::light(painter, playback, frame, highlight);
+        let Model { playback, painter, emphasis, .. } = model;
+        clients_view::light(painter, playback, frame, emphasis);
     }
     causality::paint(model, page, anew);
 }
 
-/// Marks each element with a fact as highlighted or not.
-fn mark(highlight: &Highlight) {
-    browser::mark_app("data-about", Some(highlight.fact.map_or("", Fact::kind)));
+/// Marks each element with a fact as emphasized or not.
+fn mark(emphasis: &Emphasis) {
+    browser::mark_app("data-about", Some(emphasis.fact.map_or("", Fact::kind)));
     for element in browser::all("[data-fact]") {
-        let on = fact_of(&element).is_some_and(|fact| highlight.has(fact));
+        let on = fact_of(&element).is_some_and(|fact| emphasis.has(fact));
         if on != element.has_attribute("data-lit") {
             browser::set_or_remove(&element, "data-lit", on.then_some(""));
         }
     }
 }
 
-/// Highlights new lines of the story before they are drawn. While time runs, the page builds them again and again.
+/// Emphasizes new lines of the event list before they are drawn. While time runs, the page builds them again and again.
 pub fn watch(page: Page) {
     #[derive(Default)]
     struct IsWatched(Cell<bool>);
@@ -61,7 +61,7 @@ pub fn watch(page: Page) {
         return;
     }
     let look: Closure<dyn FnMut()> = Closure::new(move || {
-        page.with(|model| mark(&model.highlight));
+        page.with(|model| mark(&model.emphasis));
         highlights::view::shade(page);
         causality::shade(page);
     });

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::key_settings::ShortcutSwitch;
-use super::preferences::Tastes;
+use super::preferences::Preferences;
 use super::presentation::PresentationButtons;
 use crate::about_simulation::text as about_simulation_text;
 use crate::components::modal::{DialogButton, Modal};
@@ -29,7 +29,7 @@ pub fn HelpDialog() -> impl IntoView {
     };
     view! {
         <Modal title="Legend and keys">
-            <Tastes />
+            <Preferences />
             <div class="with">
                 <DialogButton dialog=Dialog::Model words=about_simulation_text::TITLE />
                 <ReleaseLink attribute="data-docs" words="Reference pages" />
@@ -100,7 +100,7 @@ fn DiagramSigns() -> impl IntoView {
 /// The keys with their effects.
 #[component]
 fn KeyList() -> impl IntoView {
-    let rows = keys(use_page().figure.raftscope).map(|key| {
+    let rows = keys(use_page().embed_options.raftscope).map(|key| {
         let shown = key
             .shown
             .iter()

@@ -61,7 +61,9 @@ pub struct LeftRun {
 impl LeftRun {
     /// Adds these parts to the reopened run.
     pub fn restore(&self, page: Page) {
-        page.update(|model| (model.playback.live, model.playback.is_recording) = (self.is_live, self.is_recording));
+        page.update(|model| {
+            (model.playback.has_live_program, model.playback.is_recording) = (self.is_live, self.is_recording)
+        });
         page.restore_branches(&self.branch_name, self.branches.iter().cloned());
     }
 }
@@ -152,7 +154,7 @@ pub fn end_opening(page: Page, arrival: Arrival) {
     if entry.fragment != browser::fragment() {
         *entry = Entry { fragment: browser::fragment(), ..Entry::default() };
     }
-    if arrival == Arrival::Url && !page.embed {
+    if arrival == Arrival::Url && !page.is_embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), false));
         entry.visit = page.visit.get_untracked();
     }
@@ -189,7 +191,7 @@ pub fn stored_text() -> Option<String> {
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
 fn writable_entry(page: Page) -> Option<Entry> {
-    let is_held = page.embed || history(page).is_opening.get_untracked() || browser::has_stopped();
+    let is_held = page.is_embed || history(page).is_opening.get_untracked() || browser::has_stopped();
     Some(history(page).entry.borrow().clone()).filter(|entry| !is_held && entry.fragment == browser::fragment())
 }
 
@@ -208,7 +210,7 @@ fn update(page: Page) {
     let now = scheduler::clock() / 1_000;
     let is_quiet = history(page).quiet_at.replace(now + QUIET_TIME) <= now;
     // Stops and moves come one by one, and are quick to print.
-    if is_quiet || page.has_lesson() || page.has_level() || page.has_story() {
+    if is_quiet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
         write(page, route, false);
     } else {
         update_later(page, QUIET_TIME);
@@ -267,7 +269,7 @@ fn keep_run(page: Page) {
         run: playback.labelled(),
         branch_name: playback.name().into(),
         branches: playback.branches().into(),
-        is_live: playback.live,
+        is_live: playback.has_live_program,
         is_recording: playback.is_recording,
     });
     let mut runs = history(page).left_runs.borrow_mut();

@@ -12,7 +12,7 @@ use crate::course::list_view::Courses;
 use crate::dom::widgets::CloseButton;
 use crate::library::text as library_text;
 use crate::library::view::LibraryPage;
-use crate::saved::view::SavedRuns;
+use crate::saved::view::SavedWork;
 use crate::state::app_state::{Dialog, use_page};
 use crate::text::common;
 use crate::text::language::t;
@@ -31,16 +31,16 @@ pub fn LibraryParts() -> impl IntoView {
             <HelpAndShare />
             <CloseButton name="Close the library" close=move || page.close_library() />
         </header>
-        <LibraryPage your_runs=|| view! { <YourRuns /> } log_button courses=|| view! { <Courses /> } />
+        <LibraryPage saved_work=|| view! { <SavedWorkSection /> } log_button courses=|| view! { <Courses /> } />
     }
 }
 
 /// The saved runs, and the other ways to a run.
 #[component]
-fn YourRuns() -> impl IntoView {
+fn SavedWorkSection() -> impl IntoView {
     view! {
         <div class="your-runs">
-            <SavedRuns can_save=false />
+            <SavedWork can_save=false />
         </div>
         <div class="your-runs">
             <div class="with">

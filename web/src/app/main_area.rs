@@ -8,7 +8,7 @@ use raft_sim_picture::Arrangement;
 use raft_sim_scenario::{Action, Protocol};
 
 use super::chunks::{DETAILS, TOOLS};
-use super::text as says;
+use super::text as texts;
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::cluster_view::log_tools::LogTools;
 use crate::cluster_view::text::DRAW_NOW;
@@ -23,7 +23,7 @@ use crate::event_list::caption_view::{CaptionLine, NoteBeforeHalt};
 use crate::event_list::live_region::PictureSummary;
 use crate::exercise::quiz_view::QuizCard;
 use crate::exercise::view::ExerciseCard;
-use crate::highlights::text::LENS;
+use crate::highlights::text::HIGHLIGHT;
 use crate::rules::first_difference;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationCard};
 use crate::state::activity::Layout;
@@ -38,19 +38,19 @@ use crate::why::view::EntryQuestionButton;
 
 /// The picture and all cards that belong to it.
 #[component]
-pub fn Stage() -> impl IntoView {
+pub fn MainArea() -> impl IntoView {
     let page = use_page();
     view! {
-        <main class="stage" aria-label=t(says::CLUSTER)>
+        <main class="stage" aria-label=t(texts::CLUSTER)>
             // The menus and cards have headings of the next level.
-            <h2 class="unseen">{t(says::CLUSTER)}</h2>
+            <h2 class="unseen">{t(texts::CLUSTER)}</h2>
             <OwnClusterCard />
             <RuleStepCard />
             <PictureArea />
-            <When holds=move || !page.embed && page.is_panel_open.get()>
-                <PictureTools ask=EntryQuestionButton lenses=LENS />
+            <When holds=move || !page.is_embed && page.is_panel_open.get()>
+                <PictureTools ask=EntryQuestionButton highlights=HIGHLIGHT />
             </When>
-            <StageNotes />
+            <MainAreaNotes />
         </main>
     }
 }
@@ -61,7 +61,7 @@ pub fn PictureArea() -> impl IntoView {
     let page = use_page();
     let layout = page.layout.get_untracked();
     // With all tools, the controls of the logs are in the row under the picture.
-    let has_log_tools = layout == Layout::Answer || page.embed && layout == Layout::Tools;
+    let has_log_tools = layout == Layout::Answer || page.is_embed && layout == Layout::Tools;
     view! {
         <ClusterPicture>
             <When holds=move || has_log_tools && page.arrangement() == Arrangement::Rows>
@@ -88,7 +88,7 @@ fn PaxosSign() -> impl IntoView {
     view! {
         <div class="protocol">
             <b>{t(Protocol::MultiPaxos.title())}</b>
-            {(!page.embed)
+            {(!page.is_embed)
                 .then(|| {
                     view! {
                         <button class="small" on:click=compare>
@@ -102,7 +102,7 @@ fn PaxosSign() -> impl IntoView {
 
 /// The cards under the picture: first the switched-off rules, then the card on which the reader acts.
 #[component]
-fn StageNotes() -> impl IntoView {
+fn MainAreaNotes() -> impl IntoView {
     let page = use_page();
     // The strip has one height for a whole run, so that no text moves the picture.
     let class = move || {
@@ -120,18 +120,18 @@ fn StageNotes() -> impl IntoView {
             let shipped = model.origin.as_ref().filter(|origin| matches!(origin.route.place, Place::Demo(_)));
             shipped.is_some_and(|origin| origin.scenario.starts == scenario.starts)
         });
-        !scenario.starts.is_empty() && !is_shipped && !page.figure.exam
+        !scenario.starts.is_empty() && !is_shipped && !page.embed_options.exam
     };
     view! {
         // Long texts scroll here, also by keyboard.
         <div class=class tabindex="0">
             <RulesOffBanner />
             <When holds=move || first_difference::is_known(page)>{TOOLS.view(|tools| (tools.first_difference)())}</When>
-            <When holds=move || page.lens.with(Option::is_some)>{TOOLS.view(|tools| (tools.lens_panel)())}</When>
+            <When holds=move || page.highlight.with(Option::is_some)>{TOOLS.view(|tools| (tools.highlight_panel)())}</When>
             // The task comes before the texts of its run.
             <ExerciseCard />
-            {(!page.embed).then(|| view! { <NextNote /> })}
-            {(!page.embed).then(|| view! { <ScriptEndCard /> })}
+            {(!page.is_embed).then(|| view! { <NextNote /> })}
+            {(!page.is_embed).then(|| view! { <ScriptEndCard /> })}
             <ViolationCard />
             <StallCard />
             <UnstableCard />
@@ -167,21 +167,21 @@ fn ScriptEndCard() -> impl IntoView {
     }
 }
 
-/// The strip of a figure with its caption, or with the reason why its run waits. An exam hides the reason, which can be the answer.
+/// The strip of an embed with its caption, or with the reason why its run waits. An exam hides the reason, which can be the answer.
 #[component]
-pub fn FigureHalt() -> impl IntoView {
+pub fn EmbedHalt() -> impl IntoView {
     let page = use_page();
     let is_violated = Memo::new(move |_| page.waits.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
     let card = move || match is_violated.get() {
-        None => page.figure.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
-        _ if page.figure.exam => Some(view! { <ExamHalt /> }.into_any()),
+        None => page.embed_options.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
+        _ if page.embed_options.exam => Some(view! { <ExamHalt /> }.into_any()),
         Some(false) => Some(view! { <HaltCard /> }.into_any()),
         // The ring has this card under it.
-        Some(true) => (!page.figure.shows(Part::Ring)).then(|| view! { <ViolationCard /> }.into_any()),
+        Some(true) => (!page.embed_options.shows(Part::Ring)).then(|| view! { <ViolationCard /> }.into_any()),
     };
     react(move || {
         page.waits.track();
-        scheduler::later(0, move || embedded_page::tell_height(page));
+        scheduler::later(0, move || embedded_page::report_height(page));
     });
     view! {
         // A run can wait from its start, and its reader then needs no poster.
@@ -191,15 +191,15 @@ pub fn FigureHalt() -> impl IntoView {
     }
 }
 
-/// The card of a figure in an exam whose run waits.
+/// The card of an embed in an exam whose run waits.
 #[component]
 fn ExamHalt() -> impl IntoView {
     let page = use_page();
     view! {
         <div class="stop-card">
-            <span role="status">{t(says::PAUSES)}</span>
+            <span role="status">{t(texts::PAUSES)}</span>
             <button class="primary" on:click=move |_| page.play()>
-                {t(common::GO_ON)}
+                {t(common::CONTINUE)}
             </button>
         </div>
     }

@@ -40,7 +40,7 @@ pub fn MissingParts() -> impl IntoView {
         let Activity::Missing(route) = page.activity() else { return None };
         let (heading, advice) = words(&route);
         let (step, route) = match route.place {
-            Place::Large(_) => (text!("Paste a scenario"), Section::YourRuns.place().into()),
+            Place::Large(_) => (text!("Paste a scenario"), Section::SavedWork.place().into()),
             Place::Recording(_) => (trace::text::OPEN.into(), Overlay::ServerLogs.into()),
             _ => (
                 text!("Run its scenario with the built-in Raft"),

@@ -23,7 +23,7 @@ pub fn Notices() -> impl IntoView {
             <VariantNotice />
             {language::missing().map(|_| view! { <LanguageNotice /> })}
             <p class="unseen" role="status" aria-live="polite">
-                {move || t(page.live.get())}
+                {move || t(page.announcement.get())}
             </p>
         </section>
     }

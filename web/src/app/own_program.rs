@@ -25,7 +25,7 @@ use wasm_bindgen_futures::JsFuture;
 use super::url;
 use crate::dom::{browser, js, scheduler};
 use crate::program::script as editor;
-use crate::program::text as says;
+use crate::program::text as texts;
 use crate::program::{Servers, Setting, for_program};
 use crate::rules::text::first_difference;
 use crate::state::app_state::{Notice, Page};
@@ -105,14 +105,14 @@ fn halt_at_failure(page: Page) {
     let Some((failed_run, diagnosis)) = &*own(page).diagnosis.borrow() else {
         return own(page).was_at_failure.set(false);
     };
-    let is_jumping = page.with(|model| model.jump.is_some());
+    let is_jumping = page.with(|model| model.seek_target.is_some());
     if is_jumping || page.read(|playback| playback.playing) {
         // This frame can end at the failure, and would then be the last one.
         scheduler::wake();
     }
     let has_failed =
         |playback: &Playback| playback.world().problem().is_some() || !playback.run().failures().is_empty();
-    let is_at_failure = !is_jumping && page.read(|playback| playback.live && has_failed(playback));
+    let is_at_failure = !is_jumping && page.read(|playback| playback.has_live_program && has_failed(playback));
     let was_at_failure = own(page).was_at_failure.replace(is_at_failure);
     if is_at_failure && !was_at_failure && format(&page.scenario()) == *failed_run {
         page.change(|playback| (playback.playing, playback.waits) = (false, Some(Halt::Said(diagnosis.clone()))));
@@ -120,12 +120,12 @@ fn halt_at_failure(page: Page) {
 }
 
 fn setting(page: Page) -> Setting {
-    let (study, is_staged) = (page.library_scenario.get_untracked(), page.has_lesson() || page.has_level());
+    let (scenario_name, is_staged) = (page.library_scenario.get_untracked(), page.has_lesson() || page.has_level());
     Setting {
         is_played: !is_here(page),
         is_recording: page.read(|playback| playback.is_recording),
         is_explained: is_staged || page.answer.with_untracked(Option::is_some),
-        is_shipped: study.is_some() || is_staged,
+        is_shipped: scenario_name.is_some() || is_staged,
     }
 }
 
@@ -136,11 +136,11 @@ fn choose_servers(page: Page) {
         return;
     }
     let servers = Servers::of(&scenario, setting);
-    let (has_programs, is_live) = (scenario.programs.are_needed(), page.read(|playback| playback.live));
+    let (has_programs, is_live) = (scenario.programs.are_needed(), page.read(|playback| playback.has_live_program));
     match servers {
         Servers::Program if !has_programs || !is_live => hand_over(page),
         Servers::BuiltIn(_) if has_programs => take_back(page, Scenario::clone(&scenario)),
-        Servers::BuiltIn(_) => page.update(|model| model.playback.live = false),
+        Servers::BuiltIn(_) => page.update(|model| model.playback.has_live_program = false),
         Servers::Program | Servers::Recording => {}
     }
     // Lessons follow each other, and one notice is enough for all of them.
@@ -150,13 +150,13 @@ fn choose_servers(page: Page) {
 
 /// Lets the program play the run, at the same time. [`ask`] gets its answers.
 fn hand_over(page: Page) {
-    let at = page.with(|model| model.then.or(model.jump)).unwrap_or(page.now());
+    let at = page.with(|model| model.next_seek.or(model.seek_target)).unwrap_or(page.now());
     let scenario = Scenario { programs: Answers::none(), ..for_program(&page.scenario(), setting(page)) };
-    page.update(|model| (model.playback.live, model.playback.is_recording) = (true, false));
+    page.update(|model| (model.playback.has_live_program, model.playback.is_recording) = (true, false));
     replace(page, scenario);
     own(page).starts.replace(Some((page.scenario(), at)));
     own(page).is_of_test.set(false);
-    editor::say(page, says::STARTS);
+    editor::say(page, texts::STARTS);
 }
 
 /// Returns the time at which the run opens, if it waits for the first answers of the program.
@@ -166,7 +166,7 @@ fn start_time(page: Page) -> Option<Time> {
 
 /// Lets the Raft of the page play a scenario in place of the run.
 fn take_back(page: Page, scenario: Scenario) {
-    page.update(|model| model.playback.live = false);
+    page.update(|model| model.playback.has_live_program = false);
     page.rewrite(Scenario { programs: Answers::default(), ..scenario });
     editor::forget(page);
 }
@@ -176,18 +176,18 @@ fn announce(page: Page, servers: Servers, is_other: bool) {
     let before = editor::show_servers(page, servers.clone());
     let is_news = match is_here(page) {
         // The notice of a link says more.
-        true => before == Some(Servers::Program) && !has_notice(page, &[says::MISSING]),
+        true => before == Some(Servers::Program) && !has_notice(page, &[texts::MISSING]),
         false => before.as_ref() != Some(&servers) || is_other,
     };
     match servers {
-        Servers::Program if is_here(page) => withdraw(page, &[says::BUILT_IN, says::RECORDING, says::MISSING]),
+        Servers::Program if is_here(page) => withdraw(page, &[texts::BUILT_IN, texts::RECORDING, texts::MISSING]),
         Servers::Program if before.is_none_or(|before| before == Servers::Program) => {}
-        Servers::Program => page.inform(says::BACK, Text::default()),
+        Servers::Program => page.inform(texts::BACK, Text::default()),
         _ if !is_news => {}
-        Servers::Recording => page.inform(says::RECORDING, says::NOT_ASKED),
+        Servers::Recording => page.inform(texts::RECORDING, texts::NOT_ASKED),
         Servers::BuiltIn(why) => {
             editor::forget(page);
-            page.inform(says::BUILT_IN, why);
+            page.inform(texts::BUILT_IN, why);
         }
     }
 }
@@ -212,12 +212,12 @@ pub fn run(page: Page) {
     if own(page).asks.get() {
         return scheduler::later(SOON, move || run(page));
     }
-    editor::say(page, says::STARTS);
+    editor::say(page, texts::STARTS);
     let here = for_program(&page.scenario(), setting(page));
     let new = || Scenario { servers: Scenario::first_servers(3), ..Scenario::default() };
     let is_of_test = own(page).is_of_test.get() && here.programs.are_needed();
     let scenario = if is_of_test || refused(&here).is_some() { new() } else { here };
-    let scenario = Scenario { title: says::FIRST_RUN.into(), ..scenario };
+    let scenario = Scenario { title: texts::FIRST_RUN.into(), ..scenario };
     play(page, format(&scenario), AHEAD, begin);
 }
 
@@ -237,17 +237,17 @@ fn begin(page: Page, played: Played) {
 
 fn open(page: Page, run: Labelled, at: Time) {
     page.load(run, at, true);
-    page.change(|playback| playback.live = true);
+    page.change(|playback| playback.has_live_program = true);
     own(page).has_program.set(true);
-    editor::say(page, says::PLAYS);
+    editor::say(page, texts::PLAYS);
 }
 
 /// Says what a change of the program changed: beside the code, if the reader writes it in the page.
-fn tell(page: Page, head: &'static str, text: Text) {
+fn report_change(page: Page, head: &'static str, text: Text) {
     match is_here(page) {
         true => editor::say(page, Text::sentences([head.into(), text])),
         false => {
-            page.live.set(Text::sentences([head.into(), text.clone()]));
+            page.announcement.set(Text::sentences([head.into(), text.clone()]));
             page.notice.set(Some(Notice { head: head.into(), text, calm: true, ..Notice::default() }));
         }
     }
@@ -266,12 +266,12 @@ pub fn ask(page: Page) {
     let (asked, start) = (page.scenario(), start_time(page));
     play(page, format(&asked), start.unwrap_or(page.now()) + AHEAD, move |page, played| {
         // The reader may have done something while the program played. Then it is asked again.
-        if !page.read(|playback| playback.live && Arc::ptr_eq(playback.scenario(), &asked)) {
+        if !page.read(|playback| playback.has_live_program && Arc::ptr_eq(playback.scenario(), &asked)) {
             return;
         }
         replace(page, played.scenario);
         if own(page).starts.take().is_some() {
-            editor::say(page, says::PLAYS);
+            editor::say(page, texts::PLAYS);
         }
         match start {
             Some(Time::ZERO) => page.change(Playback::halt_at_start),
@@ -289,18 +289,18 @@ pub fn rewrite(page: Page, scenario: Scenario) {
         return page.rewrite(scenario);
     }
     let why = match refused(&scenario) {
-        None if page.read(|playback| playback.live) => {
+        None if page.read(|playback| playback.has_live_program) => {
             return play_edited(page, format(&scenario), own(page).edits.get());
         }
-        None => Text::from(says::ONLY_RECORDED),
-        Some(refusal) => says::cannot_play(&refusal.reason),
+        None => Text::from(texts::ONLY_RECORDED),
+        Some(refusal) => texts::cannot_play(&refusal.reason),
     };
     take_back(page, scenario);
-    page.inform(says::BUILT_IN, why);
+    page.inform(texts::BUILT_IN, why);
 }
 
 fn play_edited(page: Page, text: String, edit: u32) {
-    let is_wanted = move || own(page).edits.get() == edit && page.read(|playback| playback.live);
+    let is_wanted = move || own(page).edits.get() == edit && page.read(|playback| playback.has_live_program);
     if !is_wanted() {
         return;
     }
@@ -339,13 +339,17 @@ fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) +
             let diagnosis = answer.as_deref().and_then(recording::diagnosis);
             own(page).diagnosis.replace(diagnosis.map(|diagnosis| (text, diagnosis)));
             editor::explain(page, "");
-            withdraw(page, &[says::CANNOT_GO_ON]);
+            withdraw(page, &[texts::CANNOT_CONTINUE]);
             return then(page, played);
         }
         if !is_here(page) || !editor::explain(page, answer.as_deref().unwrap_or_default()) {
             match answer {
-                None if is_here(page) => page.tell(says::CANNOT_GO_ON, NOT_LOADED, ""),
-                why => page.tell(says::CANNOT_GO_ON, Text::default(), why.unwrap_or("raftlab play has ended.".into())),
+                None if is_here(page) => page.show_error(texts::CANNOT_CONTINUE, NOT_LOADED, ""),
+                why => page.show_error(
+                    texts::CANNOT_CONTINUE,
+                    Text::default(),
+                    why.unwrap_or("raftlab play has ended.".into()),
+                ),
             }
         }
         scheduler::later(PAUSE, move || own(page).asks.set(false));
@@ -358,7 +362,7 @@ fn watch(page: Page, known: String) {
         let Some(now) = fetch(page, "GET", &format!("changed?{known}"), None).await else {
             return scheduler::later(PAUSE, move || watch(page, known));
         };
-        if !known.is_empty() && now != known && page.read(|playback| playback.live) {
+        if !known.is_empty() && now != known && page.read(|playback| playback.has_live_program) {
             again(page);
         }
         watch(page, now);
@@ -377,7 +381,7 @@ pub fn again(page: Page) {
     let (before, end) = page.read(|playback| (playback.scenario().clone(), playback.end()));
     play(page, format(&before), end.max(AHEAD), move |page, played| {
         // The reader may have done something while the program played, or opened another run.
-        match page.read(|playback| (playback.live, format(playback.scenario()) == format(&before))) {
+        match page.read(|playback| (playback.has_live_program, format(playback.scenario()) == format(&before))) {
             (false, _) => return,
             (true, false) => return again(page),
             (true, true) => {}
@@ -400,13 +404,13 @@ fn say_difference(page: Page, before: Arc<Scenario>, until: Time) {
     let mut pair = Pair::new([before, after]);
     pair.approach(until, usize::MAX);
     let Some(difference) = pair.divergence() else {
-        return tell(page, says::SAME_RUN, Text::default());
+        return report_change(page, texts::SAME_RUN, Text::default());
     };
     let [old, new] = difference
         .first
         .each_ref()
         .map(|record| record.as_ref().map_or_else(|| Text::from("nothing happens."), |record| line(record).text));
-    tell(page, "Your program has changed.", first_difference(moment(difference.at), old, new));
+    report_change(page, "Your program has changed.", first_difference(moment(difference.at), old, new));
     page.pause();
     page.seek(difference.at);
 }

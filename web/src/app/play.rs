@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::header::Brand;
 use super::main_area::PictureArea;
 use super::talk::SpeechStrip;
-use super::text as says;
+use super::text as texts;
 use super::write_raft::WriteRaftParts;
 use crate::cluster_view::tools::DrawWallButton;
 use crate::course::rule_course_view;
@@ -22,7 +22,7 @@ use crate::text::language::t;
 #[component]
 pub fn LevelParts() -> impl IntoView {
     let page = use_page();
-    let header = match page.embed {
+    let header = match page.is_embed {
         true => view! { <h1>{t(common::NAME)}</h1> }.into_any(),
         false => view! {
             <Brand />
@@ -31,9 +31,9 @@ pub fn LevelParts() -> impl IntoView {
         .into_any(),
     };
     view! {
-        <header class=if page.embed { "unseen" } else { "top" }>{header}</header>
+        <header class=if page.is_embed { "unseen" } else { "top" }>{header}</header>
         <LevelTask />
-        <main class="stage" aria-label=t(says::CLUSTER)>
+        <main class="stage" aria-label=t(texts::CLUSTER)>
             <PictureArea />
             <GameBoard />
         </main>
@@ -57,7 +57,7 @@ pub fn TaskParts() -> impl IntoView {
 fn ExerciseParts() -> impl IntoView {
     let page = use_page();
     view! {
-        <main class="stage" aria-label=t(says::CLUSTER)>
+        <main class="stage" aria-label=t(texts::CLUSTER)>
             <div class="notes exercise-task" tabindex="0">
                 <ExerciseCard />
             </div>

@@ -1,4 +1,4 @@
-//! Highlights the fact at the pointer or the keyboard focus.
+//! Emphasizes the fact at the pointer or the keyboard focus.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -14,12 +14,12 @@ use crate::drawing::links::{Link, link_at};
 use crate::drawing::painter::{fact_of, point_in};
 use crate::spacetime;
 use crate::state::activity::Layout;
-use crate::state::app_state::{Chosen, Model, Page};
+use crate::state::app_state::{Model, Page, Selection};
 
 /// The greatest distance between a click and its link. The target is 24 px wide.
 const NEAR_LINK: f64 = 12.0;
 
-/// The browser events for highlighting, and for drawing a line across the picture.
+/// The browser events for emphasizing a fact, and for drawing a line across the picture.
 const SIGNS: [&str; 9] = [
     "pointermove",
     "pointerleave",
@@ -48,10 +48,10 @@ fn heard(page: Page, event: &Event) {
     match event.type_().as_str() {
         "pointermove" => {
             let event: &PointerEvent = event.unchecked_ref();
-            if wall_gesture::go_on(page, event) {
+            if wall_gesture::advance(page, event) {
                 return;
             }
-            // A finger highlights by tapping, because its movement scrolls the page.
+            // A finger emphasizes by tapping, because its movement scrolls the page.
             if event.pointer_type() == "mouse" || event.pointer_type() == "pen" {
                 let fact = under(page, &target, event, NEAR_MESSAGE / 2.0);
                 point_at_link(page, link_under(page, &target, event).filter(|_| fact.is_none()));
@@ -64,7 +64,7 @@ fn heard(page: Page, event: &Event) {
             }
         }
         "pointerup" | "pointercancel" => wall_gesture::end(page, event.unchecked_ref()),
-        // A click has already highlighted its fact.
+        // A click has already emphasized its fact.
         "focusin" if !target.matches(":focus-visible").unwrap_or(true) => {}
         "focusin" => match closest(&target, ".matrix") {
             Some(_) => page.point(log_keys::entry_at(page, 0, 0)),
@@ -85,7 +85,7 @@ fn heard(page: Page, event: &Event) {
     }
 }
 
-/// Keeps the clicked fact highlighted. A click on an empty part of a picture ends the highlighting.
+/// Keeps the clicked fact emphasized. A click on an empty part of a picture ends the emphasis.
 fn click(page: Page, target: &Element, event: &MouseEvent) {
     if wall_gesture::take_drawn(page) {
         return;
@@ -100,7 +100,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         if page.answer_by(&id.to_string()) {
             return;
         }
-        page.choose(Chosen::Server(id), false);
+        page.select(Selection::Server(id), false);
     }
     if let Some(Fact::Entry(at)) = found
         && page.answer_by(&at.to_string())
@@ -108,11 +108,11 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         return;
     }
     if let Some((a, b)) = link_under(page, target, event).filter(|_| found.is_none()) {
-        page.choose(Chosen::Link(a, b), false);
+        page.select(Selection::Link(a, b), false);
     }
     // All clients share one listener.
     if let Some(Fact::Client(id)) = carried(target) {
-        page.choose(Chosen::Client(id), false);
+        page.select(Selection::Client(id), false);
     }
     page.pin(found);
 }
@@ -122,7 +122,7 @@ fn choose_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
         && matches!(event.key().as_str(), "Enter" | " ")
     {
         event.prevent_default();
-        page.choose(Chosen::Client(id), false);
+        page.select(Selection::Client(id), false);
     }
 }
 
@@ -131,7 +131,10 @@ fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option
     let own = carried(target);
     let here = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
     if let Some(picture) = closest(target, ".picture").filter(|_| closest(target, ".server").is_none()) {
-        return page.with(|model| model.stage.picture.message_at(here(picture), reach)).map(Fact::Message).or(own);
+        return page
+            .with(|model| model.cluster_screen.picture.message_at(here(picture), reach))
+            .map(Fact::Message)
+            .or(own);
     }
     if let Some(diagram) = closest(target, "#st") {
         return own.or_else(|| page.with(|model| in_diagram(page, model, here(diagram))));
@@ -143,7 +146,7 @@ fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option
 fn link_under(page: Page, target: &Element, event: &MouseEvent) -> Option<Link> {
     let picture = closest(target, ".picture").filter(|_| page.layout.get_untracked() == Layout::Tools)?;
     let at = point_in(&picture, event.client_x(), event.client_y());
-    page.with(|model| link_at(&model.stage.picture.seating, at, NEAR_LINK))
+    page.with(|model| link_at(&model.cluster_screen.picture.seating, at, NEAR_LINK))
 }
 
 /// Lets the picture draw a link, which is otherwise invisible while it is empty.
@@ -155,8 +158,8 @@ fn point_at_link(page: Page, link: Option<Link>) {
 
 fn in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
     let playback = &model.playback;
-    let story = &playback.history.story[..playback.history.current(playback.place())];
-    at(point, &spacetime::view::now_in(page, playback), playback.world(), playback.records(), story)
+    let listed = &playback.history.listed[..playback.history.current(playback.record_count())];
+    at(point, &spacetime::view::now_in(page, playback), playback.world(), playback.records(), listed)
 }
 
 fn carried(target: &Element) -> Option<Fact> {

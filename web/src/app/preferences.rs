@@ -11,7 +11,7 @@ use crate::text::language::{self, LANGUAGES};
 
 /// Both choices.
 #[component]
-pub fn Tastes() -> impl IntoView {
+pub fn Preferences() -> impl IntoView {
     view! {
         <div class="tastes">
             <LanguageChoice />

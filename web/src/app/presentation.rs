@@ -11,7 +11,7 @@ use raft_sim_engine::timeline::go_to::{Goal, Stop};
 use raft_sim_engine::world::World;
 use wasm_bindgen_futures::JsFuture;
 
-use super::text as says;
+use super::text as texts;
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::embed::post_message;
@@ -19,8 +19,8 @@ use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
 use crate::text::language::t;
-use crate::timeline::go_to::{Find, look_for};
-use crate::timeline::text as going_says;
+use crate::timeline::go_to::{Find, start_search};
+use crate::timeline::text as timeline_text;
 
 /// The simulated time in which the next section must start.
 const FAR: Time = Time::seconds(600);
@@ -36,18 +36,18 @@ struct SandboxAfterwards(RefCell<Option<(Activity, u32)>>);
 /// Goes to the next or previous section and pauses there. Before the first section is the start.
 pub fn section(page: Page, forward: bool) {
     page.pause();
-    let what = going_says::kind(Stop::Section);
+    let what = timeline_text::kind(Stop::Section);
     let is_last = forward && !page.read(|playback| sections_ahead(playback.run()));
-    if page.embed && (is_last || !forward && page.now() == Time::ZERO) {
+    if page.is_embed && (is_last || !forward && page.now() == Time::ZERO) {
         return post_message::turn_slide(page, forward);
     }
     if is_last {
-        return page.inform(says::NO_SECTION, says::SECTIONS_ARE);
+        return page.inform(texts::NO_SECTION, texts::SECTIONS_ARE);
     }
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
     let back = forward.then(|| page.world(World::events));
-    let failing = going_says::none_after(what.into(), going_says::limit(FAR.0 / 1_000_000));
-    look_for(page, goal, FAR, Find::Looks { what: what.into(), failing, back });
+    let failing = timeline_text::none_after(what.into(), timeline_text::limit(FAR.0 / 1_000_000));
+    start_search(page, goal, FAR, Find::Looks { what: what.into(), failing, back });
 }
 
 /// Starts or ends presentation mode. A run with stops is presented in the viewer, unless it is an experiment.
@@ -55,11 +55,11 @@ pub fn toggle(page: Page) {
     let starts = page.layout.get_untracked() != Layout::Present;
     let activity = untrack(|| page.activity());
     let afterwards = &page.state::<SandboxAfterwards>().0;
-    if starts && activity.sandbox().is_some_and(|it| !it.is_story && it.back.is_none()) && page.can_tell() {
-        page.tell_story(page.read(|playback| playback.stops_passed()));
+    if starts && activity.sandbox().is_some_and(|it| !it.is_story && it.back.is_none()) && page.can_open_in_viewer() {
+        page.open_in_viewer(page.read(|playback| playback.stops_passed()));
         afterwards.replace(Some((activity, page.visit.get_untracked())));
     } else if let Some((sandbox, _)) = afterwards.take().filter(|(_, visit)| *visit == page.visit.get_untracked()) {
-        page.leave_story_for(sandbox, false);
+        page.leave_viewer_for(sandbox, false);
     }
     page.present(starts);
 }
@@ -111,10 +111,10 @@ pub fn PresentationButtons() -> impl IntoView {
     };
     view! {
         <button aria-pressed=presents.to_string() on:click=present>
-            {t(says::PRESENT)}
+            {t(texts::PRESENT)}
         </button>
         <button aria-pressed=is_full().to_string() on:click=full>
-            {t(says::FULL_SCREEN)}
+            {t(texts::FULL_SCREEN)}
         </button>
     }
 }
@@ -137,7 +137,7 @@ fn enter_full(tells: Option<Page>) {
             None => false,
         };
         if let (false, Some(page)) = (given, tells) {
-            page.inform(says::NO_FULL_SCREEN, "");
+            page.inform(texts::NO_FULL_SCREEN, "");
         }
     });
 }

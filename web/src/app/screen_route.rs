@@ -72,7 +72,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
         if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
             route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
-        } else if origin.is_none() || !(model.untouched || is_backdrop || playback.playing && !is_leaving) {
+        } else if origin.is_none() || !(model.is_untouched || is_backdrop || playback.playing && !is_leaving) {
             (route.view.at, route.view.event) = moment(model);
         }
         route.view.compare = page.contrast.get().filter(|_| overlay == Some(Overlay::CompareSettings));
@@ -84,7 +84,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         }
         activity.complete(route, first_run::kind_of(&run))
     });
-    if !page.has_story() && asks_for_story(&route) && is_story(&run) {
+    if !page.is_in_viewer() && asks_for_story(&route) && is_story(&run) {
         route.frame = Some(Frame::Tools);
     }
     if route == Place::Home.into() {
@@ -101,7 +101,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
 
 /// Returns the time, and also the event if the time alone leads to another state or skips a question.
 fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
-    if let Some(target) = model.then.or(model.jump) {
+    if let Some(target) = model.next_seek.or(model.seek_target) {
         return (Some(target), None);
     }
     let playback = &model.playback;

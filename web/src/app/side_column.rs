@@ -15,7 +15,7 @@ use crate::why::view::EntryQuestionButton;
 #[component]
 pub fn SideColumn() -> impl IntoView {
     let page = use_page();
-    let has_logs = move || page.arrangement() == Arrangement::Ring && page.figure.shows(Part::Logs);
+    let has_logs = move || page.arrangement() == Arrangement::Ring && page.embed_options.shows(Part::Logs);
     view! {
         <When holds=move || has_logs() || page.is_panel_open.get()>
             <aside class="side" aria-label=t("Logs and story")>

@@ -6,9 +6,9 @@ use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::main_area::PictureArea;
-use super::text as says;
+use super::text as texts;
 use crate::components::place_link::PlaceLink;
-use crate::course::next_step_view::{self, DeedButton, HintSentence};
+use crate::course::next_step_view::{self, HintSentence, TourButton};
 use crate::dom::flow::When;
 use crate::game;
 use crate::state::app_state::{Page, use_page};
@@ -32,8 +32,8 @@ pub fn CalmStart() -> impl IntoView {
 fn Purpose() -> impl IntoView {
     view! {
         <section class="purpose" aria-labelledby="purpose">
-            <h2 id="purpose">{t(says::PURPOSE)}</h2>
-            <p>{t(says::AGREE)}<br />{t(says::SURVIVE)}</p>
+            <h2 id="purpose">{t(texts::PURPOSE)}</h2>
+            <p>{t(texts::AGREE)}<br />{t(texts::SURVIVE)}</p>
         </section>
     }
 }
@@ -44,12 +44,12 @@ fn Demonstration() -> impl IntoView {
     let page = use_page();
     let hint = next_step_view::present(page);
     view! {
-        <main class="stage" aria-label=t(says::CLUSTER)>
+        <main class="stage" aria-label=t(texts::CLUSTER)>
             <PictureArea />
             <HintSentence hint />
             <div class="transport">
                 <PlayButton />
-                <DeedButton hint />
+                <TourButton hint />
             </div>
             <div class="time-line">
                 <When holds=move || page.tried.get().any()>
@@ -68,13 +68,13 @@ fn Demonstration() -> impl IntoView {
 #[component]
 fn WaysOn() -> impl IntoView {
     view! {
-        <nav class="ways-on" aria-label=t(says::WAYS_ON)>
-            <WayOn words=says::LEARN route=chapter_link::next_lesson() />
-            <WayOn words=says::PLAY route=game::link::entrance() />
-            <WayOn words=says::LIBRARY route=Place::Library(String::new()).into() />
-            <WayOn words=says::SANDBOX route=Place::FreePlay.into() open=Page::choose_all_tools />
-            <WayOn words=says::DRAW route=Place::Board(String::new()).into() />
-            <WayOn words=says::TEACH route=Overlay::Teach.into() />
+        <nav class="ways-on" aria-label=t(texts::WAYS_ON)>
+            <WayOn words=texts::LEARN route=chapter_link::next_chapter() />
+            <WayOn words=texts::PLAY route=game::link::entrance() />
+            <WayOn words=texts::LIBRARY route=Place::Library(String::new()).into() />
+            <WayOn words=texts::SANDBOX route=Place::FreePlay.into() open=Page::choose_all_tools />
+            <WayOn words=texts::DRAW route=Place::Board(String::new()).into() />
+            <WayOn words=texts::TEACH route=Overlay::Teach.into() />
         </nav>
     }
 }

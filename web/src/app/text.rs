@@ -8,7 +8,7 @@ pub const AGREE: &str = "Five servers agree on the value of x.";
 pub const SURVIVE: &str = "Any two may crash, and x is safe.";
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";
-/// The text of a figure in an exam while its run waits.
+/// The text of an embed in an exam while its run waits.
 pub const PAUSES: &str = "The run pauses here.";
 /// The name of the list of ways on.
 pub const WAYS_ON: &str = "Next steps";

@@ -20,12 +20,12 @@ pub fn VariantNotice() -> impl IntoView {
     let shown = Memo::new(move |_| {
         let variant = page.last_variant().get()?.variant;
         let is_open = page.layout.get() == Layout::Tools && page.title.get() == variant.scenario.title;
-        let is_wanted = !page.figure.exam && dismissed_visit.get() != Some(page.visit.get());
+        let is_wanted = !page.embed_options.exam && dismissed_visit.get() != Some(page.visit.get());
         (is_open && is_wanted).then_some((variant.name, variant.is_cut))
     });
     let notice = move || {
-        if page.embed {
-            scheduler::later(0, move || embedded_page::tell_height(page));
+        if page.is_embed {
+            scheduler::later(0, move || embedded_page::report_height(page));
         }
         let (name, is_cut) = shown.get()?;
         Some(view! {
@@ -33,7 +33,7 @@ pub fn VariantNotice() -> impl IntoView {
                 <p>
                     {t("This run has another seed or size than the story, so its captions are generated.")} " "
                     {is_cut.then(|| t("Its script ends early, before a step that is not possible here."))} " "
-                    {page.figure.links.then(|| view! { <OriginalLink name /> })}
+                    {page.embed_options.links.then(|| view! { <OriginalLink name /> })}
                 </p>
                 <CloseButton name="Dismiss" close=move || dismissed_visit.set(Some(page.visit.get_untracked())) />
             </div>
@@ -47,7 +47,7 @@ pub fn VariantNotice() -> impl IntoView {
 fn OriginalLink(name: &'static str) -> impl IntoView {
     let route = Route::from(Place::Demo(name.into()));
     let label = t("Open the original story");
-    if use_page().embed {
+    if use_page().is_embed {
         let href = browser::published() + &route.to_string();
         view! { <OuterLink href>{label}</OuterLink> }.into_any()
     } else {

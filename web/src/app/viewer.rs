@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::chunks::TOOLS;
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
 use super::main_area::PictureArea;
-use super::{presentation, text as says};
+use super::{presentation, text as texts};
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::components::place_link::BackLink;
 use crate::dom::direction::directed;
@@ -44,17 +44,17 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
         }
         .into_any(),
     };
-    let header = match page.embed || layout == Layout::Present {
+    let header = match page.is_embed || layout == Layout::Present {
         true => view! { <SlimHeader /> }.into_any(),
         false => view! { <ViewerHeader has_search=layout == Layout::Answer /> }.into_any(),
     };
     view! {
         {header}
-        <main class="viewer" aria-label=t(says::CLUSTER)>
+        <main class="viewer" aria-label=t(texts::CLUSTER)>
             <StoryHead />
             <div class="stage">
                 // The menus have headings of the next level.
-                <h2 class="unseen">{t(says::CLUSTER)}</h2>
+                <h2 class="unseen">{t(texts::CLUSTER)}</h2>
                 {(layout != Layout::Present).then(|| view! { <OwnClusterCard /> })}
                 <PictureArea />
             </div>
@@ -68,7 +68,7 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
     let page = use_page();
     let edit = move || {
         page.version.track();
-        (page.has_story() && page.labelled().is_drawn()).then(|| {
+        (page.is_in_viewer() && page.labelled().is_drawn()).then(|| {
             view! {
                 <button class="quiet edit-copy" on:click=move |_| page.edit_story()>
                     {t(page.edit_label())}
@@ -100,9 +100,9 @@ fn SlimHeader() -> impl IntoView {
     let end = move || presentation::toggle(page);
     view! {
         <header class="viewer-title">
-            <h1 class:unseen=!page.figure.has_story_title>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h1>
-            {(page.embed && page.figure.links).then(|| view! { <PlaygroundLink /> })}
-            {(!page.embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
+            <h1 class:unseen=!page.embed_options.has_story_title>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h1>
+            {(page.is_embed && page.embed_options.links).then(|| view! { <PlaygroundLink /> })}
+            {(!page.is_embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
         </header>
     }
 }

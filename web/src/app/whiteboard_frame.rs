@@ -24,14 +24,14 @@ use crate::timeline::transport::PlaygroundLink;
 use crate::whiteboard::session::StoryStore;
 use crate::whiteboard::story;
 use crate::whiteboard::strip_view::StoryStrip;
-use crate::whiteboard::view::{StoriesButton, StoryTitle, Whiteboard};
+use crate::whiteboard::view::{SavedWorkButton, StoryTitle, Whiteboard};
 
 /// The store of all stories, also of those from the sandbox.
 pub(super) const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
 
 /// The parts of the whiteboard.
 #[component]
-pub fn BoardParts() -> impl IntoView {
+pub fn WhiteboardParts() -> impl IntoView {
     let page = use_page();
     story::follow(page, STORE);
     let is_exercise = move || page.watch(|playback| !playback.scenario().goals.is_empty());
@@ -39,26 +39,26 @@ pub fn BoardParts() -> impl IntoView {
     view! {
         <header class="top">
             <div>
-                {if page.embed {
+                {if page.is_embed {
                     view! { <h1 class="unseen">{t(common::NAME)}</h1> }.into_any()
                 } else {
                     view! { <Brand /> }.into_any()
-                }} <BackLink /> {(!page.embed).then(|| view! { <StoryTitle /> })} <ReadButton />
+                }} <BackLink /> {(!page.is_embed).then(|| view! { <StoryTitle /> })} <ReadButton />
             </div>
-            {(!page.figure.readonly).then(|| view! { <ModeSwitch /> })}
+            {(!page.embed_options.readonly).then(|| view! { <ModeSwitch /> })}
             <div>
-                <When holds=move || !page.embed && !is_exercise()>
-                    <StoriesButton />
+                <When holds=move || !page.is_embed && !is_exercise()>
+                    <SavedWorkButton />
                 </When>
-                {(!page.figure.exam).then(|| view! { <SafetySign has_chip=false /> })}
+                {(!page.embed_options.exam).then(|| view! { <SafetySign has_chip=false /> })}
                 <div class="pops">
-                    <When holds=move || page.figure.allows(Command::Rules) && !is_exercise()>
+                    <When holds=move || page.embed_options.allows(Command::Rules) && !is_exercise()>
                         <RulesButton />
                     </When>
                     <Anew view=card />
                 </div>
-                {match page.embed {
-                    true => page.figure.links.then(|| view! { <PlaygroundLink /> }).into_any(),
+                {match page.is_embed {
+                    true => page.embed_options.links.then(|| view! { <PlaygroundLink /> }).into_any(),
                     false => view! { <HelpAndShare /> }.into_any(),
                 }}
             </div>
@@ -69,11 +69,11 @@ pub fn BoardParts() -> impl IntoView {
             </section>
         </When>
         // A narrow header has no room for these.
-        <When holds=move || !page.embed && !is_exercise()>
+        <When holds=move || !page.is_embed && !is_exercise()>
             <nav class="story-tools" aria-label=t("My stories")>
                 <StoryTitle />
                 <ReadButton />
-                <StoriesButton />
+                <SavedWorkButton />
             </nav>
         </When>
         <Whiteboard picture=PictureArea tools=NetworkTools stories=RecentStories />
@@ -97,7 +97,7 @@ fn RulesButton() -> impl IntoView {
 fn NetworkTools() -> impl IntoView {
     let page = use_page();
     view! {
-        {(!page.embed).then(|| view! { <DrawWallButton /> })}
+        {(!page.is_embed).then(|| view! { <DrawWallButton /> })}
         <When holds=move || page.cluster.with(|cluster| !cluster.cuts.is_empty())>
             <button on:click=move |_| page.heal()>{t("Heal links")}</button>
         </When>

@@ -18,7 +18,7 @@ pub fn key(page: Page, event: &KeyboardEvent) {
         return;
     }
     let pressed = event.key();
-    let Some(command) = keymap::command(&pressed, page.figure.raftscope) else { return };
+    let Some(command) = keymap::command(&pressed, page.embed_options.raftscope) else { return };
     // A dialog closes itself, and keys in a field are text.
     if browser::find("dialog[open]").is_some() {
         return;

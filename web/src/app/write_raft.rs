@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::main_area::PictureArea;
-use super::text as says;
+use super::text as texts;
 use crate::course::rule_course_view::RuleStepCard;
 use crate::dom::flow::When;
 use crate::event_list::caption_view::CaptionLine;
@@ -17,7 +17,7 @@ use crate::timeline::transport::StepButtons;
 pub fn WriteRaftParts() -> impl IntoView {
     let page = use_page();
     view! {
-        <main class="stage write-raft" aria-label=t(says::CLUSTER)>
+        <main class="stage write-raft" aria-label=t(texts::CLUSTER)>
             <RuleStepCard />
             <PictureArea />
             <div class="notes" tabindex="0">

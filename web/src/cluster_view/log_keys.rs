@@ -5,12 +5,12 @@ use leptos::web_sys::KeyboardEvent;
 use raft_core::{Index, Position};
 use raft_sim_engine::world::World;
 
-use super::text as words;
+use super::text as texts;
 use crate::drawing::emphasis::Fact;
 use crate::state::app_state::Page;
 
 /// Handles a key: the arrow keys go from entry to entry, Home and End to the first and the last, and Enter keeps the
-/// entry highlighted.
+/// entry emphasized.
 pub fn walk(page: Page, event: &KeyboardEvent) {
     let pointed = page.focus.get_untracked().pointed;
     let found = match event.key().as_str() {
@@ -43,7 +43,7 @@ fn entries(world: &World, index: u64) -> Vec<Position> {
     found
 }
 
-/// Returns the entry beside the highlighted one; without one, the last entry of a log. Left and right move along a
+/// Returns the entry beside the emphasized one; without one, the last entry of a log. Left and right move along a
 /// log, and up and down to another entry at this index.
 pub fn entry_at(page: Page, across: i64, down: i64) -> Option<Fact> {
     let Some(here) = page.focus.get_untracked().entry() else { return go_to(page, u64::MAX) };
@@ -75,8 +75,8 @@ fn show(page: Page, at: Position) -> Fact {
     if index < columns.first || index >= columns.first + columns.count {
         page.show_logs_from(index.saturating_sub(columns.count / 2));
     }
-    if let Some(text) = page.world(|world| words::entry_on(world, at)) {
-        page.live.set(text);
+    if let Some(text) = page.world(|world| texts::entry_on(world, at)) {
+        page.announcement.set(text);
     }
     Fact::Entry(at)
 }

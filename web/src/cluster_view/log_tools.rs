@@ -14,8 +14,8 @@ use crate::text::language::t;
 pub fn LogTools(#[prop(into)] ask: ViewFn) -> impl IntoView {
     let page = use_page();
     let is_long = move || {
-        // The author of a figure has folded these entries on purpose, and the controls would cover its legend.
-        let folded = if page.embed { page.labels().first_index() - 1 } else { 0 };
+        // The author of an embed has folded these entries on purpose, and the controls would cover its legend.
+        let folded = if page.is_embed { page.labels().first_index() - 1 } else { 0 };
         page.columns.with(|columns| columns.count > 0 && folded + columns.count < columns.last)
     };
     view! {

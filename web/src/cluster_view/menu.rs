@@ -19,20 +19,20 @@ use crate::dom::flow::Anew;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
-use crate::drawing::{ServerScene, VotingRole};
-use crate::state::app_state::{Chosen, Model, Page, use_page};
+use crate::drawing::{ServerState, VotingRole};
+use crate::state::app_state::{Model, Page, Selection, use_page};
 use crate::text::common;
 use crate::text::language::t;
 
 /// The menu of the selected server or message. It stands as near to it as it can without covering a server.
 #[component]
-pub fn ActionMenu(chosen: Chosen) -> impl IntoView {
+pub fn ActionMenu(chosen: Selection) -> impl IntoView {
     let (page, shown) = (use_page(), RwSignal::new(Section::Main));
     let title = Memo::new(move |_| match chosen {
-        Chosen::Server(id) => id.into(),
-        Chosen::Client(id) => id.into(),
-        Chosen::Link(a, b) => common::link(a, b),
-        Chosen::Message(id) => message_title(page, id),
+        Selection::Server(id) => id.into(),
+        Selection::Client(id) => id.into(),
+        Selection::Link(a, b) => common::link(a, b),
+        Selection::Message(id) => message_title(page, id),
     });
     let basis = Memo::new(move |_| Basis::of(page, chosen));
     let is_built = Cell::new(false);
@@ -43,14 +43,14 @@ pub fn ActionMenu(chosen: Chosen) -> impl IntoView {
             browser::enter(".menu");
         }
         let items = match chosen {
-            Chosen::Server(id) if page.figure.raftscope => view! { <RaftScopeItems id /> }.into_any(),
-            Chosen::Server(id) => match shown.get() {
+            Selection::Server(id) if page.embed_options.raftscope => view! { <RaftScopeItems id /> }.into_any(),
+            Selection::Server(id) => match shown.get() {
                 Section::Main => view! { <ServerItems id shown /> }.into_any(),
                 Section::Links => view! { <LinkItems id /> }.into_any(),
                 Section::DiskAndClock => view! { <DiskAndClockItems id /> }.into_any(),
             },
-            Chosen::Message(id) => view! { <MessageItems id /> }.into_any(),
-            Chosen::Client(_) | Chosen::Link(..) => ().into_any(),
+            Selection::Message(id) => view! { <MessageItems id /> }.into_any(),
+            Selection::Client(_) | Selection::Link(..) => ().into_any(),
         };
         view! { <div class="items">{items}</div> }
     };
@@ -74,7 +74,7 @@ pub fn ActionMenu(chosen: Chosen) -> impl IntoView {
 }
 
 /// Returns the upper left corner of the menu, which follows its size and the places of the servers.
-fn follow_corner(page: Page, chosen: Chosen, menu: NodeRef<html::Div>) -> RwSignal<Point> {
+fn follow_corner(page: Page, chosen: Selection, menu: NodeRef<html::Div>) -> RwSignal<Point> {
     let (corner, size) = (RwSignal::new(Point::default()), RwSignal::new(None));
     menu.on_load(move |menu| watch_size(&menu, move |width, height| size.set(Some((width, height)))));
     react(move || {
@@ -83,17 +83,17 @@ fn follow_corner(page: Page, chosen: Chosen, menu: NodeRef<html::Div>) -> RwSign
         let Some((width, height)) = size.get() else { return };
         let frame = menu.get_untracked().and_then(|menu| menu.parent_element()?.first_element_child());
         let scrolled = frame.map_or(0.0, |frame| f64::from(frame.scroll_top()));
-        if let Some(target) = page.whereabouts(chosen) {
-            // A figure has no room under its picture, and the page has it down to its bar.
+        if let Some(target) = page.area_of(chosen) {
+            // An embed has no room under its picture, and the page has it down to its bar.
             let bottom_of = |selector| browser::find(selector).map(|it| it.get_bounding_client_rect().bottom());
             let top_of_bar = browser::find(".bar").map(|bar| bar.get_bounding_client_rect().top());
             let below = top_of_bar.zip(bottom_of(".picture-box")).map_or(height, |(bar, picture)| bar - picture);
             let free = |model: &Model| {
-                let (size, below) = (model.stage.size, if page.embed { 0.0 } else { below });
-                let scale = model.stage.scale();
+                let (size, below) = (model.cluster_screen.size, if page.is_embed { 0.0 } else { below });
+                let scale = model.cluster_screen.scale();
                 let room = Rect::new(0.0, scrolled * scale, size.0 * scale, (scrolled + size.1 + below) * scale);
                 let (width, height) = ((width + 2.0) * scale, (height + 2.0) * scale);
-                let at = menu_place::nearest_free(&model.stage.picture.seating, target, room, width, height);
+                let at = menu_place::nearest_free(&model.cluster_screen.picture.seating, target, room, width, height);
                 Point { x: at.x / scale, y: at.y / scale }
             };
             corner.set(page.with(free).plus(0.0, -scrolled));
@@ -110,16 +110,16 @@ enum Basis {
 }
 
 impl Basis {
-    fn of(page: Page, chosen: Chosen) -> Option<Basis> {
+    fn of(page: Page, chosen: Selection) -> Option<Basis> {
         page.moment.track();
         match chosen {
-            Chosen::Server(id) => page.cluster.with(|cluster| {
-                let &ServerScene { condition, role, voting_role, pace, .. } = cluster.server(id)?;
+            Selection::Server(id) => page.cluster.with(|cluster| {
+                let &ServerState { condition, role, voting_role, pace, .. } = cluster.server(id)?;
                 let leads = role == RoleName::Leader;
                 Some(Basis::Server { condition, leads, voting_role, pace, disk: disk(page, id).0 })
             }),
-            Chosen::Message(id) => Some(Basis::Message { held: page.is_held(id), lost: is_lost(page, id) }),
-            Chosen::Client(_) | Chosen::Link(..) => None,
+            Selection::Message(id) => Some(Basis::Message { held: page.is_held(id), lost: is_lost(page, id) }),
+            Selection::Client(_) | Selection::Link(..) => None,
         }
     }
 }

@@ -11,7 +11,7 @@ use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Who};
 use super::text;
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
-use crate::drawing::{ServerScene, VotingRole};
+use crate::drawing::{ServerState, VotingRole};
 use crate::state::actions::message_action;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
@@ -69,7 +69,7 @@ pub enum Section {
 pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
     let page = use_page();
     let (who, leads) = (Who::Server(id), is_leader(page, id));
-    let is_board = page.layout.get_untracked() == Layout::Board;
+    let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
     let (crash, pause) = (move || page.crash_or_restart(id), move || page.pause_or_resume(id));
     let read = move || _ = page.request(Operation::Get { key: "x".into() }, Some(id));
     let actions = match page.condition(id) {
@@ -90,10 +90,10 @@ pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
                         <MenuItem words="Time out" command=Command::Timeout act=acting(page, Action::Timeout(who)) />
                     }
                 })}
-            {(leads && is_board)
+            {(leads && is_whiteboard)
                 .then(|| view! { <MenuItem words="Heartbeat" act=acting(page, Action::Heartbeat(who)) /> })}
             <MenuItem words="Send a write to it" command=Command::Write act=move || page.write_next(Some(id)) />
-            {is_board.then(|| view! { <MenuItem words="Read x from it" act=read /> })}
+            {is_whiteboard.then(|| view! { <MenuItem words="Read x from it" act=read /> })}
             <MenuItem words="Cut all its links" act=acting(page, Action::Isolate(who)) />
         }
         .into_any(),
@@ -107,8 +107,8 @@ pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
     view! {
         {actions}
         <MembershipItems id />
-        {(page.figure.allows(Command::Why) && !is_board).then(|| view! { <WhyItem id leads /> })}
-        {(!is_board).then(|| view! { <DetailsItem /> })}
+        {(page.embed_options.allows(Command::Why) && !is_whiteboard).then(|| view! { <WhyItem id leads /> })}
+        {(!is_whiteboard).then(|| view! { <DetailsItem /> })}
         <button on:click=open(Section::Links)>{t("Links …")}</button>
         <button on:click=open(Section::DiskAndClock)>{t("Disk and clock …")}</button>
     }
@@ -142,11 +142,11 @@ fn MembershipItems(id: ServerId) -> impl IntoView {
 fn DetailsItem() -> impl IntoView {
     let page = use_page();
     let show = move |_| {
-        page.menu.set(false);
+        page.is_menu_open.set(false);
         page.show_panel(DETAILS);
         browser::focus_soon("pane");
     };
-    (!page.embed).then(|| view! { <button on:click=show>{t("Show details")}</button> })
+    (!page.is_embed).then(|| view! { <button on:click=show>{t("Show details")}</button> })
 }
 
 /// The actions of RaftScope, in its order and with its names.
@@ -189,7 +189,7 @@ pub fn DiskAndClockItems(id: ServerId) -> impl IntoView {
 }
 
 /// Returns the actions on the disk and the clock that are possible now, with their names.
-fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerScene) -> Vec<(&'static str, Action)> {
+fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerState) -> Vec<(&'static str, Action)> {
     let who = Who::Server(id);
     let down = server.condition == Condition::Down;
     let clock = |percent| Pace::percent(percent).map(|pace| Action::Clock(who, pace));
@@ -253,7 +253,7 @@ pub fn MessageItems(id: u64) -> impl IntoView {
         }
         .into_any();
     }
-    if page.figure.raftscope {
+    if page.embed_options.raftscope {
         return view! { <MenuItem words="Drop" act=act(Command::Drop) is_first=true /> }.into_any();
     }
     view! {

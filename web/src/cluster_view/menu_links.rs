@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Heal, Scope, Set, Who, text};
 
 use super::menu_items::MenuItem;
-use crate::state::app_state::{Chosen, Page, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::text::common;
 use crate::text::language::t;
 
@@ -17,7 +17,7 @@ use crate::text::language::t;
 pub fn LinkItems(id: ServerId) -> impl IntoView {
     let page = use_page();
     let row = |(n, other): (usize, ServerId)| {
-        let choose = move |_| page.choose(Chosen::Link(id.min(other), id.max(other)), false);
+        let choose = move |_| page.select(Selection::Link(id.min(other), id.max(other)), false);
         view! {
             <tr>
                 <th scope="row">

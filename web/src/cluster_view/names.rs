@@ -6,9 +6,9 @@ use raft_sim_picture::marks::{Columns, Mark, Subject};
 use raft_sim_picture::{Layer, Moment, Picture};
 use raft_sim_scenario::text::Text;
 
-use super::text as words;
+use super::text as texts;
 use crate::drawing::painter::Painter;
-use crate::state::app_state::{Chosen, Page};
+use crate::state::app_state::{Page, Selection};
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -20,10 +20,10 @@ pub fn name_controls(painter: &mut Painter, moment: &Moment<'_>, picture: &Pictu
         let Mark::Group(group) = mark else { continue };
         let (id, facts) = match group.subject {
             Subject::Server(id) => {
-                (format!("server-{}", id.0), moment.server(id).map(|it| words::server_facts(moment, it)))
+                (format!("server-{}", id.0), moment.server(id).map(|it| texts::server_facts(moment, it)))
             }
             Subject::Client(id) => {
-                (format!("client-{}", id.0), moment.clients.iter().find(|it| it.id == id).map(words::client_facts))
+                (format!("client-{}", id.0), moment.clients.iter().find(|it| it.id == id).map(texts::client_facts))
             }
             _ => continue,
         };
@@ -47,7 +47,7 @@ fn inside(layer: Option<&Mark>) -> &[Mark] {
 
 /// Writes the other attributes of servers, clients and logs. The entries of a log are read out only while time is paused.
 pub fn write(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Columns, is_paused: bool) {
-    let chosen = page.chosen.get_untracked().and_then(Chosen::server);
+    let chosen = page.selection.get_untracked().and_then(Selection::server);
     // Tab reaches one server, and the arrow keys reach the others.
     let reached = chosen.or(moment.servers.first().map(|server| server.id));
     for server in &moment.servers {
@@ -56,7 +56,7 @@ pub fn write(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Co
             ("class", if is_chosen { "server selected" } else { "server" }),
             ("tabindex", if reached == Some(server.id) { "0" } else { "-1" }),
             ("aria-haspopup", "dialog"),
-            ("aria-expanded", if is_chosen && page.menu.get_untracked() { "true" } else { "false" }),
+            ("aria-expanded", if is_chosen && page.is_menu_open.get_untracked() { "true" } else { "false" }),
             ("data-role", common::role_class(server.role, server.condition)),
             ("data-power", if server.condition == Condition::Paused { "paused" } else { "" }),
         ];
@@ -67,13 +67,13 @@ pub fn write(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Co
             painter.write(
                 &id,
                 "aria-label",
-                if is_paused { words::log_name(moment, server, columns) } else { server.id.into() },
+                if is_paused { texts::log_name(moment, server, columns) } else { server.id.into() },
             );
         }
     }
     for client in &moment.clients {
         let id = format!("client-{}", client.id.0);
-        painter.write(&id, "role", if page.embed { "img" } else { "button" });
-        painter.write(&id, "tabindex", if page.embed { "-1" } else { "0" });
+        painter.write(&id, "role", if page.is_embed { "img" } else { "button" });
+        painter.write(&id, "tabindex", if page.is_embed { "-1" } else { "0" });
     }
 }

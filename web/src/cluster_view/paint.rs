@@ -8,16 +8,16 @@ use raft_sim_picture::{Arrangement, Moment, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{names, text as words};
+use super::{names, text as texts};
 use crate::components::board::BoardState;
 use crate::dom::signal::SetIfNew as _;
-use crate::drawing::emphasis::{Fact, Highlight};
+use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::screen::Pass;
 use crate::drawing::translated;
 use crate::state::activity::Layout;
-use crate::state::app_state::{Chosen, Model, Page, Target};
+use crate::state::app_state::{Model, Page, Selection, Target};
 use crate::state::embed_options::Part;
-use crate::state::highlight::{Lens, LensNotes};
+use crate::state::highlight::{Highlight, HighlightNotes};
 use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::t;
@@ -26,11 +26,11 @@ use crate::text::language::t;
 const TARGETS: usize = 60;
 
 /// Draws the present moment. `anew` also updates the names for screen readers.
-pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew: bool) {
-    let Model { playback, stage, logs, highlight, pointed_link, telling_replies, .. } = model;
+pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, anew: bool) {
+    let Model { playback, cluster_screen, log_screen, emphasis, pointed_link, replies_with_news, .. } = model;
     let mut moment = page.shown_moment(playback);
-    keep_forms(&mut moment, telling_replies, playback.playing);
-    let (chosen, focus) = (page.chosen.get_untracked(), page.focus.get_untracked().shown());
+    keep_forms(&mut moment, replies_with_news, playback.playing);
+    let (chosen, focus) = (page.selection.get_untracked(), page.focus.get_untracked().shown());
     // In the viewer, the caption of a stop and its question lead together.
     let leading = if playback.reader().is_some() && playback.waits.is_some() { 2 } else { 1 };
     let mut mentions: Vec<Mention> = page.sentences.with_untracked(|all| {
@@ -42,13 +42,15 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
     if playback.is_lesson() && !mentions.is_empty() && !mentions.iter().any(is_entry) {
         mentions.push(Mention::Entries(1, u64::MAX, None));
     }
-    let (links, message_notes) = (links(highlight, chosen, *pointed_link), message_notes(playback, chosen, focus));
+    let (links, message_notes) = (links(emphasis, chosen, *pointed_link), message_notes(playback, chosen, focus));
     let mut view = choices(page, playback);
     (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
     view.labels = playback.labels();
     view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
-    (view.circled, view.links, view.message_notes) = (&highlight.messages, &links, &message_notes);
-    for (screen, arrangement) in [(&mut *stage, untrack(|| page.arrangement())), (&mut *logs, Arrangement::Logs)] {
+    (view.circled, view.links, view.message_notes) = (&emphasis.messages, &links, &message_notes);
+    for (screen, arrangement) in
+        [(&mut *cluster_screen, untrack(|| page.arrangement())), (&mut *log_screen, Arrangement::Logs)]
+    {
         if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
             (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
             (view.is_phone, view.is_board) = (screen.is_phone, playback.is_board(view.width));
@@ -58,20 +60,20 @@ pub fn paint(model: &mut Model, page: Page, notes: &LensNotes, pass: Pass, anew:
             screen.show(&moment, &view, pass);
         }
     }
-    let columns = if logs.is_visible() { logs.picture.columns } else { stage.picture.columns };
+    let columns = if log_screen.is_visible() { log_screen.picture.columns } else { cluster_screen.picture.columns };
     page.columns.set_if_new(columns);
-    if page.menu.get_untracked() || playback.is_lesson() {
-        let seating = &stage.picture.seating;
-        let resting = seating.servers.iter().filter(|_| !stage.is_sliding());
+    if page.is_menu_open.get_untracked() || playback.is_lesson() {
+        let seating = &cluster_screen.picture.seating;
+        let resting = seating.servers.iter().filter(|_| !cluster_screen.is_sliding());
         page.seats.set_if_new(resting.map(|seat| seating.body(seat)).collect());
     }
     if playback.level().is_some() || playback.is_by_hand() {
-        let rows = if view.is_board { stage.picture.seating.board_rows() } else { Vec::new() };
+        let rows = if view.is_board { cluster_screen.picture.seating.board_rows() } else { Vec::new() };
         page.state::<BoardState>().rows.set_if_new(rows);
     }
-    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &stage.picture) });
-    if stage.is_visible() && (anew || pass.has_servers) {
-        names::name_controls(&mut model.painter, &moment, &stage.picture);
+    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &cluster_screen.picture) });
+    if cluster_screen.is_visible() && (anew || pass.has_servers) {
+        names::name_controls(&mut model.painter, &moment, &cluster_screen.picture);
     }
     if anew {
         names::write(&mut model.painter, page, &moment, columns, !playback.playing);
@@ -90,21 +92,21 @@ fn keep_forms(moment: &mut Moment<'_>, telling: &mut Vec<u64>, is_playing: bool)
 /// Returns the parts of the picture that the page shows now.
 fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
-    // A figure with rows is as calm as a lesson.
-    let has_tools = layout == Layout::Tools && !(page.embed && untrack(|| page.arrangement()) == Arrangement::Rows);
-    let knower = page.lens.with_untracked(|lens| match lens {
-        Some(Lens::Knowledge(id)) => Some(*id),
+    // An embed with rows is as calm as a lesson.
+    let has_tools = layout == Layout::Tools && !(page.is_embed && untrack(|| page.arrangement()) == Arrangement::Rows);
+    let knower = page.highlight.with_untracked(|highlight| match highlight {
+        Some(Highlight::Knowledge(id)) => Some(*id),
         _ => None,
     });
-    view.has_key = page.figure.shows(Part::Legend) || page.figure.shows(Part::Logs);
+    view.has_key = page.embed_options.shows(Part::Legend) || page.embed_options.shows(Part::Logs);
     view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
     view.has_facts =
-        !page.has_open_question(playback) && !page.figure.exam && knower.is_none() && !playback.is_won_level();
+        !page.has_open_question(playback) && !page.embed_options.exam && knower.is_none() && !playback.is_won_level();
     view.has_progress =
         (has_tools || playback.is_by_hand()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
     (view.is_whiteboard, view.deciding) = (playback.is_by_hand(), page.state::<BoardState>().deciding.get_untracked());
-    view.has_idle_clients = has_tools && !page.embed || playback.is_staged();
-    if has_tools && !page.embed && !playback.is_by_hand() {
+    view.has_idle_clients = has_tools && !page.is_embed || playback.is_staged();
+    if has_tools && !page.is_embed && !playback.is_by_hand() {
         view.extent.expect_requests(playback.world());
     }
     view.has_wide_lane = !playback.is_staged();
@@ -124,28 +126,28 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
 }
 
 /// Returns the links that are drawn although they may be empty: the selected one, the one under the pointer, and those
-/// of highlighted messages that have ended.
-fn links(highlight: &Highlight, chosen: Option<Chosen>, pointed: Option<(ServerId, ServerId)>) -> Vec<(Place, Place)> {
+/// of emphasized messages that have ended.
+fn links(emphasis: &Emphasis, chosen: Option<Selection>, pointed: Option<(ServerId, ServerId)>) -> Vec<(Place, Place)> {
     let chosen = match chosen {
-        Some(Chosen::Link(a, b)) => Some((a, b)),
+        Some(Selection::Link(a, b)) => Some((a, b)),
         _ => None,
     };
     let mut links = Vec::new();
     links.extend(chosen.into_iter().chain(pointed).map(|(a, b)| (Place::Server(a), Place::Server(b))));
-    if !matches!(highlight.fact, Some(Fact::Entry(_) | Fact::Client(_))) {
-        links.extend(highlight.ended_messages.iter().map(|message| (message.trip.from, message.trip.to)));
+    if !matches!(emphasis.fact, Some(Fact::Entry(_) | Fact::Client(_))) {
+        links.extend(emphasis.ended_messages.iter().map(|message| (message.trip.from, message.trip.to)));
     }
     links
 }
 
 /// Returns the words beside the selected message and the one under the pointer.
-fn message_notes(playback: &Playback, chosen: Option<Chosen>, focus: Option<Fact>) -> Vec<(u64, String)> {
-    let is_noted = |id: u64| chosen == Some(Chosen::Message(id)) || focus == Some(Fact::Message(id));
-    if chosen.and_then(Chosen::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
+fn message_notes(playback: &Playback, chosen: Option<Selection>, focus: Option<Fact>) -> Vec<(u64, String)> {
+    let is_noted = |id: u64| chosen == Some(Selection::Message(id)) || focus == Some(Fact::Message(id));
+    if chosen.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
         return Vec::new();
     }
     let flights = playback.world().flights().into_iter().filter(|flight| is_noted(flight.id));
-    flights.map(|flight| (flight.id, t(words::label(flight)))).collect()
+    flights.map(|flight| (flight.id, t(texts::label(flight)))).collect()
 }
 
 /// Returns the messages that keyboard and pointer can select while time is paused.

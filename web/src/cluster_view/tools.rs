@@ -1,10 +1,10 @@
-//! The row under the picture with all tools: the arrangement, the wall, the logs and the lenses.
+//! The row under the picture with all tools: the arrangement, the wall, the logs and the highlights.
 
 use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
 
 use super::log_tools::LogTools;
-use super::text as words;
+use super::text as texts;
 use crate::dom::flow::When;
 use crate::dom::icons::HandIcon;
 use crate::state::app_state::use_page;
@@ -12,10 +12,10 @@ use crate::state::keymap::Command;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The tools of the picture. `ask` creates the button with the question about the selected entry, and `lenses` is the
-/// label of the button for the lenses.
+/// The tools of the picture. `ask` creates the button with the question about the selected entry, and `highlights` is the
+/// label of the button for the highlights.
 #[component]
-pub fn PictureTools(#[prop(into)] ask: ViewFn, lenses: &'static str) -> impl IntoView {
+pub fn PictureTools(#[prop(into)] ask: ViewFn, highlights: &'static str) -> impl IntoView {
     let page = use_page();
     let choice = move |arrangement, name: &'static str| {
         view! {
@@ -30,25 +30,25 @@ pub fn PictureTools(#[prop(into)] ask: ViewFn, lenses: &'static str) -> impl Int
     };
     view! {
         <div class="picture-tools">
-            <div class="arrangements" role="group" aria-label=t(words::ARRANGEMENT)>
-                {choice(Arrangement::Ring, words::RING)}
-                {choice(Arrangement::Rows, words::ROWS)}
+            <div class="arrangements" role="group" aria-label=t(texts::ARRANGEMENT)>
+                {choice(Arrangement::Ring, texts::RING)}
+                {choice(Arrangement::Rows, texts::ROWS)}
             </div>
             <DrawWallButton />
             <When holds=move || page.arrangement() == Arrangement::Rows>
                 <LogTools ask=ask.clone() />
             </When>
             <span class="space" />
-            <span class="by-hand" hidden=move || !page.fixed_times.get() title=t(words::FIXED_TIMES_MEAN)>
+            <span class="by-hand" hidden=move || !page.fixed_times.get() title=t(texts::FIXED_TIMES_MEAN)>
                 <HandIcon />
-                <span>{t(words::FIXED_TIMES)}</span>
+                <span>{t(texts::FIXED_TIMES)}</span>
             </span>
             <button
                 class="small"
-                aria-pressed=move || page.lens.with(Option::is_some).to_string()
-                on:click=move |_| _ = page.command(Command::Lens)
+                aria-pressed=move || page.highlight.with(Option::is_some).to_string()
+                on:click=move |_| _ = page.command(Command::Highlight)
             >
-                {t(lenses)}
+                {t(highlights)}
             </button>
         </div>
     }
@@ -62,13 +62,13 @@ pub fn DrawWallButton() -> impl IntoView {
         <button
             class="small draw-wall"
             aria-pressed=move || page.is_drawing.get().to_string()
-            title=t(words::HOW_TO_DRAW)
+            title=t(texts::HOW_TO_DRAW)
             on:click=move |_| _ = page.dispatch(Task::DrawCut)
         >
             <svg aria-hidden="true" viewBox="0 0 18 10">
                 <path d="M1 2l4 6 4-6 4 6 4-6" />
             </svg>
-            {move || t(if page.is_drawing.get() { words::DRAW_NOW } else { words::DRAW_WALL })}
+            {move || t(if page.is_drawing.get() { texts::DRAW_NOW } else { texts::DRAW_WALL })}
         </button>
     }
 }

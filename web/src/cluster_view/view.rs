@@ -9,7 +9,7 @@ use raft_sim_scenario::text;
 
 use super::log_tools::LogTools;
 use super::menu::ActionMenu;
-use super::{text as words, wall_gesture};
+use super::{text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
@@ -21,7 +21,7 @@ use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
 use crate::state::activity::Layout;
-use crate::state::app_state::{Chosen, Model, PICTURE_SUMMARY, Page, Target, use_page};
+use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, Selection, Target, use_page};
 use crate::state::embed_options::Part;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -34,12 +34,12 @@ pub const NEAR_MESSAGE: f64 = 10.0;
 pub fn ClusterPicture(children: Children) -> impl IntoView {
     let page = use_page();
     let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
-    attach(page, frame, group, Access::Everything, |model| &mut model.stage);
+    attach(page, frame, group, Access::Everything, |model| &mut model.cluster_screen);
     // The picture shows these without a change of the run.
     react(move || {
         page.arrangement();
-        page.chosen.track();
-        page.menu.track();
+        page.selection.track();
+        page.is_menu_open.track();
         page.sentences.track();
         page.waits.track();
         page.lesson.track();
@@ -49,7 +49,8 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         t(page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))))
     };
     let is_level = page.layout.get_untracked() == Layout::Level;
-    let menu = move || page.menu.get().then(|| page.chosen.get())?.map(|chosen| view! { <ActionMenu chosen /> });
+    let menu =
+        move || page.is_menu_open.get().then(|| page.selection.get())?.map(|chosen| view! { <ActionMenu chosen /> });
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
             // A lesson and a level have their own buttons, and their own description of the picture.
@@ -78,9 +79,9 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
 pub fn LogsPicture(#[prop(into)] ask: ViewFn) -> impl IntoView {
     let page = use_page();
     let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
-    attach(page, frame, group, Access::Logs, |model| &mut model.logs);
+    attach(page, frame, group, Access::Logs, |model| &mut model.log_screen);
     view! {
-        <section class="logs" aria-label=t(words::LOGS)>
+        <section class="logs" aria-label=t(texts::LOGS)>
             <div class="logs-box" style=("--servers", move || server_count(page))>
                 <div class="picture-frame" node_ref=frame>
                     <svg class="logs-picture">
@@ -121,9 +122,9 @@ fn attach(
 }
 
 /// Returns the server that an event happened on.
-fn server_of(event: &Event) -> Option<Chosen> {
+fn server_of(event: &Event) -> Option<Selection> {
     match fact_of(&browser::closest(&browser::target(event)?, ".server")?)? {
-        Fact::Server(id) => Some(Chosen::Server(id)),
+        Fact::Server(id) => Some(Selection::Server(id)),
         _ => None,
     }
 }
@@ -132,11 +133,12 @@ fn server_of(event: &Event) -> Option<Chosen> {
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
     let at = point_in(&svg, event.client_x(), event.client_y());
-    let message = || page.with(|model| model.stage.picture.message_at(at, NEAR_MESSAGE)).map(Chosen::Message);
+    let message =
+        || page.with(|model| model.cluster_screen.picture.message_at(at, NEAR_MESSAGE)).map(Selection::Message);
     match server_of(event).or_else(message) {
         _ if wall_gesture::drawn(page) => {}
         Some(chosen) => open_menu(page, chosen, event),
-        None if event.type_() == "click" && !is_on_logs(event) => page.choose_nothing(),
+        None if event.type_() == "click" && !is_on_logs(event) => page.clear_selection(),
         None => {}
     }
 }
@@ -145,21 +147,26 @@ fn is_on_logs(event: &Event) -> bool {
     browser::target(event).is_some_and(|target| browser::closest(&target, ".matrix").is_some())
 }
 
-fn open_menu(page: Page, chosen: Chosen, event: &Event) {
+fn open_menu(page: Page, chosen: Selection, event: &Event) {
     event.stop_propagation();
     event.prevent_default();
-    page.choose(chosen, true);
+    page.select(chosen, true);
     browser::enter(".menu");
 }
 
 fn key(page: Page, event: &Event) {
     if let Some(server) = server_of(event) {
-        walk(page, server, &page.roster.get_untracked().0.into_iter().map(Chosen::Server).collect::<Vec<_>>(), event);
+        walk(
+            page,
+            server,
+            &page.roster.get_untracked().0.into_iter().map(Selection::Server).collect::<Vec<_>>(),
+            event,
+        );
     }
 }
 
 /// Lets Enter open the menu of a server or message. Up and down move to its neighbours among `all`.
-fn walk(page: Page, here: Chosen, all: &[Chosen], event: &Event) {
+fn walk(page: Page, here: Selection, all: &[Selection], event: &Event) {
     let turn = match browser::key(event).as_str() {
         "Enter" | " " => return open_menu(page, here, event),
         "ArrowDown" => 1,
@@ -170,7 +177,7 @@ fn walk(page: Page, here: Chosen, all: &[Chosen], event: &Event) {
     event.stop_propagation();
     let place = all.iter().position(|other| *other == here).unwrap_or(0);
     if let Some(next) = all.get((place + turn) % all.len().max(1)) {
-        page.choose(*next, false);
+        page.select(*next, false);
         next.focus();
     }
 }
@@ -181,7 +188,7 @@ fn MessageTargets() -> impl IntoView {
     let page = use_page();
     // The elements stay and get new attributes, so that a message keeps the focus when it is selected.
     let targets = move || {
-        let (all, chosen) = (page.targets.get(), page.chosen.get().and_then(Chosen::message));
+        let (all, chosen) = (page.targets.get(), page.selection.get().and_then(Selection::message));
         // Tab reaches one message, and the arrow keys reach the others.
         let reached = chosen.filter(|id| all.iter().any(|it| it.id == *id)).or(all.first().map(|first| first.id));
         let target = |Target { id, name, area }| {
@@ -206,12 +213,13 @@ fn MessageTargets() -> impl IntoView {
         all.into_iter().map(target).collect_view()
     };
     let message = |event: &Event| match fact_of(&browser::target(event)?)? {
-        Fact::Message(id) => Some(Chosen::Message(id)),
+        Fact::Message(id) => Some(Selection::Message(id)),
         _ => None,
     };
     let open = move |event: MouseEvent| message(&event).into_iter().for_each(|it| open_menu(page, it, &event));
     let key = move |event: leptos::web_sys::KeyboardEvent| {
-        let all: Vec<Chosen> = page.targets.with_untracked(|all| all.iter().map(|it| Chosen::Message(it.id)).collect());
+        let all: Vec<Selection> =
+            page.targets.with_untracked(|all| all.iter().map(|it| Selection::Message(it.id)).collect());
         message(&event).into_iter().for_each(|here| walk(page, here, &all, &event));
     };
     view! {
@@ -221,7 +229,7 @@ fn MessageTargets() -> impl IntoView {
     }
 }
 
-/// The title above a figure that has not started yet. A click on it or on the picture plays.
+/// The title above an embed that has not started yet. A click on it or on the picture plays.
 #[component]
 pub fn Poster() -> impl IntoView {
     let page = use_page();
@@ -235,7 +243,7 @@ pub fn Poster() -> impl IntoView {
             <span class="disc">
                 <PlayIcon />
             </span>
-            <b>{move || directed(if page.figure.shows(Part::Title) { t("Play") } else { authored(title()) })}</b>
+            <b>{move || directed(if page.embed_options.shows(Part::Title) { t("Play") } else { authored(title()) })}</b>
         </button>
     }
 }

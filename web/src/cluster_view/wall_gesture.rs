@@ -10,7 +10,7 @@ use raft_sim_picture::Arrangement;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who};
 
-use super::text as say;
+use super::text as texts;
 use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::geometry::{Point, draw, tenths};
@@ -62,19 +62,19 @@ pub fn begin(page: Page, picture: &Element, event: &PointerEvent) {
     let WallGesture { line, is_drawn } = page.state();
     is_drawn.set(false);
     let finger = event.pointer_type() == "touch";
-    if event.button() != 0 || page.embed || (finger && !page.is_drawing.get_untracked()) {
+    if event.button() != 0 || page.is_embed || (finger && !page.is_drawing.get_untracked()) {
         return;
     }
     let place = Place::of(picture);
     let at = place.point(event.client_x(), event.client_y());
-    if !finger && page.with(|model| model.stage.picture.message_at(at, 0.0).is_some()) {
+    if !finger && page.with(|model| model.cluster_screen.picture.message_at(at, 0.0).is_some()) {
         return;
     }
     line.replace(Some(DrawnLine { pointer: event.pointer_id(), picture: place, points: vec![at] }));
 }
 
 /// Continues the line. Returns false if there is none.
-pub fn go_on(page: Page, event: &PointerEvent) -> bool {
+pub fn advance(page: Page, event: &PointerEvent) -> bool {
     let WallGesture { line, is_drawn } = page.state();
     let mut line = line.borrow_mut();
     let ours = line.as_mut().filter(|line| line.pointer == event.pointer_id());
@@ -124,7 +124,7 @@ pub fn forget(page: Page) -> bool {
 /// Returns the links that a line cuts in the present picture.
 fn effect(page: Page, line: &[Point]) -> Cutting {
     page.with(|model| {
-        let seating = &model.stage.picture.seating;
+        let seating = &model.cluster_screen.picture.seating;
         let line = if seating.arrangement == Arrangement::Ring { line.to_vec() } else { levelled(line, seating.width) };
         cutting(&places(seating), &line)
     })
@@ -168,15 +168,15 @@ fn paint(page: Page) {
     let said = match effect(page, &points) {
         Cutting::Nothing => String::new(),
         Cutting::Groups(groups) => partition::names(&groups),
-        Cutting::Links(links) => say::links(&links),
+        Cutting::Links(links) => texts::links(&links),
     };
     page.update(|model| {
         model.painter.draw_above(".picture", "stroke", d);
-        tell(&mut model.painter, model.stage.picture.seating.width, said, points.last().copied());
+        draw_hint(&mut model.painter, model.cluster_screen.picture.seating.width, said, points.last().copied());
     });
 }
 
-fn tell(painter: &mut Painter, width: f64, said: String, at: Option<Point>) {
+fn draw_hint(painter: &mut Painter, width: f64, said: String, at: Option<Point>) {
     const ID: &str = "stroke-words";
     if !said.is_empty() {
         overlay("text", ".picture", ID);

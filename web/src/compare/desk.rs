@@ -13,7 +13,7 @@ use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
 use super::modes::Setup;
-use super::text as says;
+use super::text as texts;
 use super::with_raft::{States, for_raft};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
@@ -105,22 +105,22 @@ impl Compared {
                     let setup = Setup::of(workload);
                     let all: Vec<_> = setup.scenarios().into_iter().map(Arc::new).collect();
                     (start, third) = (setup.start, Some(all[2].clone()));
-                    ([0, 1].map(says::mode), [all[0].clone(), all[1].clone()], start + FIRST_LOOK)
+                    ([0, 1].map(texts::mode), [all[0].clone(), all[1].clone()], start + FIRST_LOOK)
                 }
                 Pairing::Branch(n) => {
-                    let other = playback.branches().get(n).ok_or(says::GONE)?;
-                    let names = [says::THIS.into(), branch_name(page, n)];
+                    let other = playback.branches().get(n).ok_or(texts::GONE)?;
+                    let names = [texts::THIS.into(), branch_name(page, n)];
                     (names, [here.clone(), other.scenario.clone()], other.end.max(playback.end()))
                 }
-                Pairing::Raft if !here.programs.are_needed() => return Err(says::NO_PROGRAM.into()),
+                Pairing::Raft if !here.programs.are_needed() => return Err(texts::NO_PROGRAM.into()),
                 Pairing::Raft => {
                     let raft = for_raft(here, playback.end());
-                    (says::PROGRAM.map(Text::from), [here.clone(), Arc::new(raft)], playback.end())
+                    (texts::PROGRAM.map(Text::from), [here.clone(), Arc::new(raft)], playback.end())
                 }
                 Pairing::Contrast(contrast) => {
-                    let mut both = contrast.adapted(here).map_err(|error| says::no_sense(error.text()))?;
+                    let mut both = contrast.adapted(here).map_err(|error| texts::no_sense(error.text()))?;
                     impossible = both.each_mut().map(|(_, words)| std::mem::take(words));
-                    let names = [0, 1].map(|side| says::side(contrast, side));
+                    let names = [0, 1].map(|side| texts::side(contrast, side));
                     (names, both.map(|(scenario, _)| Arc::new(scenario)), playback.end().max(FIRST_LOOK))
                 }
             };
@@ -185,7 +185,7 @@ pub fn branch_name(page: Page, n: usize) -> Text {
     page.read(|playback| {
         let Some(branch) = playback.branches().get(n) else { return Text::default() };
         let name = if branch.name.is_empty() { playback.first_difference(branch) } else { branch.name.clone() };
-        says::branch(&name)
+        texts::branch(&name)
     })
 }
 

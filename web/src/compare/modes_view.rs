@@ -9,7 +9,7 @@ use super::desk::{Compared, Desk, Pairing};
 use super::modes::{self, Setup, WORKLOADS};
 use super::run_difference::shown;
 use super::side_by_side::RunPicture;
-use super::text as says;
+use super::text as texts;
 use crate::text::language::t;
 
 /// The buttons for the workloads, with the description of the chosen one.
@@ -28,7 +28,7 @@ pub fn WorkloadChoice(desk: Desk) -> impl IntoView {
         }
     };
     view! {
-        <div class="workloads" role="group" aria-label=t(says::LOAD)>
+        <div class="workloads" role="group" aria-label=t(texts::LOAD)>
             {WORKLOADS.map(button).collect_view()}
             <p>{move || t(chosen().map_or("", |workload| Setup::of(workload).about))}</p>
         </div>
@@ -43,7 +43,7 @@ pub fn ModePanes(desk: Desk) -> impl IntoView {
 
 #[component]
 fn ModePane(desk: Desk, side: usize) -> impl IntoView {
-    let name = t(says::mode(side));
+    let name = t(texts::mode(side));
     let number = move |title: &'static str, value: fn(&Compared, usize) -> String| {
         let value = move || desk.read(|compared| value(compared, side));
         view! {
@@ -56,10 +56,10 @@ fn ModePane(desk: Desk, side: usize) -> impl IntoView {
     view! {
         <section aria-label=name.clone()>
             <h3>{name.clone()}</h3>
-            <p>{t(says::MODE_ABOUT[side])}</p>
+            <p>{t(texts::MODE_ABOUT[side])}</p>
             <dl>
-                {number(says::measure(Measure::Rate), throughput)} {number(says::measure(Measure::CommitHalf), latency)}
-                {number(says::UNACKNOWLEDGED, window)}
+                {number(texts::measure(Measure::Rate), throughput)} {number(texts::measure(Measure::CommitHalf), latency)}
+                {number(texts::UNACKNOWLEDGED, window)}
             </dl>
             <RunPicture desk side arrangement=Arrangement::Ring />
             <RunPicture desk side arrangement=Arrangement::Logs />

@@ -14,7 +14,7 @@ use raft_sim_scenario::text::Text;
 use super::desk::Desk;
 use super::protocols::{Many, SEEDS};
 use super::side_by_side::{VersusRow, VersusTable};
-use super::text as says;
+use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::state::app_state::use_page;
@@ -40,24 +40,24 @@ pub fn ProtocolNumbers(desk: Desk) -> impl IntoView {
         desk.read(|compared| compared.worlds().map(of)).unwrap_or_default()
     };
     let adapted = move |side: usize| {
-        desk.read(|compared| says::adapted(&compared.names[side], &compared.impossible[side])).unwrap_or_default()
+        desk.read(|compared| texts::adapted(&compared.names[side], &compared.impossible[side])).unwrap_or_default()
     };
     let halted = move |side: usize| {
         let said = desk.read(|compared| {
             let run = compared.sides[side].run();
             let failure = run.failures().last().filter(|_| run.is_halted())?;
-            Some(says::halted(&compared.names[side], &failure.text))
+            Some(texts::halted(&compared.names[side], &failure.text))
         });
         said.flatten().unwrap_or_default()
     };
     view! {
         <div>
-            <VersusTable desk title=says::NUMBERS>
+            <VersusTable desk title=texts::NUMBERS>
                 {OF_PROTOCOLS.iter().map(row).collect_view()}
                 <VersusRow title=NEXT_COMMIT.1 unit=unit(NEXT_COMMIT.2) values=until_commit />
             </VersusTable>
             <p>
-                <small>{t(says::PROTOCOLS_DIFFER)}</small>
+                <small>{t(texts::PROTOCOLS_DIFFER)}</small>
             </p>
             <p class="warm">{move || t(adapted(0))}</p>
             <p class="warm">{move || t(adapted(1))}</p>
@@ -79,7 +79,7 @@ fn OpenRunButton(desk: Desk, side: usize) -> impl IntoView {
         }
         page.leave_dialog(move || page.load_variant(scenario, Time::ZERO, true));
     };
-    let words = move || desk.read(|compared| says::open(&compared.names[side])).unwrap_or_default();
+    let words = move || desk.read(|compared| texts::open(&compared.names[side])).unwrap_or_default();
     view! { <button on:click=open>{move || t(words())}</button> }
 }
 
@@ -97,30 +97,30 @@ fn ManySeeds(desk: Desk) -> impl IntoView {
         let Some(new) = new.flatten() else { return };
         let work = Rc::downgrade(&new.0);
         runs.set(Some(new));
-        go_on(work, done);
+        advance(work, done);
     };
     let results = move || {
         let (many, until) = runs.get().filter(|_| done.get() == SEEDS)?;
         let many = many.borrow();
         let measures = OF_PROTOCOLS.iter().map(|measure| (measure.title, measure.unit, many.spread(measure)));
         let rows = measures.chain([(NEXT_COMMIT.1, NEXT_COMMIT.2, many.next_commit())]).flat_map(|(name, of, both)| {
-            [says::median(name), "p99".into()].into_iter().zip(0..).map(move |(title, place): (Text, usize)| {
+            [texts::median(name), "p99".into()].into_iter().zip(0..).map(move |(title, place): (Text, usize)| {
                 view! { <VersusRow title unit=unit(of) values=move || both.map(|side| Some(side?[place])) /> }
             })
         });
         let rows = rows.collect_view();
         Some(view! {
             <div>
-                <VersusTable desk title=says::MANY>
+                <VersusTable desk title=texts::MANY>
                     {rows}
                 </VersusTable>
-                <p role="status">{t(says::counted(until, many.troubled()))}</p>
+                <p role="status">{t(texts::counted(until, many.troubled()))}</p>
             </div>
         })
     };
     let words = move || match done.get() {
-        0 | SEEDS => says::RUN_MANY.into(),
-        done => says::running(done),
+        0 | SEEDS => texts::RUN_MANY.into(),
+        done => texts::running(done),
     };
     view! {
         <div class="compare-both">
@@ -134,12 +134,12 @@ fn ManySeeds(desk: Desk) -> impl IntoView {
     }
 }
 
-fn go_on(work: Weak<RefCell<Many>>, done: RwSignal<u64>) {
+fn advance(work: Weak<RefCell<Many>>, done: RwSignal<u64>) {
     let Some(many) = work.upgrade() else { return };
     let is_over = scheduler::work(|| many.borrow_mut().go(EVENTS), |is_over| !is_over);
     let count = many.borrow().done();
     done.set(count as u64);
     if !is_over {
-        scheduler::soon(move || go_on(work, done));
+        scheduler::soon(move || advance(work, done));
     }
 }

@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 
 use super::desk::{Compared, Desk};
 use super::run_difference;
-use super::text as says;
+use super::text as texts;
 use super::with_raft::{States, is_reported};
 use crate::dom::charts::Spark;
 use crate::dom::flow::Anew;
@@ -33,7 +33,7 @@ const AROUND: f64 = 72.0;
 const RING: f64 = 240.0;
 
 /// The most differences between the servers in a list.
-const MOST_FOUND: usize = 3;
+const MAX_FOUND: usize = 3;
 
 /// The first difference between the runs. A screen reader announces it once, and not at every moment.
 #[component]
@@ -44,16 +44,16 @@ pub fn FirstDivergence(desk: Desk) -> impl IntoView {
                 return of_states(names, states);
             }
             let Some(divergence) = pair.divergence() else {
-                return (says::same(pair.same(), common::moment(pair.now())), Vec::new());
+                return (texts::same(pair.same(), common::moment(pair.now())), Vec::new());
             };
             if is_in_setup(divergence, &Labelled::new(pair.runs()[0].scenario().clone(), labels.clone())) {
                 return (IN_SETUP.into(), Vec::new());
             }
             let first = names.iter().zip(&divergence.first).map(|(name, record)| {
-                let words = record.as_ref().map_or_else(|| says::SILENT.into(), |record| line(record).text);
+                let words = record.as_ref().map_or_else(|| texts::SILENT.into(), |record| line(record).text);
                 (name.clone(), words)
             });
-            (says::parts(divergence.same, common::moment(divergence.at)), first.collect())
+            (texts::parts(divergence.same, common::moment(divergence.at)), first.collect())
         })
     });
     let item = |(name, words): (Text, Text)| {
@@ -84,14 +84,14 @@ pub fn FirstDivergence(desk: Desk) -> impl IntoView {
 /// Returns the first differences between the servers of two implementations.
 fn of_states(names: &[Text; 2], States { until, found, .. }: &States) -> (Text, Vec<(Text, Text)>) {
     if found.is_empty() {
-        return (says::same_servers(common::moment(*until)), Vec::new());
+        return (texts::same_servers(common::moment(*until)), Vec::new());
     }
-    let said = found.iter().take(MOST_FOUND).map(|difference| {
+    let said = found.iter().take(MAX_FOUND).map(|difference| {
         let [first, second] = &difference.values;
-        let name = format!("{} {}", t(says::owner(difference.of)), t(says::aspect(difference.aspect)));
-        (Text::verbatim(name), says::both(names, first, second))
+        let name = format!("{} {}", t(texts::owner(difference.of)), t(texts::aspect(difference.aspect)));
+        (Text::verbatim(name), texts::both(names, first, second))
     });
-    (says::servers_part(common::moment(*until)), said.collect())
+    (texts::servers_part(common::moment(*until)), said.collect())
 }
 
 /// The metrics of both runs and their differences.
@@ -102,10 +102,10 @@ pub fn BothMetrics(desk: Desk) -> impl IntoView {
         let of =
             move |world: &World| measure.of(world).filter(|_| measure != Measure::Rate || world.now() > Time::ZERO);
         let values = move || desk.read(|compared| compared.worlds().map(of)).unwrap_or_default();
-        view! { <VersusRow title=says::measure(measure) unit=measure.unit() values /> }
+        view! { <VersusRow title=texts::measure(measure) unit=measure.unit() values /> }
     };
     view! {
-        <VersusTable desk title=says::NUMBERS>
+        <VersusTable desk title=texts::NUMBERS>
             {Measure::ALL.map(row).collect_view()}
         </VersusTable>
     }
@@ -123,7 +123,7 @@ pub fn VersusTable(desk: Desk, title: &'static str, children: Children) -> impl 
                         <td />
                         <th scope="col">{move || t(name(0))}</th>
                         <th scope="col">{move || t(name(1))}</th>
-                        <th scope="col">{t(says::DIFFERENCE)}</th>
+                        <th scope="col">{t(texts::DIFFERENCE)}</th>
                     </tr>
                 </thead>
                 <tbody>{children()}</tbody>
@@ -195,7 +195,7 @@ pub fn Differences(desk: Desk) -> impl IntoView {
     let listed = move || {
         let (names, found) = found.get()?;
         Some(view! {
-            <TitledTable title=says::DIFFERENCES>
+            <TitledTable title=texts::DIFFERENCES>
                 <DifferenceTable names found />
             </TitledTable>
         })
@@ -244,7 +244,7 @@ fn draw(compared: &Compared, side: usize, arrangement: Arrangement, width: f64, 
     let ids: Vec<_> = moment.servers.iter().map(|server| server.id).collect();
     let found = (arrangement == Arrangement::Rows).then(|| found(compared)).flatten().unwrap_or_default();
     let differing = ids.iter().filter(|id| found.iter().any(|found| found.of == Some(Owner::Server(**id))));
-    let notes: Vec<_> = differing.map(|id| (*id, translated(says::DIFFERS.into()))).collect();
+    let notes: Vec<_> = differing.map(|id| (*id, translated(texts::DIFFERS.into()))).collect();
     let height = match arrangement {
         Arrangement::Ring => RING,
         Arrangement::Logs => 0.0,
@@ -282,7 +282,7 @@ fn TitledTable(title: &'static str, children: Children) -> impl IntoView {
 #[component]
 fn DifferenceTable(names: [Text; 2], found: Vec<Difference>) -> impl IntoView {
     if found.is_empty() {
-        return view! { <p>{t(says::NONE)}</p> }.into_any();
+        return view! { <p>{t(texts::NONE)}</p> }.into_any();
     }
     let row = |Difference { of, aspect, values }| {
         // Only a verbatim `S1` gets the name of its server.
@@ -290,7 +290,7 @@ fn DifferenceTable(names: [Text; 2], found: Vec<Difference>) -> impl IntoView {
         let values = values.map(|value| if is_server { Text::verbatim(value) } else { Text::from(value) });
         view! {
             <tr>
-                <th scope="row">{t(says::owner(of))} " " {t(says::aspect(aspect))}</th>
+                <th scope="row">{t(texts::owner(of))} " " {t(texts::aspect(aspect))}</th>
                 {values.map(|value| view! { <td>{t(value)}</td> }).collect_view()}
             </tr>
         }

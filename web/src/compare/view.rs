@@ -15,7 +15,7 @@ use super::desk::{Desk, Pairing, branch_name};
 use super::modes_view::{ModePanes, WorkloadChoice};
 use super::protocols_view::ProtocolNumbers;
 use super::side_by_side::{BothClusters, BothMetrics, Differences, FirstDivergence};
-use super::text as says;
+use super::text as texts;
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::events::on_number;
@@ -98,7 +98,7 @@ pub fn CompareDialog() -> impl IntoView {
     let desk = Desk::new(page, choice);
     if let Pairing::Modes(_) = choice {
         return view! {
-            <Modal title=says::MODES>
+            <Modal title=texts::MODES>
                 <div class="compare">
                     <WorkloadChoice desk />
                     <CommonClock desk />
@@ -109,7 +109,7 @@ pub fn CompareDialog() -> impl IntoView {
         .into_any();
     }
     view! {
-        <Modal title=says::TITLE>
+        <Modal title=texts::TITLE>
             <div class="compare">
                 <div class="compare-sides">
                     <PairingChoice desk />
@@ -159,8 +159,8 @@ fn BothRuns(desk: Desk) -> impl IntoView {
 fn PairingChoice(desk: Desk) -> impl IntoView {
     let page = use_page();
     let branches = (0..page.branches.get_untracked()).map(|n| (n.to_string(), branch_name(page, n))).collect();
-    let knobs = Knob::all().map(|knob| (knob.word().to_owned(), says::knob(knob).into())).collect();
-    let raft = page.scenario().programs.are_needed().then(|| (RAFT.to_owned(), says::RAFT.into()));
+    let knobs = Knob::all().map(|knob| (knob.word().to_owned(), texts::knob(knob).into())).collect();
+    let raft = page.scenario().programs.are_needed().then(|| (RAFT.to_owned(), texts::RAFT.into()));
     let here = match desk.choice.get_untracked() {
         Pairing::Branch(n) => n.to_string(),
         Pairing::Raft | Pairing::Modes(_) => RAFT.to_owned(),
@@ -191,10 +191,10 @@ fn PairingChoice(desk: Desk) -> impl IntoView {
     };
     view! {
         <label>
-            {t(says::WHAT)} " " <select id="compare-what" on:change=pick>
-                {group(says::OWN, raft.into_iter().collect())}
-                {group(says::BRANCHES, branches)}
-                {group(says::PROTOCOLS, knobs)}
+            {t(texts::WHAT)} " " <select id="compare-what" on:change=pick>
+                {group(texts::OWN, raft.into_iter().collect())}
+                {group(texts::BRANCHES, branches)}
+                {group(texts::PROTOCOLS, knobs)}
             </select>
         </label>
     }
@@ -217,16 +217,16 @@ fn ContrastChoices(desk: Desk) -> impl IntoView {
         let values = move || {
             let (now, knob) = (untrack(contrast)?.sides[side], knob.get()?);
             let choice =
-                |n: usize| view! { <Choice value=n.to_string() name=says::value(knob, n) is_chosen=n == now /> };
+                |n: usize| view! { <Choice value=n.to_string() name=texts::value(knob, n) is_chosen=n == now /> };
             Some(
                 view! { <select on:change=on_number(pick)>{(0..knob.values().len()).map(choice).collect_view()}</select> },
             )
         };
-        view! { <label>{t(says::SIDES[side])} " " <Anew view=values /></label> }
+        view! { <label>{t(texts::SIDES[side])} " " <Anew view=values /></label> }
     };
     let load = move |rate: Option<u32>| {
         let is_chosen = untrack(contrast).is_some_and(|contrast| contrast.load == rate);
-        view! { <Choice value=rate.map_or(String::new(), |rate| rate.to_string()) name=says::load(rate) is_chosen /> }
+        view! { <Choice value=rate.map_or(String::new(), |rate| rate.to_string()) name=texts::load(rate) is_chosen /> }
     };
     let pick = move |event: Event| {
         let rate = event_target_value(&event).parse().ok();
@@ -238,7 +238,7 @@ fn ContrastChoices(desk: Desk) -> impl IntoView {
     view! {
         <div class="compare-sides">
             {side(0)} {side(1)}
-            <label>{t(says::LOAD)} " " <select on:change=pick>{loads.map(load).collect_view()}</select></label>
+            <label>{t(texts::LOAD)} " " <select on:change=pick>{loads.map(load).collect_view()}</select></label>
         </div>
     }
 }
@@ -272,10 +272,10 @@ fn CommonClock(desk: Desk) -> impl IntoView {
     view! {
         <div class="compare-time">
             <button class="primary" on:click=move |_| desk.toggle()>
-                {move || t(if desk.playing.get() { says::PAUSE } else { says::PLAY })}
+                {move || t(if desk.playing.get() { texts::PAUSE } else { texts::PLAY })}
             </button>
             <label>
-                <span class="unseen">{t(says::PACE)}</span>
+                <span class="unseen">{t(texts::PACE)}</span>
                 <select on:change=pick>{Pace::ALL.map(pace).collect_view()}</select>
             </label>
             <input
@@ -283,7 +283,7 @@ fn CommonClock(desk: Desk) -> impl IntoView {
                 type="range"
                 min=move || millis(desk.read(|compared| compared.start).unwrap_or_default())
                 step="5"
-                aria-label=t(says::CLOCK)
+                aria-label=t(texts::CLOCK)
                 max=move || millis(end())
                 aria-valuetext=move || verbatim(common::moment(at()))
                 prop:value=move || millis(at())
@@ -291,9 +291,9 @@ fn CommonClock(desk: Desk) -> impl IntoView {
             />
             <span class="mono">{move || verbatim(common::moment(at()))}</span>
             <button hidden=matches!(desk.choice.get_untracked(), Pairing::Modes(_)) on:click=divergence>
-                {t(says::TO_DIFFERENCE)}
+                {t(texts::TO_DIFFERENCE)}
             </button>
-            <button on:click=move |_| desk.seek(untrack(end))>{t(says::TO_END)}</button>
+            <button on:click=move |_| desk.seek(untrack(end))>{t(texts::TO_END)}</button>
         </div>
     }
 }
@@ -311,7 +311,7 @@ fn ComparisonLink(desk: Desk) -> impl IntoView {
         let fragment = Route { view, ..Place::Scenario(page.labelled()).into() }.to_string();
         Some([browser::published(), fragment].concat())
     });
-    let field = |link: String| view! { <CopyField id="compare-link" name=says::LINK text=move || link.clone() /> };
+    let field = |link: String| view! { <CopyField id="compare-link" name=texts::LINK text=move || link.clone() /> };
     view! {
         <div>
             <Anew view=move || link.get().map(field) />

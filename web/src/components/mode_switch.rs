@@ -12,7 +12,7 @@ use crate::text::language::t;
 #[component]
 pub fn ModeSwitch() -> impl IntoView {
     let page = use_page();
-    let is_by_hand = page.layout.get_untracked() == Layout::Board;
+    let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
     let switch = move |_| {
         if is_by_hand {
             page.go_auto()

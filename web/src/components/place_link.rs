@@ -70,7 +70,7 @@ pub fn BackLink() -> impl IntoView {
 pub fn offers_story(page: Page) -> bool {
     page.version.track();
     let has_back = page.activity().sandbox().is_none_or(|it| it.back.is_some());
-    !has_back && matches!(page.layout.get(), Layout::Tools | Layout::Board) && page.can_tell()
+    !has_back && matches!(page.layout.get(), Layout::Tools | Layout::Whiteboard) && page.can_open_in_viewer()
 }
 
 /// The way from a run with stops to the viewer.
@@ -79,7 +79,7 @@ pub fn ReadButton(#[prop(default = "quiet read-story")] class: &'static str) -> 
     let page = use_page();
     view! {
         <When holds=move || offers_story(page)>
-            <button class=class title=t("Read from the start") on:click=move |_| page.tell_story(0)>
+            <button class=class title=t("Read from the start") on:click=move |_| page.open_in_viewer(0)>
                 <span>{t("Read from the start")}</span>
             </button>
         </When>
@@ -90,9 +90,10 @@ pub fn ReadButton(#[prop(default = "quiet read-story")] class: &'static str) -> 
 #[component]
 pub fn BackToStoryLink() -> impl IntoView {
     let page = use_page();
-    let has_story = move || page.activity().sandbox().and_then(|it| it.back.as_deref()).is_some_and(is_stop_of_story);
+    let is_in_viewer =
+        move || page.activity().sandbox().and_then(|it| it.back.as_deref()).is_some_and(is_stop_of_story);
     view! {
-        <When holds=has_story>
+        <When holds=is_in_viewer>
             <BackLink />
         </When>
     }

@@ -137,7 +137,7 @@ fn pieces(page: Page, said: &str) -> Vec<Piece> {
     pieces
 }
 
-/// Returns the classes of a word, and the fact that pointing at it highlights.
+/// Returns the classes of a word, and the fact that pointing at it emphasizes.
 fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
     let (kind, state, term, fact) = match look {
         Look::Server(id, term, role, condition) => {

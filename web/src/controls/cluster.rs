@@ -23,13 +23,13 @@ const OFFERED_NEWCOMERS: usize = 3;
 #[component]
 pub fn ClusterCard() -> impl IntoView {
     let page = use_page();
-    let is_board = page.layout.get_untracked() == Layout::Board;
+    let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
     view! {
         <PopoverCard popover=Popover::Cluster title="Cluster settings">
             <div class="doors-to-cards">
                 <PopoverButton popover=Popover::Voters>{t("Change voters …")}</PopoverButton>
                 <PopoverButton popover=Popover::Write>{t("Write or read …")}</PopoverButton>
-                {match is_board {
+                {match is_whiteboard {
                     true => {
                         view! { <PopoverButton popover=Popover::Partition>{t("Partition …")}</PopoverButton> }
                             .into_any()
@@ -39,11 +39,11 @@ pub fn ClusterCard() -> impl IntoView {
                     }
                 }}
                 <PopoverButton popover=Popover::Protocol>{t("Protocol …")}</PopoverButton>
-                <button aria-haspopup="dialog" hidden=is_board on:click=move |_| _ = page.dispatch(Task::CompareModes)>
+                <button aria-haspopup="dialog" hidden=is_whiteboard on:click=move |_| _ = page.dispatch(Task::CompareModes)>
                     {t("Compare replication modes")}
                 </button>
             </div>
-            {(page.figure.allows(Command::Scenarios) && !is_board).then(|| view! { <NewCluster /> })}
+            {(page.embed_options.allows(Command::Scenarios) && !is_whiteboard).then(|| view! { <NewCluster /> })}
         </PopoverCard>
     }
 }
@@ -79,7 +79,11 @@ fn NewCluster() -> impl IntoView {
 /// Restarts the scenario with a new seed. Real random numbers are used only here and for the random runs of a visitor.
 fn new_seed(page: Page) {
     let Ok(seed) = getrandom::u32() else {
-        return page.tell("No new random seed.", "The browser does not provide random numbers for this page.", "");
+        return page.show_error(
+            "No new random seed.",
+            "The browser does not provide random numbers for this page.",
+            "",
+        );
     };
     popover::close(page, Popover::Cluster);
     page.load_with_seed(page.scenario_for_seeds(), seed.into(), None);

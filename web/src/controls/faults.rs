@@ -7,7 +7,7 @@ use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Who, text};
 
-use super::text as say;
+use super::text as texts;
 use crate::components::popover::PopoverCard;
 use crate::components::range_fields::range_fields;
 use crate::dom::events::on_enter;
@@ -158,9 +158,9 @@ pub fn PartitionCard() -> impl IntoView {
             </div>
             <p>{move || t(words())}</p>
             <div class="row">
-                <button on:click=line>{t(say::DRAW)}</button>
+                <button on:click=line>{t(texts::DRAW)}</button>
             </div>
-            <p>{t(say::HOW_TO_DRAW)}</p>
+            <p>{t(texts::HOW_TO_DRAW)}</p>
             <div class="row">
                 <button class="primary" disabled=move || !ready() on:click=apply>
                     {t("Partition")}
@@ -231,14 +231,14 @@ pub fn NetworkCard() -> impl IntoView {
                 <label>
                     {t("A link carries ")}
                     <NumberField
-                        name=say::BANDWIDTH
+                        name=texts::BANDWIDTH
                         most=1_000_000
                         value=move || rate.get().into()
                         set=move |n| change(Change::Bandwidth(n as u32 * 1_000))
                     /> {t(common::RATE)}
                 </label>
             </div>
-            <p>{t(say::ONE_LINK)}</p>
+            <p>{t(texts::ONE_LINK)}</p>
         </PopoverCard>
     }
 }

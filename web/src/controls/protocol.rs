@@ -6,7 +6,7 @@ use raft_sim_scenario::Change;
 use raft_sim_scenario::settings::{Setting, TABLE, Takes};
 use raft_sim_scenario::text::Text;
 
-use super::text as say;
+use super::text as texts;
 use crate::components::popover::PopoverCard;
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
@@ -41,12 +41,12 @@ pub fn ProtocolCard() -> impl IntoView {
         <PopoverCard popover=Popover::Protocol title="Protocol settings (apply from now on)">
             <div class="row">
                 <button aria-haspopup="dialog" on:click=move |_| page.popover.set(Some(Popover::Timing))>
-                    {t(say::OPEN)}
+                    {t(texts::OPEN)}
                 </button>
             </div>
             {controls.collect_view()}
             <div class="row">
-                <button on:click=move |_| _ = page.dispatch(Task::CompareProtocols)>{t(say::OPEN_PROTOCOLS)}</button>
+                <button on:click=move |_| _ = page.dispatch(Task::CompareProtocols)>{t(texts::OPEN_PROTOCOLS)}</button>
                 <button on:click=move |_| {
                     _ = page.dispatch(Task::CompareWithPaxos);
                 }>{t("Raft beside Paxos …")}</button>
@@ -100,7 +100,7 @@ fn SettingSwitch(setting: &'static Setting, now: Memo<Option<Change>>, class: &'
         <div class="row unbroken">
             <label class="with-box">
                 <input type="checkbox" class=class prop:checked=move || setting.choice(1) == now.get() on:change=set />
-                {t(say::switch(setting))}
+                {t(texts::switch(setting))}
             </label>
             {(!setting.section.is_empty())
                 .then(|| view! { <span class="ref">{t(common::section(setting.section))}</span> })}

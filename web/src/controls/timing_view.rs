@@ -11,7 +11,7 @@ use raft_sim_engine::timeline::election_sampling::{Election, Elections};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, Scenario};
 
-use super::text as say;
+use super::text as texts;
 use super::timing;
 use super::timing::{BARS, Bar, Scale, Timing, Warning};
 use crate::components::popover::PopoverCard;
@@ -117,18 +117,18 @@ pub fn TimingCard() -> impl IntoView {
         (!all.is_empty()).then(|| view! { <TimingWarnings all /> })
     };
     view! {
-        <PopoverCard popover=Popover::Timing title=say::TITLE>
-            <RangeSlider name=say::TIMEOUT dial=timeout />
-            <RangeSlider name=say::LATENCY dial=latency />
+        <PopoverCard popover=Popover::Timing title=texts::TITLE>
+            <RangeSlider name=texts::TIMEOUT dial=timeout />
+            <RangeSlider name=texts::LATENCY dial=latency />
             <Anew view=warnings />
             <ElectionHistogram known open />
             <ElectionSummary known />
             <div class="row">
                 <button class="primary" disabled=same on:click=take>
-                    {move || t(if same() { say::IN_USE } else { say::USE })}
+                    {move || t(if same() { texts::IN_USE } else { texts::USE })}
                 </button>
             </div>
-            <p class="why">{t(say::ABOUT)}</p>
+            <p class="why">{t(texts::ABOUT)}</p>
         </PopoverCard>
     }
 }
@@ -161,14 +161,14 @@ fn RangeSlider(name: &'static str, dial: Dial) -> impl IntoView {
     let share = move |of: RwSignal<u64>| (of.get() * 1_000 / dial.reach.max(1)).to_string();
     let thumb = move |upper: bool| {
         let own = if upper { dial.high } else { dial.low };
-        let label = if upper { say::most(name) } else { say::least(name) };
+        let label = if upper { texts::most(name) } else { texts::least(name) };
         view! {
             <input
                 type="range"
                 min=dial.least.to_string()
                 max=dial.reach.to_string()
                 aria-label=t(label)
-                aria-valuetext=move || t(Text::verbatim(say::value(own.get())))
+                aria-valuetext=move || t(Text::verbatim(texts::value(own.get())))
                 prop:value=move || own.get().to_string()
                 on:input=on_number(move |to| dial.set(upper, to))
             />
@@ -178,7 +178,7 @@ fn RangeSlider(name: &'static str, dial: Dial) -> impl IntoView {
         <div class="dial" role="group" aria-label=t(name)>
             <div class="ends-of">
                 <b>{t(name)}</b>
-                <span>{move || t(say::range(dial.low.get(), dial.high.get()))}</span>
+                <span>{move || t(texts::range(dial.low.get(), dial.high.get()))}</span>
             </div>
             <div class="thumbs">
                 <span
@@ -201,7 +201,7 @@ fn TimingWarnings(all: Vec<Warning>) -> impl IntoView {
         view! {
             <li>
                 <span aria-hidden="true">"⚠ "</span>
-                <span>{t(say::warning(warning))}</span>
+                <span>{t(texts::warning(warning))}</span>
             </li>
         }
     };
@@ -213,7 +213,7 @@ fn TimingWarnings(all: Vec<Warning>) -> impl IntoView {
 fn ElectionHistogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + Copy + 'static) -> impl IntoView {
     let bar = move |place: usize| known.with(|known| known.as_ref().map(|known| (known.scale, known.bars[place])));
     let runs = move |place| bar(place).map_or(0, |(_, bar)| bar.runs);
-    let name = move |place| bar(place).map(|(scale, bar)| say::bar(scale, place, &bar)).unwrap_or_default();
+    let name = move |place| bar(place).map(|(scale, bar)| texts::bar(scale, place, &bar)).unwrap_or_default();
     let from = move |place| {
         let from = bar(place).map(|(scale, _)| length(scale.span(place).0)).unwrap_or_default();
         if place == BARS - 1 { format!("{from} …") } else { from }
@@ -221,7 +221,7 @@ fn ElectionHistogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + C
     let press = move |place| bar(place).and_then(|(_, bar)| bar.first).into_iter().for_each(open);
     view! {
         <div>
-            <Histogram bars=BARS label=|| say::BARS.into() runs name from open=press />
+            <Histogram bars=BARS label=|| texts::BARS.into() runs name from open=press />
         </div>
     }
 }
@@ -230,7 +230,7 @@ fn ElectionHistogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + C
 #[component]
 fn ElectionSummary(known: RwSignal<Option<Known>>) -> impl IntoView {
     let said = move |over: bool| {
-        known.with_some(|known| (known.over == over).then(|| say::summary(&known.summary))).unwrap_or_default()
+        known.with_some(|known| (known.over == over).then(|| texts::summary(&known.summary))).unwrap_or_default()
     };
     view! {
         <div class="counted">

@@ -5,11 +5,11 @@ use raft_core::{ServerId, compact};
 use raft_sim_classroom::lesson::PictureFault;
 use raft_sim_picture::geometry::Rect;
 
-use super::navigation::go_on;
+use super::navigation::advance;
 use crate::components::board::pixels;
 use crate::dom::flow::Each;
 use crate::state::app_state::{Page, use_page};
-use crate::state::lesson_text as words;
+use crate::state::lesson_text as texts;
 use crate::text::language::t;
 
 /// The height of the target for a wall, which a finger can hit.
@@ -36,9 +36,9 @@ pub fn FaultTargets() -> impl IntoView {
                 style:top=pixels(area.top)
                 style:width=pixels(area.width())
                 style:height=pixels(area.height())
-                on:click=move |_| go_on(page, None)
+                on:click=move |_| advance(page, None)
             >
-                <span>{t(words::fault(fault))}</span>
+                <span>{t(texts::fault(fault))}</span>
             </div>
         }
     };
@@ -50,7 +50,7 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
     let Some(lesson) = page.lesson.get().filter(|_| !page.playing.get()) else { return Vec::new() };
     let mut rows: Vec<(ServerId, Rect)> = page.roster.get().0.into_iter().zip(page.seats.get()).collect();
     compact::sort_by_key(&mut rows, |(_, body)| body.top as i32);
-    let (messages, width) = (page.targets.get(), page.with(|model| model.stage.picture.seating.width));
+    let (messages, width) = (page.targets.get(), page.with(|model| model.cluster_screen.picture.seating.width));
     let area = |fault: PictureFault| match fault {
         PictureFault::Crash(id) | PictureFault::Destroy(id) | PictureFault::Timeout(id) => {
             rows.iter().find(|(server, _)| *server == id).map(|(_, body)| body.grown(5.0))
@@ -59,7 +59,7 @@ fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
         // A wall runs between two neighbouring rows, and crosses the other links with theirs.
         PictureFault::Cut(a, b) | PictureFault::Heal(a, b) => {
             let pair = rows.windows(2).find(|pair| (pair[0].0, pair[1].0) == (a, b))?;
-            let wall = page.with(|model| model.stage.picture.seating.wall_above(b));
+            let wall = page.with(|model| model.cluster_screen.picture.seating.wall_above(b));
             let middle = wall.unwrap_or((pair[0].1.bottom + pair[1].1.top) / 2.0);
             // A line keeps clear of the clients, and the label of one cut link stays near it.
             let (body, is_one_link) = (pair[0].1, wall.is_none() && matches!(fault, PictureFault::Heal(..)));

@@ -8,7 +8,7 @@ use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::use_page;
 use crate::state::course::Course;
-use crate::state::{chapter_link, lesson_text as words};
+use crate::state::{chapter_link, lesson_text as texts};
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{authored, t};
 
@@ -19,27 +19,27 @@ pub fn FoundRules() -> impl IntoView {
     // The number of earlier rules, and the rule that the reader has chosen in the open chapter.
     let found = Memo::new(move |_| {
         page.lesson.with_some(|lesson| {
-            let number = lesson.number.filter(|number| *number <= Course::first().chapters())?;
+            let number = lesson.number.filter(|number| *number <= Course::first().chapter_count())?;
             let tried = lesson.detour.as_deref().map(|(_, detour)| detour.words.clone());
             let chosen =
                 || Some(lesson.script.detours().last()?.0).and_then(|choice| lesson.script.stops()[choice].switch());
             // Until the end, the right rule looks like a wrong one.
             let right = chosen().filter(|_| !lesson.is_at_end()).map(String::from);
-            let right = right.or_else(|| Some(Course::first().lesson(number)?.rule.clone()));
+            let right = right.or_else(|| Some(Course::first().chapter(number)?.rule.clone()));
             Some((number - 1, tried.or(right.filter(|_| lesson.has_rule()))))
         })
     });
     let list = move || {
         let ((count, new), course) = (found.get()?, Course::first());
         let start = course.part_of(count + 1)?.chapters.start;
-        let items = course.lessons[start..count]
+        let items = course.chapters[start..count]
             .iter()
             .map(|lesson| view! { <li>{authored(&lesson.rule)}</li> })
             .collect_view();
         Some(view! {
             <section class="found-rules" tabindex="0" aria-labelledby="found-rules">
-                <h2 id="found-rules">{t(words::RULES)}</h2>
-                {(count == start && new.is_none()).then(|| view! { <p>{t(words::NO_RULES)}</p> })}
+                <h2 id="found-rules">{t(texts::RULES)}</h2>
+                {(count == start && new.is_none()).then(|| view! { <p>{t(texts::NO_RULES)}</p> })}
                 <ol start=(start + 1)
                     .to_string()>{items} {new.map(|rule| view! { <li class="new">{authored(rule)}</li> })}</ol>
             </section>
@@ -58,8 +58,8 @@ pub fn FoundRules() -> impl IntoView {
 fn CourseSummary(number: usize) -> impl IntoView {
     let (page, course) = (use_page(), Course::first());
     let chapters = course.part_of(number).map(|part| part.chapters.clone()).unwrap_or_default();
-    let sources = if chapters.start == 0 { words::IN_PAPER } else { words::IN_THESIS };
-    let rows = course.lessons[chapters].iter().map(|lesson| {
+    let sources = if chapters.start == 0 { texts::IN_PAPER } else { texts::IN_THESIS };
+    let rows = course.chapters[chapters].iter().map(|lesson| {
         view! {
             <tr>
                 <th scope="row">{authored(&lesson.rule)}</th>
@@ -67,7 +67,7 @@ fn CourseSummary(number: usize) -> impl IntoView {
             </tr>
         }
     });
-    let extras = course.lessons.iter().zip(1..).skip(course.chapters()).map(|(lesson, number)| {
+    let extras = course.chapters.iter().zip(1..).skip(course.chapter_count()).map(|(lesson, number)| {
         view! { <button on:click=move |_| chapter_link::go(page, number)>{authored(&lesson.title)}</button> }
     });
     let tools = move || {
@@ -77,25 +77,25 @@ fn CourseSummary(number: usize) -> impl IntoView {
             </button>
             <button on:click=move |_| {
                 page.go(Overlay::Map);
-            }>{t(words::PLAY)}</button>
-            <button on:click=move |_| rule_course_view::go(page, 1)>{t(words::WRITE)}</button>
+            }>{t(texts::PLAY)}</button>
+            <button on:click=move |_| rule_course_view::go(page, 1)>{t(texts::WRITE)}</button>
         }
     };
     view! {
-        <section class="course-summary" tabindex="0" aria-label=t(words::RULES)>
+        <section class="course-summary" tabindex="0" aria-label=t(texts::RULES)>
             <table>
                 <thead>
                     <tr>
-                        <th scope="col">{t(words::RULES)}</th>
+                        <th scope="col">{t(texts::RULES)}</th>
                         <th scope="col">{t(sources)}</th>
                     </tr>
                 </thead>
                 <tbody>{rows.collect_view()}</tbody>
             </table>
-            <nav aria-label=t(words::WHAT_NEXT)>
-                <b>{t(words::WHAT_NEXT)}</b>
+            <nav aria-label=t(texts::WHAT_NEXT)>
+                <b>{t(texts::WHAT_NEXT)}</b>
                 {extras.collect_view()}
-                {(!page.embed).then(tools)}
+                {(!page.is_embed).then(tools)}
             </nav>
         </section>
     }

@@ -5,17 +5,17 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::lesson_link;
-use crate::state::course::{Course, Lesson, Part};
+use crate::state::course::{Chapter, Course, Part};
 use crate::state::lesson_files;
-use crate::state::lesson_text as words;
+use crate::state::lesson_text as texts;
 
 /// Adds a lesson of the course, from 1. Its links start with the address of the page.
 pub fn add_chapter(deck: &mut Deck, number: usize, page: &str) {
     let course = Course::first();
-    let Some(lesson) = course.lesson(number) else { return };
+    let Some(lesson) = course.chapter(number) else { return };
     // A test reads each lesson.
     let Ok(script) = lesson.script(&|name| lesson_files::text(name).map(String::from)) else { return };
-    let label = words::title(&course, number);
+    let label = texts::title(&course, number);
     deck.add_lesson(label, &script, &|place, _| [page, &lesson_link::address(&lesson.scenario, place)].concat());
     if !lesson.rule.is_empty() {
         let notes = Text::sentences([text!("This chapter leads to a rule."), source(&course, number)]);
@@ -27,11 +27,11 @@ pub fn add_chapter(deck: &mut Deck, number: usize, page: &str) {
 /// Adds a cover, the chapters of a part, and a slide with their rules.
 pub fn add_part(deck: &mut Deck, part: &Part, page: &str) {
     let course = Course::first();
-    let chapters = &course.lessons[part.chapters.clone()];
+    let chapters = &course.chapters[part.chapters.clone()];
     let (Some(first), Some(last)) = (chapters.first(), chapters.last()) else { return };
     let numbers = || part.chapters.clone().map(|index| index + 1);
-    let link = |lesson: &Lesson, stop| [page, &lesson_link::address(&lesson.scenario, stop)].concat();
-    let list = |line: fn(&Lesson) -> String| {
+    let link = |lesson: &Chapter, stop| [page, &lesson_link::address(&lesson.scenario, stop)].concat();
+    let list = |line: fn(&Chapter) -> String| {
         chapters.iter().zip(numbers()).map(|(lesson, n)| text!("{n}. {line}", n, line = line(lesson))).collect()
     };
     deck.add_text(
@@ -48,14 +48,14 @@ pub fn add_part(deck: &mut Deck, part: &Part, page: &str) {
 
 /// Returns the rule of a chapter with its source. Only part one quotes the paper.
 fn source(course: &Course, number: usize) -> Text {
-    let lesson = &course.lessons[number - 1];
+    let lesson = &course.chapters[number - 1];
     let words = lesson.paper.clone();
     let is_quote = course.part_of(number) == course.parts.first();
     let source = if is_quote { text!("In the paper: {words}", words) } else { words.into() };
     Text::sentences([lesson.rule.clone().into(), source])
 }
 
-fn stops(lesson: &Lesson) -> usize {
+fn stops(lesson: &Chapter) -> usize {
     lesson.script(&|name| lesson_files::text(name).map(String::from)).map_or(0, |script| script.stops().len())
 }
 
@@ -75,7 +75,7 @@ mod tests {
     fn check_lecture(course: &Course, part: &Part, third: &str, last: &str) {
         let mut deck = Deck::new(String::from);
         add_part(&mut deck, part, "https://example.org/");
-        assert_eq!(deck.slides().len(), course.lessons[part.chapters.clone()].iter().map(stops).sum::<usize>() + 2);
+        assert_eq!(deck.slides().len(), course.chapters[part.chapters.clone()].iter().map(stops).sum::<usize>() + 2);
         let links: Vec<&str> = deck.slides().iter().map(Slide::link).collect();
         assert_eq!(links[2], format!("https://example.org/#lesson={third}"));
         assert_eq!(links[links.len() - 1], format!("https://example.org/#lesson={last}"));

@@ -30,11 +30,11 @@ pub fn number(name: &str) -> Option<usize> {
 }
 
 /// Returns the scenario of the library that the link to an old lesson opens: if no lesson has replaced it, and in a
-/// figure without a stop.
-pub fn former_scenario(route: &Route, is_figure: bool) -> Option<&'static str> {
+/// embed without a stop.
+pub fn former_scenario(route: &Route, is_embed: bool) -> Option<&'static str> {
     let Place::Lesson(name) = &route.place else { return None };
     let old = FIRST_ORDER.into_iter().find(|old| *old == without_number(name))?;
-    (is_figure && route.stop.is_none() || number(old).is_none()).then_some(old)
+    (is_embed && route.stop.is_none() || number(old).is_none()).then_some(old)
 }
 
 /// Returns the address of a stop, from 0.

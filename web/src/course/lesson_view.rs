@@ -6,7 +6,7 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario::Quiz;
 use raft_sim_scenario::text::Text;
 
-use super::navigation::{go_back, go_on, try_rule};
+use super::navigation::{advance, go_back, try_rule};
 use super::text as course_text;
 use crate::components::place_link::PlaceLink;
 use crate::components::sentence::lead_while;
@@ -20,13 +20,13 @@ use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::course::Course;
-use crate::state::lesson_text as words;
+use crate::state::lesson_text as texts;
 use crate::state::open_lesson::OpenLesson;
 use crate::text::common;
 use crate::text::language::{authored, t};
 
 /// The id of the button that goes on.
-const GO_ON: &str = "lesson-go-on";
+const CONTINUE: &str = "lesson-go-on";
 
 /// The id of the group of answers, which takes the place of this button.
 const ANSWERS: &str = "lesson-answers";
@@ -36,14 +36,14 @@ const ANSWERS: &str = "lesson-answers";
 pub fn LessonStrip() -> impl IntoView {
     let page = use_page();
     // The layout of a lesson has the name in its header.
-    let has_head = page.embed || page.layout.get_untracked() != Layout::Lesson;
+    let has_head = page.is_embed || page.layout.get_untracked() != Layout::Lesson;
     // While the run moves, no stop is true of the picture.
     let stop = Memo::new(move |_| page.lesson.with_some(|it| Some(it.stop().clone())).filter(|_| !page.playing.get()));
     let is_asking = Memo::new(move |_| stop.with_some(|stop| stop.question.is_some() || !stop.options.is_empty()));
     react(move || {
         let is_asking = is_asking.get();
         page.lesson.track();
-        scheduler::soon(move || follow(page, if is_asking { ANSWERS } else { GO_ON }));
+        scheduler::soon(move || follow(page, if is_asking { ANSWERS } else { CONTINUE }));
     });
     view! {
         <section id="lesson" aria-labelledby="lesson-name">
@@ -68,7 +68,7 @@ pub fn LessonHead() -> impl IntoView {
         let of_course = page.lesson.with_some(|lesson| lesson.number.map(|_| lesson.title.clone()));
         directed(t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED).into())))
     };
-    if page.embed {
+    if page.is_embed {
         return view! {
             <h2 class="unseen" id="lesson-name">
                 {name}
@@ -90,7 +90,7 @@ pub fn LessonHead() -> impl IntoView {
                 </button>
             </h2>
             <button class="small quiet with-tools" on:click=move |_| page.experiment()>
-                {t(words::WITH_TOOLS)}
+                {t(texts::WITH_TOOLS)}
             </button>
             <CloseButton
                 name=course_text::LEAVE
@@ -154,14 +154,14 @@ fn verdict(lesson: &OpenLesson) -> Option<Text> {
     let asked = lesson.previous()?;
     let answers = asked.question.as_ref()?.answers.listed();
     let (answer, right) = (answers.get(lesson.answer?)?, answers.iter().find(|answer| answer.right)?);
-    Some(Text::sentences([words::verdict(answer, right), asked.reason.clone().into()]))
+    Some(Text::sentences([texts::verdict(answer, right), asked.reason.clone().into()]))
 }
 
 /// Returns the rule of a chapter at its last stop.
 fn rule(lesson: &OpenLesson) -> Option<Text> {
     let number = lesson.number.filter(|_| lesson.is_at_end() && !lesson.is_summary())?;
     let course = Course::first();
-    course.lesson(number).filter(|it| !it.rule.is_empty()).map(|it| words::rule(number, &it.rule))
+    course.chapter(number).filter(|it| !it.rule.is_empty()).map(|it| texts::rule(number, &it.rule))
 }
 
 /// Returns the price of a trade-off at its last stop.
@@ -184,14 +184,14 @@ fn GoOnButton() -> impl IntoView {
     let is_switch =
         move || matches!(button(), Some(Button::Switch(_))) && page.lesson.with_some(|it| it.detour.is_none());
     let words = move || match button() {
-        _ if page.playing.get() => t(words::SKIP),
+        _ if page.playing.get() => t(texts::SKIP),
         Some(Button::Deed(words) | Button::Switch(words)) => authored(words),
-        _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.embed))),
+        _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.is_embed))),
     };
     view! {
-        <button id=GO_ON class:primary=move || !page.playing.get() on:click=move |_| go_on(page, None)>
+        <button id=CONTINUE class:primary=move || !page.playing.get() on:click=move |_| advance(page, None)>
             <When holds=is_switch>
-                <small>{t(words::NEW_RULE)}</small>
+                <small>{t(texts::NEW_RULE)}</small>
                 " "
             </When>
             <span>{move || directed(words())}</span>
@@ -200,18 +200,18 @@ fn GoOnButton() -> impl IntoView {
 }
 
 /// Returns the words of the button at a stop without a deed.
-fn way_on(lesson: &OpenLesson, is_figure: bool) -> &'static str {
+fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
     let course = Course::first();
     match lesson.number {
-        _ if lesson.ends_detour() => words::CHOOSE_AGAIN,
-        _ if !lesson.is_at_end() => common::GO_ON,
-        Some(number) if course.ends_part(number) && !lesson.is_summary() => words::TO_SUMMARY,
-        Some(number) if number < course.chapters() && lesson.is_summary() => words::TO_PART_TWO,
-        Some(number) if number < course.chapters() => words::NEXT_CHAPTER,
-        Some(number) if number == course.chapters() && number < course.lessons.len() => words::TO_EXTRAS,
-        Some(number) if number < course.lessons.len() => words::NEXT_EXTRA,
-        Some(_) if !is_figure => words::PLAY,
-        _ => words::AGAIN,
+        _ if lesson.ends_detour() => texts::CHOOSE_AGAIN,
+        _ if !lesson.is_at_end() => common::CONTINUE,
+        Some(number) if course.ends_part(number) && !lesson.is_summary() => texts::TO_SUMMARY,
+        Some(number) if number < course.chapter_count() && lesson.is_summary() => texts::TO_PART_TWO,
+        Some(number) if number < course.chapter_count() => texts::NEXT_CHAPTER,
+        Some(number) if number == course.chapter_count() && number < course.chapters.len() => texts::TO_EXTRAS,
+        Some(number) if number < course.chapters.len() => texts::NEXT_EXTRA,
+        Some(_) if !is_embed => texts::PLAY,
+        _ => texts::AGAIN,
     }
 }
 
@@ -222,16 +222,16 @@ fn ChapterEndLink() -> impl IntoView {
     let link = move || {
         let lesson = page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.playing.get())?;
         let course = Course::first();
-        let chapter = course.lesson(lesson.number?)?;
+        let chapter = course.chapter(lesson.number?)?;
         let (route, label) = match chapter.comparison {
-            Some(load) => (Route { overlay: Some(Overlay::CompareModes(load)), ..lesson.route() }, words::COMPARE),
+            Some(load) => (Route { overlay: Some(Overlay::CompareModes(load)), ..lesson.route() }, texts::COMPARE),
             None if chapter.level.is_empty() => return None,
             None => {
                 let back = Some(Box::new(lesson.route()));
-                (Route { back, ..Place::Level(chapter.level.clone()).into() }, words::BREAK_IT)
+                (Route { back, ..Place::Level(chapter.level.clone()).into() }, texts::BREAK_IT)
             }
         };
-        (!page.embed).then(|| {
+        (!page.is_embed).then(|| {
             view! {
                 <PlaceLink route class="button break-it">
                     {t(label)}
@@ -265,11 +265,11 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
     let tried = page.lesson.with_untracked(|lesson| lesson.as_ref().map(|it| it.tried.clone()).unwrap_or_default());
     let button = |(rule, detour): (&str, Option<&Detour>)| {
         let name = detour.map(|detour| detour.name.clone());
-        let outcome = detour.filter(|detour| tried.contains(&detour.name)).map(words::tried);
+        let outcome = detour.filter(|detour| tried.contains(&detour.name)).map(texts::tried);
         let is_tried = outcome.is_some();
         let choose = move |_| match &name {
             Some(name) => try_rule(page, name),
-            None => go_on(page, None),
+            None => advance(page, None),
         };
         view! {
             <button disabled=is_tried on:click=choose>
@@ -279,7 +279,7 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
     };
     view! {
         <p id="stop-asks">
-            <b>{t(words::CHOOSE)}</b>
+            <b>{t(texts::CHOOSE)}</b>
         </p>
         <div class="answers rule-choice">{stop.choices().into_iter().map(button).collect_view()}</div>
     }
@@ -290,11 +290,11 @@ fn RuleChoice(stop: LessonStop) -> impl IntoView {
 fn Prediction(quiz: Quiz) -> impl IntoView {
     let page = use_page();
     let answer = |(place, answer): (usize, &raft_sim_scenario::Answer)| {
-        view! { <button on:click=move |_| go_on(page, Some(place))>{directed(authored(&answer.text))}</button> }
+        view! { <button on:click=move |_| advance(page, Some(place))>{directed(authored(&answer.text))}</button> }
     };
     view! {
         <p id="stop-asks">
-            <b>{t(words::PREDICT)}</b>
+            <b>{t(texts::PREDICT)}</b>
             " "
             <span>{directed(authored(&quiz.question))}</span>
         </p>
@@ -314,7 +314,7 @@ fn LessonProgress() -> impl IntoView {
     };
     view! {
         <button class="story-back" disabled=is_first on:click=move |_| go_back(page)>
-            {t(words::EARLIER)}
+            {t(texts::EARLIER)}
         </button>
         <div class="story-progress">
             <Dashes progress=Memo::new(move |_| ((place() + 1).min(count()), count())) />
@@ -329,7 +329,7 @@ fn follow(page: Page, next: &'static str) {
     let is_free = at.is_none_or(|at| {
         at.tag_name() == "BODY" || browser::closest(&at, ".talk-buttons, dialog:not([open])").is_some()
     });
-    if is_free && browser::may_take_focus(page.embed) {
+    if is_free && browser::may_take_focus(page.is_embed) {
         browser::focus(next);
     }
 }

@@ -5,7 +5,7 @@ use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 
 use super::practice_view::PracticeRow;
-use super::{rule_course_text, rule_course_view, text as words};
+use super::{rule_course_text, rule_course_view, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::dom::browser;
 use crate::state::app_state::{Page, use_page};
@@ -19,7 +19,7 @@ use crate::text::language::{self, authored, t};
 pub fn Courses() -> impl IntoView {
     view! {
         <div class="courses">
-            <CourseCard course=Course::first() of=&LESSONS>
+            <CourseCard course=Course::first() of=&CHAPTERS>
                 <CoursePageLink />
                 <PracticeRow />
             </CourseCard>
@@ -44,25 +44,25 @@ fn CoursePageLink() -> impl IntoView {
 /// The words of a course, and the function that opens a lesson of it.
 struct CourseWords {
     start: &'static str,
-    go_on_with: fn(usize) -> Text,
+    continue_with: fn(usize) -> Text,
     progress: fn(usize, usize) -> Text,
     all: &'static str,
     go: fn(Page, usize),
 }
 
 /// The words of the first course.
-const LESSONS: CourseWords = CourseWords {
-    start: words::START,
-    go_on_with: words::go_on_with,
-    progress: words::progress,
-    all: words::LESSONS,
+const CHAPTERS: CourseWords = CourseWords {
+    start: texts::START,
+    continue_with: texts::continue_with,
+    progress: texts::progress,
+    all: texts::CHAPTERS,
     go: chapter_link::go,
 };
 
 /// The words of the course in which the reader writes rules.
 const RULES: CourseWords = CourseWords {
     start: rule_course_text::START,
-    go_on_with: rule_course_text::go_on_with,
+    continue_with: rule_course_text::continue_with,
     progress: rule_course_text::progress,
     all: rule_course_text::STEPS,
     go: rule_course_view::go,
@@ -72,20 +72,20 @@ const RULES: CourseWords = CourseWords {
 #[component]
 fn CourseCard(course: Course, of: &'static CourseWords, #[prop(optional)] children: Option<Children>) -> impl IntoView {
     let (page, done) = (use_page(), progress::done());
-    let (count, through) = (course.chapters(), course.chapters_done(&done));
+    let (count, through) = (course.chapter_count(), course.chapters_done(&done));
     let next = course.next(&done).map_or(1, |place| place + 1);
     let say = match through {
         0 => of.start.into(),
-        _ if through == count => words::AGAIN.into(),
-        _ => (of.go_on_with)(next),
+        _ if through == count => texts::AGAIN.into(),
+        _ => (of.continue_with)(next),
     };
     let go = move |lesson: usize| (of.go)(page, lesson);
     let open_name = match untrack(|| page.activity()).way_back().map(|back| back.place) {
         Some(Place::Lesson(name)) => name,
         _ => String::new(),
     };
-    let current = course.lessons.iter().position(|lesson| lesson.scenario == open_name).map(|index| index + 1);
-    let items = course.lessons.iter().zip(1..).map(|(lesson, number)| {
+    let current = course.chapters.iter().position(|lesson| lesson.scenario == open_name).map(|index| index + 1);
+    let items = course.chapters.iter().zip(1..).map(|(lesson, number)| {
         // The first part has the course's own heading.
         let part = course.parts.iter().skip(1).find(|part| part.chapters.start + 1 == number);
         view! {
@@ -107,7 +107,7 @@ fn CourseCard(course: Course, of: &'static CourseWords, #[prop(optional)] childr
         }
     });
     let part_two = course.parts.get(1).map(|part| {
-        let (first, name) = (part.chapters.start + 1, words::part_two(&part.title));
+        let (first, name) = (part.chapters.start + 1, texts::part_two(&part.title));
         view! {
             <div class="why-row">
                 <button on:click=move |_| go(first)>{t(name)}</button>

@@ -19,7 +19,7 @@ use crate::state::chapter_link::go;
 use crate::state::course::{Course, Watch};
 use crate::state::keymap::Command;
 use crate::state::lesson_files;
-use crate::state::lesson_text as words;
+use crate::state::lesson_text as texts;
 use crate::state::open_lesson::OpenLesson;
 use crate::state::progress::add;
 use crate::text::common;
@@ -31,20 +31,21 @@ pub fn open(page: Page, route: &Route) -> bool {
         Place::Text(text) => of_text(text),
         Place::Lesson(name) => {
             let Some(number) = lesson_link::number(name) else {
-                page.tell(course_text::NO_LESSON, words::NAMED, name);
+                page.show_error(course_text::NO_LESSON, texts::NAMED, name);
                 return false;
             };
             of_course(&course, number)
         }
         _ => return false,
     };
-    let Ok(mut lesson) = read.map_err(|mistake| page.tell(words::UNREADABLE, words::mistake(&mistake), mistake.found))
+    let Ok(mut lesson) =
+        read.map_err(|mistake| page.show_error(texts::UNREADABLE, texts::mistake(&mistake), mistake.found))
     else {
         return false;
     };
     if let Some(name) = &route.detour {
         let Some(trying) = lesson.trying(name) else {
-            page.tell(course_text::NO_LESSON, words::NO_DETOUR, ["try=", name].concat());
+            page.show_error(course_text::NO_LESSON, texts::NO_DETOUR, ["try=", name].concat());
             return false;
         };
         lesson = trying;
@@ -53,7 +54,7 @@ pub fn open(page: Page, route: &Route) -> bool {
     let count = lesson.stops().len() + usize::from(has_summary);
     let stop = route.stop.as_deref().unwrap_or("1");
     let Some(stop) = stop.parse().ok().filter(|stop: &usize| (1..=count).contains(stop)) else {
-        page.tell(course_text::NO_LESSON, words::so_many_stops(count), ["stop=", stop].concat());
+        page.show_error(course_text::NO_LESSON, texts::so_many_stops(count), ["stop=", stop].concat());
         return false;
     };
     let lesson = lesson.at(stop - 1, None);
@@ -66,11 +67,11 @@ pub fn open(page: Page, route: &Route) -> bool {
 }
 
 fn of_course(course: &Course, number: usize) -> Result<OpenLesson, LineMistake> {
-    let lesson = &course.lessons[number - 1];
+    let lesson = &course.chapters[number - 1];
     Ok(OpenLesson {
         number: Some(number),
         source: Place::Lesson(lesson.scenario.clone()),
-        title: words::title(course, number),
+        title: texts::title(course, number),
         script: Arc::new(lesson.script(&|name| lesson_files::text(name).map(String::from))?),
         ..OpenLesson::default()
     })
@@ -97,7 +98,7 @@ fn show(page: Page, lesson: OpenLesson, plays: bool) {
     page.change(|playback| playback.go_to_stop(stop, plays && is_same_run && !browser::reduced_motion()));
     if let Place::Lesson(name) = &lesson.source
         && lesson.is_at_end()
-        && !page.embed
+        && !page.is_embed
     {
         add(name);
     }
@@ -105,7 +106,7 @@ fn show(page: Page, lesson: OpenLesson, plays: bool) {
 }
 
 /// Goes on to the next stop, perhaps with an answer, or to the next lesson. A run that moves goes to its stop at once.
-pub fn go_on(page: Page, answer: Option<usize>) {
+pub fn advance(page: Page, answer: Option<usize>) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     let course = Course::first();
     match lesson.number {
@@ -115,8 +116,8 @@ pub fn go_on(page: Page, answer: Option<usize>) {
         Some(number) if course.ends_part(number) && !lesson.is_summary() => {
             show(page, lesson.at(lesson.place + 1, None), false);
         }
-        Some(number) if number < course.lessons.len() => go(page, number + 1),
-        Some(_) if !page.embed => _ = page.go(Overlay::Map),
+        Some(number) if number < course.chapters.len() => go(page, number + 1),
+        Some(_) if !page.is_embed => _ = page.go(Overlay::Map),
         _ => show(page, lesson.at(0, None), false),
     }
 }
@@ -141,11 +142,11 @@ pub fn go_back(page: Page) {
 
 /// Executes the command of a key in a lesson. Returns `None` if it has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
-    use Command::{Close, FullScreen, Help, Present, SavedRuns, Scenarios, Share};
+    use Command::{Close, FullScreen, Help, Present, SavedWork, Scenarios, Share};
     match command {
-        Command::Play | Command::StepForward | Command::NextSection => go_on(page, None),
+        Command::Play | Command::StepForward | Command::NextSection => advance(page, None),
         Command::StepBack | Command::PreviousSection => go_back(page),
-        Close | FullScreen | Help | Present | SavedRuns | Scenarios | Share => return None,
+        Close | FullScreen | Help | Present | SavedWork | Scenarios | Share => return None,
         _ => return Some(false),
     }
     Some(true)

@@ -1,7 +1,7 @@
-//! The tour of the home page: its sentence, and the next deed. The deeds lead through a write, a crash and a wall, and
+//! The tour of the home page: its sentence, and the next action. The actions lead through a write, a crash and a wall, and
 //! then to the course.
 //!
-//! While something happens, the sentence is the run's caption. Otherwise it leads to the next deed, in at most 15 words.
+//! While something happens, the sentence is the run's caption. Otherwise it leads to the next action, in at most 15 words.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
@@ -16,7 +16,7 @@ use crate::state::progress::Tried;
 
 /// The action of the button under the sentence.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Deed {
+pub enum TourAction {
     /// Write a value.
     Write,
     /// Crash the leader.
@@ -38,9 +38,9 @@ pub enum Deed {
 pub struct Hint {
     /// The situation.
     pub says: Text,
-    /// The next deed.
-    pub deed: Deed,
-    /// False while the deed is impossible, or would cut short what the reader is watching.
+    /// The next action.
+    pub tour_action: TourAction,
+    /// False while the action is impossible, or would cut short what the reader is watching.
     pub is_due: bool,
 }
 
@@ -48,57 +48,57 @@ pub struct Hint {
 pub fn hint(playback: &Playback, tried: Tried) -> Hint {
     let (Caption { text: says, situation, .. }, world) = (playback.caption(), playback.world());
     let cluster = Cluster::of(world);
-    let deed = next_deed(&cluster, tried);
+    let tour_action = next_action(&cluster, tried);
     match (situation, cluster.down, world.leading()) {
-        (Situation::TooFewUp, Some(server), _) => Hint { says, deed: Deed::Restart(server), is_due: true },
-        (Situation::NeedsHealing, ..) => Hint { says, deed: Deed::Heal, is_due: true },
+        (Situation::TooFewUp, Some(server), _) => Hint { says, tour_action: TourAction::Restart(server), is_due: true },
+        (Situation::NeedsHealing, ..) => Hint { says, tour_action: TourAction::Heal, is_due: true },
         // The reader first sees that the value has survived the crash.
-        (Situation::Elected, ..) if deed != Deed::Wall => {
-            Hint { says, deed, is_due: !matches!(deed, Deed::Restart(_)) }
+        (Situation::Elected, ..) if tour_action != TourAction::Wall => {
+            Hint { says, tour_action, is_due: !matches!(tour_action, TourAction::Restart(_)) }
         }
         (Situation::Elected | Situation::Calm, _, Some(leader)) => {
-            let subject = cluster.down.filter(|_| !cluster.has_cuts).map_or(deed, Deed::Restart);
-            Hint { says: lead_in(&cluster, leader, subject), deed, is_due: true }
+            let subject = cluster.down.filter(|_| !cluster.has_cuts).map_or(tour_action, TourAction::Restart);
+            Hint { says: lead_in(&cluster, leader, subject), tour_action, is_due: true }
         }
-        _ => Hint { says, deed, is_due: situation == Situation::Note },
+        _ => Hint { says, tour_action, is_due: situation == Situation::Note },
     }
 }
 
-fn next_deed(cluster: &Cluster<'_>, tried: Tried) -> Deed {
+fn next_action(cluster: &Cluster<'_>, tried: Tried) -> TourAction {
     match cluster.down {
-        _ if cluster.has_cuts => Deed::Heal,
-        _ if !tried.write => Deed::Write,
-        Some(server) => Deed::Restart(server),
-        None if !tried.crash => Deed::CrashLeader,
-        None if !tried.wall => Deed::Wall,
-        None if !tried.course => Deed::Course,
-        None => Deed::Share,
+        _ if cluster.has_cuts => TourAction::Heal,
+        _ if !tried.write => TourAction::Write,
+        Some(server) => TourAction::Restart(server),
+        None if !tried.crash => TourAction::CrashLeader,
+        None if !tried.wall => TourAction::Wall,
+        None if !tried.course => TourAction::Course,
+        None => TourAction::Share,
     }
 }
 
-/// Describes a cluster that works, in a way that leads to the deed.
-fn lead_in(cluster: &Cluster<'_>, leader: &Server, deed: Deed) -> Text {
+/// Describes a cluster that works, in a way that leads to the action.
+fn lead_in(cluster: &Cluster<'_>, leader: &Server, tour_action: TourAction) -> Text {
     let id = leader.id;
-    let said = match (deed, leader.store().and_then(|store| store.value("x"))) {
-        (Deed::Write, _) => None,
-        (Deed::CrashLeader, _) => cluster.saved_write(leader).map(|(client, write)| {
+    let said = match (tour_action, leader.store().and_then(|store| store.value("x"))) {
+        (TourAction::Write, _) => None,
+        (TourAction::CrashLeader, _) => cluster.saved_write(leader).map(|(client, write)| {
             text!("{client} hears “saved”. Does {write} survive a crash of {leader}?", client, write, leader = id)
         }),
-        (Deed::Restart(server), Some(value)) => {
+        (TourAction::Restart(server), Some(value)) => {
             let write = Text::verbatim(["x=", value].concat());
             Some(text!("{server} is down, but the leader {leader} still has {write}.", server, leader = id, write))
         }
-        (Deed::Restart(_) | Deed::Heal, _) => cluster.fault(leader),
-        (Deed::Wall, _) => {
+        (TourAction::Restart(_) | TourAction::Heal, _) => cluster.fault(leader),
+        (TourAction::Wall, _) => {
             Some("What if the network splits? Press the button, or draw a line through the cluster.".into())
         }
-        (Deed::Course, _) => Some("A majority decides, so a minority may fail. The course shows why.".into()),
-        (Deed::Share, _) => Some("Click any server or message for details.".into()),
+        (TourAction::Course, _) => Some("A majority decides, so a minority may fail. The course shows why.".into()),
+        (TourAction::Share, _) => Some("Click any server or message for details.".into()),
     };
     said.unwrap_or_else(|| text!("{leader} leads: every write goes through it.", leader = id))
 }
 
-/// Returns the action of [`Deed::Wall`].
+/// Returns the action of [`TourAction::Wall`].
 pub fn wall(world: &World) -> Action {
     let servers: Vec<ServerId> = world.ids().collect();
     let minority = partition::minority(world.leader(), &servers);

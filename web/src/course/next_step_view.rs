@@ -1,10 +1,10 @@
-//! The sentence under the picture, and the button for the next deed.
+//! The sentence under the picture, and the button for the next action.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, text};
 
-use super::next_step::{Deed, Hint, hint, wall};
+use super::next_step::{Hint, TourAction, hint, wall};
 use super::text as course_text;
 use crate::components::sentence::PointingSentence;
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -32,19 +32,19 @@ pub fn HintSentence(hint: Memo<Hint>) -> impl IntoView {
     }
 }
 
-/// The button for the next deed. It stays while the deed is not due, so that it keeps the focus.
+/// The button for the next action. It stays while the action is not due, so that it keeps the focus.
 #[component]
-pub fn DeedButton(hint: Memo<Hint>) -> impl IntoView {
+pub fn TourButton(hint: Memo<Hint>) -> impl IntoView {
     let page = use_page();
     let is_due = move || hint.with(|hint| hint.is_due);
-    // In a paused run, it lets the reader continue until the deed is due.
+    // In a paused run, it lets the reader continue until the action is due.
     let continues = move || !is_due() && !page.playing.get();
-    let deed = move || hint.with(|hint| hint.deed);
-    let words = move || if continues() { t(common::GO_ON) } else { t(words(page, deed())) };
+    let tour_action = move || hint.with(|hint| hint.tour_action);
+    let words = move || if continues() { t(common::CONTINUE) } else { t(words(page, tour_action())) };
     let waits = move || (!is_due() && !continues()).to_string();
     let press = move |_| {
         if untrack(is_due) {
-            carry_out(page, untrack(deed));
+            carry_out(page, untrack(tour_action));
         } else {
             page.play();
         }
@@ -56,31 +56,31 @@ pub fn DeedButton(hint: Memo<Hint>) -> impl IntoView {
     }
 }
 
-fn words(page: Page, deed: Deed) -> Text {
-    match deed {
-        Deed::Write => page.write_label(),
-        Deed::CrashLeader => text!("Crash the leader"),
-        Deed::Restart(id) => text!("Restart {server}", server = id),
-        Deed::Wall => text!("Partition the network"),
-        Deed::Heal => text!("Heal the network"),
-        Deed::Course => course_text::START.into(),
-        Deed::Share => text!("Share this run"),
+fn words(page: Page, tour_action: TourAction) -> Text {
+    match tour_action {
+        TourAction::Write => page.write_label(),
+        TourAction::CrashLeader => text!("Crash the leader"),
+        TourAction::Restart(id) => text!("Restart {server}", server = id),
+        TourAction::Wall => text!("Partition the network"),
+        TourAction::Heal => text!("Heal the network"),
+        TourAction::Course => course_text::START.into(),
+        TourAction::Share => text!("Share this run"),
     }
 }
 
-/// Carries out a deed and lets time run, so that the reader sees its effect.
-fn carry_out(page: Page, deed: Deed) {
-    match deed {
-        Deed::Write => page.write_next(None),
-        Deed::CrashLeader => page.crash_leader(),
-        Deed::Restart(id) => _ = page.act(Action::Restart(Who::Server(id))),
-        Deed::Wall => _ = page.act(page.world(wall)),
-        Deed::Heal => page.heal(),
-        Deed::Course => {
-            page.go(chapter_link::next_lesson());
+/// Carries out an action and lets time run, so that the reader sees its effect.
+fn carry_out(page: Page, tour_action: TourAction) {
+    match tour_action {
+        TourAction::Write => page.write_next(None),
+        TourAction::CrashLeader => page.crash_leader(),
+        TourAction::Restart(id) => _ = page.act(Action::Restart(Who::Server(id))),
+        TourAction::Wall => _ = page.act(page.world(wall)),
+        TourAction::Heal => page.heal(),
+        TourAction::Course => {
+            page.go(chapter_link::next_chapter());
             return;
         }
-        Deed::Share => return page.dialog.set(Some(Dialog::Share)),
+        TourAction::Share => return page.dialog.set(Some(Dialog::Share)),
     }
     page.play();
 }

@@ -76,17 +76,17 @@ mod tests {
     #[test]
     fn the_course_has_twelve_steps_from_majority_to_may_change_in_term() {
         let course = Course::read(crate::state::course::RULES).expect("the course");
-        let names: Vec<&str> = course.lessons.iter().map(|lesson| &*lesson.scenario).collect();
+        let names: Vec<&str> = course.chapters.iter().map(|lesson| &*lesson.scenario).collect();
         assert_eq!(names, scenarios::RULES.iter().map(|shipped| shipped.name).collect::<Vec<_>>());
         assert_eq!((names.len(), names[0], names[11]), (12, "majority", "may-change-in-term"));
-        assert!(course.lessons.iter().all(|lesson| lesson.hints.len() == 3));
+        assert!(course.chapters.iter().all(|lesson| lesson.hints.len() == 3));
     }
 
     /// The first run of each question fails with the rule of the question.
     #[test]
     fn a_rule_that_is_nearly_right_fails_in_a_known_or_simple_run() {
         let course = Course::read(crate::state::course::RULES).expect("the course");
-        let asked: Vec<_> = course.lessons.iter().filter(|lesson| !lesson.nearly.rule.is_empty()).collect();
+        let asked: Vec<_> = course.chapters.iter().filter(|lesson| !lesson.nearly.rule.is_empty()).collect();
         assert_eq!(asked.len(), 7, "the rules that compare two inputs");
         for lesson in asked {
             let rule = Rule::find(&lesson.scenario).expect("a rule");

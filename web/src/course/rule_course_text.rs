@@ -39,7 +39,7 @@ pub fn step(step: usize, of: usize) -> Text {
 }
 
 /// Returns the button that continues the course.
-pub fn go_on_with(step: usize) -> Text {
+pub fn continue_with(step: usize) -> Text {
     text!("Continue with step {n}", n = step)
 }
 

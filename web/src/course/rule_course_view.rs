@@ -14,7 +14,7 @@ use raft_sim_scenario::{Scenario, parse};
 
 use super::chunks::{COURSE, TOOLS};
 use super::rule_course::{Work, choices, read, words};
-use super::{rule_course_text as says, text as course_text};
+use super::{rule_course_text as texts, text as course_text};
 use crate::components::done_sign::DoneSign;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
@@ -23,7 +23,7 @@ use crate::dom::widgets::{CloseButton, Prose};
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::course::{Course, Lesson, Nearly};
+use crate::state::course::{Chapter, Course, Nearly};
 use crate::state::progress::{add, done};
 use crate::state::quiz::Mark;
 use crate::state::quiz_text;
@@ -69,7 +69,7 @@ fn type_rule(page: Page, draft: Option<String>) {
 
 /// Opens a step, from 1, by its address, so that it can be shared.
 pub fn go(page: Page, step: usize) {
-    let Some(name) = Course::rules().lesson(step).and_then(|lesson| scenarios::name(&lesson.scenario)) else { return };
+    let Some(name) = Course::rules().chapter(step).and_then(|lesson| scenarios::name(&lesson.scenario)) else { return };
     begin(page, name);
     page.go(Place::Demo(name.into()));
     scheduler::later(100, || browser::focus(FIELD));
@@ -80,7 +80,7 @@ pub fn is_step(page: Page) -> bool {
     let has_task = move |name| {
         page.shipped(name).and_then(|it| parse(it.text).ok()).is_some_and(|it| !it.scenario.rules_to_write.is_empty())
     };
-    !page.embed && page.library_scenario.get().is_some_and(has_task)
+    !page.is_embed && page.library_scenario.get().is_some_and(has_task)
 }
 
 /// The card of the step, if the open scenario belongs to the course.
@@ -95,32 +95,32 @@ pub fn RuleStepCard() -> impl IntoView {
 pub(super) fn RuleStep() -> impl IntoView {
     let page = use_page();
     let card = move || {
-        let study = page.library_scenario.get()?;
+        let scenario_name = page.library_scenario.get()?;
         let course = Course::rules();
-        let number = course.number(study)?;
-        let given = parse(page.shipped(study)?.text).ok()?.scenario;
+        let number = course.number(scenario_name)?;
+        let given = parse(page.shipped(scenario_name)?.text).ok()?.scenario;
         let rule = *given.rules_to_write.first()?;
-        if work(page).with_untracked(|work| work.step != study) {
-            begin(page, study);
+        if work(page).with_untracked(|work| work.step != scenario_name) {
+            begin(page, scenario_name);
         }
         // The rule in the URL has priority over the one that this tab remembers.
         page.visit.track();
         let linked = untrack(|| page.activity()).sandbox()?.typed_rule.clone();
         type_rule(page, linked.or(work(page).get_untracked().draft));
-        let (about, is_last) = (given.about.join(" "), number == course.lessons.len());
+        let (about, is_last) = (given.about.join(" "), number == course.chapters.len());
         let given_rules = given.rules.clone();
-        let Lesson { hints, nearly, .. } = course.lessons[number - 1].clone();
+        let Chapter { hints, nearly, .. } = course.chapters[number - 1].clone();
         Some(view! {
             <section class="lesson" id="rule-step" aria-labelledby="rule-step-name">
                 <RuleStepHead course number />
                 <small>
                     <Prose words=rule.row().means />
                 </small>
-                <RuleField study rule given>
+                <RuleField scenario_name rule given>
                     <RuleHintButton hints />
                 </RuleField>
                 <RuleVerdict rule is_last />
-                <NearlyRightQuestion study rule nearly />
+                <NearlyRightQuestion scenario_name rule nearly />
                 // The text describes the run with the given rule.
                 <When holds=move || page.watch(|playback| playback.scenario().rules == given_rules)>
                     <p>{authored(&about)}</p>
@@ -135,7 +135,7 @@ pub(super) fn RuleStep() -> impl IntoView {
 /// The name of a step, and the ways to other steps.
 #[component]
 fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
-    let (page, lesson, count) = (use_page(), &course.lessons[number - 1], course.lessons.len());
+    let (page, lesson, count) = (use_page(), &course.chapters[number - 1], course.chapters.len());
     let work = work(page);
     let previous = (number > 1).then(|| {
         view! {
@@ -148,14 +148,14 @@ fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
         let class = move || if work.with(|work| work.is_right) { "small primary" } else { "small" };
         view! {
             <button id=NEXT class=class on:click=move |_| go(page, number + 1)>
-                {t(says::NEXT)}
+                {t(texts::NEXT)}
             </button>
         }
     });
     view! {
         <div class="lesson-head">
             <h2 id="rule-step-name">
-                <small>{t(says::step(number, count))}</small>
+                <small>{t(texts::step(number, count))}</small>
                 " "
                 <span>{authored(&lesson.title)}</span>
                 <When holds=move || work.with(|work| done().has(work.step))>
@@ -164,7 +164,7 @@ fn RuleStepHead(course: Course, number: usize) -> impl IntoView {
             </h2>
             <When holds=move || work.with(|work| work.is_right && !work.shows_other)>
                 <button class="small" on:click=move |_| page.dialog.set(Some(Dialog::Share))>
-                    {t(says::SHARE)}
+                    {t(texts::SHARE)}
                 </button>
             </When>
             {previous}
@@ -184,7 +184,7 @@ fn leave(page: Page) {
 
 /// The field for a rule, with the button that checks it. Its children stand after this button.
 #[component]
-fn RuleField(study: &'static str, rule: Rule, given: Scenario, children: Children) -> impl IntoView {
+fn RuleField(scenario_name: &'static str, rule: Rule, given: Scenario, children: Children) -> impl IntoView {
     let (page, given) = (use_page(), StoredValue::new_local(given));
     let work = work(page);
     let own = move |given: &Scenario| given.rules.first().map(|edited| edited.expression.shown(rule).to_string());
@@ -195,8 +195,8 @@ fn RuleField(study: &'static str, rule: Rule, given: Scenario, children: Childre
             let given = given.get_value();
             TOOLS.with(move |tools| {
                 // The reader may have left this step by then.
-                if page.library_scenario.get_untracked() == Some(study) {
-                    (tools.check_rule)(page, study, given, edited);
+                if page.library_scenario.get_untracked() == Some(scenario_name) {
+                    (tools.check_rule)(page, scenario_name, given, edited);
                 }
             });
         }
@@ -217,7 +217,7 @@ fn RuleField(study: &'static str, rule: Rule, given: Scenario, children: Childre
                 />
             </label>
             <button class="primary" on:click=move |_| check()>
-                {t(says::CHECK)}
+                {t(texts::CHECK)}
             </button>
             {children()}
         </div>
@@ -246,7 +246,7 @@ fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
                         " "
                         <span class="ref">{t(common::section(rule.row().section))}</span>
                     </p>
-                    {is_last.then(|| view! { <p>{t(says::ALL_DONE)}</p> })}
+                    {is_last.then(|| view! { <p>{t(texts::ALL_DONE)}</p> })}
                 </div>
             </When>
         </div>
@@ -255,19 +255,19 @@ fn RuleVerdict(rule: Rule, is_last: bool) -> impl IntoView {
 
 /// The question after a right rule: a run in which a rule that is nearly right fails.
 #[component]
-fn NearlyRightQuestion(study: &'static str, rule: Rule, nearly: Nearly) -> impl IntoView {
+fn NearlyRightQuestion(scenario_name: &'static str, rule: Rule, nearly: Nearly) -> impl IntoView {
     let (page, is_asked, nearly) = (use_page(), !nearly.rule.is_empty(), StoredValue::new(nearly));
     let work = work(page);
     let guess = move |run: String| {
         let is_right = run == nearly.read_value().runs[0];
         view! { <GuessButton run is_right /> }
     };
-    let show = move |_| show(page, study, rule, &nearly.get_value().rule);
+    let show = move |_| show(page, scenario_name, rule, &nearly.get_value().rule);
     view! {
         <div>
             <When holds=move || is_asked && work.with(|work| work.is_right)>
                 <div>
-                    <p id="rule-nearly">{t(says::NEARLY)} " " <code>{nearly.get_value().rule}</code></p>
+                    <p id="rule-nearly">{t(texts::NEARLY)} " " <code>{nearly.get_value().rule}</code></p>
                     <div class="answers" role="group" aria-labelledby="rule-nearly">
                         {nearly.with_value(choices).into_iter().map(guess).collect_view()}
                     </div>
@@ -275,7 +275,7 @@ fn NearlyRightQuestion(study: &'static str, rule: Rule, nearly: Nearly) -> impl 
                         <When holds=move || work.with(|work| work.guess.is_some())>
                             <p>
                                 {authored(nearly.get_value().because)} " " <button class="small" on:click=show>
-                                    {t(says::SHOW)}
+                                    {t(texts::SHOW)}
                                 </button>
                             </p>
                         </When>
@@ -312,10 +312,10 @@ fn GuessButton(run: String, is_right: bool) -> impl IntoView {
 }
 
 /// Opens a run in which a rule fails, and keeps the step open.
-fn show(page: Page, study: &'static str, rule: Rule, expression: &str) {
+fn show(page: Page, scenario_name: &'static str, rule: Rule, expression: &str) {
     let Ok(edited) = read(rule, expression) else { return };
     find(page, vec![edited], move |failure| {
-        if page.library_scenario.get_untracked() == Some(study)
+        if page.library_scenario.get_untracked() == Some(scenario_name)
             && let Failure::Violates(run) | Failure::Stalls(run, _) = failure
         {
             work(page).update(|work| work.shows_other = true);
@@ -336,7 +336,7 @@ fn RuleWords(rule: Rule) -> impl IntoView {
     });
     view! {
         <div>
-            <small>{t(says::WORDS)}</small>
+            <small>{t(texts::WORDS)}</small>
             <ul class="rule-words">{list.collect_view()}</ul>
         </div>
     }
@@ -350,33 +350,33 @@ fn RuleHintButton(hints: Vec<String>) -> impl IntoView {
     let show = move |_| {
         let place = untrack(next);
         if let Some(hint) = hints.get(place) {
-            page.live.set(hint.clone().into());
+            page.announcement.set(hint.clone().into());
             work(page).update(|work| (work.says, work.hints) = (hint.clone().into(), place + 1));
         }
     };
-    view! { <button on:click=show>{move || t(says::hint(next() + 1, count))}</button> }
+    view! { <button on:click=show>{move || t(texts::hint(next() + 1, count))}</button> }
 }
 
 /// Shows that a rule is right, or a run in which it fails.
-pub(super) fn check(page: Page, study: &'static str, given: Scenario, edited: EditedRule) {
+pub(super) fn check(page: Page, scenario_name: &'static str, given: Scenario, edited: EditedRule) {
     let comparison = edited.compare();
     let with_rule = Scenario { rules: vec![edited.clone()], ..given };
     if comparison == Comparison::Same {
-        add(study);
-        say(page, says::RIGHT.into(), true);
+        add(scenario_name);
+        say(page, texts::RIGHT.into(), true);
         return open(page, with_rule, Time::ZERO);
     }
     let why = comparison.text(edited.rule);
-    say(page, says::LOOKS.into(), false);
+    say(page, texts::LOOKS.into(), false);
     find(page, vec![edited], move |failure| {
         // The reader may have left the course.
-        if page.library_scenario.get_untracked() != Some(study) {
+        if page.library_scenario.get_untracked() != Some(scenario_name) {
             return;
         }
         let (result, run, at) = match failure {
-            Failure::Violates(run) => (says::VIOLATES, run, Time::ZERO),
-            Failure::Stalls(run, end) => (says::STALLS, run, end),
-            Failure::None => (says::NO_RUN, with_rule.clone(), Time::ZERO),
+            Failure::Violates(run) => (texts::VIOLATES, run, Time::ZERO),
+            Failure::Stalls(run, end) => (texts::STALLS, run, end),
+            Failure::None => (texts::NO_RUN, with_rule.clone(), Time::ZERO),
         };
         say(page, Text::sentences([why, result.into()]), false);
         let run = Scenario { title: with_rule.title, rules_to_write: with_rule.rules_to_write, ..run };
@@ -385,7 +385,7 @@ pub(super) fn check(page: Page, study: &'static str, given: Scenario, edited: Ed
 }
 
 fn say(page: Page, says: Text, is_right: bool) {
-    page.live.set(says.clone());
+    page.announcement.set(says.clone());
     work(page).update(|work| (work.says, work.is_right, work.shows_other) = (says, is_right, false));
 }
 

@@ -8,7 +8,7 @@ pub const START: &str = "Start the course";
 /// The button that restarts the course.
 pub const AGAIN: &str = "Start again";
 /// The list of lessons.
-pub const LESSONS: &str = "All chapters and extras";
+pub const CHAPTERS: &str = "All chapters and extras";
 /// The button that opens the previous lesson.
 pub const PREVIOUS: &str = "Previous";
 /// The button that closes the course.
@@ -22,7 +22,7 @@ pub fn progress(done: usize, of: usize) -> Text {
 }
 
 /// Returns the button that continues the course.
-pub fn go_on_with(lesson: usize) -> Text {
+pub fn continue_with(lesson: usize) -> Text {
     text!("Continue with chapter {n}", n = lesson)
 }
 

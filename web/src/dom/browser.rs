@@ -201,7 +201,7 @@ pub fn is_top() -> bool {
     js_sys::Object::is(&js::get(&window(), "parent"), &window())
 }
 
-/// Returns false in a figure or another frame without the focus. The page around it would scroll to it.
-pub fn may_take_focus(is_figure: bool) -> bool {
-    is_top() && !is_figure || document().has_focus().unwrap_or(false)
+/// Returns false in an embed or another frame without the focus. The page around it would scroll to it.
+pub fn may_take_focus(is_embed: bool) -> bool {
+    is_top() && !is_embed || document().has_focus().unwrap_or(false)
 }

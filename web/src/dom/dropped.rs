@@ -8,7 +8,7 @@ use wasm_bindgen_futures::JsFuture;
 use super::js;
 
 /// The maximum number of files. A person can drop a whole disk by mistake.
-pub const MOST_FILES: usize = 10_000;
+pub const MAX_FILES: usize = 10_000;
 
 /// A file with its path, which starts with the dropped or chosen folder.
 pub type Located = (String, File);
@@ -20,11 +20,11 @@ pub fn entries(event: &Event) -> Vec<JsValue> {
     items.iter().map(|item| js::call(&item, "webkitGetAsEntry", &[])).filter(JsValue::is_object).collect()
 }
 
-/// Returns the files in these files and folders; one more than [`MOST_FILES`] if there are too many.
+/// Returns the files in these files and folders; one more than [`MAX_FILES`] if there are too many.
 pub async fn files(mut entries: Vec<JsValue>) -> Vec<Located> {
     let mut files = Vec::new();
     while let Some(entry) = entries.pop() {
-        if files.len() > MOST_FILES {
+        if files.len() > MAX_FILES {
             break;
         }
         if js::get(&entry, "isFile").is_truthy() {
@@ -36,7 +36,7 @@ pub async fn files(mut entries: Vec<JsValue>) -> Vec<Located> {
         let reader = js::call(&entry, "createReader", &[]);
         // A reader returns a part of the folder with each call, and nothing at the end.
         while let Some(part) = ask(&reader, "readEntries").await.map(|part| Array::from(&part)) {
-            if part.length() == 0 || entries.len() > MOST_FILES {
+            if part.length() == 0 || entries.len() > MAX_FILES {
                 break;
             }
             entries.extend(part.iter());

@@ -24,7 +24,7 @@ pub enum Chunk {
     /// The game with its levels.
     Game,
     /// The whiteboard.
-    Board,
+    Whiteboard,
     /// The Details panel, and the repairs of a text that the parser refuses.
     Details,
     /// Everything else, with the texts of all scenarios. The other chunks arrive before it.
@@ -36,7 +36,7 @@ impl Chunk {
         match self {
             Chunk::Course => "course",
             Chunk::Game => "game",
-            Chunk::Board => "board",
+            Chunk::Whiteboard => "board",
             Chunk::Details => "details",
             Chunk::Tools => "tools",
         }

@@ -72,7 +72,7 @@ impl Job {
     /// Calls `slice` after each frame until it returns true.
     pub fn start(&'static self, slice: impl FnMut() -> bool + 'static) {
         self.end();
-        self.go_on(self.turn.load(Ordering::Relaxed), Box::new(slice));
+        self.advance(self.turn.load(Ordering::Relaxed), Box::new(slice));
     }
 
     /// Ends the work.
@@ -80,10 +80,10 @@ impl Job {
         self.turn.fetch_add(1, Ordering::Relaxed);
     }
 
-    fn go_on(&'static self, turn: u32, mut slice: Box<dyn FnMut() -> bool>) {
+    fn advance(&'static self, turn: u32, mut slice: Box<dyn FnMut() -> bool>) {
         soon(move || {
             if self.turn.load(Ordering::Relaxed) == turn && !slice() {
-                self.go_on(turn, slice);
+                self.advance(turn, slice);
             }
         });
     }

@@ -10,11 +10,11 @@ use crate::text::language::t;
 
 /// Saves a text as a file. A sandboxed frame may refuse this.
 pub fn save_file(name: &str, text: &str) {
-    download(name, &address_of("text/plain", text));
+    download(name, &url_of("text/plain", text));
 }
 
 /// Returns an address that contains a text of this media type.
-pub fn address_of(kind: &str, text: &str) -> String {
+pub fn url_of(kind: &str, text: &str) -> String {
     format!("data:{kind};charset=utf-8,{}", js_sys::encode_uri_component(text))
 }
 

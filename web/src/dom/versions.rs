@@ -12,7 +12,7 @@ use leptos::wasm_bindgen::{JsCast, JsValue};
 use super::flow::Anew;
 use super::signal::{SetIfNew as _, WithSome as _};
 use super::storage::{self, Refusal};
-use super::{browser, storage_text as says};
+use super::{browser, storage_text as texts};
 use crate::text::language::t;
 
 /// The versions of a text, as this tab knows them.
@@ -141,14 +141,14 @@ pub fn VersionCards(
     let offer = move || {
         let (others, shown) = (others.get(), untrack(&shown));
         let mut rows = others.iter().map(|text| {
-            let line = telling_line(text, &shown, &others).to_owned();
+            let line = distinctive_line(text, &shown, &others).to_owned();
             view! { <VersionRow versions text=text.clone() line field show /> }
         });
         let (first, count) = (rows.next()?, rows.len());
         let older = (count > 0).then(|| {
             view! {
                 <details>
-                    <summary>{t(says::older(count))}</summary>
+                    <summary>{t(texts::older(count))}</summary>
                     {rows.collect_view()}
                 </details>
             }
@@ -191,29 +191,29 @@ fn VersionRow(
     view! {
         <div class="with">
             <code dir="ltr">{line}</code>
-            <button on:click=restore>{t(says::RESTORE)}</button>
-            <button on:click=discard>{t(says::DISCARD)}</button>
+            <button on:click=restore>{t(texts::RESTORE)}</button>
+            <button on:click=discard>{t(texts::DISCARD)}</button>
         </div>
     }
 }
 
 /// Returns the first line that only this version has, or else the first one that this tab does not show.
-fn telling_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
+fn distinctive_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
     let shown: BTreeSet<&str> = shown.lines().collect();
     let elsewhere: BTreeSet<&str> = all.iter().filter(|other| *other != text).flat_map(|other| other.lines()).collect();
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     lines.min_by_key(|line| (shown.contains(line), elsewhere.contains(line))).unwrap_or_default()
 }
 
-/// The warning about work that the browser does not store. A figure has none: it rarely has a storage.
+/// The warning about work that the browser does not store. An embed has none: it rarely has a storage.
 #[component]
 pub fn StorageWarning(refusal: impl Fn() -> Option<Refusal> + Send + Sync + 'static) -> impl IntoView {
-    let is_figure = browser::root().has_attribute("data-embed");
-    let why = Memo::new(move |_| refusal().filter(|_| !is_figure));
+    let is_embed = browser::root().has_attribute("data-embed");
+    let why = Memo::new(move |_| refusal().filter(|_| !is_embed));
     let card = |why| {
         view! {
             <p class="editor-card warm" role="alert">
-                {t(says::refused(why))}
+                {t(texts::refused(why))}
             </p>
         }
     };

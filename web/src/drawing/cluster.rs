@@ -18,9 +18,9 @@ pub struct ClusterState {
     /// The protocol of the servers.
     pub protocol: Protocol,
     /// The servers, in order.
-    pub servers: Vec<ServerScene>,
+    pub servers: Vec<ServerState>,
     /// The clients, in order.
-    pub clients: Vec<ClientScene>,
+    pub clients: Vec<ClientState>,
     /// The cut links.
     pub cuts: Vec<Cut>,
     /// The two sets of servers that decide in joint consensus, the old one first (§6).
@@ -37,7 +37,7 @@ pub struct ClusterState {
 
 /// A server of the cluster.
 #[derive(Clone, PartialEq, Debug)]
-pub struct ServerScene {
+pub struct ServerState {
     /// Its id.
     pub id: ServerId,
     /// Its role; meaningless for a server that is down.
@@ -84,7 +84,7 @@ impl VotingRole {
 
 /// A client of the cluster.
 #[derive(Clone, PartialEq, Debug)]
-pub struct ClientScene {
+pub struct ClientState {
     /// Its id.
     pub id: ClientId,
     /// True while it waits for an answer.
@@ -110,12 +110,12 @@ impl ClusterState {
         let leader = world.leader();
         let members = members(world);
         let role = |id| members.map_or(VotingRole::Voter, |members| VotingRole::of(id, members));
-        let servers = world.servers().iter().map(|server| server_scene(server, role(server.id)));
+        let servers = world.servers().iter().map(|server| server_state(server, role(server.id)));
         let joint = members.filter(|members| members.is_joint());
         ClusterState {
             protocol: world.protocol(),
             servers: servers.collect(),
-            clients: world.clients().iter().map(client_scene).collect(),
+            clients: world.clients().iter().map(client_state).collect(),
             cuts: cuts(world),
             joint: joint.map(|members| (members.outgoing.clone(), members.voters.clone())),
             leader,
@@ -129,14 +129,14 @@ impl ClusterState {
     }
 
     /// Returns one server.
-    pub fn server(&self, id: ServerId) -> Option<&ServerScene> {
+    pub fn server(&self, id: ServerId) -> Option<&ServerState> {
         self.servers.iter().find(|server| server.id == id)
     }
 }
 
-fn server_scene(server: &Server, voting_role: VotingRole) -> ServerScene {
+fn server_state(server: &Server, voting_role: VotingRole) -> ServerState {
     let role = server.view().map_or(RoleName::Follower, |view| view.role);
-    ServerScene {
+    ServerState {
         id: server.id,
         role,
         condition: server.condition(),
@@ -146,9 +146,9 @@ fn server_scene(server: &Server, voting_role: VotingRole) -> ServerScene {
     }
 }
 
-fn client_scene(client: &Client) -> ClientScene {
+fn client_state(client: &Client) -> ClientState {
     let is_waiting = client.last_call().is_some_and(|call| call.result.is_none());
-    ClientScene { id: client.id, is_waiting, paused: client.is_paused() }
+    ClientState { id: client.id, is_waiting, paused: client.is_paused() }
 }
 
 /// Returns what the mistake of a program violates.

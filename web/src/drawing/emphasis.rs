@@ -1,5 +1,5 @@
-//! The places where a fact appears: a fact that is selected in one picture is highlighted in the others and in the
-//! story. Plain data.
+//! The places where a fact appears: a fact that is selected in one picture is emphasized in the others and in the
+//! event list. Plain data.
 
 use std::fmt;
 
@@ -14,10 +14,10 @@ use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
 use raft_sim_engine::world::network::{Parcel, Place};
 
 use super::geometry::Point;
-use super::history::StoryRecord;
+use super::history::ListedRecord;
 use super::spacetime::Frame;
 
-/// A part of the run that can be highlighted.
+/// A part of the run that can be emphasized.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Fact {
     /// A server.
@@ -84,22 +84,22 @@ impl Fact {
     }
 }
 
-/// The highlighted facts.
+/// The emphasized facts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Focus {
     /// The fact under the pointer or the keyboard focus.
     pub pointed: Option<Fact>,
-    /// The fact that a click keeps highlighted.
+    /// The fact that a click keeps emphasized.
     pub pinned: Option<Fact>,
 }
 
 impl Focus {
-    /// Returns the highlighted fact: the one under the pointer, otherwise the one that a click keeps.
+    /// Returns the emphasized fact: the one under the pointer, otherwise the one that a click keeps.
     pub fn shown(self) -> Option<Fact> {
         self.pointed.or(self.pinned)
     }
 
-    /// Returns the highlighted fact if it is an entry.
+    /// Returns the emphasized fact if it is an entry.
     pub fn entry(self) -> Option<Position> {
         if let Fact::Entry(at) = self.shown()? { Some(at) } else { None }
     }
@@ -118,8 +118,8 @@ pub struct EndedMessage {
 
 /// The places where a fact appears.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Highlight {
-    /// The fact; `None` if nothing is highlighted.
+pub struct Emphasis {
+    /// The fact; `None` if nothing is emphasized.
     pub fact: Option<Fact>,
     /// Servers: nodes, rows and lines.
     pub servers: Vec<ServerId>,
@@ -131,7 +131,7 @@ pub struct Highlight {
     pub ended_messages: Vec<EndedMessage>,
     /// Cells of the logs, on any server.
     pub entries: Vec<Position>,
-    /// Lines of the story, by their events, in order.
+    /// Lines of the event list, by their events, in order.
     pub events: Vec<u64>,
     /// Requests of clients: bars in the space-time diagram, and lines of the client's history.
     pub calls: Vec<(ClientId, u64)>,
@@ -143,33 +143,33 @@ pub struct Highlight {
 const BACK: usize = 20_000;
 const FORWARD: usize = 4_000;
 
-/// The maximum number of highlighted places of each kind.
-const MOST: usize = 300;
+/// The maximum number of emphasized places of each kind.
+const MAX_PLACES: usize = 300;
 
-impl Highlight {
+impl Emphasis {
     /// Finds the places where a fact appears. `records` can continue after the present moment; the first `place`
     /// records are before it.
-    pub fn of(fact: Fact, world: &World, records: &[Record], place: usize) -> Highlight {
-        let mut highlight = Highlight { fact: Some(fact), ..Highlight::default() };
+    pub fn of(fact: Fact, world: &World, records: &[Record], place: usize) -> Emphasis {
+        let mut emphasis = Emphasis { fact: Some(fact), ..Emphasis::default() };
         let asked = match fact {
-            Fact::Server(id) => return highlight.server(id, records, place),
+            Fact::Server(id) => return emphasis.server(id, records, place),
             Fact::Client(id) => {
-                highlight.clients.push(id);
+                emphasis.clients.push(id);
                 None
             }
             Fact::Entry(at) => {
-                highlight.entries.push(at);
+                emphasis.entries.push(at);
                 let holds = world.servers().iter().filter(|server| server.log().holds(at));
-                highlight.servers.extend(holds.map(|server| server.id));
+                emphasis.servers.extend(holds.map(|server| server.id));
                 let asked = asked(world, at);
-                highlight.clients.extend(asked.as_ref().map(|(client, ..)| *client));
-                highlight.calls.extend(asked.as_ref().map(|(client, serial, _)| (*client, *serial)));
+                emphasis.clients.extend(asked.as_ref().map(|(client, ..)| *client));
+                emphasis.calls.extend(asked.as_ref().map(|(client, serial, _)| (*client, *serial)));
                 asked
             }
             Fact::Call(client, serial) => {
-                highlight.clients.push(client);
-                highlight.calls.push((client, serial));
-                highlight.entries = entries_of(world, client, serial);
+                emphasis.clients.push(client);
+                emphasis.calls.push((client, serial));
+                emphasis.entries = entries_of(world, client, serial);
                 let called = world.clients().iter().find(|other| other.id == client);
                 let operation = called.and_then(|called| Some(called.calls(serial).next()?.operation.clone()));
                 operation.map(|operation| (client, serial, operation))
@@ -182,7 +182,7 @@ impl Highlight {
                 && fact == Fact::Message(trip.id)
             {
                 let client = [flight.from, flight.to].into_iter().find_map(client_at);
-                highlight.calls.extend(client.map(|client| (client, *serial)));
+                emphasis.calls.extend(client.map(|client| (client, *serial)));
             }
             let asks = match &flight.parcel {
                 Parcel::Request { serial, .. } | Parcel::Answer { serial, .. } => {
@@ -192,17 +192,17 @@ impl Highlight {
                 }
                 Parcel::Raft(_) => false,
             };
-            if asks || is_told_by(fact, world, &trip) {
-                highlight.messages.push(trip.id);
-                highlight.message(fact, world, &trip);
+            if asks || is_related_to(fact, world, &trip) {
+                emphasis.messages.push(trip.id);
+                emphasis.message(fact, world, &trip);
             }
         }
-        highlight.records(fact, world, &asked, records, place);
-        highlight.tidy();
-        highlight
+        emphasis.records(fact, world, &asked, records, place);
+        emphasis.tidy();
+        emphasis
     }
 
-    /// Returns true if an element with this fact is highlighted.
+    /// Returns true if an element with this fact is emphasized.
     pub fn has(&self, fact: Fact) -> bool {
         match fact {
             Fact::Server(id) => self.servers.contains(&id),
@@ -214,7 +214,7 @@ impl Highlight {
         }
     }
 
-    fn server(mut self, id: ServerId, records: &[Record], place: usize) -> Highlight {
+    fn server(mut self, id: ServerId, records: &[Record], place: usize) -> Emphasis {
         self.servers.push(id);
         let of = around(records, place).filter(|record| record.what.subject() == Some(Place::Server(id)));
         self.events.extend(of.filter(|record| !is_routine(&record.what)).map(|record| record.event));
@@ -231,7 +231,8 @@ impl Highlight {
         let gist = trip.gist;
         let first = gist.first().map_or(u64::MAX, |first| first.0);
         let sender = world.servers().iter().find(|server| server.log().holds(gist.last()));
-        let carried = Index::all(Index(first.max(gist.last().index.0.saturating_sub(MOST as u64)))..=gist.last().index);
+        let carried =
+            Index::all(Index(first.max(gist.last().index.0.saturating_sub(MAX_PLACES as u64)))..=gist.last().index);
         self.entries.extend(carried.filter_map(|index| sender?.log().position(index)));
         if gist.first().is_some() && sender.is_none() {
             self.entries.push(gist.last());
@@ -264,7 +265,7 @@ impl Highlight {
             {
                 let lost = matches!(record.what, What::Lost(..));
                 let of_times = times.iter().any(|(from, to)| *from <= trip.sent && record.at <= *to);
-                let concerns = is_told_by(fact, world, trip)
+                let concerns = is_related_to(fact, world, trip)
                     || fact == Fact::Event(record.event)
                     || (of_times && [trip.from, trip.to].into_iter().find_map(client_at) == of_client(fact));
                 if concerns && happened {
@@ -301,7 +302,7 @@ impl Highlight {
             if matches!(fact, Fact::Event(_)) {
                 self.calls.extend(call_of(world, record));
                 self.ends(record.what.subject());
-                self.entries.extend(span.iter().flat_map(|span| span.entries(world)).take(MOST));
+                self.entries.extend(span.iter().flat_map(|span| span.entries(world)).take(MAX_PLACES));
             }
             if happened {
                 self.marks.extend(record.what.subject().map(|place| (record.at, place)));
@@ -310,8 +311,8 @@ impl Highlight {
         // The sender's events at the time of sending.
         if let Some(trip) = sent {
             let there = |record: &&Record| record.at == trip.sent && record.what.subject() == Some(trip.from);
-            let story = around(records, place).filter(there).filter(|record| !is_routine(&record.what));
-            self.events.extend(story.map(|record| record.event));
+            let listed = around(records, place).filter(there).filter(|record| !is_routine(&record.what));
+            self.events.extend(listed.map(|record| record.event));
         }
     }
 
@@ -327,8 +328,8 @@ impl Highlight {
         one_each(&mut self.events);
         one_each(&mut self.calls);
         self.marks.dedup();
-        self.marks.drain(..self.marks.len().saturating_sub(MOST));
-        self.ended_messages.drain(..self.ended_messages.len().saturating_sub(MOST));
+        self.marks.drain(..self.marks.len().saturating_sub(MAX_PLACES));
+        self.ended_messages.drain(..self.ended_messages.len().saturating_sub(MAX_PLACES));
     }
 }
 
@@ -357,7 +358,7 @@ fn around(records: &[Record], place: usize) -> impl Iterator<Item = &Record> {
 }
 
 /// Returns true if a message is related to a fact.
-fn is_told_by(fact: Fact, world: &World, trip: &Trip) -> bool {
+fn is_related_to(fact: Fact, world: &World, trip: &Trip) -> bool {
     match fact {
         Fact::Message(id) => trip.id == id,
         Fact::Entry(at) => trip.gist.carries(at.index) && agrees(world, trip.gist.last(), at),
@@ -384,7 +385,7 @@ fn of_client(fact: Fact) -> Option<ClientId> {
 fn times(fact: Fact, world: &World) -> Vec<(Time, Time)> {
     let Fact::Call(id, serial) = fact else { return Vec::new() };
     let client = world.clients().iter().find(|client| client.id == id);
-    let calls = client.into_iter().flat_map(|client| client.calls(serial)).take(MOST);
+    let calls = client.into_iter().flat_map(|client| client.calls(serial)).take(MAX_PLACES);
     calls.map(|call| (call.invoked, call.result.as_ref().map_or(Time(u64::MAX), |(at, _)| *at))).collect()
 }
 
@@ -501,7 +502,7 @@ const REACH: f64 = 7.0;
 const BAR: f64 = 4.0;
 
 /// Returns the fact at a point of the space-time diagram. Bars come first, then marks, arrows and lines.
-pub fn at(point: Point, frame: &Frame, world: &World, records: &[Record], story: &[StoryRecord]) -> Option<Fact> {
+pub fn at(point: Point, frame: &Frame, world: &World, records: &[Record], listed: &[ListedRecord]) -> Option<Fact> {
     if let Some((Place::Client(id), _)) = frame.lines.iter().find(|(_, y)| (y - point.y).abs() <= BAR)
         && frame.time(point.x) <= world.now()
         && let Some(call) = call_near(world, *id, frame, point.x)
@@ -513,7 +514,7 @@ pub fn at(point: Point, frame: &Frame, world: &World, records: &[Record], story:
         Some(mark.distance(point)).filter(|distance| *distance <= REACH)
     };
     let shown = |at: Time| frame.window.start <= at && at <= world.now();
-    let marks = story.iter().rev().take_while(|item| item.record.at >= frame.window.start);
+    let marks = listed.iter().rev().take_while(|item| item.record.at >= frame.window.start);
     let marks = marks.filter(|item| shown(item.record.at) && item.weight == raft_sim_explain::narration::Weight::Story);
     let marks = marks.filter_map(|item| Some((near(item.record.what.subject()?, item.record.at)?, item.record.event)));
     if let Some((_, event)) = marks.min_by(|a, b| a.0.total_cmp(&b.0)) {

@@ -1,4 +1,4 @@
-//! The known history of the run: the lines of the story and the marks of the scrub bar.
+//! The known history of the run: the lines of the event list and the marks of the scrub bar.
 //!
 //! The page reads it from the records of the run when time first passes them. It stays when the reader goes back, so
 //! that the reader can see the later part and return to it. An action in the past removes the later part.
@@ -13,9 +13,9 @@ use raft_sim_explain::narration::{Line, Weight, has_line, line, line_at};
 
 use raft_sim_explain::intervals::Intervals;
 
-/// A record of the story with its number.
+/// A record of the event list with its number.
 #[derive(Clone, PartialEq, Debug)]
-pub struct StoryRecord {
+pub struct ListedRecord {
     /// Its number in the run, from 0.
     pub place: usize,
     /// Its importance.
@@ -24,21 +24,21 @@ pub struct StoryRecord {
     pub record: Record,
 }
 
-impl Borrow<Record> for StoryRecord {
+impl Borrow<Record> for ListedRecord {
     fn borrow(&self) -> &Record {
         &self.record
     }
 }
 
-/// Returns the records that have a line in the story without details, and the numbers of these records.
-pub fn told(story: &[StoryRecord]) -> impl DoubleEndedIterator<Item = (usize, &StoryRecord)> {
-    let items = story.iter().enumerate();
-    items.filter(|(n, item)| item.weight == Weight::Story && has_line(story, *n))
+/// Returns the records that have a line in the event list without details, and the numbers of these records.
+pub fn main_records(listed: &[ListedRecord]) -> impl DoubleEndedIterator<Item = (usize, &ListedRecord)> {
+    let items = listed.iter().enumerate();
+    items.filter(|(n, item)| item.weight == Weight::Story && has_line(listed, *n))
 }
 
-/// Returns the last line of the story without details.
-pub fn last_line(story: &[StoryRecord]) -> Option<Line> {
-    told(story).next_back().and_then(|(n, _)| line_at(story, n))
+/// Returns the last line of the event list without details.
+pub fn last_line(listed: &[ListedRecord]) -> Option<Line> {
+    main_records(listed).next_back().and_then(|(n, _)| line_at(listed, n))
 }
 
 /// A time with one leader, the one of the highest term.
@@ -89,8 +89,8 @@ pub enum Sign {
 pub struct History {
     /// The number of records read so far.
     read: usize,
-    /// The records that the story shows.
-    pub story: Vec<StoryRecord>,
+    /// The records that the event list shows.
+    pub listed: Vec<ListedRecord>,
     /// The leaders over time.
     pub leaders: Vec<LeaderInterval>,
     /// The signs, in order.
@@ -101,11 +101,11 @@ pub struct History {
     pub version: u64,
 }
 
-/// The maximum number of stored lines. The oldest details are removed first, then the oldest lines of the story.
-const MAX_STORY_RECORDS: usize = 20_000;
+/// The maximum number of stored lines. The oldest details are removed first, then the oldest lines of the event list.
+const MAX_LISTED_RECORDS: usize = 20_000;
 
 /// The maximum number of marks and leaderships on the scrub bar.
-const MOST_MARKS: usize = 8_000;
+const MAX_MARKS: usize = 8_000;
 
 /// The number of positions on the scrub bar. Two marks of one kind at the same position are one mark.
 const PLACES: u64 = 1_000;
@@ -119,28 +119,28 @@ impl History {
                 continue;
             }
             self.paint(record);
-            self.story.push(StoryRecord { place: n, weight: line(record).weight, record: record.clone() });
+            self.listed.push(ListedRecord { place: n, weight: line(record).weight, record: record.clone() });
         }
         self.read = self.read.max(first + records.len());
-        if self.story.len() > MAX_STORY_RECORDS || self.marks.len().max(self.leaders.len()) > MOST_MARKS {
+        if self.listed.len() > MAX_LISTED_RECORDS || self.marks.len().max(self.leaders.len()) > MAX_MARKS {
             self.stay_small();
         }
     }
 
     /// Removes old lines and marks, so that the history of a long run stays small.
     fn stay_small(&mut self) {
-        if self.story.len() > MAX_STORY_RECORDS {
-            let late = self.story[MAX_STORY_RECORDS / 2].place;
-            self.story.retain(|item| item.place >= late || item.weight == Weight::Story);
-            let spare = self.story.len().saturating_sub(MAX_STORY_RECORDS * 3 / 4);
-            self.story.drain(..spare);
+        if self.listed.len() > MAX_LISTED_RECORDS {
+            let late = self.listed[MAX_LISTED_RECORDS / 2].place;
+            self.listed.retain(|item| item.place >= late || item.weight == Weight::Story);
+            let spare = self.listed.len().saturating_sub(MAX_LISTED_RECORDS * 3 / 4);
+            self.listed.drain(..spare);
         }
         let Some(span) = self.marks.last().map(|mark| mark.at.0 / PLACES + 1) else { return };
-        if self.marks.len() > MOST_MARKS {
+        if self.marks.len() > MAX_MARKS {
             let mut latest = SortedMap::new();
             self.marks.retain(|mark| latest.insert(mark.sign, mark.at.0 / span) != Some(mark.at.0 / span));
         }
-        if self.leaders.len() > MOST_MARKS {
+        if self.leaders.len() > MAX_MARKS {
             let wide = |interval: &LeaderInterval| interval.to.is_none_or(|to| to.since(interval.from).0 > span / 4);
             self.leaders.retain(wide);
         }
@@ -198,28 +198,28 @@ impl History {
     /// earlier records.
     pub fn cut(&mut self, place: usize, at: Time) {
         self.read = self.read.min(place);
-        self.story.truncate(self.story.partition_point(|item| item.place < place));
+        self.listed.truncate(self.listed.partition_point(|item| item.place < place));
         self.marks.truncate(self.marks.partition_point(|mark| mark.at < at));
         self.leaders.retain(|interval| interval.from < at);
         if let Some(last) = self.leaders.last_mut() {
             last.to = last.to.filter(|to| *to < at);
         }
-        self.lanes.cut(at, self.story.iter().map(|item| &item.record));
+        self.lanes.cut(at, self.listed.iter().map(|item| &item.record));
         self.version += 1;
     }
 
     /// Removes everything from the first failure of the scenario on. An action replaces a failed step, so it changes
     /// the past, too.
     pub fn cut_at_failure(&mut self) {
-        let Some(failure) = self.story.iter().find(|item| matches!(item.record.what, What::Fails(_))) else { return };
+        let Some(failure) = self.listed.iter().find(|item| matches!(item.record.what, What::Fails(_))) else { return };
         let at = failure.record.at;
-        let first = self.story.partition_point(|item| item.record.at < at);
-        self.cut(self.story[first].place, at);
+        let first = self.listed.partition_point(|item| item.record.at < at);
+        self.cut(self.listed[first].place, at);
     }
 
     /// Returns the number of lines that belong to the first `place` records.
     pub fn current(&self, place: usize) -> usize {
-        self.story.partition_point(|item| item.place < place)
+        self.listed.partition_point(|item| item.place < place)
     }
 }
 
@@ -248,7 +248,7 @@ mod tests {
         assert_eq!(history.leaders.len(), 2);
         history.cut(1, Time::millis(20));
         assert_eq!(history.leaders, [LeaderInterval { to: None, ..first }]);
-        assert_eq!((history.story.len(), history.marks.len()), (1, 0));
+        assert_eq!((history.listed.len(), history.marks.len()), (1, 0));
     }
 
     #[test]
@@ -267,9 +267,9 @@ mod tests {
             let records: Vec<Record> = interval.into_iter().chain((0..998).map(|m| small(n * 1_000 + m))).collect();
             history.read(n as usize * 1_000, &records);
         }
-        assert!(history.story.len() <= MAX_STORY_RECORDS && history.marks.len() <= MOST_MARKS);
+        assert!(history.listed.len() <= MAX_LISTED_RECORDS && history.marks.len() <= MAX_MARKS);
         assert_eq!(history.leaders.len(), 100);
-        assert_eq!(history.story.iter().filter(|item| item.weight == Weight::Story).count(), 200 + 2_000);
+        assert_eq!(history.listed.iter().filter(|item| item.weight == Weight::Story).count(), 200 + 2_000);
     }
 
     #[test]

@@ -415,11 +415,11 @@ impl Drawing {
 
 /// Returns the latest intervals that a frame can show.
 fn shown<'l, T>(all: &'l [Stretch<T>], frame: &Frame, now: Time) -> impl Iterator<Item = &'l Stretch<T>> {
-    const MOST: usize = 1_000;
+    const MAX_STRETCHES: usize = 1_000;
     let Range { start, end } = frame.window;
     let end = end.min(now);
     let begun = all.partition_point(|one| one.from <= end);
-    all[begun.saturating_sub(MOST)..begun].iter().filter(move |one| one.to.is_none_or(|to| to >= start))
+    all[begun.saturating_sub(MAX_STRETCHES)..begun].iter().filter(move |one| one.to.is_none_or(|to| to >= start))
 }
 
 fn keep_last(captions: &mut Vec<Caption>) {
@@ -447,7 +447,7 @@ mod tests {
         (frame, drawing)
     }
 
-    const STORY: &str =
+    const SCENARIO: &str =
         "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\nat 200ms crash S1\n";
 
     #[test]
@@ -480,7 +480,7 @@ mod tests {
 
     #[test]
     fn the_line_of_a_leader_ends_with_its_crash() {
-        let (frame, drawing) = drawn(STORY, Time::millis(320));
+        let (frame, drawing) = drawn(SCENARIO, Time::millis(320));
         let (y, x) = (frame.lines[0].1, |ms| frame.x(Time::millis(ms)));
         let mut leads = String::new();
         across(&mut leads, x(20), x(200), y);
@@ -520,7 +520,7 @@ mod tests {
 
     #[test]
     fn votes_and_requests_have_lines_in_the_diagram() {
-        let (frame, drawing) = drawn(STORY, Time::millis(190));
+        let (frame, drawing) = drawn(SCENARIO, Time::millis(190));
         let count = |stroke: Stroke| drawing.arrows[stroke as usize][1].matches('M').count();
         // The no-op and the write go to two followers, and the heartbeat at 120 ms repeats the write.
         assert_eq!((count(Stroke::Vote), count(Stroke::Entries)), (4, 6), "in the colour of term 1");

@@ -7,7 +7,7 @@ use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 
 use super::field::scroll_to;
-use super::text as says;
+use super::text as texts;
 use super::view::Editor;
 use crate::dom::{browser, js, scheduler};
 use crate::editor::line_and_column;
@@ -151,7 +151,7 @@ pub fn CompletionList(editor: Editor, list: RwSignal<Offers>) -> impl IntoView {
     });
     let words = (!help.offers.is_empty()).then(|| {
         view! {
-            <ul role="listbox" id=ID tabindex="0" aria-label=t(says::OFFERS)>
+            <ul role="listbox" id=ID tabindex="0" aria-label=t(texts::OFFERS)>
                 {options.collect_view()}
             </ul>
         }

@@ -7,9 +7,9 @@ use raft_sim_engine::world::World;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::{MAX_BYTES, ParseError};
 
-use super::text as says;
+use super::text as texts;
 use super::view::Editor;
-use super::{field, fragment_with_comments, has_comments, line_and_column, mended, tidied};
+use super::{field, fixed, fragment_with_comments, has_comments, line_and_column, tidied};
 use crate::dom::browser;
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
@@ -27,7 +27,7 @@ const MAX_MISTAKES: usize = 4;
 pub fn EditorBar(editor: Editor) -> impl IntoView {
     let Editor { field, links, said, .. } = editor;
     let is_wrong = move || editor.is_wrong();
-    let link = use_page().figure.links.then(|| {
+    let link = use_page().embed_options.links.then(|| {
         let toggle = move |_| links.update(|links| *links = !*links);
         view! {
             <button
@@ -35,7 +35,7 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
                 disabled=move || is_wrong() || editor.is_apart()
                 on:click=toggle
             >
-                {t(says::LINK)}
+                {t(texts::LINK)}
             </button>
         }
     });
@@ -43,22 +43,22 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
     view! {
         <div class="actions editor-bar">
             <button disabled=move || editor.is_apart() on:click=go_to_line>
-                {t(says::GO)}
+                {t(texts::GO)}
             </button>
             <button disabled=is_wrong on:click=move |_| in_order(editor)>
-                {t(says::FORMAT)}
+                {t(texts::FORMAT)}
             </button>
-            <button on:click=move |_| editor.undo()>{t(says::UNDO)}</button>
+            <button on:click=move |_| editor.undo()>{t(texts::UNDO)}</button>
             <button on:click=move |_| copy(
                 field::ID,
                 field.text(),
                 said,
-            )>{move || t(if said.get() == says::COPIED { says::COPIED } else { says::COPY })}</button>
+            )>{move || t(if said.get() == texts::COPIED { texts::COPIED } else { texts::COPY })}</button>
             {link}
-            <button on:click=move |_| save_file("scenario.raft", &field.text())>{t(says::DOWNLOAD)}</button>
+            <button on:click=move |_| save_file("scenario.raft", &field.text())>{t(texts::DOWNLOAD)}</button>
             <label class="button">
                 <input type="file" accept=".raft,text/plain" on:change=on_file(move |file| open(editor, file)) />
-                {t(says::OPEN)}
+                {t(texts::OPEN)}
             </label>
         </div>
     }
@@ -76,7 +76,7 @@ fn in_order(editor: Editor) {
 fn open(editor: Editor, file: File) {
     // A character can have two bytes.
     if file.size() > 2.0 * MAX_BYTES as f64 {
-        return editor.said.set(says::NO_FILE);
+        return editor.said.set(texts::NO_FILE);
     }
     leptos::task::spawn_local(async move {
         match browser::read_file(&file).await {
@@ -85,7 +85,7 @@ fn open(editor: Editor, file: File) {
                 editor.said.set("");
                 editor.put_all(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
             }
-            None => editor.said.set(says::NO_FILE),
+            None => editor.said.set(texts::NO_FILE),
         }
     });
 }
@@ -94,19 +94,19 @@ fn open(editor: Editor, file: File) {
 #[component]
 pub fn EditorStatus(editor: Editor) -> impl IntoView {
     let said = move || match editor.said.get() {
-        says::COPIED => "",
+        texts::COPIED => "",
         said => said,
     };
     view! {
         <div class="editor-state" id="editor-state">
             <Anew view=move || editor.kind_apart.get().map(|kind| view! { <OpenCard editor kind /> }) />
             <When holds=move || !editor.is_wrong() && !editor.is_apart()>
-                <p class="fine">{move || t(if editor.writes.get() { says::WRITING } else { says::SAME })}</p>
+                <p class="fine">{move || t(if editor.writes.get() { texts::WRITING } else { texts::SAME })}</p>
             </When>
             <Anew view=move || editor.is_wrong().then(|| view! { <MistakeList editor all=editor.wrong.get() /> }) />
             <p role="status">{move || t(said())}</p>
             // If the text has an error, the message about it uses this space.
-            <small class=move || editor.is_wrong().then_some("unseen")>{t(says::HOW)}</small>
+            <small class=move || editor.is_wrong().then_some("unseen")>{t(texts::HOW)}</small>
         </div>
     }
 }
@@ -116,13 +116,13 @@ pub fn EditorStatus(editor: Editor) -> impl IntoView {
 fn OpenCard(editor: Editor, kind: DocumentKind) -> impl IntoView {
     let page = use_page();
     let open = move |_| _ = page.dispatch(Task::OpenText(editor.field.text(), View::default()));
-    let words = if kind == DocumentKind::Level { says::OPEN_LEVEL } else { says::OPEN_LESSON };
+    let words = if kind == DocumentKind::Level { texts::OPEN_LEVEL } else { texts::OPEN_LESSON };
     view! {
         <div class="editor-card">
-            <p>{t(says::APART)}</p>
+            <p>{t(texts::APART)}</p>
             <div class="with">
                 <button on:click=open>{t(words)}</button>
-                <button on:click=move |_| editor.take_run()>{t(says::TAKE_RUN)}</button>
+                <button on:click=move |_| editor.take_run()>{t(texts::TAKE_RUN)}</button>
             </div>
         </div>
     }
@@ -135,9 +135,9 @@ fn MistakeList(editor: Editor, all: Vec<ParseError>) -> impl IntoView {
     let shown = all.into_iter().take(MAX_MISTAKES).map(|wrong| view! { <MistakeItem editor wrong /> });
     view! {
         <div>
-            <p>{t(says::WRONG)}</p>
+            <p>{t(texts::WRONG)}</p>
             <ul>{shown.collect_view()}</ul>
-            {(more > 0).then(|| view! { <p>{t(says::more(more))}</p> })}
+            {(more > 0).then(|| view! { <p>{t(texts::more(more))}</p> })}
         </div>
     }
 }
@@ -148,13 +148,13 @@ fn MistakeItem(editor: Editor, wrong: ParseError) -> impl IntoView {
     let mend = wrong.nearest.as_deref().map(|word| {
         let wrong = wrong.clone();
         let mend = move |_| {
-            if let Some((at, word)) = mended(&editor.field.text(), &wrong) {
+            if let Some((at, word)) = fixed(&editor.field.text(), &wrong) {
                 editor.put(at.start, at.end, &word);
             }
         };
-        view! { <button on:click=mend>{t(says::instead(word))}</button> }
+        view! { <button on:click=mend>{t(texts::instead(word))}</button> }
     });
-    let (place, words) = (says::place(wrong.line, wrong.column), common::mistake(&wrong));
+    let (place, words) = (texts::place(wrong.line, wrong.column), common::mistake(&wrong));
     view! {
         <li>
             <button class="quiet" on:click=move |_| editor.field.go_to(&wrong)>
@@ -173,17 +173,17 @@ pub fn TextLinkCard(text: String) -> impl IntoView {
     let view = View { at: Some(page.now()), digest: Some(page.world(World::digest)), ..View::default() };
     let whole = fragment_with_comments(&text, &view).map(|fragment| [browser::published(), fragment].concat());
     let carries = match &whole {
-        Some(_) => says::LINK_WITH,
-        None if has_comments(&text) => says::LINK_TOO_LONG,
-        None => says::LINK_PLAIN,
+        Some(_) => texts::LINK_WITH,
+        None if has_comments(&text) => texts::LINK_TOO_LONG,
+        None => texts::LINK_PLAIN,
     };
     let link = whole.unwrap_or_else(|| page.link());
     let (shown, said) = (link.clone(), RwSignal::new(""));
     view! {
         <div class="editor-card">
             <div class="with">
-                <input type="text" id="editor-link" readonly value=shown aria-label=t(says::LINK) />
-                <button on:click=move |_| copy("editor-link", link.clone(), said)>{t(says::COPY_LINK)}</button>
+                <input type="text" id="editor-link" readonly value=shown aria-label=t(texts::LINK) />
+                <button on:click=move |_| copy("editor-link", link.clone(), said)>{t(texts::COPY_LINK)}</button>
             </div>
             <small>{t(carries)}</small>
             <small role="status">{move || t(said.get())}</small>
@@ -196,8 +196,8 @@ pub fn TextLinkCard(text: String) -> impl IntoView {
 pub fn OutdatedCard(editor: Editor) -> impl IntoView {
     view! {
         <div class="editor-card" role="status">
-            <p>{t(says::OUTDATED)}</p>
-            <button on:click=move |_| editor.take_run()>{t(says::TAKE_RUN)}</button>
+            <p>{t(texts::OUTDATED)}</p>
+            <button on:click=move |_| editor.take_run()>{t(texts::TAKE_RUN)}</button>
         </div>
     }
 }

@@ -8,7 +8,7 @@ use raft_sim_scenario::{Class, MAX_BYTES, ParseError};
 
 use super::completion;
 use super::completion::{CompletionList, Offers};
-use super::text as says;
+use super::text as texts;
 use super::view::Editor;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, js};
@@ -123,7 +123,7 @@ impl Field {
         let whole = self.text();
         let _ = self.area().focus();
         self.select(units_before(&whole, from) as u32, units_before(&whole, to) as u32);
-        if text.is_empty() { tell("delete", None) } else { tell("insertText", Some(text)) }
+        if text.is_empty() { exec_command("delete", None) } else { exec_command("insertText", Some(text)) }
     }
 
     /// Undoes the last change. If the browser has nothing to undo, restores the last text that the page replaced, and
@@ -131,7 +131,7 @@ impl Field {
     pub fn undo(&self) -> Option<String> {
         let was = self.text();
         let _ = self.area().focus();
-        tell("undo", None);
+        exec_command("undo", None);
         if self.text() != was {
             return None;
         }
@@ -292,7 +292,7 @@ fn class_name(class: Class) -> &'static str {
 }
 
 /// Executes a command of the browser's editor.
-fn tell(what: &str, text: Option<&str>) -> bool {
+fn exec_command(what: &str, text: Option<&str>) -> bool {
     let text = text.map_or(JsValue::UNDEFINED, JsValue::from_str);
     js::call(&browser::document(), "execCommand", &[what.into(), JsValue::FALSE, text]).is_truthy()
 }
@@ -318,7 +318,7 @@ pub fn EditorFrame(editor: Editor) -> impl IntoView {
                         id=ID
                         spellcheck="false"
                         dir="ltr"
-                        aria-label=t(says::FIELD)
+                        aria-label=t(texts::FIELD)
                         autocapitalize="off"
                         autocomplete="off"
                         maxlength=MAX_BYTES.to_string()

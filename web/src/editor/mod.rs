@@ -357,7 +357,7 @@ pub fn place_of(text: &str, error: &ParseError) -> usize {
 }
 
 /// Returns the correction of an error: the range of the wrong word, and the nearest valid word.
-pub fn mended(text: &str, error: &ParseError) -> Option<(Range<usize>, String)> {
+pub fn fixed(text: &str, error: &ParseError) -> Option<(Range<usize>, String)> {
     let nearest = error.nearest.as_ref()?;
     let start = place_of(text, error);
     text[start..].starts_with(&error.found).then(|| (start..start + error.found.len(), nearest.clone()))

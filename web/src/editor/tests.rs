@@ -130,7 +130,7 @@ fn positions_are_converted_between_bytes_letters_and_utf_16() {
     let wrong = "raft 1\nat 0ms crsh S1\n";
     let error = parse(wrong).expect_err("a slip");
     assert_eq!(place_of(wrong, &error), 14);
-    assert_eq!(mended(wrong, &error), Some((14..18, "crash".to_owned())));
+    assert_eq!(fixed(wrong, &error), Some((14..18, "crash".to_owned())));
     let end = "raft 1\nat 0ms cut S1->S9\n";
     assert_eq!(place_of(end, &parse(end).expect_err("there is no S9")), end.len() - 3);
 }

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::controls::{EditorBar, EditorStatus, OutdatedCard, TextLinkCard};
 use super::field::{EditorFrame, Field};
-use super::text as says;
+use super::text as texts;
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
@@ -98,7 +98,7 @@ pub fn run_has_comments(page: Page) -> bool {
 /// Opens the editor, or closes it.
 pub fn toggle(page: Page) {
     if page.shows_panel(PANEL.id) {
-        return page.show_story();
+        return page.show_event_list();
     }
     page.show_panel(PANEL.id);
     shown();
@@ -134,7 +134,7 @@ pub struct Editor {
 /// The panel, as `app/side_panel.rs` lists it.
 pub const PANEL: Panel = Panel {
     id: PanelId("text"),
-    title: says::TEXT,
+    title: texts::TEXT,
     view: || view! { <EditorPanel /> }.into_any(),
     open: |_| shown(),
     needs: Some(Command::Rules),
@@ -157,7 +157,7 @@ fn EditorPanel() -> impl IntoView {
         }
         page.moment.track();
         page.title.track();
-        page.paint.track();
+        page.scrub_bar.track();
         page.branches.track();
         untrack(|| editor.follow());
     });
@@ -165,7 +165,7 @@ fn EditorPanel() -> impl IntoView {
     let restore = move |text: &str| editor.put_all(text);
     view! {
         <div class="editor">
-            <VersionCards versions about=says::STORED field=super::field::ID shown=text show=restore />
+            <VersionCards versions about=texts::STORED field=super::field::ID shown=text show=restore />
             <When holds=move || editor.outdated.get()>
                 <OutdatedCard editor />
             </When>
@@ -175,7 +175,7 @@ fn EditorPanel() -> impl IntoView {
             </When>
             <EditorFrame editor />
             <EditorStatus editor />
-            <p class="editor-about">{t(says::ABOUT)}</p>
+            <p class="editor-about">{t(texts::ABOUT)}</p>
         </div>
     }
 }
@@ -278,7 +278,7 @@ impl Editor {
         let wrong = texts(self.page).with_draft(|draft| draft.mistakes().to_vec()).unwrap_or_default();
         self.field.draw(&self.field.text(), &wrong);
         if let Some((first, more)) = wrong.split_first() {
-            self.page.live.set(Text::sentences([common::mistake_there(first), says::more(more.len())]));
+            self.page.announcement.set(Text::sentences([common::mistake_there(first), texts::more(more.len())]));
         }
         self.wrong.set_if_new(wrong);
         run(self.page);
@@ -323,14 +323,14 @@ impl Editor {
             let parsed = draft.parsed()?;
             Some((step_of_line(parsed, line)?, parsed.scenario.clone()))
         });
-        let Some((step, scenario)) = step.flatten() else { return self.said.set(says::HEADER) };
+        let Some((step, scenario)) = step.flatten() else { return self.said.set(texts::HEADER) };
         match time_of_step(&scenario, step) {
             Some(time) => {
                 self.said.set("");
                 self.page.pause();
                 self.page.seek(time);
             }
-            None => self.said.set(says::NEVER),
+            None => self.said.set(texts::NEVER),
         }
     }
 }

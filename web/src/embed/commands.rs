@@ -48,7 +48,7 @@ pub enum Request {
 pub const OURS: [&str; 6] = ["ready", "reply", "state", "event", "resize", "error"];
 
 /// The maximum number of events in one step.
-const MOST_STEPS: f64 = 4_000.0;
+const MAX_STEPS: f64 = 4_000.0;
 
 /// Returns the type of a message, if it is a command of this protocol in its first version.
 pub fn kind(field: &dyn Fn(&str) -> Field) -> Option<String> {
@@ -71,7 +71,7 @@ pub fn read(kind: &str, field: &dyn Fn(&str) -> Field) -> Result<Request, String
             Field::Missing => Ok(Request::Step(1)),
             n => {
                 let n = whole(&n).ok_or("step: n must be a whole number")?;
-                Ok(Request::Step(n.clamp(-MOST_STEPS, MOST_STEPS) as i64))
+                Ok(Request::Step(n.clamp(-MAX_STEPS, MAX_STEPS) as i64))
             }
         },
         "seek" => {

@@ -1,4 +1,4 @@
-//! The page as an embedded figure: its parts, its height, a mistake in its text, and a pause while it is not visible.
+//! The page as an embed: its parts, its height, a mistake in its text, and a pause while it is not visible.
 
 use js_sys::{Array, Function, Reflect};
 use leptos::prelude::*;
@@ -15,55 +15,56 @@ use crate::state::app_state::Page;
 use crate::state::embed_options::{STAGED_HEIGHT, story_height};
 use crate::text::common;
 
-/// Sends the preferred height to the embedding page, and watches whether the figure is visible.
+/// Sends the preferred height to the embedding page, and watches whether the embed is visible.
 pub fn begin(page: Page) {
     let root = browser::root();
-    if page.figure.readonly {
+    if page.embed_options.readonly {
         browser::set(&root, "data-readonly", "");
     }
-    if page.figure.raftscope {
-        // Buttons name the keys of the page, which this figure does not have.
+    if page.embed_options.raftscope {
+        // Buttons name the keys of the page, which this embed does not have.
         browser::set(&root, "data-like", "raftscope");
     }
     react(move || {
         page.layout.track();
-        browser::set(&root, "data-view", &page.fitted_figure().view());
-        scheduler::later(0, move || tell_height(page));
+        browser::set(&root, "data-view", &page.fitted_embed_options().view());
+        scheduler::later(0, move || report_height(page));
     });
-    on_window("resize", move |_| tell_height(page));
+    on_window("resize", move |_| report_height(page));
     // A browser without this observer may pause invisible frames itself.
     let _ = watch_view(page);
 }
 
-/// Shows the mistake in the text of a figure, with the whole line for its author.
+/// Shows the mistake in the text of an embed, with the whole line for its author.
 pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
     let line = text.lines().nth((mistake.line as usize).saturating_sub(1)).unwrap_or_default();
-    page.tell("This scenario cannot be read.", common::mistake_there(mistake), line.trim());
+    page.show_error("This scenario cannot be read.", common::mistake_there(mistake), line.trim());
 }
 
 /// `styles/embed.css` has the same value.
 const CAPTION_HEIGHT: i32 = 72;
 
-/// Lets the notice stand in place of a figure whose own text did not open.
+/// Lets the notice stand in place of an embed whose own text did not open.
 pub fn set_unread(page: Page, is_unread: bool) {
-    browser::set_or_remove(&browser::root(), "data-unread", (page.embed && is_unread).then_some(""));
+    browser::set_or_remove(&browser::root(), "data-unread", (page.is_embed && is_unread).then_some(""));
 }
 
 /// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole. A wide
-/// figure has room for its caption, and keeps the height of the frames that other pages have.
-pub fn tell_height(page: Page) {
+/// embed has room for its caption, and keeps the height of the frames that other pages have.
+pub fn report_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {
-        let is_staged = page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Board;
+        let is_staged = page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Whiteboard;
         let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
-        let strip = if page.figure.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
+        let strip =
+            if page.embed_options.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
         let notice = browser::find(".variant-notice").map_or(0, |notice| js::number(&notice, "offsetHeight") as i32);
         let height = if is_staged {
             STAGED_HEIGHT as i32
         } else {
-            untrack(|| page.fitted_figure()).height(width as i32) + strip + notice
+            untrack(|| page.fitted_embed_options()).height(width as i32) + strip + notice
         };
-        post_message::resize(page, if page.has_story() { height.max(story_height(width as i32)) } else { height });
+        post_message::resize(page, if page.is_in_viewer() { height.max(story_height(width as i32)) } else { height });
     }
 }
 
@@ -71,7 +72,7 @@ pub fn tell_height(page: Page) {
 fn watch_view(page: Page) -> Result<(), JsValue> {
     let look: Closure<dyn FnMut(Array)> = Closure::new(move |seen: Array| {
         let last = seen.get(seen.length().saturating_sub(1));
-        page.rest(!js::get(&last, "isIntersecting").is_truthy());
+        page.set_away(!js::get(&last, "isIntersecting").is_truthy());
     });
     let make: Function = Reflect::get(&browser::window(), &"IntersectionObserver".into())?.dyn_into()?;
     let observer = Reflect::construct(&make, &Array::of1(look.as_ref()))?;

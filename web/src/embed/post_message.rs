@@ -20,7 +20,7 @@ use super::commands::{Field, Request};
 use super::{commands, embedded_page};
 use crate::dom::events::on_window;
 use crate::dom::{browser, js, loading, scheduler};
-use crate::drawing::history::told;
+use crate::drawing::history::main_records;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Notice, Page};
 use crate::state::keymap::Command;
@@ -116,7 +116,7 @@ fn play(page: Page) {
     if page.read(|playback| playback.reader().is_some_and(|reader| reader.is_at_end())) {
         page.unfold_story();
     }
-    if page.layout.get_untracked() == Layout::Board {
+    if page.layout.get_untracked() == Layout::Whiteboard {
         if page.dispatch(Task::Command(Command::Play)) {
             return;
         }
@@ -149,13 +149,13 @@ fn state(page: Page) -> JsValue {
 }
 
 /// Sends the changes to the embedding page: at once after an action of the reader, otherwise a few times per second.
-pub fn tell(page: &Page, now: bool) {
+pub fn send_changes(page: &Page, now: bool) {
     if partner().is_none() {
         return;
     }
     let real = scheduler::clock();
     let (key, place) =
-        page.read(|playback| ((playback.playing, playback.now().0, playback.version()), playback.place()));
+        page.read(|playback| ((playback.playing, playback.now().0, playback.version()), playback.record_count()));
     let Conversation { sent, due, events, .. } = page.state();
     // The stops of a drawn story all have the same time.
     if sent.get() == Some(key) && events.get() == place || (!now && real < due.get()) {
@@ -166,18 +166,18 @@ pub fn tell(page: &Page, now: bool) {
     post(*page, "state", &[("state", state(*page))]);
     let from = events.replace(place);
     if from < place {
-        tell_events(page, from, place);
+        send_events(page, from, place);
     }
 }
 
 /// The maximum number of lines of the story in one update.
-const MOST_EVENTS: usize = 20;
+const MAX_EVENTS: usize = 20;
 
-fn tell_events(page: &Page, from: usize, to: usize) {
+fn send_events(page: &Page, from: usize, to: usize) {
     let lines: Vec<(u64, String)> = page.read(|playback| {
-        let story = &playback.history.story;
-        let new = &story[story.partition_point(|t| t.place < from)..story.partition_point(|t| t.place < to)];
-        let told = told(new).rev().take(MOST_EVENTS);
+        let listed = &playback.history.listed;
+        let new = &listed[listed.partition_point(|t| t.place < from)..listed.partition_point(|t| t.place < to)];
+        let told = main_records(new).rev().take(MAX_EVENTS);
         told.filter_map(|(n, item)| Some((item.record.at.0, line_at(new, n)?.text.into()))).collect()
     });
     for (t, text) in lines.into_iter().rev() {
@@ -190,14 +190,14 @@ pub fn resize(page: Page, height: i32) {
     if page.state::<Conversation>().height.replace(height) != height {
         post(page, "resize", &[("height", JsValue::from(height))]);
         if let Some(partner) = partner() {
-            tell_height(&partner, height);
+            send_height(&partner, height);
         }
     }
 }
 
 /// Sends the height in two other protocols: of learning management systems (`lti.frameResize`, for Canvas), and of
 /// Embedly and compatible hosts.
-fn tell_height(to: &Window, height: i32) {
+fn send_height(to: &Window, height: i32) {
     let address = browser::window().location().href().unwrap_or_default();
     let address = js_sys::JSON::stringify(&address.into()).map_or_else(|_| "null".to_owned(), String::from);
     for words in [
@@ -208,10 +208,10 @@ fn tell_height(to: &Window, height: i32) {
     }
 }
 
-/// Hands a key of a clicker to the deck around a figure that has no further section. The message is that of reveal.js.
+/// Hands a key of a clicker to the deck around an embed that has no further section. The message is that of reveal.js.
 /// Other decks get the focus, and so the next key.
 pub fn turn_slide(page: Page, is_forward: bool) {
-    if let Some(deck) = partner().filter(|_| page.embed) {
+    if let Some(deck) = partner().filter(|_| page.is_embed) {
         let _ = deck.focus();
         let _ =
             deck.post_message(&format!("{{\"method\":\"{}\"}}", if is_forward { "next" } else { "prev" }).into(), "*");

@@ -1,4 +1,4 @@
-//! The runs of a figure that replaces a frame of RaftScope. They have the times of RaftScope.
+//! The runs of an embed that replaces a frame of RaftScope. They have the times of RaftScope.
 
 use raft_core::compact;
 use raft_core::{ServerId, Time};

@@ -1,4 +1,4 @@
-//! The first run and the keys of a figure that replaces a frame of RaftScope.
+//! The first run and the keys of an embed that replaces a frame of RaftScope.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::View;

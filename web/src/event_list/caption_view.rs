@@ -22,11 +22,11 @@ pub fn present(page: Page) -> Memo<Caption> {
 pub fn CaptionLine() -> impl IntoView {
     let page = use_page();
     let caption = present(page);
-    // The cards of a lens, a violation and an exercise take its place, and a calm cluster would be pale for good.
+    // The cards of a highlight, a violation and an exercise take its place, and a calm cluster would be pale for good.
     let leads = Memo::new(move |_| {
         caption.with(|caption| caption.situation != Situation::Calm)
             && page.watch(|playback| playback.scenario().goals.is_empty())
-            && page.lens.with(Option::is_none)
+            && page.highlight.with(Option::is_none)
             && page.cluster.with(|cluster| cluster.broken.is_empty())
     });
     let is_note = move || caption.with(|caption| caption.situation == Situation::Note);

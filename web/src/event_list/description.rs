@@ -6,7 +6,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
-use crate::drawing::{ClusterState, ServerScene, partition};
+use crate::drawing::{ClusterState, ServerState, partition};
 use crate::text::common;
 
 /// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
@@ -20,10 +20,10 @@ pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
         Some(leader) => text!("{server} is the leader of term {term}.", server = leader.id, term = leader.term),
         None => text!("There is no leader. The highest term is {term}.", term = newest_term(cluster)),
     });
-    let of = |is: &dyn Fn(&ServerScene) -> bool| {
+    let of = |is: &dyn Fn(&ServerState) -> bool| {
         cluster.servers.iter().filter(|server| is(server)).map(|server| server.id).collect::<Vec<_>>()
     };
-    let stands = |s: &ServerScene| s.condition == Condition::Up && s.role == RoleName::Candidate;
+    let stands = |s: &ServerState| s.condition == Condition::Up && s.role == RoleName::Candidate;
     for (head, those) in [
         ("Candidates", of(&stands)),
         ("Crashed", of(&|s| s.condition == Condition::Down)),

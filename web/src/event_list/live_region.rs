@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use super::description::summary;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
-use crate::drawing::history::told;
+use crate::drawing::history::main_records;
 use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
@@ -38,7 +38,11 @@ pub fn PictureSummary() -> impl IntoView {
 
 /// Announces the events of a step. In an exam, it announces only the time, because the events explain the run.
 pub fn say_step(page: Page) {
-    page.live.set(if page.figure.exam { Text::verbatim(common::moment(page.now())) } else { page.read(of_step) });
+    page.announcement.set(if page.embed_options.exam {
+        Text::verbatim(common::moment(page.now()))
+    } else {
+        page.read(of_step)
+    });
 }
 
 fn of_step(playback: &Playback) -> Text {
@@ -54,30 +58,30 @@ fn of_step(playback: &Playback) -> Text {
     common::and_more(most.text.clone(), here.len() - 1)
 }
 
-/// Announces new lines of the story: the effect of the reader's own action at once, and other events at intervals.
+/// Announces new lines of the event list: the effect of the reader's own action at once, and other events at intervals.
 pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
     let playback = &model.playback;
-    let current = playback.history.current(playback.place());
+    let current = playback.history.current(playback.record_count());
     if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
         model.announce_due = real + 1_500_000;
         let since = std::mem::replace(&mut model.announced, current);
         // In an exam, a lesson, a level and the viewer, the description of the picture has to do.
         if since != usize::MAX
-            && !page.figure.exam
+            && !page.embed_options.exam
             && !playback.is_staged()
             && playback.reader().is_none()
             && let Some(news) = news(playback, since)
         {
-            page.live.set_if_new(news);
+            page.announcement.set_if_new(news);
         }
     }
 }
 
-/// Returns the newest line of the story since the last announcement, and the number of other new lines.
+/// Returns the newest line of the event list since the last announcement, and the number of other new lines.
 fn news(playback: &Playback, since: usize) -> Option<Text> {
-    let past = playback.history.current(playback.place());
-    let story = playback.history.story.get(if since < past { since } else { 0 }..past)?;
-    let mut told = told(story);
-    let newest = line_at(story, told.next_back()?.0)?.text;
+    let past = playback.history.current(playback.record_count());
+    let listed = playback.history.listed.get(if since < past { since } else { 0 }..past)?;
+    let mut told = main_records(listed);
+    let newest = line_at(listed, told.next_back()?.0)?.text;
     Some(common::and_more(newest, if since < past { told.count() } else { 0 }))
 }

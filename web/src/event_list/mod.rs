@@ -1,4 +1,4 @@
-//! The story: the events of the run in words, and the announcements for screen readers.
+//! The event list: the events of the run in words, and the announcements for screen readers.
 
 pub mod description;
 #[cfg(target_arch = "wasm32")]

@@ -1,4 +1,4 @@
-//! The panel with the story. It follows the current moment.
+//! The panel with the event list. It follows the current moment.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use leptos::tachys::view::any_view::AnyViewState;
 use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, Node};
 use raft_sim_scenario::text::Text;
 
-use super::visible_lines::{StoryRoom, more_lines};
+use super::visible_lines::{EventListRoom, more_lines};
 use crate::components::sentence::PointingSentence;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Each, When};
@@ -16,25 +16,30 @@ use crate::dom::signal::react;
 use crate::dom::{browser, scheduler};
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::fact_of;
-use crate::state::app_state::{Page, Story, StoryLine, use_page};
-use crate::state::side_panel::{Panel, STORY};
+use crate::state::app_state::{EventLine, EventList, Page, use_page};
+use crate::state::side_panel::{EVENT_LIST, Panel};
 use crate::text::common;
 use crate::text::language::t;
 
 /// The panel, as `app/side_panel.rs` lists it.
-pub const PANEL: Panel =
-    Panel { id: STORY, title: "Story", view: || view! { <StoryPanel /> }.into_any(), open: |_| (), needs: None };
+pub const PANEL: Panel = Panel {
+    id: EVENT_LIST,
+    title: "Story",
+    view: || view! { <EventListPanel /> }.into_any(),
+    open: |_| (),
+    needs: None,
+};
 
-/// The story, or a hint before the first event.
+/// The event list, or a hint before the first event.
 #[component]
-fn StoryPanel() -> impl IntoView {
+fn EventListPanel() -> impl IntoView {
     let page = use_page();
     view! {
         <div>
-            <When holds=move || page.story.with(|story| story.lines.is_empty())>
+            <When holds=move || page.event_list.with(|event_list| event_list.lines.is_empty())>
                 <p class="empty">{t("Nothing has happened yet. Press play, or step forward.")}</p>
             </When>
-            <StoryLines />
+            <EventLines />
         </div>
     }
 }
@@ -49,18 +54,18 @@ enum Mark {
 
 /// The visible lines with their buttons and marks. One effect marks all lines. If each line listened for the present
 /// moment, the time to build all lines would grow with the square of their number.
-type Shown = Vec<(Arc<StoryLine>, NodeRef<html::Button>, Option<Mark>)>;
+type Shown = Vec<(Arc<EventLine>, NodeRef<html::Button>, Option<Mark>)>;
 
 /// The lines around the current moment.
 #[component]
-fn StoryLines() -> impl IntoView {
+fn EventLines() -> impl IntoView {
     let page = use_page();
     let (shown, added) = (StoredValue::new(Shown::new()), Trigger::new());
-    let item = move |line: Arc<StoryLine>| {
+    let item = move |line: Arc<EventLine>| {
         let button = NodeRef::new();
         shown.update_value(|shown| shown.push((line.clone(), button, None)));
         added.notify();
-        view! { <StoryItem line button /> }
+        view! { <EventItem line button /> }
     };
     let focused = |event: FocusEvent| {
         browser::target(&event).filter(|line| line.class_list().contains("line")).iter().for_each(be_stop);
@@ -73,11 +78,11 @@ fn StoryLines() -> impl IntoView {
     };
     let list = view! {
         <ol class="story" on:keydown=|event| walk(&event) on:focusin=focused on:click=go>
-            <When holds=move || page.story.with(|story| story.earlier)>
+            <When holds=move || page.event_list.with(|event_list| event_list.earlier)>
                 <MoreLinesButton words="Earlier lines" />
             </When>
-            <Each items=move || page.story.with(|story| story.lines.clone()) children=item />
-            <When holds=move || page.story.with(|story| story.later)>
+            <Each items=move || page.event_list.with(|event_list| event_list.lines.clone()) children=item />
+            <When holds=move || page.event_list.with(|event_list| event_list.later)>
                 <MoreLinesButton words="Later lines" />
             </When>
         </ol>
@@ -88,10 +93,10 @@ fn StoryLines() -> impl IntoView {
     list
 }
 
-/// A line of the story. It has no effect and no listener, because a seek builds all lines: the list marks its button
+/// A line of the event list. It has no effect and no listener, because a seek builds all lines: the list marks its button
 /// and hears its click.
 #[component]
-fn StoryItem(line: Arc<StoryLine>, button: NodeRef<html::Button>) -> impl IntoView {
+fn EventItem(line: Arc<EventLine>, button: NodeRef<html::Button>) -> impl IntoView {
     let fact = Fact::Event(line.event).to_string();
     view! {
         <li>
@@ -125,10 +130,10 @@ fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     let mut before: Option<(_, _, usize)> = None;
     react(move || {
         added.track();
-        let now = page.story.with(|story| {
-            shown.update_value(|shown| mark_all(story, shown));
-            let current = story.past.checked_sub(1).and_then(|n| story.lines.get(n));
-            (story.lines.first().cloned(), current.cloned(), story.pages)
+        let now = page.event_list.with(|event_list| {
+            shown.update_value(|shown| mark_all(event_list, shown));
+            let current = event_list.past.checked_sub(1).and_then(|n| event_list.lines.get(n));
+            (event_list.lines.first().cloned(), current.cloned(), event_list.pages)
         });
         // After a click on "more", the reader is reading the new lines.
         if before.as_ref() != Some(&now) && before.as_ref().is_none_or(|before| before.2 >= now.2) {
@@ -138,25 +143,25 @@ fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     });
 }
 
-/// The width of the window from which the story stands beside the picture, as in `styles/sandbox.css`.
+/// The width of the window from which the event list stands beside the picture, as in `styles/sandbox.css`.
 const BESIDE_PICTURE: f64 = 900.0;
 
 /// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
 /// scenario that waits for the reader leads by itself.
-fn selected(page: Page) -> Option<Arc<StoryLine>> {
+fn selected(page: Page) -> Option<Arc<EventLine>> {
     let event = match page.focus.get().pinned {
         Some(Fact::Event(event)) => event,
         _ if page.playing.get() || page.waits.with(Option::is_some) => return None,
-        // A narrow page has the story far below the picture and its own sentence.
-        _ if !page.embed && browser::width() < BESIDE_PICTURE => return None,
+        // A narrow page has the event list far below the picture and its own sentence.
+        _ if !page.is_embed && browser::width() < BESIDE_PICTURE => return None,
         _ => page.moment.get().0,
     };
-    page.story.with(|story| story.lines.iter().rfind(|line| line.event == event).cloned())
+    page.event_list.with(|event_list| event_list.lines.iter().rfind(|line| line.event == event).cloned())
 }
 
 /// Replaces the title of the selected line by a sentence that points. One effect serves all lines, as for their marks.
 fn point_at_selected(page: Page, shown: StoredValue<Shown>, added: Trigger) {
-    let button = move |line: &Arc<StoryLine>| {
+    let button = move |line: &Arc<EventLine>| {
         shown.with_value(|shown| shown.iter().rfind(|(other, ..)| other == line)?.1.try_get_untracked()?)
     };
     let selected = Memo::new(move |_| selected(page));
@@ -213,25 +218,25 @@ fn mark_of(n: usize, past: usize) -> Mark {
 }
 
 /// Marks the current lines and removes the old ones.
-fn mark_all(story: &Story, shown: &mut Shown) {
+fn mark_all(event_list: &EventList, shown: &mut Shown) {
     shown.retain_mut(|(shown, button, old)| {
-        let found = story.lines.iter().position(|line| line == shown);
+        let found = event_list.lines.iter().position(|line| line == shown);
         if let Some(n) = found {
-            let mark = mark_of(n, story.past);
+            let mark = mark_of(n, event_list.past);
             if old.replace(mark) != Some(mark)
                 && let Some(button) = button.try_get_untracked().flatten()
             {
-                mark_as(&button, story, n, mark);
+                mark_as(&button, event_list, n, mark);
             }
         }
         found.is_some()
     });
 }
 
-fn mark_as(button: &Element, story: &Story, n: usize, mark: Mark) {
-    let line = &story.lines[n];
+fn mark_as(button: &Element, event_list: &EventList, n: usize, mark: Mark) {
+    let line = &event_list.lines[n];
     browser::set(button, "tabindex", "-1");
-    if n == story.past.saturating_sub(1) {
+    if n == event_list.past.saturating_sub(1) {
         be_stop(button);
     }
     let when = match mark {
@@ -245,7 +250,7 @@ fn mark_as(button: &Element, story: &Story, n: usize, mark: Mark) {
 }
 
 fn keep_in_sight(page: Page) {
-    let StoryRoom(room) = page.state();
+    let EventListRoom(room) = page.state();
     let Some(pane) = browser::by_id("pane") else { return };
     let Ok(Some(now)) = pane.query_selector(".line.now") else { return };
     let (outer, inner) = (pane.get_bounding_client_rect(), now.get_bounding_client_rect());

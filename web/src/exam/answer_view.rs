@@ -5,7 +5,7 @@ use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion};
 use raft_sim_scenario::text::Text;
 
 use super::paper_view::{ExamQuestion, UP_TO};
-use super::text as says;
+use super::text as texts;
 use crate::text::language::{t, verbatim};
 
 /// A question that the student can answer.
@@ -47,7 +47,7 @@ fn IndexField(last: usize, answer: Signal<Option<usize>>, choose: Callback<Optio
         _ => answer.get().map(|index| index.to_string()).unwrap_or_default(),
     });
     let wrong = move || match shown.get() {
-        text if answer.get().is_none() && !text.trim().is_empty() => says::no_index(&text, last),
+        text if answer.get().is_none() && !text.trim().is_empty() => texts::no_index(&text, last),
         _ => Text::default(),
     };
     let take = move |event| {

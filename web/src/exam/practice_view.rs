@@ -6,7 +6,7 @@ use raft_sim_classroom::possible_logs::exam::{AnswerField, Level, SheetQuestion}
 
 use super::answer_view::OpenQuestion;
 use super::practice::{QUESTIONS, Round, proof_of};
-use super::practice_text as says;
+use super::practice_text as texts;
 use super::settings_view::ExamSelect;
 use crate::components::modal::Modal;
 use crate::dom::flow::Anew;
@@ -61,8 +61,8 @@ pub fn PracticeDialog() -> impl IntoView {
     });
     let heading = move || {
         round.with(|round| match round.question() {
-            Some((position, _)) => says::position(position + 1, QUESTIONS),
-            None => says::score(round.points(), QUESTIONS),
+            Some((position, _)) => texts::position(position + 1, QUESTIONS),
+            None => texts::score(round.points(), QUESTIONS),
         })
     };
     let body = move || match shown.get() {
@@ -77,7 +77,7 @@ pub fn PracticeDialog() -> impl IntoView {
                         {move || t(heading())}
                     </h3>
                     <ExamSelect
-                        name=says::DIFFICULTY
+                        name=texts::DIFFICULTY
                         options=Level::NAMES.into()
                         now=Signal::derive(move || round.with(|round| round.exam().level as usize))
                         set=move |index| practice.change(|round| *round = draw(Level::ALL[index]))
@@ -114,9 +114,9 @@ fn PracticeQuestion(position: usize, question: SheetQuestion) -> impl IntoView {
         None => view! {
             <div class="with">
                 <button class="primary" disabled=move || chosen.get().is_none() on:click=move |_| submit()>
-                    {t(says::CHECK)}
+                    {t(texts::CHECK)}
                 </button>
-                {matches!(asked.field, AnswerField::Servers(_)).then(|| t(says::TICK_ALL))}
+                {matches!(asked.field, AnswerField::Servers(_)).then(|| t(texts::TICK_ALL))}
             </div>
         }
         .into_any(),
@@ -135,7 +135,7 @@ fn PracticeQuestion(position: usize, question: SheetQuestion) -> impl IntoView {
             </fieldset>
             <Anew view=outcome />
             <details open=position == 0>
-                <summary>{t(says::ASSUMPTIONS)}</summary>
+                <summary>{t(texts::ASSUMPTIONS)}</summary>
                 <small lang="en">{verbatim(rules)}</small>
             </details>
         </div>
@@ -153,22 +153,22 @@ fn Verdict(question: SheetQuestion, answer: usize) -> impl IntoView {
         field => field.words(question.right),
     };
     let belief = belief(&question, answer).map(|belief| {
-        view! { <p>{t(says::BELIEF)} " " <span lang="en">{belief}</span></p> }
+        view! { <p>{t(texts::BELIEF)} " " <span lang="en">{belief}</span></p> }
     });
     // A reason often has one sentence for each server.
     let reason = question.reason.split_inclusive(". ").map(|sentence| view! { <p>{verbatim(sentence)}</p> });
     let reason = reason.collect_view();
-    let note = says::note(&question).map(|note| view! { <p>{t(note)}</p> });
+    let note = texts::note(&question).map(|note| view! { <p>{t(note)}</p> });
     let proof = question.proof.words();
     let prove = move |_| {
         let route = proof_of(&question);
         page.leave_dialog(move || _ = page.go(route));
     };
-    let next = if practice.0.with_untracked(Round::is_complete) { says::TO_RESULT } else { says::NEXT };
+    let next = if practice.0.with_untracked(Round::is_complete) { texts::TO_RESULT } else { texts::NEXT };
     view! {
         <div class="exam">
             <div id=VERDICT class="exam-reason practice-verdict" tabindex="-1" data-right=is_right.to_string()>
-                <b>{if is_right { t(says::RIGHT) } else { t(says::wrong(&right)) }}</b>
+                <b>{if is_right { t(texts::RIGHT) } else { t(texts::wrong(&right)) }}</b>
                 {belief}
                 <div lang="en">{reason}</div>
                 {note}
@@ -214,9 +214,9 @@ fn RoundResult() -> impl IntoView {
             </ol>
             <div class="with">
                 <button class="primary" on:click=restart(level)>
-                    {t(says::AGAIN)}
+                    {t(texts::AGAIN)}
                 </button>
-                {harder.map(|level| view! { <button on:click=restart(level)>{t(says::HARDER)}</button> })}
+                {harder.map(|level| view! { <button on:click=restart(level)>{t(texts::HARDER)}</button> })}
             </div>
         </div>
     }

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::exam::{Edition, ExamPlan, Level, OwnQuestion, QuestionKind};
 use raft_sim_scenario::text::Text;
 
-use super::text as says;
+use super::text as texts;
 use crate::dom::browser;
 use crate::dom::events::on_number;
 use crate::dom::fields::Labelled;
@@ -45,7 +45,7 @@ pub fn ExamSettings(
     let own = move |place| view! { <OwnQuestionRow place /> };
     view! {
         <div class="exam-stored">
-            <VersionCards versions=chosen.stored about=says::STORED field=FIELDS shown=String::new show=restore />
+            <VersionCards versions=chosen.stored about=texts::STORED field=FIELDS shown=String::new show=restore />
             <div id=FIELDS tabindex="-1">
                 <div class="exam-settings">
                     <ExamSelect
@@ -75,13 +75,13 @@ pub fn ExamSettings(
                     <div hidden=move || !has_edition.get()>
                         <ExamSelect
                             name="Edition"
-                            options=says::EDITIONS.into()
+                            options=texts::EDITIONS.into()
                             now=Signal::derive(move || chosen.get().edition as usize - 1)
                             set=set_edition
                         />
                     </div>
                 </div>
-                <small hidden=move || !lacks_figure_8()>{t(says::LACKS_FIGURE_8)}</small>
+                <small hidden=move || !lacks_figure_8()>{t(texts::LACKS_FIGURE_8)}</small>
                 <Repeat count=move || chosen.get().own.len() children=own />
             </div>
         </div>
@@ -115,8 +115,8 @@ fn OwnQuestionRow(place: usize) -> impl IntoView {
     };
     view! {
         <div class="exam-settings">
-            <ExamSelect name=says::own(place + 1) options=titles(OwnQuestion::KINDS) now set />
-            <button aria-label=t(says::remove(place + 1)) on:click=remove>
+            <ExamSelect name=texts::own(place + 1) options=titles(OwnQuestion::KINDS) now set />
+            <button aria-label=t(texts::remove(place + 1)) on:click=remove>
                 {t("Remove")}
             </button>
             <p class="warm" role="alert">
@@ -171,7 +171,7 @@ fn number(name: &'static str, now: Signal<u32>, range: Box<Range>, set: Box<dyn 
     let change = move |event| {
         let (given, (least, most)) = (event_target_value(&event), untrack(&range));
         let taken = given.trim().parse().ok().filter(|number| (least..=most).contains(number)).map(&set);
-        wrong.set(taken.map_or_else(|| says::no_number(name, &given, least, most), |()| Text::default()));
+        wrong.set(taken.map_or_else(|| texts::no_number(name, &given, least, most), |()| Text::default()));
     };
     view! {
         <div>

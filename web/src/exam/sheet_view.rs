@@ -7,7 +7,7 @@ use raft_sim_classroom::possible_logs::exam::{AnswerSheet, SheetQuestion};
 
 use super::answer_view::OpenQuestion;
 use super::paper_view::ExamPaper;
-use super::text as says;
+use super::text as texts;
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::When;
@@ -31,7 +31,7 @@ pub(super) fn take(page: Page, sheet: AnswerSheet) {
 #[component]
 pub fn SheetDialog() -> impl IntoView {
     let given = use_page().state::<LinkedSheet>().0.borrow().clone();
-    view! { <Modal title=says::SHEET>{given.map(|given| view! { <SheetForm given /> })}</Modal> }
+    view! { <Modal title=texts::SHEET>{given.map(|given| view! { <SheetForm given /> })}</Modal> }
 }
 
 /// The questions, the progress, and the link to hand in.
@@ -42,17 +42,17 @@ fn SheetForm(given: AnswerSheet) -> impl IntoView {
     let sheet = answers.sheet;
     view! {
         <div class="exam">
-            <b>{t(says::TASK)}</b>
+            <b>{t(texts::TASK)}</b>
             <ExamPaper rules>
                 {questions
                     .map(|(number, question)| view! { <StoredQuestion answers number question /> })
                     .collect_view()}
             </ExamPaper>
             <SheetNotes answers />
-            <p role="status">{move || t(sheet.with(|sheet| says::answered(sheet.answered(), sheet.answers.len())))}</p>
+            <p role="status">{move || t(sheet.with(|sheet| texts::answered(sheet.answered(), sheet.answers.len())))}</p>
             <CopyField
                 id="sheet-link"
-                name=says::HAND_IN
+                name=texts::HAND_IN
                 text=move || browser::published() + &sheet.with(AnswerSheet::link)
             />
         </div>
@@ -79,13 +79,13 @@ fn SheetNotes(answers: Answers) -> impl IntoView {
             <StorageWarning refusal=move || answers.refusal.get() />
             <When holds=move || answers.followed.get()>
                 <div class="editor-card" role="status">
-                    <p>{t(says::FOLLOWS)}</p>
+                    <p>{t(texts::FOLLOWS)}</p>
                 </div>
             </When>
             <When holds=move || answers.with_stored() != answers.sheet.get()>
                 <div class="editor-card" role="status">
-                    <p>{t(says::DIFFERS)}</p>
-                    <button on:click=take>{t(says::TAKE_STORED)}</button>
+                    <p>{t(texts::DIFFERS)}</p>
+                    <button on:click=take>{t(texts::TAKE_STORED)}</button>
                 </div>
             </When>
         </div>

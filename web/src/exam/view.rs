@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::route::Overlay;
 use super::key_view::ExamKey;
 use super::settings_view::ExamNumber;
 pub use super::settings_view::ExamSettings;
-use super::{sheet_view, text as says};
+use super::{sheet_view, text as texts};
 use crate::components::modal::{DialogButton, Modal};
 use crate::dom::browser;
 use crate::dom::flow::Anew;
@@ -31,7 +31,7 @@ pub fn take_sheet(page: Page, link: &str) -> bool {
 }
 
 fn is_taken(page: Page, result: Result<(), String>) -> bool {
-    result.map_err(|why| page.tell("This link could not be opened.", common::error(why.into()), "")).is_ok()
+    result.map_err(|why| page.show_error("This link could not be opened.", common::error(why.into()), "")).is_ok()
 }
 
 /// The dialog with the fields, the files and the key of an exam.
@@ -54,22 +54,22 @@ pub fn ExamDialog() -> impl IntoView {
     let draw_logs = move |_| page.leave_dialog(move || _ = page.go(Overlay::PossibleLogs(SAMPLE_LOGS.into())));
     let key = move || view! { <ExamKey sheet=chosen.get().sheet(0) /> };
     view! {
-        <Modal title=says::TITLE>
+        <Modal title=texts::TITLE>
             <div class="exam exam-maker">
                 <div class="exam">
                     <ExamSettings is_brief=true />
                     <div class="with">
                         <button class="primary" on:click=save_sheet>
-                            {t(says::FILES[0])}
+                            {t(texts::FILES[0])}
                         </button>
-                        <button on:click=save_key>{t(says::FILES[1])}</button>
-                        <button on:click=save_moodle>{t(says::FILES[2])}</button>
-                        <button on:click=draw_logs>{t(says::ADD_OWN)}</button>
+                        <button on:click=save_key>{t(texts::FILES[1])}</button>
+                        <button on:click=save_moodle>{t(texts::FILES[2])}</button>
+                        <button on:click=draw_logs>{t(texts::ADD_OWN)}</button>
                     </div>
                     <details>
-                        <summary>{t(says::AS_HOMEWORK)}</summary>
+                        <summary>{t(texts::AS_HOMEWORK)}</summary>
                         <div class="exam">
-                            <p>{t(says::HOMEWORK)}</p>
+                            <p>{t(texts::HOMEWORK)}</p>
                             <div class="with">
                                 <ExamNumber
                                     name="Students"
@@ -77,19 +77,19 @@ pub fn ExamDialog() -> impl IntoView {
                                     range=|| (1, MOST_STUDENTS)
                                     set=move |count| students.set(count)
                                 />
-                                <button on:click=save_links>{t(says::LINKS)}</button>
-                                <DialogButton dialog=Dialog::GradeExam words=says::GRADE />
+                                <button on:click=save_links>{t(texts::LINKS)}</button>
+                                <DialogButton dialog=Dialog::GradeExam words=texts::GRADE />
                             </div>
                         </div>
                     </details>
                     <CopyField
                         id="exam-link"
-                        name=says::LINK
+                        name=texts::LINK
                         text=move || browser::published() + &chosen.get().link()
                     />
                 </div>
                 <section class="exam" aria-labelledby="exam-preview">
-                    <h3 id="exam-preview">{t(says::PREVIEW)}</h3>
+                    <h3 id="exam-preview">{t(texts::PREVIEW)}</h3>
                     <Anew view=key />
                 </section>
             </div>

@@ -15,7 +15,7 @@ use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
 use crate::state::quiz::{Asked, Counterfactual};
-use crate::state::quiz_text as words;
+use crate::state::quiz_text as texts;
 use crate::text::common;
 use crate::text::common::steps;
 use crate::text::language::t;
@@ -61,7 +61,7 @@ pub fn CounterfactualOffer(asked: Memo<Option<Asked>>) -> impl IntoView {
             TOOLS.with(move |tools| _ = stage.try_get_untracked().map(|_| (tools.otherwise)(page, stage, what, event)));
         };
         Some(match stage.get() {
-            RunSearch::Idle => view! { <button on:click=start>{t(words::HOW)}</button> }.into_any(),
+            RunSearch::Idle => view! { <button on:click=start>{t(texts::HOW)}</button> }.into_any(),
             RunSearch::Looks => view! { <SearchStatus words=common::LOOKS /> }.into_any(),
             RunSearch::None(words) => view! { <SearchStatus words /> }.into_any(),
         })
@@ -111,11 +111,11 @@ pub(super) fn look(page: Page, stage: RwSignal<RunSearch>, what: Counterfactual,
 fn show(page: Page, what: &Counterfactual, event: u64, way: Vec<Step>) {
     page.seek_event(event);
     let name = match what {
-        Counterfactual::Holds(predicate) => words::branch(predicate, false),
-        Counterfactual::Never(predicate, _) => words::branch(predicate, true),
+        Counterfactual::Holds(predicate) => texts::branch(predicate, false),
+        Counterfactual::Never(predicate, _) => texts::branch(predicate, true),
     };
     let text = page.world(|world| match way.as_slice() {
-        [] => words::UNSCRIPTED.into(),
+        [] => texts::UNSCRIPTED.into(),
         way => {
             let found = found_words(&Found::Way(way.to_vec()));
             Text::sentences([found].into_iter().chain(steps(way, world)))
@@ -126,7 +126,7 @@ fn show(page: Page, what: &Counterfactual, event: u64, way: Vec<Step>) {
         return;
     }
     page.rename(None, &name);
-    page.live.set(Text::sentences([text!("{name}.", name = name.clone()), text.clone()]));
+    page.announcement.set(Text::sentences([text!("{name}.", name = name.clone()), text.clone()]));
     page.inform(name, text);
     scheduler::soon(|| browser::find(".notice button").iter().for_each(browser::focus_on));
     let version = page.read(|playback| playback.version());

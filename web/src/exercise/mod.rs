@@ -25,7 +25,7 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Compare, Field, Predicate, Scenario, Trigger, format, parse};
 
-use self::text as words;
+use self::text as texts;
 use crate::state::scenarios;
 
 /// An exercise with the current verdict.
@@ -81,7 +81,7 @@ impl Attempt {
 
     /// Returns the answer to the question in its task, which a win shows.
     pub fn answer(&self) -> Option<Text> {
-        words::answer(self.name?)
+        texts::answer(self.name?)
     }
 
     /// Returns true if the last verdict is about this run. Another run can have the same number of steps.
@@ -114,8 +114,8 @@ impl Attempt {
         let is_split = |part: &Predicate| matches!(part, Predicate::Votes(Compare::Eq, votes) if votes.len() > 1);
         let winner = world.leading().filter(|leader| leader.term() == term && parts.iter().any(is_split));
         let reason = match winner {
-            Some(leader) => words::won(leader.id, term),
-            None => (server.term() > term).then(|| words::term_over(server.id, term))?,
+            Some(leader) => texts::won(leader.id, term),
+            None => (server.term() > term).then(|| texts::term_over(server.id, term))?,
         };
         Some(Standing::Beyond(reason))
     }
@@ -135,9 +135,9 @@ impl Attempt {
     pub fn at(&self, now: Time) -> Option<Standing> {
         match &self.verdict {
             Verdict::Solved(at) if *at <= now => Some(Standing::Reached(*at)),
-            Verdict::OverBudget { action, allowed, .. } => Some(Standing::Beyond(words::over(action, allowed))),
-            Verdict::Forbidden { action, .. } => Some(Standing::Beyond(words::forbidden(action))),
-            Verdict::Other(_) => Some(Standing::Beyond(words::OTHER.into())),
+            Verdict::OverBudget { action, allowed, .. } => Some(Standing::Beyond(texts::over(action, allowed))),
+            Verdict::Forbidden { action, .. } => Some(Standing::Beyond(texts::forbidden(action))),
+            Verdict::Other(_) => Some(Standing::Beyond(texts::OTHER.into())),
             _ => None,
         }
     }
@@ -155,7 +155,7 @@ impl Standing {
     /// Returns the result in words.
     pub fn says(&self) -> Text {
         match self {
-            Standing::Reached(at) => words::reached(*at),
+            Standing::Reached(at) => texts::reached(*at),
             Standing::Beyond(what) => what.clone(),
         }
     }
@@ -215,7 +215,7 @@ mod tests {
         let mut attempt = Attempt::of(playback.scenario()).expect("an exercise");
         playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
         assert!(attempt.look(playback.scenario()));
-        assert_eq!(attempt.at(playback.now()), Some(Standing::Beyond(words::OTHER.into())));
+        assert_eq!(attempt.at(playback.now()), Some(Standing::Beyond(texts::OTHER.into())));
     }
 
     #[test]

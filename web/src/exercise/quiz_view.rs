@@ -14,7 +14,7 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::state::quiz::{Asked, Halt, Mark};
-use crate::state::quiz_text as words;
+use crate::state::quiz_text as texts;
 use crate::text::common;
 use crate::text::language::{authored, t, verbatim};
 
@@ -44,9 +44,9 @@ pub fn QuizCard() -> impl IntoView {
         !scenario.goals.is_empty() && playback.run().steps_done() == scenario.steps.len()
     };
     let way_on = Memo::new(move |_| match open() {
-        true => ("quiet", words::SKIP),
+        true => ("quiet", texts::SKIP),
         false if asked.with(Option::is_none) && page.watch(hands_over) => ("", exercise_text::LET_RUN),
-        false => ("primary", common::GO_ON),
+        false => ("primary", common::CONTINUE),
     });
     view! {
         <div class="stop-card">
@@ -67,10 +67,10 @@ pub fn QuizCard() -> impl IntoView {
                     <PointingSentence text=reason />
                 </When>
             </span>
-            <When holds=move || page.figure.allows(Command::Why) && missed().is_some()>
-                <button on:click=why_not>{move || t(missed().map(words::why_not).unwrap_or_default())}</button>
+            <When holds=move || page.embed_options.allows(Command::Why) && missed().is_some()>
+                <button on:click=why_not>{move || t(missed().map(texts::why_not).unwrap_or_default())}</button>
             </When>
-            {(!page.figure.readonly).then(|| view! { <CounterfactualOffer asked /> })}
+            {(!page.embed_options.readonly).then(|| view! { <CounterfactualOffer asked /> })}
             // The buttons with the answers come before this one.
             <button class=move || way_on.get().0 on:click=move |_| page.change(Playback::skip)>
                 {move || t(way_on.get().1)}
@@ -111,7 +111,7 @@ pub fn StoryQuestion() -> impl IntoView {
                     " "
                     <Sentence text=move || asked.with_some(Asked::reason).unwrap_or_default() />
                     " "
-                    {(!page.embed).then(|| view! { <CounterfactualOffer asked /> })}
+                    {(!page.is_embed).then(|| view! { <CounterfactualOffer asked /> })}
                 </p>
             </div>
         </When>
@@ -142,7 +142,7 @@ fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
     let mark = move || asked.with(|asked| asked.as_ref().map_or(Mark::Open, |asked| asked.mark(place)));
     let text = move || {
         let text = asked.with_some(|asked| asked.answers().into_iter().nth(place));
-        authored(text.unwrap_or_default()) + words::sign(mark())
+        authored(text.unwrap_or_default()) + texts::sign(mark())
     };
     let turn = move || asked.with_some(|asked| asked.turn(place));
     view! {
@@ -154,7 +154,7 @@ fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
             class=move || if mark() == Mark::Open { "" } else { "spent" }
             on:click=move |_| page.answer(place)
         >
-            {move || verbatim(turn().map(words::turn).unwrap_or_default())}
+            {move || verbatim(turn().map(texts::turn).unwrap_or_default())}
             {move || directed(verbatim(text()))}
         </button>
     }
@@ -166,8 +166,8 @@ pub fn GiveAnswersButton(asked: Memo<Option<Asked>>) -> impl IntoView {
     let page = use_page();
     let is_empty = move || asked.with(|asked| asked.as_ref().is_none_or(|asked| asked.picked.is_empty()));
     view! {
-        <button class="primary" disabled=is_empty on:click=move |_| page.change(Playback::give)>
-            {t(words::GIVE)}
+        <button class="primary" disabled=is_empty on:click=move |_| page.change(Playback::submit_answer)>
+            {t(texts::GIVE)}
         </button>
     }
 }

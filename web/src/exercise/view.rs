@@ -8,7 +8,7 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 
 use super::chunks::COURSE;
-use super::text as words;
+use super::text as texts;
 use super::writing_view::MomentCaption;
 use super::{Attempt, Standing};
 use crate::dom::direction::directed;
@@ -43,11 +43,11 @@ pub(super) fn AttemptCard() -> impl IntoView {
     let page = use_page();
     let standing = Memo::new(move |_| look(page));
     let card = move || {
-        let (standing, takes_marks) = standing.get().filter(|_| !page.figure.exam)?;
+        let (standing, takes_marks) = standing.get().filter(|_| !page.embed_options.exam)?;
         if let Some(standing) = &standing {
-            page.live.set(result(page, standing));
+            page.announcement.set(result(page, standing));
         }
-        let mark = (takes_marks && !page.figure.readonly && page.layout.get() != Layout::Board)
+        let mark = (takes_marks && !page.embed_options.readonly && page.layout.get() != Layout::Whiteboard)
             .then(|| view! { <MomentCaption /> });
         Some(match standing {
             Some(standing) => view! { <ResultCard standing>{mark}</ResultCard> }.into_any(),
@@ -101,10 +101,10 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
         page.change(Playback::halt_at_event);
         browser::focus_soon("play");
     };
-    (!page.figure.readonly && page.layout.get_untracked() != Layout::Board).then(|| {
+    (!page.embed_options.readonly && page.layout.get_untracked() != Layout::Whiteboard).then(|| {
         view! {
             <button class=class on:click=move |_| scheduler::soon(start_over)>
-                {t(words::START_OVER)}
+                {t(texts::START_OVER)}
             </button>
         }
     })
@@ -114,14 +114,14 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
 #[component]
 fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
     let page = use_page();
-    let link = page.exercise_link().filter(|_| !page.embed);
+    let link = page.exercise_link().filter(|_| !page.is_embed);
     let is_at_start = move |playback: &Playback| {
         let CurrentAttempt(attempt) = page.state();
         playback.waits.is_some() && attempt.borrow().as_ref().is_none_or(|it| it.is_untouched(playback.scenario()))
     };
     view! {
         <div class="goal task">
-            <b>{t(words::TASK)}</b>
+            <b>{t(texts::TASK)}</b>
             " "
             <span>{directed(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
             " "
@@ -147,7 +147,7 @@ fn StudentsLinkButton(link: String) -> impl IntoView {
     });
     view! {
         <button class="small" on:click=move |_| copy("students-link", link.clone(), said)>
-            {move || t(if said.get() == COPIED { COPIED } else { words::FOR_STUDENTS })}
+            {move || t(if said.get() == COPIED { COPIED } else { texts::FOR_STUDENTS })}
         </button>
     }
 }
@@ -157,7 +157,7 @@ fn StudentsLinkButton(link: String) -> impl IntoView {
 fn ResultCard(standing: Standing, children: Children) -> impl IntoView {
     let (page, is_reached) = (use_page(), matches!(standing, Standing::Reached(_)));
     let share = move |_| page.dialog.set(Some(Dialog::Share));
-    let can_share = is_reached && page.figure.allows(Command::Share);
+    let can_share = is_reached && page.embed_options.allows(Command::Share);
     view! {
         <div class="goal" data-reached=is_reached.to_string()>
             <b aria-hidden="true">{if is_reached { "✓" } else { "✕" }}</b>
@@ -166,7 +166,7 @@ fn ResultCard(standing: Standing, children: Children) -> impl IntoView {
                 .then(|| {
                     view! {
                         <button class="primary" on:click=share>
-                            {t(words::SHARE)}
+                            {t(texts::SHARE)}
                         </button>
                     }
                 })}

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TEXT, clean_text};
 
-use super::writing_text as words;
+use super::writing_text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::signal::{WithSome as _, react};
 use crate::state::app_state::use_page;
@@ -55,7 +55,7 @@ pub fn DraftField(
     input: impl Fn(String) + 'static,
     save: impl Fn(String) + 'static,
 ) -> impl IntoView {
-    let too_long = Memo::new(move |_| typed.with(|typed| words::too_long(typed)));
+    let too_long = Memo::new(move |_| typed.with(|typed| texts::too_long(typed)));
     let is_spent = move || typed.get().trim() == saved.get().trim() || too_long.with(Option::is_some);
     let press = move |_| save(typed.get_untracked());
     view! {
@@ -90,7 +90,7 @@ pub fn WrittenAnswer(asked: Memo<Option<Asked>>) -> impl IntoView {
         question.get()?;
         let saved = Memo::new(move |_| asked.with_some(|asked| asked.written().unwrap_or_default().to_owned()));
         let save = move |text: &str| page.change(|playback| playback.write_answer(text));
-        Some(view! { <WritingField name=words::YOUR_ANSWER words=words::ANSWER saved save /> })
+        Some(view! { <WritingField name=texts::YOUR_ANSWER words=texts::ANSWER saved save /> })
     };
     view! { <Anew view=field /> }
 }
@@ -106,11 +106,11 @@ pub fn MomentCaption() -> impl IntoView {
         text => page.change(|playback| playback.keep_stop(text)).unwrap_or_else(|why| page.refuse(why)),
     };
     // Most tasks need no caption, so the field is folded unless the task names its button.
-    let is_asked = page.scenario().about.iter().any(|line| line.contains(words::KEEP));
+    let is_asked = page.scenario().about.iter().any(|line| line.contains(texts::KEEP));
     view! {
         <details class="moment" open=is_asked on:focusin=move |_| page.pause()>
-            <summary>{t(words::EXPLAIN)}</summary>
-            <WritingField name="Caption" placeholder=words::ASKS words=words::KEEP saved save />
+            <summary>{t(texts::EXPLAIN)}</summary>
+            <WritingField name="Caption" placeholder=texts::ASKS words=texts::KEEP saved save />
         </details>
     }
 }

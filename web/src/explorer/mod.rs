@@ -8,7 +8,7 @@ use raft_core::Time;
 use raft_sim_explore::Budget;
 use raft_sim_scenario::text::Text;
 
-use self::text as words;
+use self::text as texts;
 
 /// The default fault budget of a search.
 pub const BUDGET: &str = "3 crashes, 6 drops, 3 duplicates, 3 partitions, 1 pause, 2 clocks";
@@ -94,16 +94,16 @@ impl Search {
 
     /// Returns the text about the search.
     pub fn says(&self) -> Text {
-        let tried = words::tried(&self.tally);
+        let tried = texts::tried(&self.tally);
         match &self.stage {
             Stage::Idle | Stage::NotLoaded(_) => Text::default(),
-            Stage::Begins => words::BEGINS.into(),
-            Stage::Looks => words::looks(tried),
-            Stage::Shortens => words::shortens(tried),
-            Stage::Found(found) => words::found(found, tried),
-            Stage::None => words::none(tried),
-            Stage::Cancelled => words::cancelled(tried),
-            Stage::Failed(why) => words::failed(why),
+            Stage::Begins => texts::BEGINS.into(),
+            Stage::Looks => texts::looks(tried),
+            Stage::Shortens => texts::shortens(tried),
+            Stage::Found(found) => texts::found(found, tried),
+            Stage::None => texts::none(tried),
+            Stage::Cancelled => texts::cancelled(tried),
+            Stage::Failed(why) => texts::failed(why),
         }
     }
 }

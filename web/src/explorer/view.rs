@@ -14,7 +14,7 @@ use raft_sim_engine::share_link::View;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text;
 
-use super::text as words;
+use super::text as texts;
 use super::{BUDGET, Finding, Search, Stage, Tally, Target, wrong_budget};
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
@@ -22,7 +22,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::NotLoaded;
 use crate::dom::{browser, js, lazy_script};
 use crate::state::app_state::{Page, use_page};
-use crate::state::side_panel::STORY;
+use crate::state::side_panel::EVENT_LIST;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
@@ -71,7 +71,7 @@ pub fn ViolationSearch(is_hidden: Memo<bool>) -> impl IntoView {
             </p>
         }
     };
-    let time = |n: u64| view! { <Choice value=n.to_string() name=words::seconds(n) is_chosen=n == TIMES[1] /> };
+    let time = |n: u64| view! { <Choice value=n.to_string() name=texts::seconds(n) is_chosen=n == TIMES[1] /> };
     // The card does not submit a form, because a sandboxed frame refuses that.
     let begin = move || {
         let budget = budget.get_untracked();
@@ -80,17 +80,17 @@ pub fn ViolationSearch(is_hidden: Memo<bool>) -> impl IntoView {
         }
     };
     view! {
-        <section class="hunt" aria-label=t(words::FIND) hidden=move || is_hidden.get()>
-            <h2>{t(words::FIND)}</h2>
-            <p>{t(words::ABOUT)}</p>
+        <section class="hunt" aria-label=t(texts::FIND) hidden=move || is_hidden.get()>
+            <h2>{t(texts::FIND)}</h2>
+            <p>{t(texts::ABOUT)}</p>
             <div class="hunt-form">
-                <Labelled name=words::FROM>
+                <Labelled name=texts::FROM>
                     <select on:change=move |event| anywhere.set(event_target_value(&event) == "anywhere")>
-                        <Choice value="anywhere" name=words::ANYWHERE is_chosen=!here />
-                        <Choice value="here" name=words::HERE is_chosen=here />
+                        <Choice value="anywhere" name=texts::ANYWHERE is_chosen=!here />
+                        <Choice value="here" name=texts::HERE is_chosen=here />
                     </select>
                 </Labelled>
-                <Labelled name=words::FAULTS>
+                <Labelled name=texts::FAULTS>
                     <textarea
                         rows="2"
                         id="hunt-faults"
@@ -102,10 +102,10 @@ pub fn ViolationSearch(is_hidden: Memo<bool>) -> impl IntoView {
                     />
                 </Labelled>
                 <Anew view=move || wrong.get().map(warning) />
-                <Labelled name=words::FOR>
+                <Labelled name=texts::FOR>
                     <select on:change=on_number(move |n| seconds.set(n))>{TIMES.map(time).collect_view()}</select>
                 </Labelled>
-                <SearchButton target=Target::Violation words=words::BEGIN begin />
+                <SearchButton target=Target::Violation words=texts::BEGIN begin />
             </div>
             <SearchOutcome target=Target::Violation />
         </section>
@@ -118,13 +118,13 @@ pub fn RandomRuns() -> impl IntoView {
     let page = use_page();
     let search = state(page).search;
     view! {
-        <section class="hunt" aria-label=t(words::LOOK_AGAIN)>
-            <h3>{t(words::LOOK_AGAIN)}</h3>
+        <section class="hunt" aria-label=t(texts::LOOK_AGAIN)>
+            <h3>{t(texts::LOOK_AGAIN)}</h3>
             <When holds=move || search.with(|search| search.target != Target::Histories)>
-                <p>{t(words::HISTORIES_ARE)}</p>
+                <p>{t(texts::HISTORIES_ARE)}</p>
             </When>
             <SearchOutcome target=Target::Histories />
-            <SearchButton target=Target::Histories words=words::look_at(HISTORIES) begin=move || histories(page) />
+            <SearchButton target=Target::Histories words=texts::look_at(HISTORIES) begin=move || histories(page) />
         </section>
     }
 }
@@ -149,7 +149,7 @@ fn SearchButton(
     view! {
         <When holds=goes fallback=begin>
             <button type="button" on:click=move |_| cancel(page)>
-                {t(words::CANCEL)}
+                {t(texts::CANCEL)}
             </button>
         </When>
     }
@@ -170,7 +170,7 @@ fn SearchOutcome(target: Target) -> impl IntoView {
     let open = move |found| {
         view! {
             <button class="primary" id="hunt-open" on:click=move |_| open(page, &found)>
-                {t(words::OPEN)}
+                {t(texts::OPEN)}
             </button>
         }
     };
@@ -198,7 +198,7 @@ fn open(page: Page, found: &Finding) {
     let named = scenario::parse(&found.scenario).ok().filter(|_| !labels.is_empty());
     let text = named.map_or_else(|| found.scenario.clone(), |parsed| labels.format(&parsed.scenario));
     page.dispatch(Task::OpenText(text, view));
-    page.panel.set(STORY);
+    page.panel.set(EVENT_LIST);
     browser::focus_soon("play");
 }
 
@@ -213,7 +213,7 @@ fn find(page: Page, anywhere: bool, budget: String, milliseconds: u64) {
     if fell && !anywhere {
         return state(page)
             .search
-            .set(Search { stage: Stage::Failed(words::ALREADY_VIOLATED.into()), ..Search::default() });
+            .set(Search { stage: Stage::Failed(texts::ALREADY_VIOLATED.into()), ..Search::default() });
     }
     let scenario = page.read(|playback| playback.run().scenario_until_now());
     let at = (!anywhere).then_some(page.now().0 as f64);

@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use super::hint::suggested;
 use super::pile_view::{self, OpenPile};
 use super::table::{self, with_game};
-use super::text as words;
+use super::text as texts;
 use super::win_view::WinCard;
 use crate::components::board::{Board, BoardRows, of_server};
 use crate::dom::flow::{Each, When};
@@ -38,14 +38,14 @@ fn ServerMoves(id: ServerId) -> impl IntoView {
     let is_up = move || with_game(page, |game| game.world().server(id).is_some_and(|server| server.is_up()));
     let leads = move || with_game(page, |game| game.world().server(id).is_some_and(|server| server.leads()));
     let requests = move || {
-        let all = with_game(page, |game| game.level().cards().iter().map(words::request).collect::<Vec<_>>());
+        let all = with_game(page, |game| game.level().cards().iter().map(texts::request).collect::<Vec<_>>());
         let give = |(card, words)| (Move::Give { card, to: id }, words);
         all.into_iter().enumerate().map(give).filter(|(next, _)| allows(*next)).collect::<Vec<_>>()
     };
     let request = move |(next, words): (Move, Text)| {
         view! { <MoveButton id class="request" state=move || (next, words.clone()) /> }
     };
-    let timer = move || (Move::Timer(id), if leads() { words::HEARTBEAT } else { words::TIME_OUT }.into());
+    let timer = move || (Move::Timer(id), if leads() { texts::HEARTBEAT } else { texts::TIME_OUT }.into());
     let power = move || if is_up() { (Move::Crash(id), "Crash".into()) } else { (Move::Restart(id), "Restart".into()) };
     view! {
         <MoveButton id class="timer" state=timer />
@@ -69,7 +69,7 @@ fn MoveButton(
             data-suggested=move || suggested(page) == Some(next())
             hidden=move || !with_game(page, |game| game.allows(next()))
             aria-label=move || t(of_server(words(), id))
-            title=move || (words() == words::HEARTBEAT).then(|| t(words::NO_ELECTION))
+            title=move || (words() == texts::HEARTBEAT).then(|| t(texts::NO_ELECTION))
             on:click=move |_| play(page, untrack(next), id)
         >
             {move || t(words())}

@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 
 use super::hint::{self, ShownHint};
 use super::table::{self, with_game};
-use super::text as words;
+use super::text as texts;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
@@ -37,15 +37,15 @@ fn sentences(game: &Game, shown: ShownHint) -> (Text, Text) {
     match (shown, game.dead_end()) {
         (ShownHint::Written(place), _) => {
             let is_idea = place == 0 && !game.made().is_empty();
-            let head = if is_idea { words::IDEA.into() } else { words::hint(place + 1, written.len()) };
+            let head = if is_idea { texts::IDEA.into() } else { texts::hint(place + 1, written.len()) };
             (head, written.get(place).map(Text::from).unwrap_or_default())
         }
-        (_, Some(reason)) => (words::DEAD_END.into(), reason),
+        (_, Some(reason)) => (texts::DEAD_END.into(), reason),
         (ShownHint::Hidden, _) => Default::default(),
-        (ShownHint::Searching, _) => (Text::default(), words::SEARCHING.into()),
-        (ShownHint::Found(Hint::Move(next, left)), _) => (words::advice(game, next), words::moves_left(left)),
-        (ShownHint::Found(Hint::GoBack(_)), _) => (words::NOT_FOUND.into(), words::EARLIER_WIN.into()),
-        (ShownHint::Found(_), _) => (words::NOT_FOUND.into(), Text::default()),
+        (ShownHint::Searching, _) => (Text::default(), texts::SEARCHING.into()),
+        (ShownHint::Found(Hint::Move(next, left)), _) => (texts::advice(game, next), texts::moves_left(left)),
+        (ShownHint::Found(Hint::GoBack(_)), _) => (texts::NOT_FOUND.into(), texts::EARLIER_WIN.into()),
+        (ShownHint::Found(_), _) => (texts::NOT_FOUND.into(), Text::default()),
     }
 }
 
@@ -64,7 +64,7 @@ pub(super) fn HintButton() -> impl IntoView {
     };
     view! {
         <button id="level-hint-button" data-back=move || back().is_some() on:click=press>
-            {move || t(back().map_or(words::HINT.into(), words::go_back))}
+            {move || t(back().map_or(texts::HINT.into(), texts::go_back))}
         </button>
     }
 }

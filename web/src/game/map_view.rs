@@ -11,7 +11,7 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario::text;
 
 use super::share_view::SolutionsField;
-use super::{link, table, text as words};
+use super::{link, table, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
@@ -29,7 +29,7 @@ pub fn take_link(page: Page, link: &str) -> bool {
     match Solutions::read(link) {
         Ok(solutions) => page.state::<LinkedSolutions>().0.set(Some(solutions)),
         Err(why) => {
-            page.tell(words::NO_LINK, common::error(why), "");
+            page.show_error(texts::NO_LINK, common::error(why), "");
             return false;
         }
     }
@@ -53,13 +53,13 @@ pub fn LevelMapDialog() -> impl IntoView {
             linked.set(None);
         };
         let first = match (is_linked, next) {
-            (true, _) => view! { <button on:click=keep>{t(words::KEEP)}</button> }.into_any(),
+            (true, _) => view! { <button on:click=keep>{t(texts::KEEP)}</button> }.into_any(),
             (false, Some(place)) => view! { <GoOnButton place is_new=won == 0 /> }.into_any(),
-            (false, None) => view! { <b>{t(words::FINISHED)}</b> }.into_any(),
+            (false, None) => view! { <b>{t(texts::FINISHED)}</b> }.into_any(),
         };
         let mut tiles =
             all.into_iter().zip(1..).map(|((win, level), number)| view! { <LevelTile level number win is_linked /> });
-        let groups = words::GROUPS.map(|(name, count)| {
+        let groups = texts::GROUPS.map(|(name, count)| {
             let tiles = tiles.by_ref().take(count).collect_view();
             view! {
                 <div class="level-group">
@@ -69,12 +69,12 @@ pub fn LevelMapDialog() -> impl IntoView {
             }
         });
         let promise = (!is_linked && solutions.is_empty()).then(|| {
-            let words = text!("The “{field}” appears here after your first win.", field = words::SOLUTIONS);
+            let words = text!("The “{field}” appears here after your first win.", field = texts::SOLUTIONS);
             view! { <p>{t(words)}</p> }
         });
         view! {
-            <p>{t(if is_linked { words::FROM_LINK } else { words::ABOUT })}</p>
-            <div class="why-row">{first} <span class="until">{t(words::progress(won, levels::NAMES.len()))}</span></div>
+            <p>{t(if is_linked { texts::FROM_LINK } else { texts::ABOUT })}</p>
+            <div class="why-row">{first} <span class="until">{t(texts::progress(won, levels::NAMES.len()))}</span></div>
             <div class="level-map">{groups.collect_view()}</div>
             {(!is_linked).then(|| view! { <SolutionsField /> })}
             {promise}
@@ -82,7 +82,7 @@ pub fn LevelMapDialog() -> impl IntoView {
     };
     browser::enter("dialog");
     view! {
-        <Modal title=words::NAME>
+        <Modal title=texts::NAME>
             <div class="course">
                 <Anew view=map />
             </div>
@@ -106,7 +106,7 @@ fn GoOnButton(place: usize, is_new: bool) -> impl IntoView {
     let page = use_page();
     view! {
         <button class="primary first" on:click=move |_| open(page, link::shipped(levels::NAMES[place]).into())>
-            {t(if is_new { words::START.into() } else { words::go_on_with(place + 1) })}
+            {t(if is_new { texts::START.into() } else { texts::continue_with(place + 1) })}
         </button>
     }
 }
@@ -119,9 +119,9 @@ fn LevelTile(level: Arc<Level>, number: usize, win: Option<Game>, is_linked: boo
         link::with_moves(link::shipped(level.name()), made.as_deref().filter(|_| is_linked).unwrap_or_default());
     let count = made.map(|made| made.len());
     let score = match (count, level.best()) {
-        (Some(count), Some(best)) if count > best => format!("✓ {} · {}", t(words::moves(count)), t(words::best(best))),
-        (Some(count), Some(_)) => format!("★ {}", t(words::moves(count))),
-        (Some(_), None) => t(words::SOLVED),
+        (Some(count), Some(best)) if count > best => format!("✓ {} · {}", t(texts::moves(count)), t(texts::best(best))),
+        (Some(count), Some(_)) => format!("★ {}", t(texts::moves(count))),
+        (Some(_), None) => t(texts::SOLVED),
         (None, _) => String::new(),
     };
     view! {

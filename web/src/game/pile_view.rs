@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::board_view::play;
 use super::hint::suggested;
 use super::table::{table, with_game};
-use super::text as words;
+use super::text as texts;
 use crate::components::board::{MessageWords, PileActions, pile_id, pixels, row};
 use crate::dom::browser;
 use crate::dom::events::on_window;
@@ -85,10 +85,10 @@ fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl In
     };
     let message = |(place, message): (usize, WaitingMessage)| {
         let moves =
-            Handling::ALL.map(|how| button(Move::Message { how, from, to, place }, words::handling(how).into()));
+            Handling::ALL.map(|how| button(Move::Message { how, from, to, place }, texts::handling(how).into()));
         let (class, is_reply) = (format!("message hue{}", hue(message.card.term)), message.card.is_reply);
         view! {
-            <div class=class data-reply=is_reply role="group" aria-label=t(words::message(place + 1, all))>
+            <div class=class data-reply=is_reply role="group" aria-label=t(texts::message(place + 1, all))>
                 <MessageWords message from=Place::Server(from) to=Place::Server(to) older=0 />
                 <div>{moves.collect_view()}</div>
             </div>
@@ -100,12 +100,12 @@ fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl In
         <div class="pile-place" style=("--middle", middle)>
             <div class="pile-card" role="dialog" aria-labelledby="pile-title">
                 <div>
-                    <b id="pile-title">{t(words::link(from, to))}</b>
-                    <CloseButton name=words::CLOSE_PILE close=move || close(page, (from, to)) />
+                    <b id="pile-title">{t(texts::link(from, to))}</b>
+                    <CloseButton name=texts::CLOSE_PILE close=move || close(page, (from, to)) />
                 </div>
-                {is_down.then(|| view! { <p>{t(words::is_down(to))}</p> })}
-                {button(Move::talk(from, to), words::talk(from, to))}
-                <small>{t(words::TALK)}</small>
+                {is_down.then(|| view! { <p>{t(texts::is_down(to))}</p> })}
+                {button(Move::talk(from, to), texts::talk(from, to))}
+                <small>{t(texts::TALK)}</small>
                 {cards.into_iter().enumerate().rev().map(message).collect_view()}
             </div>
         </div>

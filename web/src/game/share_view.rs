@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_sim_engine::share_link::route::Route;
 
 use super::table::solutions;
-use super::text as words;
+use super::text as texts;
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::take_away::CopyField;
@@ -22,15 +22,15 @@ pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
     let with_moves = (!made.is_empty()).then(|| browser::published() + &with_moves.to_string());
     let title = level.title().to_owned();
     Some(view! {
-        <Modal title=words::SHARE has_fields=true>
-            <CopyField id="share-link" name=words::LEVEL_LINK text=move || whole.clone() />
+        <Modal title=texts::SHARE has_fields=true>
+            <CopyField id="share-link" name=texts::LEVEL_LINK text=move || whole.clone() />
             {with_moves
                 .map(|link| {
-                    view! { <CopyField id="moves-link" name=words::MOVES_LINK rows=1 text=move || link.clone() /> }
+                    view! { <CopyField id="moves-link" name=texts::MOVES_LINK rows=1 text=move || link.clone() /> }
                 })}
             <SolutionsField />
             {embed(fragment[1..].into(), title)}
-            <CopyField id="share-text" name=words::AS_TEXT rows=7 text=move || source.to_string() />
+            <CopyField id="share-text" name=texts::AS_TEXT rows=7 text=move || source.to_string() />
         </Modal>
     })
 }
@@ -39,6 +39,6 @@ pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
 #[component]
 pub(super) fn SolutionsField() -> impl IntoView {
     let link = Some(solutions()).filter(|all| !all.is_empty()).map(|all| browser::published() + &all.link())?;
-    let notes = || view! { <small>{t(words::HAND_IN)}</small> };
-    Some(view! { <CopyField id="solutions-link" name=words::SOLUTIONS rows=2 text=move || link.clone() notes /> })
+    let notes = || view! { <small>{t(texts::HAND_IN)}</small> };
+    Some(view! { <CopyField id="solutions-link" name=texts::SOLUTIONS rows=2 text=move || link.clone() notes /> })
 }

@@ -254,7 +254,7 @@ pub fn sources(rule: &BrokenRule) -> Text {
 }
 
 /// Returns the button of the map that goes on.
-pub fn go_on_with(n: usize) -> Text {
+pub fn continue_with(n: usize) -> Text {
     text!("Continue with level {n}", n)
 }
 

@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use super::hint_view::{HintButton, HintLine};
 use super::table::{self, with_game};
-use super::{link, text as words};
+use super::{link, text as texts};
 use crate::components::place_link::PlaceLink;
 use crate::components::sentence::Sentence;
 use crate::dom::browser;
@@ -30,11 +30,11 @@ pub fn LevelHead() -> impl IntoView {
     let way_out = move || match chapter(page) {
         Some(route) => view! {
             <PlaceLink route class="button way-back">
-                <span>{t(words::TO_COURSE)}</span>
+                <span>{t(texts::TO_COURSE)}</span>
             </PlaceLink>
         }
         .into_any(),
-        None => view! { <CloseButton name=words::LEAVE close=move || _ = page.go(Place::Start) /> }.into_any(),
+        None => view! { <CloseButton name=texts::LEAVE close=move || _ = page.go(Place::Start) /> }.into_any(),
     };
     view! {
         <div class="talk-head">
@@ -82,7 +82,7 @@ pub fn LevelTask() -> impl IntoView {
     view! {
         <section class="level-task" aria-labelledby="level-goal">
             <div>
-                <b>{move || t(if with_game(page, Game::is_won) { words::SOLVED } else { words::YOUR_GOAL })}</b>
+                <b>{move || t(if with_game(page, Game::is_won) { texts::SOLVED } else { texts::YOUR_GOAL })}</b>
                 <h2 id="level-goal">
                     {move || directed(authored(about.with(|about| about.first().cloned().unwrap_or_default())))}
                 </h2>
@@ -103,23 +103,23 @@ fn RuleOfLevel() -> impl IntoView {
     });
     let line = move || {
         let Some((sentence, is_kept)) = rule.get() else {
-            return view! { <p class="level-rule">{t(words::NONE_BROKEN)}</p> }.into_any();
+            return view! { <p class="level-rule">{t(texts::NONE_BROKEN)}</p> }.into_any();
         };
         let [start, right, wrong, end] = rule_parts(&sentence).unwrap_or([&sentence, "", "", ""]).map(String::from);
         let middle = match is_kept {
             true => view! { <strong>{right}</strong> }.into_any(),
             false => view! {
-                <span class="unseen">{t(words::NO_LONGER)} " "</span>
+                <span class="unseen">{t(texts::NO_LONGER)} " "</span>
                 <del>{right}</del>
                 " "
-                <span class="unseen">{t(words::INSTEAD)} " "</span>
+                <span class="unseen">{t(texts::INSTEAD)} " "</span>
                 <strong>{wrong}</strong>
             }
             .into_any(),
         };
         view! {
             <p class="level-rule" data-broken=!is_kept>
-                <b>{t(if is_kept { words::CORRECT } else { words::BROKEN })}</b>
+                <b>{t(if is_kept { texts::CORRECT } else { texts::BROKEN })}</b>
                 " "
                 {start}
                 {middle}
@@ -148,7 +148,7 @@ pub fn LevelStrip() -> impl IntoView {
         }
     };
     view! {
-        <section class="level-strip" aria-label=t(words::STRIP)>
+        <section class="level-strip" aria-label=t(texts::STRIP)>
             <div class="level-says" role="status" tabindex="0">
                 <p id="level-news">
                     <Sentence text=move || with_game(page, news) />
@@ -156,18 +156,18 @@ pub fn LevelStrip() -> impl IntoView {
                 <HintLine />
             </div>
             <p id="level-count">
-                <b>{move || t(words::moves(made.get()))}</b>
+                <b>{move || t(texts::moves(made.get()))}</b>
                 " "
-                <span>{move || t(best().map(words::best).unwrap_or_default())}</span>
+                <span>{move || t(best().map(texts::best).unwrap_or_default())}</span>
             </p>
             <div class="level-buttons">
                 <When holds=move || !is_won()>
                     <HintButton />
-                    {back(words::UNDO, false)}
+                    {back(texts::UNDO, false)}
                 </When>
-                {back(words::START_OVER, true)}
+                {back(texts::START_OVER, true)}
                 <When holds=move || with_game(page, |game| game.allows(Move::GiveUp))>
-                    <button on:click=move |_| table::play(page, Move::GiveUp)>{t(words::GIVE_UP)}</button>
+                    <button on:click=move |_| table::play(page, Move::GiveUp)>{t(texts::GIVE_UP)}</button>
                 </When>
                 <When holds=is_won>
                     <WayOnButton />
@@ -179,19 +179,19 @@ pub fn LevelStrip() -> impl IntoView {
 
 fn news(game: &Game) -> Text {
     match (game.guide(), game.made().len(), game.news()) {
-        (_, made, _) if game.is_won() => words::score(made, game.level().best(), game.has_followed_guide()),
+        (_, made, _) if game.is_won() => texts::score(made, game.level().best(), game.has_followed_guide()),
         (Some((_, says)), ..) => says.to_owned().into(),
-        (None, 0, _) => words::FIRST_MOVE.into(),
-        (None, _, news) if news.is_empty() => words::YOUR_MOVE.into(),
+        (None, 0, _) => texts::FIRST_MOVE.into(),
+        (None, _, news) if news.is_empty() => texts::YOUR_MOVE.into(),
         (None, _, news) => news,
     }
 }
 
-/// The button that leads on from a won level: back to the course, to the next one, or to the map. A figure stays at its level.
+/// The button that leads on from a won level: back to the course, to the next one, or to the map. An embed stays at its level.
 #[component]
 pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl IntoView {
     let page = use_page();
-    if page.embed {
+    if page.is_embed {
         return view! { <ShareButton /> }.into_any();
     }
     let next = move || with_game(page, |game| levels::NAMES.get(number(game)?));
@@ -204,9 +204,9 @@ pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl In
         (None, None) => open_map(page),
     };
     let words = move || match (chapter(page), next()) {
-        (Some(_), _) => words::TO_COURSE,
-        (None, Some(_)) => words::NEXT,
-        (None, None) => words::ALL_LEVELS,
+        (Some(_), _) => texts::TO_COURSE,
+        (None, Some(_)) => texts::NEXT,
+        (None, None) => texts::ALL_LEVELS,
     };
     view! {
         <button id=id on:click=go_on>

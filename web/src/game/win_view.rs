@@ -7,7 +7,7 @@ use raft_sim_classroom::game::Move;
 use raft_sim_scenario::text::Text;
 
 use super::table::go_to;
-use super::text as words;
+use super::text as texts;
 use super::view::WayOnButton;
 use crate::components::sentence::Sentence;
 use crate::dom::flow::When;
@@ -18,7 +18,7 @@ use crate::state::open_game::{GameScene, OpenGame};
 use crate::text::language::t;
 
 /// The id of the button that goes on.
-const GO_ON: &str = "win-go-on";
+const CONTINUE: &str = "win-go-on";
 
 /// The words of the card in a scene.
 #[derive(Clone, PartialEq, Default)]
@@ -40,15 +40,15 @@ struct WinWords {
 fn words_of(open: &OpenGame) -> WinWords {
     let (game, level) = (&open.game, open.game.level());
     if let GameScene::Replay { replay, moves, has_rule } = &open.scene {
-        let heading = words::replay(*moves, *has_rule);
+        let heading = texts::replay(*moves, *has_rule);
         if *moves < replay.correct.made().len() {
-            let (facts, main) = (replay.correct.until(*moves).news(), Some(words::TO_RESULT.into()));
+            let (facts, main) = (replay.correct.until(*moves).news(), Some(texts::TO_RESULT.into()));
             return WinWords { heading, facts, main, ..WinWords::default() };
         }
         let refusal = if *has_rule { replay.refusal.clone() } else { Text::default() };
         let facts = Text::sentences([refusal, replay.difference.clone()]);
-        let sources = level.broken_rule().as_ref().map(words::sources).unwrap_or_default();
-        let other = Some(if *has_rule { words::WITHOUT_RULE } else { words::WITH_RULE }.into());
+        let sources = level.broken_rule().as_ref().map(texts::sources).unwrap_or_default();
+        let other = Some(if *has_rule { texts::WITHOUT_RULE } else { texts::WITH_RULE }.into());
         return WinWords { heading, facts, sources, other, ..WinWords::default() };
     }
     let Some(harm) = game.harm() else { return WinWords::default() };
@@ -58,9 +58,9 @@ fn words_of(open: &OpenGame) -> WinWords {
         (None, _) => (harm.heading, harm.facts, None),
     };
     WinWords {
-        banner: if game.made().last() == Some(&Move::GiveUp) { words::FINISHED_GAME } else { words::WON }.into(),
+        banner: if game.made().last() == Some(&Move::GiveUp) { texts::FINISHED_GAME } else { texts::WON }.into(),
         teaches: level.teaches().map(|sentence| sentence.to_owned().into()).unwrap_or_default(),
-        main: level.broken_rule().map(|_| words::REPLAY.into()),
+        main: level.broken_rule().map(|_| texts::REPLAY.into()),
         sources: Text::default(),
         heading,
         facts,
@@ -94,7 +94,7 @@ pub(super) fn WinCard() -> impl IntoView {
         buttons.track();
         scheduler::soon(move || take_focus(page));
     });
-    let go_on = move |is_main| {
+    let advance = move |is_main| {
         if let Some(next) = page.game.with_untracked(|open| next_scene(open.as_ref()?, is_main)) {
             go_to(page, next);
         }
@@ -111,15 +111,15 @@ pub(super) fn WinCard() -> impl IntoView {
                 <small>{move || t(says.get().sources)}</small>
             </div>
             <When holds=move || buttons.get().0>
-                <button id=GO_ON on:click=move |_| go_on(true)>
+                <button id=CONTINUE on:click=move |_| advance(true)>
                     {move || t(says.get().main.unwrap_or_default())}
                 </button>
             </When>
-            <When holds=move || !buttons.get().0 && !page.embed>
-                <WayOnButton id=GO_ON />
+            <When holds=move || !buttons.get().0 && !page.is_embed>
+                <WayOnButton id=CONTINUE />
             </When>
             <When holds=move || buttons.get().1>
-                <button id="win-other" on:click=move |_| go_on(false)>
+                <button id="win-other" on:click=move |_| advance(false)>
                     {move || t(says.get().other.unwrap_or_default())}
                 </button>
             </When>
@@ -129,7 +129,7 @@ pub(super) fn WinCard() -> impl IntoView {
 
 /// Moves the focus to the next thing to do.
 fn take_focus(page: Page) {
-    if browser::may_take_focus(page.embed) {
-        browser::focus(GO_ON);
+    if browser::may_take_focus(page.is_embed) {
+        browser::focus(CONTINUE);
     }
 }

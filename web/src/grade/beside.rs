@@ -5,7 +5,7 @@ pub type Pair<'a> = [Option<&'a str>; 2];
 
 /// The largest product of two numbers of lines for which common lines are searched. Above it, the lines between the
 /// common start and the common end count as different.
-const MOST_WORK: usize = 4_000_000;
+const MAX_WORK: usize = 4_000_000;
 
 /// Aligns the lines of two texts, with as many equal lines as possible.
 pub fn beside<'a>(first: &'a str, second: &'a str) -> Vec<Pair<'a>> {
@@ -37,7 +37,7 @@ fn differ<'a>(left: &[&'a str], right: &[&'a str], pairs: &mut Vec<Pair<'a>>) {
 /// Returns the positions of the longest common subsequence.
 fn common(left: &[&str], right: &[&str]) -> Vec<(usize, usize)> {
     let width = right.len() + 1;
-    if left.len().saturating_mul(right.len()) > MOST_WORK {
+    if left.len().saturating_mul(right.len()) > MAX_WORK {
         return Vec::new();
     }
     // The length of the longest common subsequence from each pair of positions on.

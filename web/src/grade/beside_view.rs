@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 
 use super::beside::{Pair, beside};
-use super::text as says;
+use super::text as texts;
 use super::view::with_class;
 use crate::dom::flow::When;
 use crate::dom::{browser, scheduler};
@@ -51,7 +51,7 @@ pub fn CompareButton(chosen: ChosenRows, row: usize, student: String) -> impl In
         <button
             class="small"
             id=id(row)
-            aria-label=t(says::choose(&student))
+            aria-label=t(texts::choose(&student))
             aria-pressed=move || chosen.rows.with(|rows| rows.contains(&row)).to_string()
             on:click=change
         >
@@ -66,7 +66,7 @@ pub fn ChosenTexts(chosen: ChosenRows) -> impl IntoView {
     let page = use_page();
     let names =
         move || chosen.rows.with(|rows| rows.iter().map(|row| name(page, *row)).collect::<Vec<_>>().join(" · "));
-    let label = move || t(if chosen.rows.with(|rows| rows.len() == 2) { says::BOTH } else { says::WITH_EXERCISE });
+    let label = move || t(if chosen.rows.with(|rows| rows.len() == 2) { texts::BOTH } else { texts::WITH_EXERCISE });
     let has_choice = move || !chosen.is_open() && chosen.rows.with(|rows| !rows.is_empty());
     view! {
         <div class="beside">
@@ -103,21 +103,21 @@ fn TextsSideBySide(chosen: ChosenRows) -> impl IntoView {
     let pairs = beside(&first, &second);
     let different = pairs.iter().filter(|[left, right]| left != right).count();
     let head = |row: Option<usize>| {
-        view! { <th scope="col">{row.map_or_else(|| t(says::THE_EXERCISE), |row| name(page, row))}</th> }
+        view! { <th scope="col">{row.map_or_else(|| t(texts::THE_EXERCISE), |row| name(page, row))}</th> }
     };
     let line = |pair: Pair| view! { <LinePair lines=pair.map(|line| line.map(String::from)) /> };
     view! {
         <div>
             <button id="back-to-results" on:click=move |_| chosen.close()>
-                {t(says::BACK)}
+                {t(texts::BACK)}
             </button>
-            <p role="status">{t(says::different(different))}</p>
+            <p role="status">{t(texts::different(different))}</p>
             <div class="texts">
                 <table>
                     <thead>
                         <tr>
                             <th scope="col">
-                                <span class="unseen">{t(says::DIFFERS)}</span>
+                                <span class="unseen">{t(texts::DIFFERS)}</span>
                             </th>
                             {columns.into_iter().map(head).collect_view()}
                         </tr>

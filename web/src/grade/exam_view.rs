@@ -6,7 +6,7 @@ use raft_sim_classroom::exam_files;
 
 use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
-use super::{Assignment, text as says};
+use super::{Assignment, text as texts};
 use crate::dom::browser;
 use crate::dom::charts::NamedTable;
 use crate::dom::take_away::save_file;
@@ -28,12 +28,12 @@ pub fn ExamResults() -> impl IntoView {
                     save_file(&format!("report-{}.html", n + 1), &report);
                 };
                 view! {
-                    <button class="small" aria-label=t(says::report(&name)) on:click=save>
-                        {t(says::REPORT)}
+                    <button class="small" aria-label=t(texts::report(&name)) on:click=save>
+                        {t(texts::REPORT)}
                     </button>
                 }
             });
-            let word = if class.has_other_exam(n) { says::OF_OTHER_EXAM } else { says::result(row.word()) };
+            let word = if class.has_other_exam(n) { texts::OF_OTHER_EXAM } else { texts::result(row.word()) };
             let points = row.sheet_marks().map_or_else(|| t(word), |marks| marks.points.to_string());
             view! {
                 <tr>
@@ -55,15 +55,15 @@ pub fn ExamResults() -> impl IntoView {
                 </tr>
             }
         });
-        let heads = [says::EXAM_COLUMNS.map(String::from).into(), identity_heads(results)].concat();
+        let heads = [texts::EXAM_COLUMNS.map(String::from).into(), identity_heads(results)].concat();
         Some(view! {
             <div class="compare">
                 <FilledTable
-                    name=says::MISCONCEPTIONS
-                    heads=says::COUNTS.map(String::from).into()
+                    name=texts::MISCONCEPTIONS
+                    heads=texts::COUNTS.map(String::from).into()
                     rows=counts.map(IntoAny::into_any).collect()
                 />
-                <FilledTable name=says::RESULTS heads rows=students.map(IntoAny::into_any).collect() />
+                <FilledTable name=texts::RESULTS heads rows=students.map(IntoAny::into_any).collect() />
                 <SaveResults />
             </div>
         })

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
-use super::{Assignment, text as says};
+use super::{Assignment, text as texts};
 use crate::dom::charts::NamedTable;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
@@ -22,12 +22,12 @@ use crate::text::language::t;
 pub fn HomeworkResults() -> impl IntoView {
     with_class(use_page(), |class| {
         let Assignment::Levels(homework) = &class.assignment else { return None };
-        let mut heads: Vec<String> = says::COLUMNS[..3].iter().map(|name| name.to_string()).collect();
+        let mut heads: Vec<String> = texts::COLUMNS[..3].iter().map(|name| name.to_string()).collect();
         heads.extend_from_slice(class.results.levels());
         heads.extend(identity_heads(&class.results));
         let students = class.results.rows().iter().enumerate().map(|(n, row)| {
             let cell = |(place, (heading, level)): (usize, &(String, Arc<Level>))| {
-                let (mark, name) = (row.levels().get(place).cloned(), says::show_level(&class.name(n), heading));
+                let (mark, name) = (row.levels().get(place).cloned(), texts::show_level(&class.name(n), heading));
                 let level = levels::number(level.name());
                 view! { <LevelCell mark level name /> }
             };
@@ -35,7 +35,7 @@ pub fn HomeworkResults() -> impl IntoView {
             view! {
                 <tr>
                     <th scope="row">{class.name(n)}</th>
-                    <td class="result">{t(says::result(row.word()))}</td>
+                    <td class="result">{t(texts::result(row.word()))}</td>
                     <td class="reason">{row.reason()}</td>
                     {cells}
                     {identity_cells(&class.results, row)}
@@ -46,7 +46,7 @@ pub fn HomeworkResults() -> impl IntoView {
         Some(view! {
             <div class="wide" tabindex="0">
                 <div>
-                    <NamedTable name=says::RESULTS heads>
+                    <NamedTable name=texts::RESULTS heads>
                         {students}
                     </NamedTable>
                 </div>

@@ -7,7 +7,7 @@ use raft_sim_explain::export;
 
 use super::beside_view::{ChosenRows, ChosenTexts, CompareButton};
 use super::view::with_class;
-use super::{Assignment, text as says};
+use super::{Assignment, text as texts};
 use crate::dom::charts::NamedTable;
 use crate::dom::take_away::save_file;
 use crate::state::app_state::{Page, use_page};
@@ -15,17 +15,17 @@ use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The most events of a run with a report.
-const MOST_EVENTS: usize = 300_000;
+const MAX_EVENTS: usize = 300_000;
 
 /// The table of the students, and the comparison of their texts; nothing if the class has an exam.
 #[component]
 pub fn ExerciseResults() -> impl IntoView {
     let (heads, count) = with_class(use_page(), |class| {
         let (Assignment::Exercise(_), results) = (&class.assignment, &class.results) else { return None };
-        let mut heads: Vec<String> = says::COLUMNS.map(String::from).into();
+        let mut heads: Vec<String> = texts::COLUMNS.map(String::from).into();
         heads.extend_from_slice(results.questions());
-        heads.extend(results.has_explanations().then(|| says::EXPLANATIONS.into()));
-        heads.extend([says::COMPARE.into(), says::RUN.into()]);
+        heads.extend(results.has_explanations().then(|| texts::EXPLANATIONS.into()));
+        heads.extend([texts::COMPARE.into(), texts::RUN.into()]);
         heads.extend(identity_heads(results));
         Some((heads, results.rows().len()))
     })?;
@@ -35,7 +35,7 @@ pub fn ExerciseResults() -> impl IntoView {
             <div hidden=move || chosen.is_open()>
                 <div class="wide">
                     <div>
-                        <NamedTable name=says::RESULTS heads>
+                        <NamedTable name=texts::RESULTS heads>
                             {(0..count).map(|row| view! { <StudentRow chosen row /> }).collect_view()}
                         </NamedTable>
                     </div>
@@ -56,7 +56,7 @@ pub fn ListNotes() -> impl IntoView {
 
 /// Returns the headings of the columns that identify a student.
 pub fn identity_heads(results: &Results) -> Vec<String> {
-    results.identity_columns(says::STUDENT_NUMBER, says::EMAIL).into_iter().map(String::from).collect()
+    results.identity_columns(texts::STUDENT_NUMBER, texts::EMAIL).into_iter().map(String::from).collect()
 }
 
 /// Returns a student's cells in these columns.
@@ -74,7 +74,7 @@ pub fn SaveResults() -> impl IntoView {
     view! {
         <div class="row">
             <button class="small" on:click=save>
-                {t(says::SAVE)}
+                {t(texts::SAVE)}
             </button>
         </div>
     }
@@ -95,22 +95,22 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
         let same = if same.is_empty() { String::new() } else { format!("= {}", same.join(", ")) };
         let open = has_solution.then(|| {
             view! {
-                <button class="small" aria-label=t(says::show(&name)) on:click=move |_| show(page, row)>
-                    {t(says::SHOW)}
+                <button class="small" aria-label=t(texts::show(&name)) on:click=move |_| show(page, row)>
+                    {t(texts::SHOW)}
                 </button>
             }
         });
         let report = (!explanations.is_empty()).then(|| {
             view! {
-                <button class="small" aria-label=t(says::report(&name)) on:click=move |_| save_report(page, row)>
-                    {t(says::REPORT)}
+                <button class="small" aria-label=t(texts::report(&name)) on:click=move |_| save_report(page, row)>
+                    {t(texts::REPORT)}
                 </button>
             }
         });
         Some(view! {
             <tr>
                 <th scope="row">{name.clone()}</th>
-                <td class="result">{t(says::result(result.word()))}</td>
+                <td class="result">{t(texts::result(result.word()))}</td>
                 <td class="reason">{result.reason().to_string()}</td>
                 <td class="same">{same}</td>
                 {(0..results.questions().len()).map(answer).collect_view()}
@@ -127,7 +127,7 @@ fn StudentRow(chosen: ChosenRows, row: usize) -> impl IntoView {
 fn save_report(page: Page, n: usize) {
     let run = with_class(page, |class| class.run(n));
     if let Some(run) = run {
-        save_file(&format!("report-{}.html", n + 1), &export::story_report(&run, None, MOST_EVENTS));
+        save_file(&format!("report-{}.html", n + 1), &export::story_report(&run, None, MAX_EVENTS));
     }
 }
 

@@ -17,10 +17,10 @@ use wasm_bindgen_futures::JsFuture;
 use super::exam_view::ExamResults;
 use super::homework_view::HomeworkResults;
 use super::results_view::{ExerciseResults, ListNotes};
-use super::text as says;
+use super::text as texts;
 use super::{Assignment, Class, are_games, are_sheets, has_sheet_of, submissions};
 use crate::components::modal::Modal;
-use crate::dom::dropped::{Located, MOST_FILES, entries, files};
+use crate::dom::dropped::{Located, MAX_FILES, entries, files};
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::When;
 use crate::dom::scheduler::Job;
@@ -33,10 +33,10 @@ use crate::text::common;
 use crate::text::language::{t, verbatim};
 
 /// The most bytes of all files.
-const MOST_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
+const MAX_FILE_BYTES: f64 = 32.0 * 1024.0 * 1024.0;
 
 /// The most submissions, as in `raftlab grade`.
-const MOST_SUBMISSIONS: usize = 10_000;
+const MAX_SUBMISSIONS: usize = 10_000;
 
 /// The place of the exam in the list of exercises.
 const EXAM: usize = usize::MAX;
@@ -83,27 +83,27 @@ pub fn GradeDialog(
     let page = use_page();
     page.pause();
     let has_goal = !page.scenario().goals.is_empty();
-    let here = if own_level(page).is_some() { Some(says::THIS_LEVEL) } else { has_goal.then_some(says::THIS_RUN) };
+    let here = if own_level(page).is_some() { Some(texts::THIS_LEVEL) } else { has_goal.then_some(texts::THIS_RUN) };
     let &Grading { class, exercise, levels, wrong, waiting } = page.state();
     exercise.set(if is_exam { Some(EXAM) } else { here.is_none().then_some(LEVELS) });
     waiting.set(Roster::default());
     wrong.set(Text::default());
     let progress = |class: &Class| match class.assignment {
-        Assignment::Exercise(_) if class.is_over() => says::solved(class.results.solved(), class.size()),
-        Assignment::Levels(_) if class.is_over() => says::won(class.results.solved(), class.size()),
-        _ => says::progress(class.results.rows().len(), class.size()),
+        Assignment::Exercise(_) if class.is_over() => texts::solved(class.results.solved(), class.size()),
+        Assignment::Levels(_) if class.is_over() => texts::won(class.results.solved(), class.size()),
+        _ => texts::progress(class.results.rows().len(), class.size()),
     };
     let check = move |text| begin(page, submissions(&[(String::new(), text)]));
     view! {
-        <Modal title=says::TITLE>
+        <Modal title=texts::TITLE>
             <div class="compare grade">
                 // The choice makes room for the results.
                 <details class="class-source" open=move || class.with(Option::is_none)>
-                    <summary>{t(says::SOURCE)}</summary>
-                    <p>{t(says::ABOUT)}</p>
+                    <summary>{t(texts::SOURCE)}</summary>
+                    <p>{t(texts::ABOUT)}</p>
                     <ExerciseField exercise here />
                     <div hidden=move || exercise.get() != Some(LEVELS)>
-                        <Labelled name=says::WHICH_LEVELS>
+                        <Labelled name=texts::WHICH_LEVELS>
                             " "
                             <input
                                 type="text"
@@ -115,12 +115,12 @@ pub fn GradeDialog(
                     </div>
                     <div hidden=move || exercise.get() != Some(EXAM)>{children()}</div>
                     <div class="trace-source">
-                        <SolutionsField name=says::FILES />
-                        <SolutionsField name=says::FOLDER is_folder=true />
+                        <SolutionsField name=texts::FILES />
+                        <SolutionsField name=texts::FOLDER is_folder=true />
                         <PasteField
                             id="class-paste"
-                            title=says::PASTE
-                            button=says::CHECK
+                            title=texts::PASTE
+                            button=texts::CHECK
                             example="Ada\t#s2.…"
                             take=check
                         />
@@ -161,10 +161,10 @@ fn ExamLinkField() -> impl IntoView {
     };
     view! {
         <form class="exam-link-field" on:submit=grade>
-            <Labelled name=says::EXAM_LINK>
+            <Labelled name=texts::EXAM_LINK>
                 " " <input type="text" required on:input=move |event| link.set(event_target_value(&event)) />
             </Labelled>
-            <button class="primary">{t(says::WITH_EXAM)}</button>
+            <button class="primary">{t(texts::WITH_EXAM)}</button>
         </form>
     }
 }
@@ -177,7 +177,7 @@ fn ExerciseField(exercise: RwSignal<Option<usize>>, here: Option<&'static str>) 
         (Some(place), Text::from(title))
     });
     let here = here.map(|name| (None, name.into()));
-    let others = [(Some(LEVELS), says::LEVELS.into()), (Some(EXAM), says::EXAM.into())];
+    let others = [(Some(LEVELS), texts::LEVELS.into()), (Some(EXAM), texts::EXAM.into())];
     let options = here.into_iter().chain(shipped).chain(others).map(move |(place, name)| {
         let value = place.map(|place| place.to_string()).unwrap_or_default();
         view! {
@@ -188,7 +188,7 @@ fn ExerciseField(exercise: RwSignal<Option<usize>>, here: Option<&'static str>) 
     });
     let options = options.collect_view();
     view! {
-        <Labelled name=says::EXERCISE>
+        <Labelled name=texts::EXERCISE>
             " " <select on:change=move |event| exercise.set(event_target_value(&event).parse().ok())>{options}</select>
         </Labelled>
     }
@@ -232,29 +232,29 @@ fn read(page: Page, files: Vec<Located>) {
     if files.is_empty() {
         return;
     }
-    if files.len() > MOST_FILES {
-        return wrong.set(says::TOO_MANY.into());
+    if files.len() > MAX_FILES {
+        return wrong.set(texts::TOO_MANY.into());
     }
-    if files.iter().map(|(_, file)| file.size()).sum::<f64>() > MOST_BYTES {
-        return wrong.set(says::TOO_LARGE.into());
+    if files.iter().map(|(_, file)| file.size()).sum::<f64>() > MAX_FILE_BYTES {
+        return wrong.set(texts::TOO_LARGE.into());
     }
     leptos::task::spawn_local(async move {
         let mut texts = Vec::new();
         let mut notes = Vec::new();
         for (path, file) in files {
             let Ok(buffer) = JsFuture::from(file.array_buffer()).await else {
-                return wrong.set(says::unreadable(&path));
+                return wrong.set(texts::unreadable(&path));
             };
             let bytes = Uint8Array::new(&buffer).to_vec();
             if is_workbook(&bytes) {
-                return wrong.set(says::workbook(&path));
+                return wrong.set(texts::workbook(&path));
             }
             if is_mail(&bytes) {
-                return wrong.set(says::mail(&path));
+                return wrong.set(texts::mail(&path));
             }
             let (text, encoding) = decode(&bytes);
             if encoding == Encoding::Windows1252 && notes.is_empty() {
-                notes.push(says::not_unicode(&path));
+                notes.push(texts::not_unicode(&path));
             }
             texts.push((path, text.into_owned()));
         }
@@ -293,9 +293,9 @@ fn begin(page: Page, submissions: Roster) {
     let &Grading { class, exercise, wrong, waiting, .. } = page.state();
     waiting.set(Roster::default());
     JUDGE.end();
-    if submissions.students.is_empty() || submissions.students.len() > MOST_SUBMISSIONS {
+    if submissions.students.is_empty() || submissions.students.len() > MAX_SUBMISSIONS {
         class.set(None);
-        return wrong.set(if submissions.students.is_empty() { says::NOTHING } else { says::TOO_MANY }.into());
+        return wrong.set(if submissions.students.is_empty() { texts::NOTHING } else { texts::TOO_MANY }.into());
     }
     if are_sheets(&submissions) {
         exercise.set(Some(EXAM));
@@ -305,7 +305,7 @@ fn begin(page: Page, submissions: Roster) {
             class.set(None);
             waiting.set(submissions);
             // An exam that is not stored has a random seed, which nobody has chosen.
-            return wrong.set(if chosen.stored.has(&exam.link()) { says::OTHER_EXAM } else { says::NO_EXAM }.into());
+            return wrong.set(if chosen.stored.has(&exam.link()) { texts::OTHER_EXAM } else { texts::NO_EXAM }.into());
         }
     } else if are_games(&submissions) && (exercise.get_untracked().is_some() || own_level(page).is_none()) {
         exercise.set(Some(LEVELS));

@@ -1,4 +1,4 @@
-//! Lenses: additional views of one moment. Plain data; `view` marks the pictures, and `text` describes the result.
+//! Highlights: additional views of one moment. Plain data; `view` marks the pictures, and `text` describes the result.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;

@@ -1,4 +1,4 @@
-//! Tests of the lenses on small runs.
+//! Tests of the highlights on small runs.
 
 use super::*;
 use crate::state::playback::Playback;
@@ -22,7 +22,7 @@ fn ids(ids: &[u32]) -> Vec<ServerId> {
     ids.iter().copied().map(ServerId).collect()
 }
 
-const STORY: &str = "raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
+const SCENARIO: &str = "raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
 
 fn entry(index: u64, term: u64) -> Position {
     Position { term: Term(term), index: Index(index) }
@@ -30,7 +30,7 @@ fn entry(index: u64, term: u64) -> Position {
 
 #[test]
 fn two_majorities_share_a_server() {
-    let playback = at_time(STORY, 190);
+    let playback = at_time(SCENARIO, 190);
     let few = Quorum::of(playback.world(), &ids(&[2, 4]), None);
     assert!(!few.decides);
     assert_eq!(few.halves, [Half { side: Side::Only, have: 2, need: 3, of: 5 }]);
@@ -59,7 +59,7 @@ fn in_joint_consensus_both_majorities_are_needed() {
 #[test]
 fn an_entry_becomes_safe_before_servers_know_that_it_is_committed() {
     let standing = |at: u64| {
-        let playback = at_time(STORY, at);
+        let playback = at_time(SCENARIO, at);
         let all = safety(playback.world(), 2, 2);
         let one = all.into_iter().next().expect("the write");
         (one.standing, one.halves[0].have, one.known.len())
@@ -85,7 +85,7 @@ fn a_majority_of_an_older_term_is_not_safe() {
 
 #[test]
 fn a_leader_knows_what_was_acknowledged_and_a_follower_what_it_was_sent() {
-    let playback = at_time(STORY, 125);
+    let playback = at_time(SCENARIO, 125);
     let of = |id: u32| Known::of(playback.world(), ServerId(id), playback.records()).expect("a server");
     let (leader, follower) = (of(1), of(2));
     assert!(leader.knows_entry(ServerId(1), entry(2, 1)), "its own log");

@@ -1,4 +1,4 @@
-//! The texts of the lenses.
+//! The texts of the highlights.
 
 use raft_core::{Term, Time};
 use raft_sim_engine::world::node_host::Condition;
@@ -6,14 +6,14 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, text};
 
 use super::{Belief, Half, Known, Quorum, Safety, Side, Standing};
-use crate::state::highlight::Lens;
+use crate::state::highlight::Highlight;
 use crate::text::common::{length, letter, list, role, said};
 
-/// The button that opens the lenses.
-pub const LENS: &str = "Highlight …";
+/// The button that opens the highlights.
+pub const HIGHLIGHT: &str = "Highlight …";
 /// The name of the panel.
-pub const LENSES: &str = "Lenses";
-/// The button that closes the lens.
+pub const HIGHLIGHTS: &str = "Lenses";
+/// The button that closes the highlight.
 pub const CLOSE: &str = "Close lens";
 /// The instruction before a server is selected.
 pub const CHOOSE: &str =
@@ -24,12 +24,12 @@ pub const GREY: &str =
 /// The message if there is no entry yet.
 pub const NO_ENTRY: &str = "No log has an entry yet.";
 
-/// Returns the name of a lens.
-pub fn name(lens: &Lens) -> &'static str {
-    match lens {
-        Lens::Quorum(_) => "Quorum",
-        Lens::Knowledge(_) => "Knowledge",
-        Lens::Commit => "Commit",
+/// Returns the name of a highlight.
+pub fn name(highlight: &Highlight) -> &'static str {
+    match highlight {
+        Highlight::Quorum(_) => "Quorum",
+        Highlight::Knowledge(_) => "Knowledge",
+        Highlight::Commit => "Commit",
     }
 }
 

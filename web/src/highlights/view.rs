@@ -1,4 +1,4 @@
-//! The lenses: a panel under the picture, and marks in the pictures.
+//! The highlights: a panel under the picture, and marks in the pictures.
 
 use raft_sim_scenario::text::Text;
 use std::cell::RefCell;
@@ -11,7 +11,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::marks::Columns;
 
-use super::text as words;
+use super::text as texts;
 use super::{Known, Quorum, safety};
 use crate::dom::browser;
 use crate::dom::flow::Repeat;
@@ -21,28 +21,28 @@ use crate::drawing::emphasis::Fact;
 use crate::drawing::geometry::draw;
 use crate::drawing::painter::fact_of;
 use crate::drawing::spacetime::Frame;
-use crate::state::app_state::{Chosen, Model, Page, use_page};
-use crate::state::highlight::{Lens, LensNotes};
+use crate::state::app_state::{Model, Page, Selection, use_page};
+use crate::state::highlight::{Highlight, HighlightNotes};
 use crate::state::keymap;
 use crate::state::keymap::Command;
 use crate::text::language::t;
 
-const ALL: [(Lens, Command); 3] = [
-    (Lens::Quorum(Vec::new()), Command::Quorum),
-    (Lens::Knowledge(ServerId(0)), Command::Knowledge),
-    (Lens::Commit, Command::Commit),
+const ALL: [(Highlight, Command); 3] = [
+    (Highlight::Quorum(Vec::new()), Command::Quorum),
+    (Highlight::Knowledge(ServerId(0)), Command::Knowledge),
+    (Highlight::Commit, Command::Commit),
 ];
 
-/// The maximum number of lines in the text of a lens.
+/// The maximum number of lines in the text of a highlight.
 const LINES: usize = 8;
 
-/// The panel of the current lens.
+/// The panel of the current highlight.
 #[component]
-pub fn LensPanel() -> impl IntoView {
+pub fn HighlightPanel() -> impl IntoView {
     let page = use_page();
-    let choice = move |(lens, command): (Lens, Command)| {
-        let name = words::name(&lens);
-        let is_on = move || page.lens.with_some(|now| words::name(now) == name);
+    let choice = move |(highlight, command): (Highlight, Command)| {
+        let name = texts::name(&highlight);
+        let is_on = move || page.highlight.with_some(|now| texts::name(now) == name);
         view! {
             <button class="small" aria-pressed=move || is_on().to_string() on:click=move |_| _ = page.command(command)>
                 {t(name)}
@@ -54,13 +54,13 @@ pub fn LensPanel() -> impl IntoView {
         page.moment.track();
         page.focus.track();
         page.cluster.track();
-        page.lens.with_some(|lens| lines(page, lens))
+        page.highlight.with_some(|highlight| lines(page, highlight))
     });
     view! {
-        <section class="lens" aria-label=t(words::LENSES)>
+        <section class="lens" aria-label=t(texts::HIGHLIGHTS)>
             <div class="lens-head">
                 {ALL.map(choice).collect_view()} <span class="space" />
-                <CloseButton name=words::CLOSE close=move || look(page, None) />
+                <CloseButton name=texts::CLOSE close=move || look(page, None) />
             </div>
             <ul>
                 <Repeat count=move || lines.with(Vec::len) let:n>
@@ -71,67 +71,69 @@ pub fn LensPanel() -> impl IntoView {
     }
 }
 
-/// Opens a lens, or closes it for `None`.
-pub fn look(page: Page, lens: Option<Lens>) {
-    page.menu.set(false);
-    if lens.is_some() {
+/// Opens a highlight, or closes it for `None`.
+pub fn look(page: Page, highlight: Option<Highlight>) {
+    page.is_menu_open.set(false);
+    if highlight.is_some() {
         page.show_tools();
     }
-    page.lens.set(lens);
+    page.highlight.set(highlight);
     say(page);
     page.refresh(true);
 }
 
-/// Opens the lens of a key. The same key closes it.
+/// Opens the highlight of a key. The same key closes it.
 pub fn command(page: Page, command: Command) {
-    let on = page.lens.get_untracked();
-    let chosen = page.chosen.get_untracked().and_then(Chosen::server);
-    let lens = match (command, on) {
-        (Command::Quorum, Some(Lens::Quorum(_)))
-        | (Command::Knowledge, Some(Lens::Knowledge(_)))
-        | (Command::Commit, Some(Lens::Commit)) => None,
-        (Command::Lens, Some(_)) => None,
-        (Command::Quorum, _) => Some(Lens::Quorum(Vec::new())),
+    let on = page.highlight.get_untracked();
+    let chosen = page.selection.get_untracked().and_then(Selection::server);
+    let highlight = match (command, on) {
+        (Command::Quorum, Some(Highlight::Quorum(_)))
+        | (Command::Knowledge, Some(Highlight::Knowledge(_)))
+        | (Command::Commit, Some(Highlight::Commit)) => None,
+        (Command::Highlight, Some(_)) => None,
+        (Command::Quorum, _) => Some(Highlight::Quorum(Vec::new())),
         (Command::Knowledge, _) => {
             let leader = || page.cluster.with_untracked(|cluster| cluster.leader);
             let first = || page.roster.with_untracked(|(servers, _)| servers.first().copied());
-            chosen.or_else(leader).or_else(first).map(Lens::Knowledge)
+            chosen.or_else(leader).or_else(first).map(Highlight::Knowledge)
         }
-        _ => Some(Lens::Commit),
+        _ => Some(Highlight::Commit),
     };
-    look(page, lens);
+    look(page, highlight);
 }
 
-/// Announces the text of the lens to screen readers.
+/// Announces the text of the highlight to screen readers.
 pub fn say(page: Page) {
-    let first = page.lens.with_untracked(|lens| lens.as_ref().and_then(|lens| lines(page, lens).into_iter().next()));
-    page.live.set(first.unwrap_or_else(|| words::CLOSE.into()));
+    let first = page
+        .highlight
+        .with_untracked(|highlight| highlight.as_ref().and_then(|highlight| lines(page, highlight).into_iter().next()));
+    page.announcement.set(first.unwrap_or_else(|| texts::CLOSE.into()));
 }
 
-/// Returns the text of a lens.
-fn lines(page: Page, lens: &Lens) -> Vec<Text> {
+/// Returns the text of a highlight.
+fn lines(page: Page, highlight: &Highlight) -> Vec<Text> {
     let entry = page.focus.get_untracked().entry();
     page.read(|playback| {
         let world = playback.world();
-        match lens {
-            Lens::Quorum(chosen) => words::quorum(&Quorum::of(world, chosen, entry)),
-            Lens::Knowledge(id) => {
+        match highlight {
+            Highlight::Quorum(chosen) => texts::quorum(&Quorum::of(world, chosen, entry)),
+            Highlight::Knowledge(id) => {
                 let leads = world.server(*id).and_then(|server| server.view());
                 let leads = leads.is_some_and(|view| view.role == RoleName::Leader);
                 let known = Known::of(world, *id, playback.records());
-                known.map(|known| words::knowledge(&known, playback.now(), leads)).unwrap_or_default()
+                known.map(|known| texts::knowledge(&known, playback.now(), leads)).unwrap_or_default()
             }
-            Lens::Commit => {
+            Highlight::Commit => {
                 let shown = page.columns.get_untracked();
                 let mut all = safety(world, shown.first, shown.first + shown.count);
-                // The highlighted entry, otherwise the latest one.
+                // The emphasized entry, otherwise the latest one.
                 if let Some(at) = entry {
                     all.retain(|one| one.at == at);
                 }
                 if all.is_empty() {
-                    return vec![words::NO_ENTRY.into()];
+                    return vec![texts::NO_ENTRY.into()];
                 }
-                all.iter().rev().take(LINES).map(words::safety).collect()
+                all.iter().rev().take(LINES).map(texts::safety).collect()
             }
         }
     })
@@ -141,7 +143,7 @@ fn lines(page: Page, lens: &Lens) -> Vec<Text> {
 
 /// The current shading. New elements read it.
 #[derive(Default)]
-struct LensShade(RefCell<Shade>);
+struct HighlightShade(RefCell<Shade>);
 
 /// The shading of the elements with a fact.
 #[derive(Default)]
@@ -156,25 +158,25 @@ enum Shade {
     },
 }
 
-/// Returns the words of the lens in the picture, and prepares its shading. `anew` is true if more than positions can have
+/// Returns the words of the highlight in the picture, and prepares its shading. `anew` is true if more than positions can have
 /// changed. `diagram` is the frame of the space-time diagram, if it is visible.
-pub fn look_through(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) -> LensNotes {
-    let (lens, world) = (page.lens.get_untracked(), model.playback.world());
-    browser::mark_app("data-lens", Some(lens.as_ref().map_or("", words::name)));
-    let (mut notes, mut unseen, columns) = (LensNotes::default(), String::new(), page.columns.get_untracked());
-    let LensShade(shade) = page.state();
-    if anew || lens.is_none() {
+pub fn draw_highlight(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) -> HighlightNotes {
+    let (highlight, world) = (page.highlight.get_untracked(), model.playback.world());
+    browser::mark_app("data-lens", Some(highlight.as_ref().map_or("", texts::name)));
+    let (mut notes, mut unseen, columns) = (HighlightNotes::default(), String::new(), page.columns.get_untracked());
+    let HighlightShade(shade) = page.state();
+    if anew || highlight.is_none() {
         shade.replace(Shade::None);
     }
-    match &lens {
+    match &highlight {
         None => {}
-        Some(Lens::Quorum(chosen)) => {
+        Some(Highlight::Quorum(chosen)) => {
             notes.servers = signs(world, Quorum::of(world, chosen, page.focus.get_untracked().entry()));
             shade.replace(Shade::Quorum(chosen.to_vec()));
         }
-        Some(Lens::Knowledge(id)) => {
+        Some(Highlight::Knowledge(id)) => {
             if let Some(known) = Known::of(world, *id, model.playback.records()) {
-                notes.servers = known.beliefs.iter().map(|it| (it.heard.server, words::believed_short(it))).collect();
+                notes.servers = known.beliefs.iter().map(|it| (it.heard.server, texts::believed_short(it))).collect();
                 if let Some(frame) = diagram {
                     fog(&mut unseen, frame, &known, world.now());
                 }
@@ -183,7 +185,7 @@ pub fn look_through(model: &mut Model, page: Page, diagram: Option<&Frame>, anew
                 }
             }
         }
-        Some(Lens::Commit) => notes.columns = copies(world, columns),
+        Some(Highlight::Commit) => notes.columns = copies(world, columns),
     }
     model.painter.draw_above("#st", "lens-fog", unseen);
     notes
@@ -213,16 +215,16 @@ fn unknown(model: &Model, id: ServerId, known: &Known<'_>, columns: Columns) -> 
         indexes(server.log()).filter_map(move |index| Some((server.id, server.log().position(index)?)))
     });
     let cells = cells.filter(|(server, at)| !known.knows_entry(*server, *at)).collect();
-    let story = &model.playback.history.story;
+    let listed = &model.playback.history.listed;
     let dark = |record: &Record| match record.what.subject() {
         Some(Place::Server(server)) => !known.covers(server, record.at),
         Some(Place::Client(_)) => true,
         // A server without messages cannot distinguish a cut link from silence.
         None => matches!(record.what, What::Cut(_) | What::Partitioned(_) | What::Healed(_) | What::Changed(_)),
     };
-    let near = story.len().saturating_sub(2_000);
+    let near = listed.len().saturating_sub(2_000);
     let mut events: Vec<u64> =
-        story[near..].iter().filter(|item| dark(&item.record)).map(|item| item.record.event).collect();
+        listed[near..].iter().filter(|item| dark(&item.record)).map(|item| item.record.event).collect();
     events.dedup();
     Shade::Unknown { whose: id, cells, events }
 }
@@ -246,14 +248,14 @@ fn copies(world: &World, columns: Columns) -> Vec<(u64, String)> {
     let all = safety(world, columns.first, columns.first + columns.count);
     let note = |index| {
         let here = all.iter().filter(|one| one.at.index.0 == index);
-        Some((index, words::safety_short(here.max_by_key(|one| (one.standing, one.halves[0].have))?)))
+        Some((index, texts::safety_short(here.max_by_key(|one| (one.standing, one.halves[0].have))?)))
     };
     (columns.first..=columns.first + columns.count).filter_map(note).collect()
 }
 
-/// Marks each element with a fact according to the lens.
+/// Marks each element with a fact according to the highlight.
 pub fn shade(page: Page) {
-    let shade = page.state::<LensShade>().0.borrow();
+    let shade = page.state::<HighlightShade>().0.borrow();
     for element in browser::all("[data-fact]") {
         let mark = fact_of(&element).and_then(|fact| marked(&shade, fact, &element)).unwrap_or("");
         if element.get_attribute("data-mark").unwrap_or_default() != mark {

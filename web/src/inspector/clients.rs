@@ -168,7 +168,7 @@ pub fn contents(server: &Server) -> Option<Contents> {
 // ---- Linearizability ---------------------------------------------------------------------------------
 
 /// The maximum amount of work for the check.
-pub const MOST_WORK: usize = 200_000;
+pub const MAX_WORK: usize = 200_000;
 
 /// The amount of work between two frames.
 pub const SLICE: usize = 500;
@@ -255,7 +255,7 @@ pub fn prove(check: &Check, verdict: &Verdict, until: Time) -> Proof {
         Verdict::Broken(conflict) => {
             proof.answer = Answer::No;
             proof.instead = instead(conflict);
-            let last = last_told(conflict);
+            let last = last_answered(conflict);
             let step = |(n, asked)| step(asked, if Some(n) == last { Place::Conflicts } else { Place::Among });
             proof.steps = conflict.iter().enumerate().map(step).collect();
             // The conflicting operation is always among the visible ones.
@@ -298,20 +298,22 @@ fn places(history: &[Asked], order: &[usize]) -> Vec<Step> {
 }
 
 /// Returns the last answer. Before it, an order existed.
-fn last_told(conflict: &[Asked]) -> Option<usize> {
+fn last_answered(conflict: &[Asked]) -> Option<usize> {
     let told = conflict.iter().enumerate().filter_map(|(n, asked)| Some((asked.told.as_ref()?.0, n)));
     told.max().map(|(_, n)| n)
 }
 
 /// Returns other answers to a conflicting read that would be linearizable. It tries one value after another.
 fn instead(conflict: &[Asked]) -> Vec<Outcome> {
-    const MOST: usize = 12;
+    const MAX_VALUES: usize = 12;
     const WORK: usize = 2_000;
-    let Some(last) = last_told(conflict).filter(|last| conflict[*last].operation.is_read()) else { return Vec::new() };
+    let Some(last) = last_answered(conflict).filter(|last| conflict[*last].operation.is_read()) else {
+        return Vec::new();
+    };
     let mut values = vec![None];
     for asked in conflict.iter().rev() {
         let (value, _) = asked.operation.on(None);
-        if !asked.operation.is_read() && !values.contains(&value) && values.len() < MOST {
+        if !asked.operation.is_read() && !values.contains(&value) && values.len() < MAX_VALUES {
             values.push(value);
         }
     }
@@ -348,7 +350,7 @@ pub fn signs(frame: &Frame, clients: &[Client], records: &[Record], now: Time) -
         let Some(client) = clients.iter().find(|client| client.id == *id) else { continue };
         let shown = |at: Time| (frame.window.start <= at && at <= frame.window.end && at <= now).then(|| frame.x(at));
         let mut drawn = f64::MIN;
-        for call in client.latest(MOST_BARS) {
+        for call in client.latest(MAX_BARS) {
             // In a long window, the signs of short requests that succeeded would cover each other.
             let start = frame.x(call.invoked);
             if end(call) == End::Ok
@@ -376,7 +378,7 @@ pub fn signs(frame: &Frame, clients: &[Client], records: &[Record], now: Time) -
             draw(path, &[("M", from.x), (" ", from.y)], shape);
         }
     }
-    let recent = records.iter().rev().take_while(|record| record.at >= frame.window.start).take(MOST_RECORDS);
+    let recent = records.iter().rev().take_while(|record| record.at >= frame.window.start).take(MAX_RECORDS);
     for record in recent.filter(|record| record.at <= frame.window.end) {
         let What::Asks { client, tries: 2.., .. } = &record.what else { continue };
         if let Some(y) = frame.place(network::Place::Client(*client)) {
@@ -387,14 +389,14 @@ pub fn signs(frame: &Frame, clients: &[Client], records: &[Record], now: Time) -
 }
 
 /// The maximum numbers of bars and records with signs.
-const MOST_BARS: usize = 200;
-const MOST_RECORDS: usize = 20_000;
+const MAX_BARS: usize = 200;
+const MAX_RECORDS: usize = 20_000;
 
 /// Returns marks at moments on the lines of clients.
 pub fn diamonds(frame: &Frame, points: &[(ClientId, Time)]) -> String {
     let mut path = String::new();
     let shown = points.iter().filter(|(_, at)| frame.window.start <= *at && *at <= frame.window.end);
-    for (client, at) in shown.rev().take(MOST_BARS) {
+    for (client, at) in shown.rev().take(MAX_BARS) {
         if let Some(y) = frame.place(network::Place::Client(*client)) {
             draw(&mut path, &[("M", frame.x(*at)), (" ", y - 5.0)], "l4.5 5 -4.5 5 -4.5 -5z");
         }

@@ -15,11 +15,11 @@ use raft_sim_scenario::text::Text;
 use super::clients;
 use super::clients::{PastRequest, Pending, Stage};
 use super::proof_view::{EffectTimes, LinearizabilityCheck};
-use super::text as say;
+use super::text as texts;
 use super::view::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, Repeat, When};
-use crate::drawing::emphasis::{Fact, Highlight};
+use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::geometry::tenths;
 use crate::drawing::painter::{Painter, overlay};
 use crate::drawing::spacetime::{ENDS, Frame, SIGNS};
@@ -39,7 +39,7 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
     });
     let locks = move || {
         let locks = page.watch(|playback| Some(clients::locks(client(playback, chosen.get()?)?, playback.world())));
-        Text::sentences(locks.iter().flatten().map(say::lock))
+        Text::sentences(locks.iter().flatten().map(texts::lock))
     };
     let count = move || past.with(|(requests, _)| requests.len());
     let earlier = move || past.with(|(_, earlier)| *earlier);
@@ -50,9 +50,9 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
             <h3>{move || chosen.get().map(|id| id.to_string()).unwrap_or_default()}</h3>
             <ClientActions chosen />
             <p class="why">{move || t(locks())}</p>
-            <h4>{t(say::ASKED)}</h4>
+            <h4>{t(texts::ASKED)}</h4>
             <When holds=move || count() == 0>
-                <p class="empty">{t(say::NOTHING_ASKED)}</p>
+                <p class="empty">{t(texts::NOTHING_ASKED)}</p>
             </When>
             <ol class="deeds">
                 <Repeat count let:n>
@@ -60,9 +60,9 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
                 </Repeat>
             </ol>
             <When holds=move || earlier() != 0>
-                <p class="why">{move || t(say::earlier(earlier()))}</p>
+                <p class="why">{move || t(texts::earlier(earlier()))}</p>
             </When>
-            <h4>{t(say::ALL)}</h4>
+            <h4>{t(texts::ALL)}</h4>
             <LinearizabilityCheck />
         </div>
     }
@@ -97,14 +97,14 @@ fn ClientActions(chosen: Memo<Option<ClientId>>) -> impl IntoView {
     };
     view! {
         <div class="actions">
-            <button on:click=pause>{move || t(if is_paused() { say::RESUME } else { say::PAUSE })}</button>
-            <button on:click=lock>{t(say::LOCK)}</button>
-            <button on:click=write>{t(say::WRITE_WITH_TOKEN)}</button>
+            <button on:click=pause>{move || t(if is_paused() { texts::RESUME } else { texts::PAUSE })}</button>
+            <button on:click=lock>{t(texts::LOCK)}</button>
+            <button on:click=write>{t(texts::WRITE_WITH_TOKEN)}</button>
         </div>
     }
 }
 
-/// A line of the history. It highlights the same request in the diagram, the logs and the story.
+/// A line of the history. It emphasizes the same request in the diagram, the logs and the event list.
 #[component]
 fn RequestLine(chosen: Memo<Option<ClientId>>, requests: Memo<Vec<PastRequest>>, n: usize) -> impl IntoView {
     let page = use_page();
@@ -124,11 +124,11 @@ fn RequestLine(chosen: Memo<Option<ClientId>>, requests: Memo<Vec<PastRequest>>,
             <button class=class data-fact=fact>
                 <i aria-hidden="true">{move || t(part(|request| SIGNS[request.end as usize].into()))}</i>
                 <b class="mono">{move || t(asked())}</b>
-                <span>{move || t(part(say::told))}</span>
-                <small>{move || t(part(say::when))}</small>
+                <span>{move || t(part(texts::result))}</span>
+                <small>{move || t(part(texts::when))}</small>
             </button>
-            <button class="quiet" aria-label=move || t(say::why(&asked())) on:click=ask>
-                {t(say::WHY)}
+            <button class="quiet" aria-label=move || t(texts::why(&asked())) on:click=ask>
+                {t(texts::WHY)}
             </button>
         </li>
     }
@@ -142,7 +142,7 @@ pub fn StoreContents(chosen: Memo<Option<ServerId>>) -> impl IntoView {
     let held = of_server(use_page(), chosen, |server, _| clients::contents(server).unwrap_or_default());
     let values = move || {
         let values = held.with(|held| held.values.join("  "));
-        if values.is_empty() { Text::from(say::EMPTY) } else { Text::verbatim(values) }
+        if values.is_empty() { Text::from(texts::EMPTY) } else { Text::verbatim(values) }
     };
     let pending = move || {
         let writes = held.with(|held| held.pending.clone());
@@ -154,7 +154,7 @@ pub fn StoreContents(chosen: Memo<Option<ServerId>>) -> impl IntoView {
             <p class="mono">{move || t(values())}</p>
             <Anew view=pending />
             <When holds=move || more() != 0>
-                <p class="why">{move || t(say::more(more()))}</p>
+                <p class="why">{move || t(texts::more(more()))}</p>
             </When>
         </div>
     }
@@ -172,12 +172,12 @@ fn PendingWrites(writes: Vec<Pending>) -> impl IntoView {
         view! {
             <li class=class data-fact=Fact::Entry(one.at).to_string()>
                 <code>{verbatim(&one.words)}</code>
-                <small>{t(say::pending(one))}</small>
+                <small>{t(texts::pending(one))}</small>
             </li>
         }
     };
     view! {
-        <ul class="pending" aria-label=t(say::PENDING)>
+        <ul class="pending" aria-label=t(texts::PENDING)>
             {writes.iter().map(row).collect_view()}
         </ul>
     }
@@ -201,10 +201,10 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, frame: &Fra
     painter.draw_above("#st", "call-moments", clients::diamonds(frame, &page.state::<EffectTimes>().0.borrow()));
 }
 
-/// Draws a border around highlighted bars, and shows the request and its answer.
-pub fn light(painter: &mut Painter, playback: &Playback, frame: &Frame, highlight: &Highlight) {
+/// Draws a border around emphasized bars, and shows the request and its answer.
+pub fn light(painter: &mut Painter, playback: &Playback, frame: &Frame, emphasis: &Emphasis) {
     let (now, mut bars, mut said) = (playback.now(), String::new(), None);
-    for (id, serial) in &highlight.calls {
+    for (id, serial) in &emphasis.calls {
         let Some(y) = frame.place(network::Place::Client(*id)) else {
             continue;
         };
@@ -217,13 +217,13 @@ pub fn light(painter: &mut Painter, playback: &Playback, frame: &Frame, highligh
                 &[("M", left), (" ", y - 6.0), ("H", right), ("V", y + 6.0), ("H", left)],
                 "z",
             );
-            if matches!(highlight.fact, Some(Fact::Call(..))) {
-                said = Some((left, y, say::line(*id, &request)));
+            if matches!(emphasis.fact, Some(Fact::Call(..))) {
+                said = Some((left, y, texts::line(*id, &request)));
             }
         }
     }
     painter.draw_above("#st", "lit-calls", bars);
-    tell(painter, frame, said);
+    draw_label(painter, frame, said);
 }
 
 fn client(playback: &Playback, id: ClientId) -> Option<&Client> {
@@ -231,7 +231,7 @@ fn client(playback: &Playback, id: ClientId) -> Option<&Client> {
 }
 
 /// Draws a text above the bar, inside the diagram.
-fn tell(painter: &mut Painter, frame: &Frame, said: Option<(f64, f64, Text)>) {
+fn draw_label(painter: &mut Painter, frame: &Frame, said: Option<(f64, f64, Text)>) {
     const ID: &str = "lit-told";
     overlay("text", "#st", ID);
     let (x, y, text) = said.unwrap_or_default();

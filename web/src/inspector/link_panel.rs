@@ -6,7 +6,7 @@ use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 
-use super::link_text as say;
+use super::link_text as texts;
 use crate::components::range_fields::range_fields;
 use crate::dom::fields::NumberField;
 use crate::dom::flow::{Each, When};
@@ -29,12 +29,12 @@ pub fn LinkCard(a: ServerId, b: ServerId) -> impl IntoView {
         <div class="of-link">
             <h3>{t(common::link(a, b))}</h3>
             <div class="actions">
-                <button on:click=cut>{t(say::CUT_BOTH)}</button>
-                <button on:click=mend>{t(say::MEND_BOTH)}</button>
+                <button on:click=cut>{t(texts::CUT_BOTH)}</button>
+                <button on:click=mend>{t(texts::HEAL_BOTH)}</button>
             </div>
             <DirectionSettings from=a to=b />
             <DirectionSettings from=b to=a />
-            <h4>{t(say::ON_IT)}</h4>
+            <h4>{t(texts::ON_IT)}</h4>
             <LinkMessages link=(a, b) />
         </div>
     }
@@ -53,18 +53,18 @@ fn DirectionSettings(from: ServerId, to: ServerId) -> impl IntoView {
     let set_rate = move |n: u64| set(Change::Bandwidth(n as u32 * 1_000));
     view! {
         <fieldset class="way">
-            <legend>{t(say::way(from, to))}</legend>
+            <legend>{t(texts::way(from, to))}</legend>
             <DirectionSwitches from to />
             <LatencyRow from to set />
             <div class="row">
                 <label>
                     {t("Lost ")}
-                    <NumberField name=say::loss(from, to) most=100 value=move || loss.get().into() set=set_loss /> " %"
+                    <NumberField name=texts::loss(from, to) most=100 value=move || loss.get().into() set=set_loss /> " %"
                 </label>
                 <label>
                     {t("At most ")}
                     <NumberField
-                        name=say::bandwidth(from, to)
+                        name=texts::bandwidth(from, to)
                         most=1_000_000
                         value=move || bandwidth.get().into()
                         set=set_rate
@@ -99,10 +99,10 @@ fn DirectionSwitches(from: ServerId, to: ServerId) -> impl IntoView {
     view! {
         <div class="actions">
             <button aria-pressed=move || state.get().0.to_string() on:click=cut>
-                {t(say::cut(from, to))}
+                {t(texts::cut(from, to))}
             </button>
             <button aria-pressed=move || state.get().1.to_string() on:click=hold>
-                {t(say::hold(from, to))}
+                {t(texts::hold(from, to))}
             </button>
         </div>
     }
@@ -112,7 +112,7 @@ fn DirectionSwitches(from: ServerId, to: ServerId) -> impl IntoView {
 #[component]
 fn LatencyRow(from: ServerId, to: ServerId, set: impl Fn(Change) + Copy + 'static) -> impl IntoView {
     let latency = use_page().setting(move |settings| settings.latency(from, to));
-    let names = [say::least(from, to), say::most(from, to)];
+    let names = [texts::least(from, to), texts::most(from, to)];
     let [least, most] = range_fields(latency, names, None, move |range| set(Change::Latency(range)));
     view! {
         <div class="row">
@@ -125,7 +125,7 @@ fn LatencyRow(from: ServerId, to: ServerId, set: impl Fn(Change) + Copy + 'stati
 // ---- The messages on it ------------------------------------------------------------------------------
 
 /// The maximum number of messages that are listed.
-const MOST: usize = 40;
+const MAX_MESSAGES: usize = 40;
 
 /// The list of the messages on a link.
 #[component]
@@ -136,7 +136,7 @@ fn LinkMessages(link: Link) -> impl IntoView {
         page.watch(|playback| {
             let flights = playback.world().flights();
             let on_it = flights.iter().filter(|flight| is_on(flight, link) && flight.lost.is_none());
-            let shown = on_it.clone().take(MOST);
+            let shown = on_it.clone().take(MAX_MESSAGES);
             let shown = shown.map(|flight| (flight.id, common::message(flight), flight.held.is_some()));
             (shown.collect::<Vec<_>>(), on_it.count())
         })
@@ -147,7 +147,7 @@ fn LinkMessages(link: Link) -> impl IntoView {
     view! {
         <div>
             <When holds=move || all.with(Vec::is_empty)>
-                <p class="empty">{t(say::NOTHING)}</p>
+                <p class="empty">{t(texts::NOTHING)}</p>
             </When>
             <ul class="on-link">
                 <Each items=names children=move |(id, name)| view! { <LinkMessage all id name /> } />
@@ -172,7 +172,7 @@ fn LinkMessage(all: Memo<Vec<(u64, Text, bool)>>, id: u64, name: Text) -> impl I
     let act = move |command: Command| page.act_on_message(id, message_action(command, page.is_held(id)));
     let button = |words: &'static str, command: Command| {
         view! {
-            <button aria-label=t(say::action(words, name.clone())) on:click=move |_| act(command)>
+            <button aria-label=t(texts::action(words, name.clone())) on:click=move |_| act(command)>
                 {t(words)}
             </button>
         }
@@ -180,12 +180,12 @@ fn LinkMessage(all: Memo<Vec<(u64, Text, bool)>>, id: u64, name: Text) -> impl I
     let hold = move || if held() { "Release" } else { "Hold" };
     let hold_label = {
         let name = name.clone();
-        move || t(say::action(hold(), name.clone()))
+        move || t(texts::action(hold(), name.clone()))
     };
     view! {
         <li>
             <span>{t(&name)}</span>
-            <small>{move || t(if held() { say::HELD } else { say::MOVES })}</small>
+            <small>{move || t(if held() { texts::HELD } else { texts::MOVES })}</small>
             <div class="actions">
                 <button aria-label=hold_label on:click=move |_| act(Command::Hold)>
                     {move || t(hold())}

@@ -7,7 +7,7 @@ use raft_sim_scenario::text::Text;
 /// The button that cuts both directions.
 pub const CUT_BOTH: &str = "Cut both directions";
 /// The button that heals both directions.
-pub const MEND_BOTH: &str = "Heal both directions";
+pub const HEAL_BOTH: &str = "Heal both directions";
 /// The heading of the messages.
 pub const ON_IT: &str = "In flight";
 /// The text for a link without messages.

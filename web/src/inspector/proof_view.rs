@@ -9,8 +9,8 @@ use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
 use super::clients;
-use super::clients::{Answer, MOST_WORK, Place, Proof, SLICE, Step};
-use super::text as say;
+use super::clients::{Answer, MAX_WORK, Place, Proof, SLICE, Step};
+use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
@@ -61,8 +61,8 @@ pub fn LinearizabilityCheck() -> impl IntoView {
     let said = move || {
         state.with(|state| match state {
             None => Text::default(),
-            Some(State::Asked(work)) => say::searching(*work),
-            Some(State::Found(proof)) => say::verdict(proof),
+            Some(State::Asked(work)) => texts::searching(*work),
+            Some(State::Found(proof)) => texts::verdict(proof),
         })
     };
     let answer = move || {
@@ -81,8 +81,8 @@ pub fn LinearizabilityCheck() -> impl IntoView {
     };
     view! {
         <div class="question">
-            <button on:click=ask>{t(say::QUESTION)}</button>
-            <p class="why">{t(say::MEANING)}</p>
+            <button on:click=ask>{t(texts::QUESTION)}</button>
+            <p class="why">{t(texts::MEANING)}</p>
             <p role="status" class=answer>
                 {move || t(said())}
             </p>
@@ -93,7 +93,7 @@ pub fn LinearizabilityCheck() -> impl IntoView {
 
 /// Continues the check for a slice after every frame, so that the page always reacts.
 fn begin(page: Page, state: RwSignal<Option<State>>) {
-    let mut check = page.world(|world| Check::new(world.history(), MOST_WORK));
+    let mut check = page.world(|world| Check::new(world.history(), MAX_WORK));
     let (until, mut work) = (page.now(), 0);
     let mut slice = move || {
         let piece = || {
@@ -126,8 +126,8 @@ fn ProofPicture(proof: Proof) -> impl IntoView {
     let row = |step| view! { <ProofRow step from to /> };
     Some(view! {
         <div>
-            {(left_out > 0).then(|| view! { <p class="why">{t(say::earlier(left_out))}</p> })}
-            <ol class="proof" aria-label=t(say::QUESTION)>
+            {(left_out > 0).then(|| view! { <p class="why">{t(texts::earlier(left_out))}</p> })}
+            <ol class="proof" aria-label=t(texts::QUESTION)>
                 {proof.steps.into_iter().map(row).collect_view()}
             </ol>
         </div>
@@ -157,12 +157,12 @@ fn ProofRow(step: Step, from: Time, to: Time) -> impl IntoView {
     };
     view! {
         <li class=class>
-            <b>{t(say::who(step.client))} " " <code>{verbatim(&step.asked)}</code></b>
+            <b>{t(texts::who(step.client))} " " <code>{verbatim(&step.asked)}</code></b>
             <span class="track" aria-hidden="true">
                 <span class=open style=("left", left) style=("--to", right) />
                 {moment}
             </span>
-            <small>{t(say::step(&step))}</small>
+            <small>{t(texts::step(&step))}</small>
         </li>
     }
 }

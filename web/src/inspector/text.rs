@@ -48,7 +48,7 @@ pub fn lock(lock: &Lock) -> Text {
 }
 
 /// Returns the result of an operation: `OK: done`.
-pub fn told(request: &PastRequest) -> Text {
+pub fn result(request: &PastRequest) -> Text {
     match (request.end, &request.told) {
         (End::Waits, _) => "waiting".into(),
         (End::Ok, Some(told)) => text!("OK: {response}", response = answer(told)),
@@ -83,7 +83,7 @@ fn span(from: Time, to: Option<Time>) -> Text {
 /// Returns an operation in one line: `C1 x=1 ✓ OK: done · 100.0 ms – 143.2 ms`.
 pub fn line(client: ClientId, request: &PastRequest) -> Text {
     let asked = Text::verbatim(format!("{client} {} {}", request.asked, SIGNS[request.end as usize]));
-    text!("{asked} {told} · {when}", asked, told = told(request), when = when(request))
+    text!("{asked} {told} · {when}", asked, told = result(request), when = when(request))
 }
 
 /// Returns the number of earlier operations that are not shown.

@@ -16,8 +16,8 @@ use crate::components::board::mark_deciding;
 use crate::dom::flow::{Anew, Repeat, When};
 use crate::dom::signal::WithSome as _;
 use crate::drawing::checks::CheckList;
-use crate::drawing::{ServerScene, tint};
-use crate::state::app_state::{Chosen, Page, use_page};
+use crate::drawing::{ServerState, tint};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::side_panel::{DETAILS, Panel, from_the_top};
 use crate::text::common;
 use crate::text::language::t;
@@ -31,17 +31,17 @@ pub const PANEL: Panel =
 fn Inspector() -> impl IntoView {
     let page = use_page();
     from_the_top();
-    let client = Memo::new(move |_| match page.chosen.get() {
-        Some(Chosen::Client(id)) => Some(id),
+    let client = Memo::new(move |_| match page.selection.get() {
+        Some(Selection::Client(id)) => Some(id),
         _ => None,
     });
-    let link = Memo::new(move |_| match page.chosen.get() {
-        Some(Chosen::Link(a, b)) => Some((a, b)),
+    let link = Memo::new(move |_| match page.selection.get() {
+        Some(Selection::Link(a, b)) => Some((a, b)),
         _ => None,
     });
     view! {
         <div class="inspect">
-            <When holds=move || page.chosen.get().is_none()>
+            <When holds=move || page.selection.get().is_none()>
                 <p class="empty">{t("To see details here, click a server or a message, or press a digit.")}</p>
             </When>
             <ServerCard />
@@ -77,7 +77,7 @@ fn FieldList(facts: Memo<Vec<Field>>) -> impl IntoView {
 #[component]
 fn ServerCard() -> impl IntoView {
     let page = use_page();
-    let chosen = Memo::new(move |_| page.chosen.get().and_then(Chosen::server));
+    let chosen = Memo::new(move |_| page.selection.get().and_then(Selection::server));
     let scene = Memo::new(move |_| {
         let id = chosen.get()?;
         page.cluster.with(|cluster| cluster.server(id).cloned())
@@ -130,8 +130,8 @@ pub(super) fn of_server<T: Default + PartialEq + Send + Sync + 'static>(
 
 /// The name of a server, with its role and its term.
 #[component]
-fn ServerHeading(scene: Memo<Option<ServerScene>>) -> impl IntoView {
-    let part = move |of: fn(&ServerScene) -> String| scene.with_some(of);
+fn ServerHeading(scene: Memo<Option<ServerState>>) -> impl IntoView {
+    let part = move |of: fn(&ServerState) -> String| scene.with_some(of);
     view! {
         <h3>
             {move || part(|s| s.id.to_string())}
@@ -171,7 +171,7 @@ fn FollowerTable(followers: Memo<Vec<[Text; 4]>>) -> impl IntoView {
 #[component]
 fn MessageCard() -> impl IntoView {
     let page = use_page();
-    let chosen = Memo::new(move |_| page.chosen.get().and_then(Chosen::message));
+    let chosen = Memo::new(move |_| page.selection.get().and_then(Selection::message));
     let facts = Memo::new(move |_| {
         let id = chosen.get()?;
         page.watch(|playback| {
@@ -180,7 +180,7 @@ fn MessageCard() -> impl IntoView {
         })
     });
     let arrival = Memo::new(move |_| {
-        let id = chosen.get().filter(|_| !page.figure.exam && !page.playing.get())?;
+        let id = chosen.get().filter(|_| !page.embed_options.exam && !page.playing.get())?;
         page.watch(|playback| {
             let flight = playback.world().flights().into_iter().find(|flight| flight.id == id)?;
             Some(figure_2::on_arrival(playback.world(), flight)).filter(|card| !card.checks.is_empty())

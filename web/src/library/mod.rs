@@ -22,9 +22,9 @@ use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::{Arrangement, Picture, Seating, View};
 use raft_sim_scenario::text::Text;
 
-use self::text as words;
+use self::text as texts;
 use crate::state::activity::EXERCISES_SECTION;
-use crate::state::course::{Course, Lesson};
+use crate::state::course::{Chapter, Course};
 use crate::state::embed_options::is_about_logs;
 use crate::state::lesson_text;
 
@@ -41,13 +41,13 @@ pub enum Section {
     /// The levels and exercises of all topics.
     Exercises,
     /// The saved runs, and the ways to a new one.
-    YourRuns,
+    SavedWork,
 }
 
 impl Section {
     /// Returns all sections in their order.
     pub fn all() -> impl Iterator<Item = Section> {
-        [Section::Start].into_iter().chain(TOPICS.map(Section::Topic)).chain([Section::Exercises, Section::YourRuns])
+        [Section::Start].into_iter().chain(TOPICS.map(Section::Topic)).chain([Section::Exercises, Section::SavedWork])
     }
 
     /// Returns the section of `#library=NAME`.
@@ -61,7 +61,7 @@ impl Section {
             Section::Start => "",
             Section::Topic(topic) => topic.name,
             Section::Exercises => EXERCISES_SECTION,
-            Section::YourRuns => "your-runs",
+            Section::SavedWork => "your-runs",
         }
     }
 
@@ -73,10 +73,10 @@ impl Section {
     /// Returns its heading, and the line below it.
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
-            Section::Start => words::START_HERE,
+            Section::Start => texts::START_HERE,
             Section::Topic(topic) => (topic.title, topic.about),
-            Section::Exercises => words::EXERCISES,
-            Section::YourRuns => words::YOUR_RUNS,
+            Section::Exercises => texts::EXERCISES,
+            Section::SavedWork => texts::SAVED_WORK,
         }
     }
 }
@@ -85,8 +85,8 @@ impl Section {
 pub fn chapters(topic: Topic) -> Vec<(Text, Place)> {
     let course = Course::first();
     let related = topic.related(Related::Lesson);
-    let lessons = course.lessons.iter().zip(1..).filter(|(lesson, _)| related.contains(&lesson.scenario.as_str()));
-    let link = |(lesson, number): (&Lesson, usize)| {
+    let lessons = course.chapters.iter().zip(1..).filter(|(lesson, _)| related.contains(&lesson.scenario.as_str()));
+    let link = |(lesson, number): (&Chapter, usize)| {
         (lesson_text::title(&course, number), Place::Lesson(lesson.scenario.clone()))
     };
     lessons.map(link).collect()

@@ -9,7 +9,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::Section;
-use super::text as words;
+use super::text as texts;
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
 use crate::state::app_state::use_page;
@@ -40,7 +40,7 @@ pub fn RelatedCards() -> impl IntoView {
         let related = [story.and_then(counterpart), story.and_then(practice), story.and_then(chapter)];
         related.into_iter().flatten().chain([more_stories(story)]).map(link).collect_view()
     };
-    (!page.embed).then(|| view! { <Anew view=cards /> })
+    (!page.is_embed).then(|| view! { <Anew view=cards /> })
 }
 
 fn counterpart(story: Story) -> Option<Card> {
@@ -55,7 +55,7 @@ fn counterpart(story: Story) -> Option<Card> {
         Counterpart::WithoutFix => text!("The run with the problem"),
         _ => return None,
     };
-    Some(Card { title: words::counterpart(kind)?, about, place: Place::Demo(name.into()) })
+    Some(Card { title: texts::counterpart(kind)?, about, place: Place::Demo(name.into()) })
 }
 
 /// Returns the story's level, or else its exercise.
@@ -71,8 +71,11 @@ fn chapter(story: Story) -> Option<Card> {
     let name = story.related(Related::Lesson).next()?;
     let course = Course::first();
     let n = course.number(name)?;
-    let about =
-        if n <= course.chapters() { text!("Chapter {n} of the course", n) } else { text!("An extra of the course") };
+    let about = if n <= course.chapter_count() {
+        text!("Chapter {n} of the course", n)
+    } else {
+        text!("An extra of the course")
+    };
     let place = Place::Lesson(name.into());
     Some(Card { title: "Learn it", about, place })
 }

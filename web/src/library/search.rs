@@ -8,10 +8,10 @@ use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::problems::Advice;
 
-use super::search_text as words;
+use super::search_text as texts;
 
 /// The maximum number of scenarios below the field.
-const MOST: usize = 5;
+const MAX_RESULTS: usize = 5;
 
 /// The words of a reader who looks for the editor. The library has only runs.
 const OWN_RAFT: [&str; 8] = [
@@ -82,15 +82,15 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         opens,
     };
     if Route::is_link(text) || scenario::has_opening(text) {
-        return vec![of_reader(words::OPEN, Opens::Given(text.into()))];
+        return vec![of_reader(texts::OPEN, Opens::Given(text.into()))];
     }
     let mut offers: Vec<Offer> = Vec::new();
-    for hit in library.search(text).into_iter().take(MOST) {
+    for hit in library.search(text).into_iter().take(MAX_RESULTS) {
         let is_first = offers.is_empty();
         if let Some(diagnosis) = &hit.diagnosis {
             offers.push(Offer {
                 title: diagnosis.meaning.clone().capital(),
-                text: hit.found.map(|found| words::mechanism(&found.entry.title)).unwrap_or_default(),
+                text: hit.found.map(|found| texts::mechanism(&found.entry.title)).unwrap_or_default(),
                 line: hit.quoted_line(text),
                 advice: Some(diagnosis.advice.clone()),
                 opens: diagnosis.advice.scenario.map_or_else(|| Opens::Log(text.into()), Opens::Scenario),
@@ -100,7 +100,7 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         let Some(found) = hit.found else { continue };
         let text = match (is_first, hit.fits) {
             (true, true) => found.text().to_owned().into(),
-            (true, false) => Text::sentences([words::NEAR.into(), found.text().to_owned().into()]),
+            (true, false) => Text::sentences([texts::NEAR.into(), found.text().to_owned().into()]),
             (false, _) => Text::default(),
         };
         let title = found.answer.map_or(found.entry.title.as_str(), |answer| answer.question);
@@ -111,10 +111,10 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         offers.push(Offer { title: title.to_owned().into(), text, line: None, advice: None, opens });
     }
     if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
-        offers.insert(0, of_reader(words::OWN_RAFT, Opens::Program));
+        offers.insert(0, of_reader(texts::OWN_RAFT, Opens::Program));
     }
     if text.contains('\n') {
-        offers.push(of_reader(words::CHECK_LOG, Opens::Log(text.into())));
+        offers.push(of_reader(texts::CHECK_LOG, Opens::Log(text.into())));
     }
     offers
 }
@@ -127,7 +127,7 @@ mod tests {
     fn what_a_reader_gives_decides_what_the_page_offers() {
         let library = Library::new();
         let first = |text: &str| offers(&library, text).into_iter().next().map(|offer| (offer.title, offer.opens));
-        let open = |given: &str| Some((Text::from(words::OPEN), Opens::Given(given.into())));
+        let open = |given: &str| Some((Text::from(texts::OPEN), Opens::Given(given.into())));
         assert_eq!(first(" #demo=figure-8 "), open("#demo=figure-8"));
         assert_eq!(
             first("https://example.org/raft/#demo=figure-8&at=1s"),

@@ -10,7 +10,7 @@ use raft_sim_engine::share_link::route::Place;
 
 use super::chunks::TOOLS;
 use super::search::{Offer, Opens, offers};
-use super::search_text as words;
+use super::search_text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::dom::log_advice::LogAdvice;
 use crate::dom::signal::react;
@@ -56,12 +56,12 @@ pub fn SearchField(
                 id=id
                 role="combobox"
                 autocomplete="off"
-                aria-label=t(words::FIELD)
+                aria-label=t(texts::FIELD)
                 aria-autocomplete="list"
                 aria-controls=list_id(id)
                 aria-expanded=move || is_open().to_string()
                 aria-activedescendant=move || is_open().then(|| asked.with(|asked| row_id(id, asked.chosen)))
-                placeholder=move || t(if asked.with(|asked| asked.is_open) { words::FIELD } else { resting })
+                placeholder=move || t(if asked.with(|asked| asked.is_open) { texts::FIELD } else { resting })
                 on:input=move |event| ask(page, asked, event_target_value(&event))
                 on:paste=move |event| paste(page, asked, &event)
                 on:keydown=move |event| key(page, asked, &event)
@@ -166,7 +166,7 @@ pub(super) fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl 
     let list = move || {
         let rows = Some(offers.get()).filter(|offers| !offers.is_empty())?.into_iter().enumerate().map(row);
         Some(view! {
-            <ul role="listbox" id=list_id(id) aria-label=t(words::RESULTS)>
+            <ul role="listbox" id=list_id(id) aria-label=t(texts::RESULTS)>
                 {rows.collect_view()}
             </ul>
         })
@@ -174,7 +174,7 @@ pub(super) fn SearchResults(asked: RwSignal<Inquiry>, id: &'static str) -> impl 
     view! {
         <div class="question-results">
             <Anew view=list />
-            <p role="status">{move || t(if offers.with(Vec::is_empty) { words::NOTHING } else { "" })}</p>
+            <p role="status">{move || t(if offers.with(Vec::is_empty) { texts::NOTHING } else { "" })}</p>
         </div>
     }
 }

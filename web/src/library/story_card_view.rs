@@ -11,7 +11,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{parse, text};
 
 use super::card_picture;
-use super::text as words;
+use super::text as texts;
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
@@ -89,7 +89,7 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
         let (picture, label) = key_stop.get()?;
         Some(view! { <StillPicture picture=Box::new(move || picture.clone()) label /> })
     };
-    let titled = story.counterpart().and_then(|(kind, name)| Some((words::counterpart(kind)?, name)));
+    let titled = story.counterpart().and_then(|(kind, name)| Some((texts::counterpart(kind)?, name)));
     let counterpart = titled.map(|(title, name)| {
         view! {
             <PlaceLink route=Place::Demo(name.into()).into() class="counterpart">
@@ -114,7 +114,7 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
                 <Anew view=picture />
             </div>
             <div class="card-foot">
-                <span>{t(words::stops(stops))}</span>
+                <span>{t(texts::stops(stops))}</span>
                 {counterpart}
                 {progress::done().has(story.name).then(|| view! { <DoneSign /> })}
                 <button aria-haspopup="dialog" aria-label=embed_label on:click=embed>

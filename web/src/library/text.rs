@@ -12,7 +12,7 @@ pub const START_HERE: (&str, &str) = ("Start here", "Four stories show how Raft 
 pub const EXERCISES: (&str, &str) =
     ("Exercises", "Reach the goal of an exercise. The share link of your run is the solution.");
 /// The same for the saved runs.
-pub const YOUR_RUNS: (&str, &str) = ("Your runs", "Open a saved run, or begin a new one.");
+pub const SAVED_WORK: (&str, &str) = ("Your runs", "Open a saved run, or begin a new one.");
 /// The way to the game, and where it leads.
 pub const PLAY: (&str, &str) = ("Play and break", "Sixteen levels in which you are the network");
 /// The way to the tools for a class.

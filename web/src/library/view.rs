@@ -10,7 +10,7 @@ use raft_sim_scenario::text::Text;
 use super::search_view::SearchField;
 use super::story_card_view::StoryCards;
 use super::{FIRST_STORIES, Section};
-use super::{search_text, text as words};
+use super::{search_text, text as texts};
 use crate::components::done_sign::DoneSign;
 use crate::components::place_link::PlaceLink;
 use crate::dom::flow::Anew;
@@ -31,7 +31,7 @@ const SEARCH: &str = "library-words";
 pub fn LibraryPage(
     /// The content of "Your runs".
     #[prop(into)]
-    your_runs: ViewFn,
+    saved_work: ViewFn,
     /// The button that opens the check of a log.
     #[prop(into)]
     log_button: ViewFn,
@@ -52,13 +52,13 @@ pub fn LibraryPage(
             // The log of a cluster says more than a symptom.
             Section::Topic(OPERATION) => Some(log_button.run()),
             Section::Topic(topic) => Some(view! { <LearnLink topic /> }.into_any()),
-            Section::Start | Section::Exercises | Section::YourRuns => None,
+            Section::Start | Section::Exercises | Section::SavedWork => None,
         };
         let body = match section {
             Section::Start => view! { <StartHere courses=courses.clone() /> }.into_any(),
             Section::Topic(topic) => view! { <TopicContent topic /> }.into_any(),
             Section::Exercises => view! { <AllExercises /> }.into_any(),
-            Section::YourRuns => your_runs.run(),
+            Section::SavedWork => saved_work.run(),
         };
         scroll_to_top();
         view! {
@@ -126,10 +126,10 @@ fn StartHere(courses: ViewFn) -> impl IntoView {
         }
     };
     let ways = [
-        (Section::Topic(OPERATION).place().into(), words::PROBLEMS),
-        (Overlay::Teach.into(), words::FOR_CLASS),
-        (Overlay::Map.into(), words::PLAY),
-        (Place::FreePlay.into(), words::SANDBOX),
+        (Section::Topic(OPERATION).place().into(), texts::PROBLEMS),
+        (Overlay::Teach.into(), texts::FOR_CLASS),
+        (Overlay::Map.into(), texts::PLAY),
+        (Place::FreePlay.into(), texts::SANDBOX),
     ];
     view! {
         <StoryCards stories=FIRST_STORIES.into_iter().filter_map(Story::find).collect() />
@@ -142,7 +142,7 @@ fn StartHere(courses: ViewFn) -> impl IntoView {
 #[component]
 fn LearnLink(topic: Topic) -> impl IntoView {
     let course = Course::first();
-    let lesson = course.lesson(course.number(topic.related(Related::Lesson).first()?)?)?;
+    let lesson = course.chapter(course.number(topic.related(Related::Lesson).first()?)?)?;
     let label = t(text!("Learn it: {title}", title = lesson.title.clone()));
     let route = Place::Lesson(lesson.scenario.clone()).into();
     Some(view! {
@@ -162,8 +162,8 @@ fn TopicContent(topic: Topic) -> impl IntoView {
         view! {
             <div class="library-head">
                 <div>
-                    <h2>{t(words::BUGS.0)}</h2>
-                    <p>{t(words::BUGS.1)}</p>
+                    <h2>{t(texts::BUGS.0)}</h2>
+                    <p>{t(texts::BUGS.1)}</p>
                 </div>
             </div>
             <StoryCards stories=bugs />
@@ -232,7 +232,7 @@ fn AnswerPagesLink() -> impl IntoView {
     let href = [docs.strip_suffix("docs/")?, "a/"].concat();
     Some(view! {
         <p>
-            <OuterLink href>{t(words::PAGES)}</OuterLink>
+            <OuterLink href>{t(texts::PAGES)}</OuterLink>
         </p>
     })
 }

@@ -11,11 +11,11 @@ pub const BINS: usize = 48;
 /// The width of a column, with the gap to the next one.
 pub const STEP: u64 = 4;
 /// The smallest number of columns in a chart.
-const FEWEST: usize = 16;
+const MIN_COLUMNS: usize = 16;
 
 /// Returns the width of a chart with this many columns.
 pub fn wide(columns: usize) -> u64 {
-    columns.max(FEWEST) as u64 * STEP
+    columns.max(MIN_COLUMNS) as u64 * STEP
 }
 
 /// Returns the columns for values as path data. Every value above zero is visible.

@@ -10,7 +10,7 @@ use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 
 use super::seeds::{BARS, Bar, Comparison, bars};
-use super::text as says;
+use super::text as texts;
 use crate::dom::charts::{GridTable, Histogram};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
@@ -50,7 +50,7 @@ fn begin(page: Page, count: u64) {
     let plan = Plan::new(parsed, Time::ZERO, Some(until));
     known(page).set(Some(Comparison::new(plan.clone(), until, count)));
     let mut runs = Samples::new(plan, 0..count);
-    RUNS.start(move || go_on(page, &mut runs));
+    RUNS.start(move || advance(page, &mut runs));
 }
 
 fn end(page: Page) {
@@ -63,7 +63,7 @@ fn end(page: Page) {
 }
 
 /// Executes a slice of the runs after every frame. Returns true at their end.
-fn go_on(page: Page, runs: &mut Samples) -> bool {
+fn advance(page: Page, runs: &mut Samples) -> bool {
     let is_over = scheduler::work(|| runs.go(EVENTS), |is_over| !is_over);
     known(page).update(|known| {
         if let Some(known) = known {
@@ -92,9 +92,9 @@ fn open(page: Page, seed: u64) {
 pub fn SeedsSection() -> impl IntoView {
     let known = known(use_page());
     view! {
-        <section class="seeds" aria-label=t(says::SEEDS)>
-            <h3>{t(says::SEEDS)}</h3>
-            <p>{t(says::ABOUT)}</p>
+        <section class="seeds" aria-label=t(texts::SEEDS)>
+            <h3>{t(texts::SEEDS)}</h3>
+            <p>{t(texts::ABOUT)}</p>
             <SeedControls />
             <SeedProgress />
             <When holds=move || known.with_some(|known| !known.samples.is_empty())>
@@ -120,14 +120,14 @@ fn SeedControls() -> impl IntoView {
     view! {
         <div>
             <div class="row">
-                <select aria-label=t(says::COUNT) on:change=on_number(move |n| count.set(n))>
+                <select aria-label=t(texts::COUNT) on:change=on_number(move |n| count.set(n))>
                     {COUNTS.map(choice).collect_view()}
                 </select>
                 <button class="primary" disabled=move || is_early.get() && !goes.get() on:click=press>
-                    {move || t(if goes.get() { says::STOP.into() } else { says::run(count.get()) })}
+                    {move || t(if goes.get() { texts::STOP.into() } else { texts::run(count.get()) })}
                 </button>
             </div>
-            <p>{move || t(if is_early.get() { says::TOO_EARLY } else { "" })}</p>
+            <p>{move || t(if is_early.get() { texts::TOO_EARLY } else { "" })}</p>
         </div>
     }
 }
@@ -138,7 +138,7 @@ fn SeedProgress() -> impl IntoView {
     let page = use_page();
     let known = known(page);
     let said = move |running: bool| {
-        known.with_some(|known| if known.is_running == running { says::progress(known) } else { Text::default() })
+        known.with_some(|known| if known.is_running == running { texts::progress(known) } else { Text::default() })
     };
     let outdated = Memo::new(move |_| {
         page.version.track();
@@ -149,7 +149,7 @@ fn SeedProgress() -> impl IntoView {
         <div class="counted">
             <p>{move || t(said(true))}</p>
             <p role="status">{move || t(said(false))}</p>
-            <p>{move || t(if outdated.get() { says::OUTDATED } else { "" })}</p>
+            <p>{move || t(if outdated.get() { texts::OUTDATED } else { "" })}</p>
         </div>
     }
 }
@@ -180,12 +180,12 @@ fn SeedResults() -> impl IntoView {
     view! {
         <div>
             <div class="wide">
-                <GridTable name=says::DISTRIBUTION heads=says::HEADS rows=|| MEASURES.len() children=row />
+                <GridTable name=texts::DISTRIBUTION heads=texts::HEADS rows=|| MEASURES.len() children=row />
             </div>
             <SeedHistogram />
             <div class="row">
                 <button class="small" on:click=save>
-                    {t(says::SAVE_CSV)}
+                    {t(texts::SAVE_CSV)}
                 </button>
             </div>
         </div>
@@ -202,7 +202,7 @@ fn QuantileCell(measure: &'static Measure, column: usize) -> impl IntoView {
             spread.map(|spread| spread.quantiles()[column])
         })
     });
-    let name = move || ranked.get().map(|ranked| t(says::cell(measure, says::HEADS[column + 1], ranked)));
+    let name = move || ranked.get().map(|ranked| t(texts::cell(measure, texts::HEADS[column + 1], ranked)));
     let press = move |_| {
         if let Some(ranked) = ranked.get_untracked() {
             open(page, ranked.seed);
@@ -211,7 +211,7 @@ fn QuantileCell(measure: &'static Measure, column: usize) -> impl IntoView {
     view! {
         <td>
             <button hidden=move || ranked.get().is_none() aria-label=name title=name on:click=press>
-                {move || verbatim(ranked.with_some(|ranked| says::value(measure, ranked.value)))}
+                {move || verbatim(ranked.with_some(|ranked| texts::value(measure, ranked.value)))}
             </button>
         </td>
     }
@@ -227,10 +227,10 @@ fn SeedHistogram() -> impl IntoView {
     let seed = Memo::new(move |_| page.watch(|playback| playback.scenario().seed));
     let runs = move |place| all.with(|bars| bars.get(place).map_or(0, |bar: &Bar| bar.seeds.len()));
     let name = move |place| {
-        all.with(|bars| bars.get(place).map(|bar| says::bar(measure(), bar, seed.get()))).unwrap_or_default()
+        all.with(|bars| bars.get(place).map(|bar| texts::bar(measure(), bar, seed.get()))).unwrap_or_default()
     };
     let from = move |place| {
-        all.with(|bars| bars.get(place).map(|bar: &Bar| says::value(measure(), bar.from))).unwrap_or_default()
+        all.with(|bars| bars.get(place).map(|bar: &Bar| texts::value(measure(), bar.from))).unwrap_or_default()
     };
     let press = move |place: usize| {
         if let Some(seed) = all.with_untracked(|bars| bars.get(place)?.next(seed.get_untracked())) {
@@ -241,12 +241,12 @@ fn SeedHistogram() -> impl IntoView {
         |(n, measure): (usize, &Measure)| view! { <Choice value=n.to_string() name=measure.title is_chosen=false /> };
     view! {
         <div>
-            <Labelled name=says::METRIC>
+            <Labelled name=texts::METRIC>
                 <select on:change=on_number(move |n| {
                     chosen.set(n as usize)
                 })>{MEASURES.iter().enumerate().map(choice).collect_view()}</select>
             </Labelled>
-            <Histogram bars=BARS label=move || says::histogram(measure()) runs name from open=press />
+            <Histogram bars=BARS label=move || texts::histogram(measure()) runs name from open=press />
         </div>
     }
 }
@@ -266,14 +266,14 @@ fn SeedRemarks() -> impl IntoView {
             <li>
                 <p>{t(sentence)}</p>
                 <button class="small" on:click=move |_| open(page, seed)>
-                    {t(says::open(seed))}
+                    {t(texts::open(seed))}
                 </button>
             </li>
         }
     };
     view! {
         <div>
-            {is_safe.then(|| view! { <p>{t(says::SAFE)}</p> })}
+            {is_safe.then(|| view! { <p>{t(texts::SAFE)}</p> })}
             <ul>{sentences.into_iter().map(line).collect_view()}</ul>
         </div>
     }

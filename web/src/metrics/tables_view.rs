@@ -5,7 +5,7 @@ use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
 use raft_sim_explain::export::to_json;
 
-use super::text as says;
+use super::text as texts;
 use super::view::sum;
 use crate::dom::charts::GridTable;
 use crate::dom::take_away::save_file;
@@ -41,7 +41,7 @@ pub fn SaveButtons(report: Memo<Report>) -> impl IntoView {
             </button>
         }
     };
-    (button(says::SAVE_JSON, "metrics.json", to_json), button(says::SAVE_CSV, "metrics.csv", Report::csv))
+    (button(texts::SAVE_JSON, "metrics.json", to_json), button(texts::SAVE_CSV, "metrics.csv", Report::csv))
 }
 
 /// The tables with the numbers of the charts.
@@ -50,10 +50,10 @@ pub fn MetricsTables(report: Memo<Report>) -> impl IntoView {
     // The keyboard scrolls what has the focus.
     view! {
         <div class="tables">
-            <div class="wide" role="group" aria-label=t(says::DISTRIBUTIONS) tabindex="0">
+            <div class="wide" role="group" aria-label=t(texts::DISTRIBUTIONS) tabindex="0">
                 <DistributionTable report />
             </div>
-            <div class="wide" role="group" aria-label=t(says::SERIES) tabindex="0">
+            <div class="wide" role="group" aria-label=t(texts::SERIES) tabindex="0">
                 <SeriesTable report />
             </div>
         </div>
@@ -94,7 +94,7 @@ fn DistributionTable(report: Memo<Report>) -> impl IntoView {
         }
     };
     let heads = ["", "Count", "Minimum", "Mean", "p50", "p90", "p99", "Maximum"];
-    view! { <GridTable name=says::DISTRIBUTIONS heads rows=|| ROWS.len() children=row /> }
+    view! { <GridTable name=texts::DISTRIBUTIONS heads rows=|| ROWS.len() children=row /> }
 }
 
 /// The table with a row for each interval of the run.
@@ -115,5 +115,5 @@ fn SeriesTable(report: Memo<Report>) -> impl IntoView {
     };
     let heads: Vec<&str> = std::iter::once("Start").chain(GAUGES.map(|(name, _)| name)).collect();
     let rows = move || report.with(|report| report.series.len());
-    view! { <GridTable name=says::SERIES heads rows children=row /> }
+    view! { <GridTable name=texts::SERIES heads rows children=row /> }
 }

@@ -10,7 +10,7 @@ use raft_sim_scenario::text::Text;
 use super::chart::{BINS, STEP, TALL};
 use super::seeds_view::SeedsSection;
 use super::tables_view::{MetricsTables, SaveButtons};
-use super::{chart, text as says};
+use super::{chart, text as texts};
 use crate::dom::charts::{GridTable, Spark};
 use crate::dom::flow::When;
 use crate::state::app_state::use_page;
@@ -47,7 +47,7 @@ fn MetricsPanel() -> impl IntoView {
                     aria-pressed=move || as_tables.get().to_string()
                     on:click=move |_| as_tables.update(|on| *on = !*on)
                 >
-                    {t(says::AS_TABLE)}
+                    {t(texts::AS_TABLE)}
                 </button>
                 <SaveButtons report />
             </div>

@@ -15,7 +15,7 @@ use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
-use super::{Servers, Test, stored, text as says};
+use super::{Servers, Test, stored, text as texts};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::take_away::save_file;
 use crate::dom::{browser, js, lazy_script, scheduler};
@@ -30,7 +30,7 @@ const SCRIPT: &str = "program/program.js";
 const REST: u64 = 400;
 
 /// The largest file in bytes.
-const MOST_BYTES: f64 = 1_000_000.0;
+const MAX_FILE_BYTES: f64 = 1_000_000.0;
 
 /// The function that receives the news of the tests.
 type News = Closure<dyn FnMut(JsValue)>;
@@ -162,14 +162,14 @@ pub(super) fn try_again(page: Page, order: Order) {
     state(page).missing.set(None);
     match order {
         Order::Test => test(page),
-        Order::Play if page.read(|playback| playback.live) => _ = page.dispatch(Task::ProgramChanged),
+        Order::Play if page.read(|playback| playback.has_live_program) => _ = page.dispatch(Task::ProgramChanged),
         Order::Play => run(page),
     }
 }
 
 /// Shows a code in the editor; without one, the template.
 pub(super) fn show(page: Page, host: &Element, code: Option<String>) {
-    say(page, says::LOADS);
+    say(page, texts::LOADS);
     let mut is_first = true;
     let typed = Closure::new(move |text: JsValue| {
         let text = text.as_string().unwrap_or_default();
@@ -182,7 +182,7 @@ pub(super) fn show(page: Page, host: &Element, code: Option<String>) {
         changed(page);
     });
     let failed = Closure::once_into_js(move |news: JsValue| failed(page, &news));
-    let given: Vec<JsValue> = vec![host.into(), code.into(), t(says::CODE).into(), typed.as_ref().clone(), failed];
+    let given: Vec<JsValue> = vec![host.into(), code.into(), t(texts::CODE).into(), typed.as_ref().clone(), failed];
     state(page).typed.replace(Some(typed));
     call(page, "edit", given, |_| ());
 }
@@ -204,7 +204,7 @@ fn changed(page: Page) {
         stop(page);
     }
     scheduler::later(REST, move || {
-        if program.turn.get() == turn && page.read(|playback| playback.live) {
+        if program.turn.get() == turn && page.read(|playback| playback.has_live_program) {
             page.dispatch(Task::ProgramChanged);
         }
     });
@@ -226,10 +226,10 @@ pub(super) fn save(page: Page) {
 /// Opens a file in the editor.
 pub(super) fn open(page: Page, file: File) {
     spawn_local(async move {
-        let code = if file.size() < MOST_BYTES { browser::read_file(&file).await } else { None };
+        let code = if file.size() < MAX_FILE_BYTES { browser::read_file(&file).await } else { None };
         match code {
             Some(code) => replace(page, Some(code)),
-            None => say(page, says::NO_FILE),
+            None => say(page, texts::NO_FILE),
         }
     });
 }
@@ -255,7 +255,7 @@ pub(super) fn test(page: Page) {
     program.tests_run.set(true);
     program.outdated.set(false);
     explain(page, "");
-    say(page, says::RUNS);
+    say(page, texts::RUNS);
     let news = Closure::new(move |news: JsValue| hear(page, &news));
     let given: Vec<JsValue> = vec![js::object(&[("code", code(page)), ("tests", true.into())]), news.as_ref().clone()];
     program.news.replace(Some(news));
@@ -284,13 +284,13 @@ fn hear(page: Page, news: &JsValue) {
                 recording: text("recording"),
             };
             if test.passed == Some(false) {
-                say(page, says::failed(&test.stage));
+                say(page, texts::failed(&test.stage));
                 scheduler::later(0, move || call(page, "showFailure", Vec::new(), |_| ()));
             }
             tests.update(|tests| tests.push(test));
         }
         Some("done") if has_failed() => tests_run.set(false),
-        Some("done") => end(says::PASSED.into()),
+        Some("done") => end(texts::PASSED.into()),
         _ => end(Text::verbatim(text("what").unwrap_or_default())),
     }
 }

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::{script, text as says};
+use super::{script, text as texts};
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
@@ -92,11 +92,11 @@ pub fn StoredCodeCards() -> impl IntoView {
     };
     view! {
         <div class="versions">
-            <VersionCards versions about=says::STORED field=FIELD shown=move || shown.get().unwrap_or_default() show />
+            <VersionCards versions about=texts::STORED field=FIELD shown=move || shown.get().unwrap_or_default() show />
             <When holds=move || earlier.with(Option::is_some)>
                 <div class="editor-card" role="status">
-                    <p>{t(says::FOLLOWS)}</p>
-                    <button on:click=back>{t(says::EARLIER)}</button>
+                    <p>{t(texts::FOLLOWS)}</p>
+                    <button on:click=back>{t(texts::EARLIER)}</button>
                     <CloseButton name="Dismiss" close />
                 </div>
             </When>

@@ -88,7 +88,7 @@ pub const RECORDING: &str = "The servers repeat a recording.";
 /// Its consequence.
 pub const NOT_ASKED: &str = "Their answers come from the file, and your program does not run.";
 /// The notice if the program does not answer.
-pub const CANNOT_GO_ON: &str = "Your program cannot continue.";
+pub const CANNOT_CONTINUE: &str = "Your program cannot continue.";
 
 /// The title of a run that the reader starts with the program.
 pub const FIRST_RUN: &str = "Your Raft";

@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 
 use super::script::{self, Editor, ProgramState, state};
 use super::stored::{self, StoredCodeCards};
-use super::{STAGES, Servers, Test, result, text as says};
+use super::{STAGES, Servers, Test, result, text as texts};
 use crate::dom::browser;
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
@@ -18,14 +18,14 @@ use crate::state::side_panel::{PROGRAM, Panel, from_the_top};
 use crate::state::tasks::Task;
 use crate::text::language::{t, verbatim};
 
-/// The panel, as `app/side_panel.rs` lists it. The browser stores the code for the page itself, like saved runs, so a figure
+/// The panel, as `app/side_panel.rs` lists it. The browser stores the code for the page itself, like saved runs, so an embed
 /// has no such panel.
 pub const PANEL: Panel = Panel {
     id: PROGRAM,
-    title: says::TITLE,
+    title: texts::TITLE,
     view: || view! { <ProgramPanel /> }.into_any(),
     open: |_| from_the_top(),
-    needs: Some(Command::SavedRuns),
+    needs: Some(Command::SavedWork),
 };
 
 /// The panel about the reader's program.
@@ -36,7 +36,7 @@ fn ProgramPanel() -> impl IntoView {
     } else if browser::is_one_file() {
         view! {
             <div class="program-note">
-                <p>{t(says::NOT_CONTAINED)}</p>
+                <p>{t(texts::NOT_CONTAINED)}</p>
             </div>
         }
         .into_any()
@@ -52,7 +52,7 @@ fn PlayedProgram() -> impl IntoView {
     let &ProgramState { said, servers, .. } = state(page);
     let note = move || match servers.get().and_then(other_servers) {
         None => view! {
-            <p>{t(says::OUTSIDE)}</p>
+            <p>{t(texts::OUTSIDE)}</p>
             <div class="actions">
                 <CompareButton />
             </div>
@@ -68,9 +68,9 @@ fn PlayedProgram() -> impl IntoView {
     };
     view! {
         <div class="program-note">
-            <When holds=move || said.with(|said| said.as_str() == says::STARTS)>
+            <When holds=move || said.with(|said| said.as_str() == texts::STARTS)>
                 <p role="status" class="program-says">
-                    {t(says::STARTS)}
+                    {t(texts::STARTS)}
                 </p>
             </When>
             <div>
@@ -116,8 +116,8 @@ fn EditedProgram() -> impl IntoView {
 fn other_servers(servers: Servers) -> Option<(&'static str, Text)> {
     match servers {
         Servers::Program => None,
-        Servers::Recording => Some((says::RECORDING, says::NOT_ASKED.into())),
-        Servers::BuiltIn(why) => Some((says::BUILT_IN, why)),
+        Servers::Recording => Some((texts::RECORDING, texts::NOT_ASKED.into())),
+        Servers::BuiltIn(why) => Some((texts::BUILT_IN, why)),
     }
 }
 
@@ -139,21 +139,21 @@ fn OtherServers(reason: (&'static str, Text), #[prop(optional)] class: Option<&'
 fn NodeJsMissing(command: String) -> impl IntoView {
     let (words, way) = match command.is_empty() {
         true => (
-            says::DOWNLOAD,
+            texts::DOWNLOAD,
             view! { <OuterLink href="https://nodejs.org">{verbatim("nodejs.org")}</OuterLink> }.into_any(),
         ),
-        false => (says::INSTALL, view! { <code>{command}</code> }.into_any()),
+        false => (texts::INSTALL, view! { <code>{command}</code> }.into_any()),
     };
     view! {
         <div class="program-note" role="alert">
             <p>
-                <b>{t(says::NEEDS_NODE)}</b>
+                <b>{t(texts::NEEDS_NODE)}</b>
                 " "
                 {t(words)}
             </p>
             <p>{way}</p>
             <p>
-                <Prose words=says::SERVE_AGAIN />
+                <Prose words=texts::SERVE_AGAIN />
             </p>
         </div>
     }
@@ -168,18 +168,18 @@ fn ProgramBar() -> impl IntoView {
     view! {
         <fieldset class="actions editor-bar" disabled=move || editor.get() != Editor::Here>
             <RunButton />
-            <button on:click=begin_or_end>{move || t(if tests_run.get() { says::STOP } else { says::TEST })}</button>
+            <button on:click=begin_or_end>{move || t(if tests_run.get() { texts::STOP } else { texts::TEST })}</button>
             <CompareButton />
-            <button on:click=move |_| script::save(page)>{t(says::SAVE)}</button>
+            <button on:click=move |_| script::save(page)>{t(texts::SAVE)}</button>
             <label class="button">
                 <input
                     type="file"
                     accept=".mjs,.js,text/javascript"
                     on:change=on_file(move |file| script::open(page, file))
                 />
-                {t(says::OPEN)}
+                {t(texts::OPEN)}
             </label>
-            <button on:click=move |_| script::replace(page, None)>{t(says::ANEW)}</button>
+            <button on:click=move |_| script::replace(page, None)>{t(texts::ANEW)}</button>
         </fieldset>
     }
 }
@@ -190,7 +190,7 @@ fn RunButton() -> impl IntoView {
     let page = use_page();
     view! {
         <button class="primary" on:click=move |_| script::run(page)>
-            {t(says::RUN)}
+            {t(texts::RUN)}
         </button>
     }
 }
@@ -199,7 +199,7 @@ fn RunButton() -> impl IntoView {
 #[component]
 fn CompareButton() -> impl IntoView {
     let page = use_page();
-    view! { <button on:click=move |_| _ = page.dispatch(Task::CompareWithRaft)>{t(says::COMPARE)}</button> }
+    view! { <button on:click=move |_| _ = page.dispatch(Task::CompareWithRaft)>{t(texts::COMPARE)}</button> }
 }
 
 /// The element that the script fills with the editor.
@@ -246,17 +246,17 @@ fn ProgramResults() -> impl IntoView {
                 {move || t(said.get())}
             </p>
             <When holds=move || !is_tested()>
-                <p class="program-about">{t(says::ABOUT)}</p>
+                <p class="program-about">{t(texts::ABOUT)}</p>
             </When>
             <When holds=move || servers.with(Option::is_none)>
-                <p class="program-about">{t(says::NOT_YET)}</p>
+                <p class="program-about">{t(texts::NOT_YET)}</p>
             </When>
             <Anew view=others />
             <GuideLinks />
             <When holds=move || is_tested() && outdated.get()>
-                <p class="program-about">{t(says::OUTDATED)}</p>
+                <p class="program-about">{t(texts::OUTDATED)}</p>
             </When>
-            <ol class="program-stages" aria-label=t(says::RESULTS)>
+            <ol class="program-stages" aria-label=t(texts::RESULTS)>
                 {STAGES.iter().map(stage).collect_view()}
             </ol>
         </div>
@@ -271,8 +271,8 @@ fn GuideLinks() -> impl IntoView {
         ["write-your-own-raft.html", "test-protocol.html#inputs"].map(|file| [&docs, file].concat());
     Some(view! {
         <p class="program-links">
-            <OuterLink href=guide>{t(says::GUIDE)}</OuterLink>
-            <OuterLink href=reference>{t(says::REFERENCE)}</OuterLink>
+            <OuterLink href=guide>{t(texts::GUIDE)}</OuterLink>
+            <OuterLink href=reference>{t(texts::REFERENCE)}</OuterLink>
         </p>
     })
 }
@@ -287,7 +287,7 @@ fn StageResult(name: &'static str, words: &'static str, tests: Vec<Test>) -> imp
             <b>{verbatim(name)}</b>
             " "
             <span>{t(words)}</span>
-            {(count > 0).then(|| view! { <small>{t(says::passed(count))}</small> })}
+            {(count > 0).then(|| view! { <small>{t(texts::passed(count))}</small> })}
             {shown.map(|test| view! { <TestProblem test /> }).collect_view()}
         </li>
     }
@@ -301,7 +301,7 @@ fn TestProblem(test: Test) -> impl IntoView {
         let show = move |_| _ = page.dispatch(Task::ShowRecording(recording.clone()));
         view! {
             <button class="primary" on:click=show>
-                {t(says::SHOW)}
+                {t(texts::SHOW)}
             </button>
         }
     });

@@ -7,7 +7,7 @@ use raft_sim_scenario::rule::{Comparison, EditedRule, Rule};
 use raft_sim_scenario::text::Text;
 
 /// The most words that are offered at once.
-const MOST_OFFERS: usize = 8;
+const MAX_OFFERS: usize = 8;
 
 /// The expression of a rule in a run: an edited one, or the paper's.
 pub fn in_force(edited: &[EditedRule], rule: Rule) -> String {
@@ -48,7 +48,7 @@ pub fn offers(rule: Rule, text: &str, at: usize) -> (Vec<String>, Range<usize>) 
     let word = place(help.word.start)..place(help.word.end);
     let typed = text.get(word.clone()).unwrap_or_default();
     let words = help.offers.into_iter().map(|offer| offer.word).filter(|word| word != typed);
-    (words.take(MOST_OFFERS).collect(), word)
+    (words.take(MAX_OFFERS).collect(), word)
 }
 
 /// Returns true if a rule matches the search: all words occur in its texts, in English or in the reader's language.

@@ -8,7 +8,7 @@ use raft_sim_scenario::rule::{EditedRule, Rule};
 use raft_sim_scenario::text::Text;
 
 use super::expressions::{in_force, is_found, offers, read, verdict, with};
-use super::text as words;
+use super::text as texts;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
 use crate::dom::flow::{Anew, When};
@@ -41,12 +41,12 @@ pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + S
         page.dispatch(Task::SearchViolation);
     };
     view! {
-        <section aria-label=t(words::EXPRESSIONS) hidden=is_hidden>
+        <section aria-label=t(texts::EXPRESSIONS) hidden=is_hidden>
             <button aria-expanded=move || is_open().to_string() on:click=move |_| opened.update(|open| *open = !*open)>
-                {t(words::EXPRESSIONS)}
+                {t(texts::EXPRESSIONS)}
             </button>
             <When holds=is_open>
-                <p>{t(words::EXPRESSIONS_ABOUT)}</p>
+                <p>{t(texts::EXPRESSIONS_ABOUT)}</p>
                 <ul>{Rule::all().map(|rule| view! { <RuleExpression rule edited search look /> }).collect_view()}</ul>
             </When>
         </section>
@@ -126,7 +126,7 @@ fn RuleExpression(
             </p>
             <When holds=move || draft.with(Option::is_some) && !is_wrong()>
                 <button class="primary" on:click=move |_| run()>
-                    {t(words::RUN)}
+                    {t(texts::RUN)}
                 </button>
             </When>
             <When holds=move || is_edited.get()>
@@ -135,9 +135,9 @@ fn RuleExpression(
                         page,
                         edited.get_untracked(),
                         failure,
-                    )>{t(words::SHOW_FAILURE)}</button>
-                    {(!is_safe()).then(|| view! { <button on:click=move |_| look()>{t(words::FIND)}</button> })}
-                    <button on:click=move |_| run_with(rule.paper())>{t(words::USE_PAPER)}</button>
+                    )>{t(texts::SHOW_FAILURE)}</button>
+                    {(!is_safe()).then(|| view! { <button on:click=move |_| look()>{t(texts::FIND)}</button> })}
+                    <button on:click=move |_| run_with(rule.paper())>{t(texts::USE_PAPER)}</button>
                     <p role="status">{move || t(failure.get())}</p>
                 </div>
             </When>
@@ -165,7 +165,7 @@ fn FittingWords(all: Vec<String>, take: impl Fn(&str) + Copy + 'static) -> impl 
         }
     };
     view! {
-        <div class="why-row" role="group" aria-label=t(words::WORDS)>
+        <div class="why-row" role="group" aria-label=t(texts::WORDS)>
             {all.into_iter().map(button).collect_view()}
         </div>
     }
@@ -173,17 +173,17 @@ fn FittingWords(all: Vec<String>, take: impl Fn(&str) + Copy + 'static) -> impl 
 
 /// Opens a run in which these rules fail, if one of the known runs or of the simple runs is such a run.
 fn show_failure(page: Page, rules: Vec<EditedRule>, says: RwSignal<Text>) {
-    says.set(words::LOOKS_FOR_FAILURE.into());
+    says.set(texts::LOOKS_FOR_FAILURE.into());
     let is_safe = rules.iter().all(|edited| edited.compare().is_safe());
     rule_failure::find(page, rules, move |failure| {
         let (text, run) = match failure {
-            Failure::Violates(run) => (words::VIOLATES_HERE, Some((run, View::default()))),
-            Failure::Stalls(run, end) => (words::STALLS_HERE, Some((run, View { at: Some(end), ..View::default() }))),
-            Failure::None if is_safe => (words::NO_STALL, None),
-            Failure::None => (words::NO_KNOWN_RUN, None),
+            Failure::Violates(run) => (texts::VIOLATES_HERE, Some((run, View::default()))),
+            Failure::Stalls(run, end) => (texts::STALLS_HERE, Some((run, View { at: Some(end), ..View::default() }))),
+            Failure::None if is_safe => (texts::NO_STALL, None),
+            Failure::None => (texts::NO_KNOWN_RUN, None),
         };
         says.try_set(text.into());
-        page.live.set(text.into());
+        page.announcement.set(text.into());
         if let Some((run, view)) = run {
             page.dispatch(Task::OpenText(scenario::format(&run), view));
         }

@@ -9,7 +9,7 @@ use raft_sim_explain::narration::line;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
-use super::text as words;
+use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
@@ -23,7 +23,7 @@ use crate::text::language::t;
 /// The events of one piece of work.
 const EVENTS: usize = 200;
 /// The shortest part of the runs that is compared.
-const LEAST: Time = Time::seconds(5);
+const MIN_COMPARED: Time = Time::seconds(5);
 
 /// The result of the comparison.
 #[derive(Clone, PartialEq, Debug)]
@@ -51,7 +51,7 @@ pub fn compare(page: Page, before: Arc<Scenario>) {
     if before.rules == after.rules {
         return;
     }
-    let end = page.now().max(LEAST);
+    let end = page.now().max(MIN_COMPARED);
     let mut pair = Pair::new([before.clone(), after.clone()]);
     let mut slice = move || {
         let there = scheduler::work(|| pair.divergence().is_some() || pair.approach(end, EVENTS), |there| !there);
@@ -78,17 +78,17 @@ pub fn forget(page: Page) {
 
 fn change(page: Page, pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -> Change {
     let Some(divergence) = pair.divergence() else {
-        return Change { says: words::no_difference(moment(end)), first: None, before, after };
+        return Change { says: texts::no_difference(moment(end)), first: None, before, after };
     };
     if is_in_setup(divergence, &page.labelled()) {
         return Change { says: IN_SETUP.into(), first: None, before, after };
     }
     let [old, new] = &divergence.first;
     let said =
-        |record: &Option<_>| record.as_ref().map_or_else(|| words::NOTHING_HAPPENS.into(), |record| line(record).text);
+        |record: &Option<_>| record.as_ref().map_or_else(|| texts::NOTHING_HAPPENS.into(), |record| line(record).text);
     let first = new.as_ref().map(|record| record.event).ok_or(divergence.at);
     Change {
-        says: words::first_difference(moment(divergence.at), said(old), said(new)),
+        says: texts::first_difference(moment(divergence.at), said(old), said(new)),
         first: Some(first),
         before,
         after,
@@ -123,11 +123,11 @@ pub fn FirstDifferenceCard() -> impl IntoView {
                 <div class="why-row">
                     {first
                         .map(|first| {
-                            view! { <button on:click=move |_| go(first)>{t(words::GO_TO_DIFFERENCE)}</button> }
+                            view! { <button on:click=move |_| go(first)>{t(texts::GO_TO_DIFFERENCE)}</button> }
                         })}
                     {branch
                         .map(|place| {
-                            view! { <button on:click=move |_| compare(place)>{t(words::COMPARE_RUNS)}</button> }
+                            view! { <button on:click=move |_| compare(place)>{t(texts::COMPARE_RUNS)}</button> }
                         })}
                 </div>
             </div>

@@ -70,7 +70,7 @@ pub struct ViolationFacts {
 pub struct Side {
     /// The fact, in words.
     pub text: Text,
-    /// The subject of the fact. It is highlighted when the fact is selected.
+    /// The subject of the fact. It is emphasized when the fact is selected.
     pub fact: Option<Fact>,
     /// The time and the event that caused the fact, if they are still known.
     pub since: Option<(Time, u64)>,

@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, Reads};
 
 use super::expressions_view::ExpressionList;
-use super::text as words;
+use super::text as texts;
 use super::{expressions_view, is_found, rules_of, switched};
 use crate::dom::browser;
 use crate::dom::flow::When;
@@ -26,7 +26,7 @@ const ID: PanelId = PanelId("rules");
 /// Opens the list. The same key closes it.
 pub fn toggle(page: Page) {
     if page.shows_panel(ID) {
-        return page.show_story();
+        return page.show_event_list();
     }
     open(page);
 }
@@ -42,7 +42,7 @@ pub fn open(page: Page) {
 
 /// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`RulesPanel`].
 pub const fn panel(view: fn() -> AnyView) -> Panel {
-    Panel { id: ID, title: words::RULES, view, open: |_| from_the_top(), needs: Some(Command::Rules) }
+    Panel { id: ID, title: texts::RULES, view, open: |_| from_the_top(), needs: Some(Command::Rules) }
 }
 
 /// The list of rules.
@@ -79,13 +79,13 @@ pub fn RulesPanel<V: IntoView + 'static>(
             <input
                 type="search"
                 id="rule-search"
-                aria-label=t(words::SEARCH)
-                placeholder=t(words::SEARCH)
+                aria-label=t(texts::SEARCH)
+                placeholder=t(texts::SEARCH)
                 hidden=move || is_paxos.get()
                 prop:value=move || search.get()
                 on:input=move |event| search.set(event_target_value(&event))
             />
-            <p hidden=move || searched.get() || is_paxos.get()>{t(words::ABOUT)}</p>
+            <p hidden=move || searched.get() || is_paxos.get()>{t(texts::ABOUT)}</p>
             <RulesStatus off />
             {children(searched)}
             <ExpressionList search is_hidden=move || !has_expression.get() || is_paxos.get() />
@@ -94,7 +94,7 @@ pub fn RulesPanel<V: IntoView + 'static>(
             </When>
             <When holds=move || none() && !is_paxos.get()>
                 <p class="empty" role="status">
-                    {t(words::NOTHING)}
+                    {t(texts::NOTHING)}
                 </p>
             </When>
             {(0..TOPICS.len()).map(|topic| view! { <RuleTopic topic off found /> }).collect_view()}
@@ -114,9 +114,9 @@ fn RulesStatus(off: Memo<Vec<Bug>>) -> impl IntoView {
     let is_changed = move || edited.get() > 0 || off.with(|off| !off.is_empty());
     view! {
         <div class="why-row">
-            <p role="status">{move || t(words::state(off.with(Vec::len), edited.get()))}</p>
+            <p role="status">{move || t(texts::state(off.with(Vec::len), edited.get()))}</p>
             <When holds=is_changed>
-                <button on:click=all_on>{t(words::KEEP_ALL)}</button>
+                <button on:click=all_on>{t(texts::KEEP_ALL)}</button>
             </When>
         </div>
     }
@@ -127,8 +127,8 @@ fn RulesStatus(off: Memo<Vec<Bug>>) -> impl IntoView {
 fn RuleTopic(topic: usize, off: Memo<Vec<Bug>>, found: Memo<Vec<Vec<Bug>>>) -> impl IntoView {
     let name = TOPICS[topic].0;
     let remark = use_page().setting(move |settings| match name {
-        "Clients and reads" if settings.all().reads == Reads::Log => Some(words::READS_USE_LOG),
-        "Commitment" if !settings.no_op() => Some(words::NO_OP_IS_OFF),
+        "Clients and reads" if settings.all().reads == Reads::Log => Some(texts::READS_USE_LOG),
+        "Commitment" if !settings.no_op() => Some(texts::NO_OP_IS_OFF),
         _ => None,
     });
     let item =
@@ -155,7 +155,7 @@ fn RuleSwitch(bug: Bug, off: Memo<Vec<Bug>>, is_hidden: impl Fn() -> bool + Send
                 <span>{t(bug.row().rule)}</span>
             </label>
             <small>
-                <b>{t(words::WITHOUT)}</b>
+                <b>{t(texts::WITHOUT)}</b>
                 " "
                 <span>{t(bug.row().instead)}</span>
             </small>
@@ -170,7 +170,7 @@ fn KnownFailure(bug: Bug) -> impl IntoView {
     let (page, row) = (use_page(), bug.row());
     let falls = match row.breaks {
         Some(promise) => view! { <b>{t(title(promise))}</b> }.into_any(),
-        None => view! { <span>{t(words::STOPS)}</span> }.into_any(),
+        None => view! { <span>{t(texts::STOPS)}</span> }.into_any(),
     };
     let open = move |_| {
         let text =
@@ -180,21 +180,21 @@ fn KnownFailure(bug: Bug) -> impl IntoView {
     };
     view! {
         <small hidden=row.seen.is_empty()>
-            <b>{t(words::KNOWN)}</b>
+            <b>{t(texts::KNOWN)}</b>
             " "
             <span>{verbatim(row.seen)}</span>
         </small>
         <small class="why-row">
-            <span>{t(words::VIOLATES)} " " {falls}</span>
+            <span>{t(texts::VIOLATES)} " " {falls}</span>
             <span class="ref">{t(common::section(row.section))}</span>
             <button class="quiet" on:click=open>
-                {t(words::WATCH)}
+                {t(texts::WATCH)}
             </button>
         </small>
     }
 }
 
 fn switch(page: Page, off: Vec<Bug>) {
-    page.live.set(words::off(off.len()));
+    page.announcement.set(texts::off(off.len()));
     page.switch_rules(off);
 }

@@ -1,5 +1,5 @@
 //! The cards about switched-off rules, the first violation with its two conflicting facts, and stalls. Share links and
-//! embedded figures have them, too.
+//! embeds have them, too.
 
 use leptos::prelude::*;
 use raft_sim_classroom::possible_logs::Logs;
@@ -9,7 +9,7 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::why::Question;
 
-use super::text as words;
+use super::text as texts;
 use super::{Side, ViolationFacts};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
@@ -30,7 +30,7 @@ pub fn RulesOffBanner() -> impl IntoView {
     // The text has the paper's rule. A reader who must write this rule does not see it.
     let is_task = Memo::new(move |_| page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
     let banner = move || {
-        if page.figure.exam || off.with(|(bugs, _)| bugs.is_empty()) && is_task.get() {
+        if page.embed_options.exam || off.with(|(bugs, _)| bugs.is_empty()) && is_task.get() {
             return None;
         }
         let text = off.with(|(bugs, edited)| common::rules_off(bugs).or_else(|| common::rules_edited(edited)))?;
@@ -41,7 +41,7 @@ pub fn RulesOffBanner() -> impl IntoView {
                 <b aria-hidden="true">"⚠"</b>
                 <span>{t(text)}</span>
                 <span class="in-brief" data-words=t(brief) />
-                {(!page.embed).then(|| view! { <button on:click=open>{t(words::RULES)}</button> })}
+                {(!page.is_embed).then(|| view! { <button on:click=open>{t(texts::RULES)}</button> })}
             </div>
         })
     };
@@ -50,7 +50,7 @@ pub fn RulesOffBanner() -> impl IntoView {
 
 /// Returns a finding about the present moment. An exam has none, because it would explain the run.
 fn found<T: PartialEq + Send + Sync + 'static>(page: Page, find: fn(&Playback) -> Option<T>) -> Memo<Option<T>> {
-    Memo::new(move |_| if page.figure.exam { None } else { page.watch(find) })
+    Memo::new(move |_| if page.embed_options.exam { None } else { page.watch(find) })
 }
 
 /// The card about the current stall of the cluster and its start.
@@ -67,7 +67,7 @@ pub fn StallCard() -> impl IntoView {
         <When holds=move || stall.with(Option::is_some)>
             <div class="still" role="note">
                 <span>{move || t(says())}</span>
-                {page.figure.allows(Command::Why).then(|| view! { <button on:click=ask>{t(common::WHY)}</button> })}
+                {page.embed_options.allows(Command::Why).then(|| view! { <button on:click=ask>{t(common::WHY)}</button> })}
             </div>
         </When>
     }
@@ -99,7 +99,7 @@ pub fn ImpossibleStartCard() -> impl IntoView {
         Some(view! {
             <div class="still" role="note">
                 <span>{t(reason.at_start())}</span>
-                {(!page.embed).then(|| view! { <button on:click=show>{t(common::POSSIBLE_LOGS)}</button> })}
+                {(!page.is_embed).then(|| view! { <button on:click=show>{t(common::POSSIBLE_LOGS)}</button> })}
             </div>
         })
     };
@@ -124,7 +124,8 @@ pub fn ViolationCard() -> impl IntoView {
         page.version.track();
         page.cluster.with(|cluster| cluster.broken.first().and_then(|_| first_violation(page)))
     });
-    let card = move || facts.get().filter(|_| !page.figure.exam).map(|facts| view! { <ConflictingFacts facts /> });
+    let card =
+        move || facts.get().filter(|_| !page.embed_options.exam).map(|facts| view! { <ConflictingFacts facts /> });
     view! { <Anew view=card /> }
 }
 
@@ -143,32 +144,33 @@ fn ConflictingFacts(facts: ViolationFacts) -> impl IntoView {
     let ViolationFacts { promise, sides: [first, second], before, .. } = facts;
     let lemmas = (!before.is_empty()).then(|| {
         view! {
-            <p>{t(words::BROKEN_LEMMAS)}</p>
+            <p>{t(texts::BROKEN_LEMMAS)}</p>
             <ul class="facts-of">{before.into_iter().map(|side| view! { <FactItem side /> }).collect_view()}</ul>
         }
     });
     // The facts close when the scenario shows a text or asks a question. A click opens them again.
-    let open = move || page.embed || page.waits.with(|waits| waits.as_ref().is_none_or(|halt| *halt == Halt::Violated));
+    let open =
+        move || page.is_embed || page.waits.with(|waits| waits.as_ref().is_none_or(|halt| *halt == Halt::Violated));
     view! {
-        <section class="fall" aria-label=t(words::VIOLATED)>
+        <section class="fall" aria-label=t(texts::VIOLATED)>
             <details open=open>
-                <summary>{t(words::violated(title(promise)))}</summary>
+                <summary>{t(texts::violated(title(promise)))}</summary>
                 <ul class="facts-of">
                     <FactItem side=first />
-                    <FactItem side=second words=words::AND_YET />
+                    <FactItem side=second words=texts::AND_YET />
                 </ul>
                 {lemmas}
             </details>
             <When holds=move || page.waits.with(|waits| *waits == Some(Halt::Violated))>
                 <button class="primary" on:click=move |_| page.play()>
-                    {t(common::GO_ON)}
+                    {t(common::CONTINUE)}
                 </button>
             </When>
         </section>
     }
 }
 
-/// A fact. A click goes to its cause and keeps it highlighted.
+/// A fact. A click goes to its cause and keeps it emphasized.
 #[component]
 fn FactItem(
     side: Side,

@@ -24,8 +24,8 @@ pub fn store_edits(page: Page) {
 
 /// Stores the run, unless the stored one is worth more. The library stores the run behind it when it opens.
 pub fn store(page: Page) {
-    let has_own_run = !page.embed && !page.has_level() && untrack(|| page.activity()).library().is_none();
-    if !has_own_run || page.with(|model| model.untouched || model.playback.is_recording) {
+    let has_own_run = !page.is_embed && !page.has_level() && untrack(|| page.activity()).library().is_none();
+    if !has_own_run || page.with(|model| model.is_untouched || model.playback.is_recording) {
         return;
     }
     let mut new = fragment(page);

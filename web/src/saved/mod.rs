@@ -30,13 +30,13 @@ use crate::state::progress::Done;
 pub use self::saved_branch::{SavedBranch, fitting};
 
 /// The maximum number of saved runs.
-pub const MOST_RUNS: usize = 200;
+pub const MAX_RUNS: usize = 200;
 /// The maximum number of characters in a name.
 pub const LONGEST_NAME: usize = 80;
 /// The maximum size of a file in bytes.
-pub const MOST_BYTES: usize = 4 * 1024 * 1024;
+pub const MAX_FILE_BYTES: usize = 4 * 1024 * 1024;
 
-const _: () = assert!((MAX_LINK + 1_000) * MOST_RUNS < MOST_BYTES, "all runs fit into a file");
+const _: () = assert!((MAX_LINK + 1_000) * MAX_RUNS < MAX_FILE_BYTES, "all runs fit into a file");
 
 /// A saved run. Its link contains the run, and its other branches are separate.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -118,12 +118,12 @@ impl BookError {
     pub fn text(&self) -> Text {
         match self {
             BookError::TooLarge => {
-                raft_sim_scenario::text!("the file is larger than {n} MiB", n = MOST_BYTES / 1024 / 1024)
+                raft_sim_scenario::text!("the file is larger than {n} MiB", n = MAX_FILE_BYTES / 1024 / 1024)
             }
             BookError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
             BookError::NotOurs => "the file contains no saved runs of this playground".into(),
             BookError::TooMany(count) => {
-                raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MOST_RUNS)
+                raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
             }
             BookError::Done => "the list of finished scenarios is not a list of names".into(),
             BookError::Run(n, Wrong::Name) => {
@@ -163,7 +163,7 @@ impl Book {
     /// Saves a run. A run with the same link and name is replaced.
     pub fn save(&mut self, run: SavedRun) -> Result<(), Full> {
         self.runs.retain(|known| !known.has_content_of(&run));
-        if self.runs.len() >= MOST_RUNS {
+        if self.runs.len() >= MAX_RUNS {
             return Err(Full);
         }
         self.runs.insert(0, run);
@@ -173,7 +173,7 @@ impl Book {
     /// Puts a deleted run back at its place, unless another tab has saved it again.
     pub fn restore(&mut self, place: usize, run: &SavedRun) -> Result<(), Full> {
         if !self.runs.iter().any(|known| known.has_content_of(run) && known.id == run.id) {
-            if self.runs.len() >= MOST_RUNS {
+            if self.runs.len() >= MAX_RUNS {
                 return Err(Full);
             }
             self.runs.insert(place.min(self.runs.len()), self.with_free_id(run.clone()));
@@ -187,7 +187,7 @@ impl Book {
         for run in file.runs {
             if self.runs.iter().any(|known| known.has_content_of(&run)) {
                 merged.known += 1;
-            } else if self.runs.len() >= MOST_RUNS {
+            } else if self.runs.len() >= MAX_RUNS {
                 merged.left += 1;
             } else {
                 self.runs.push(self.with_free_id(run));
@@ -233,7 +233,7 @@ impl Book {
 
     /// Parses the text form. Every link in it must be valid.
     pub fn read(text: &str) -> Result<Book, BookError> {
-        if text.len() > MOST_BYTES {
+        if text.len() > MAX_FILE_BYTES {
             return Err(BookError::TooLarge);
         }
         let value = Value::read(text).map_err(BookError::NotJson)?;
@@ -242,7 +242,7 @@ impl Book {
         else {
             return Err(BookError::NotOurs);
         };
-        if items.len() > MOST_RUNS {
+        if items.len() > MAX_RUNS {
             return Err(BookError::TooMany(items.len()));
         }
         let read = |(n, item): (usize, &Value<'_>)| run(item).map_err(|wrong| BookError::Run(n + 1, wrong));
@@ -378,16 +378,16 @@ mod tests {
     #[test]
     fn the_number_of_saved_runs_is_limited() {
         let mut book = Book::default();
-        for n in 0..MOST_RUNS as u64 {
+        for n in 0..MAX_RUNS as u64 {
             assert_eq!(book.save(saved_run(&n.to_string(), n)), Ok(()));
         }
         assert_eq!(book.save(saved_run("one more", 0)), Err(Full));
         assert_eq!(book.save(saved_run("7", 1_000)), Ok(()), "it was there");
         assert_eq!(book.restore(0, &saved_run("one more", 0)), Err(Full));
-        assert_eq!((book.restore(0, &saved_run("7", 7)), book.runs.len()), (Ok(()), MOST_RUNS), "it is there");
+        assert_eq!((book.restore(0, &saved_run("7", 7)), book.runs.len()), (Ok(()), MAX_RUNS), "it is there");
         let merged = book.merge(Book { runs: vec![saved_run("one more", 0)], ..Book::default() });
         assert_eq!(merged, Merged { new: 0, known: 0, left: 1 });
-        assert!(book.text().len() < MOST_BYTES);
+        assert!(book.text().len() < MAX_FILE_BYTES);
     }
 
     #[test]
@@ -412,7 +412,7 @@ mod tests {
         check_refused("{\"runs\": []}", "the file contains no saved runs of this playground");
         check_refused("{\"raftPlayground\": 2, \"runs\": []}", "the file contains no saved runs of this playground");
         check_refused("{\"raftPlayground\": 1, \"runs\": {}}", "the file contains no saved runs of this playground");
-        check_refused(&" ".repeat(MOST_BYTES + 1), "the file is larger than 4 MiB");
+        check_refused(&" ".repeat(MAX_FILE_BYTES + 1), "the file is larger than 4 MiB");
         check_refused(&file(&vec![good; 201].join(",")), "the file has 201 runs, but at most 200 fit");
         let wrong = |more: &str| file(&format!("{good}, {more}"));
         check_refused(&wrong("7"), "run 2 needs a name of at most 80 characters");

@@ -9,7 +9,7 @@ use leptos::web_sys::Event;
 use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
 use raft_sim_scenario::text::Text;
 
-use super::{autosave, text as says};
+use super::{autosave, text as texts};
 use crate::dom::events::on_window;
 use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
@@ -42,7 +42,7 @@ fn offered(page: Page) -> RwSignal<Option<Offer>> {
 
 /// After the reader's first action, stores the last moment of the visit, and announces new versions of the page.
 pub fn follow(page: Page) {
-    if page.embed || page.state::<Offers>().follows.replace(true) {
+    if page.is_embed || page.state::<Offers>().follows.replace(true) {
         return;
     }
     // On a phone, closing the browser only hides the page.
@@ -100,8 +100,8 @@ fn OfferCard(offer: Offer) -> impl IntoView {
     let page = use_page();
     let close = move || offered(page).set(None);
     let (head, text, press) = match &offer {
-        Offer::Continue(link) => (says::CONTINUE, about(link), says::GO_ON),
-        Offer::Reload => (says::NEW_VERSION, says::STAYS.into(), says::RELOAD),
+        Offer::Continue(link) => (texts::OFFER_TO_CONTINUE, about(link), texts::CONTINUE),
+        Offer::Reload => (texts::NEW_VERSION, texts::STAYS.into(), texts::RELOAD),
     };
     let take = move |_| {
         close();
@@ -130,5 +130,5 @@ fn about(link: &str) -> Text {
     let Ok(link) = decode_ignoring_labels(link) else { return Text::default() };
     let Source::Scenario(scenario, _) = link.source else { return Text::default() };
     let title = if scenario.title.is_empty() { common::UNTITLED } else { &scenario.title };
-    says::at(title, common::moment(link.view.at.unwrap_or_default()))
+    texts::at(title, common::moment(link.view.at.unwrap_or_default()))
 }

@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::decode_ignoring_labels;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{Book, MOST_BYTES, SavedRun, clean, text as says};
+use super::{Book, MAX_FILE_BYTES, SavedRun, clean, text as texts};
 use crate::dom::browser;
 use crate::dom::storage::{self, Refusal};
 use crate::state::app_state::Page;
@@ -56,11 +56,11 @@ pub fn save_story(page: Page, id: &str, name: &str, story: &StoredStory) -> Resu
         return Err(text!("It is too long for a link."));
     }
     if book(page).is_none() && set_aside() {
-        page.inform(says::TITLE, says::UNREADABLE);
+        page.inform(texts::TITLE, texts::UNREADABLE);
     }
     let mut book = book(page).ok_or_else(no_room)?;
-    book.save_story(run).map_err(|_| says::full())?;
-    let text = Some(book.text()).filter(|text| text.len() <= MOST_BYTES).ok_or_else(no_room)?;
+    book.save_story(run).map_err(|_| texts::full())?;
+    let text = Some(book.text()).filter(|text| text.len() <= MAX_FILE_BYTES).ok_or_else(no_room)?;
     storage::set(SAVED, Some(&text)).map_err(|why| match why {
         Refusal::Full => no_room(),
         Refusal::Forbidden => text!("This browser does not let the page store data."),

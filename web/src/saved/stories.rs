@@ -4,7 +4,7 @@ use raft_sim_classroom::whiteboard::StoredStory;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_traces::value::Value;
 
-use super::{Book, Full, MOST_RUNS, SavedRun, clean, quote};
+use super::{Book, Full, MAX_RUNS, SavedRun, clean, quote};
 
 /// The maximum number of characters in an id.
 const MAX_ID: usize = 32;
@@ -93,7 +93,7 @@ impl Book {
 
     /// Adds a run, even if an equal one is there.
     pub fn add(&mut self, run: SavedRun) -> Result<(), Full> {
-        if self.runs.len() >= MOST_RUNS {
+        if self.runs.len() >= MAX_RUNS {
             return Err(Full);
         }
         self.runs.insert(0, self.with_free_id(run));

@@ -1,6 +1,6 @@
 //! The texts about saved runs.
 
-use super::{MOST_RUNS, Merged};
+use super::{MAX_RUNS, Merged};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -51,9 +51,9 @@ pub const TOO_LONG: &str = "This run is too long for a link. Share its text inst
 /// The error for a file that cannot be read.
 pub const NO_FILE: &str = "The file cannot be read.";
 /// The question whether to continue the last run.
-pub const CONTINUE: &str = "Continue where you left off?";
+pub const OFFER_TO_CONTINUE: &str = "Continue where you left off?";
 /// The button that continues the last run.
-pub const GO_ON: &str = "Continue";
+pub const CONTINUE: &str = "Continue";
 /// The message about a new version.
 pub const NEW_VERSION: &str = "A new version is available.";
 /// The note that the run stays when the page is reloaded.
@@ -63,7 +63,7 @@ pub const RELOAD: &str = "Reload for the new version";
 
 /// Returns the message for a list that has its maximum length.
 pub fn full() -> Text {
-    text!("There is room for {n} saved runs. Delete one first.", n = MOST_RUNS)
+    text!("There is room for {n} saved runs. Delete one first.", n = MAX_RUNS)
 }
 
 /// Returns the message after saving. `left` is the number of branches that are not saved.

@@ -12,8 +12,8 @@ use wasm_bindgen_futures::JsFuture;
 use super::autosave::fragment;
 use super::store::{SAVED, set_aside};
 use super::stories_view::time_of;
-use super::text as says;
-use super::{Book, BookError, MOST_BYTES, SavedBranch, SavedRun, clean, fitting};
+use super::text as texts;
+use super::{Book, BookError, MAX_FILE_BYTES, SavedBranch, SavedRun, clean, fitting};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::fields::{Labelled, on_file};
@@ -33,7 +33,7 @@ fn book_in(text: &str) -> Book {
 
 /// Returns the reason why saved runs last only as long as the page.
 fn warning(value: &Value) -> Option<&'static str> {
-    value.refusal.map(|why| if why == Refusal::Full { says::STORE_FULL } else { says::REFUSED })
+    value.refusal.map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
 }
 
 /// The message below the form of the dialog, and the removed run that can be restored.
@@ -51,7 +51,7 @@ impl Status {
 
 /// The state of the dialog.
 #[derive(Clone, Copy)]
-struct SavedRunsDesk {
+struct SavedWorkDesk {
     page: Page,
     book: RwSignal<Book>,
     /// The completed scenarios, which the exported file contains.
@@ -61,15 +61,15 @@ struct SavedRunsDesk {
     renames: RwSignal<Option<usize>>,
 }
 
-impl SavedRunsDesk {
+impl SavedWorkDesk {
     /// Changes the runs that are saved at this moment, and shows the result.
     fn change(self, change: impl Fn(&mut Book) -> Status + 'static) {
         set_aside();
         let mut changed = book_in(&storage::read(SAVED).text);
         let mut status = change(&mut changed);
         // Drafts have no limit of their own, and a larger text could not be read again.
-        if changed.text().len() > MOST_BYTES {
-            return self.tell("The storage of this browser is full.");
+        if changed.text().len() > MAX_FILE_BYTES {
+            return self.show_error("The storage of this browser is full.");
         }
         let value = storage::change(SAVED, move |stored| {
             let mut book = book_in(stored);
@@ -94,12 +94,12 @@ impl SavedRunsDesk {
             self.book.set(book);
             self.status.update(|status| {
                 let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
-                status.text = Text::sentences([says::FOLLOWS.into(), deleted.unwrap_or_default()]);
+                status.text = Text::sentences([texts::FOLLOWS.into(), deleted.unwrap_or_default()]);
             });
         }
     }
 
-    fn tell(self, text: impl Into<Text>) {
+    fn show_error(self, text: impl Into<Text>) {
         self.status.try_set(Status::of(text));
     }
 
@@ -107,7 +107,7 @@ impl SavedRunsDesk {
         let (name, link) = (clean(name), fragment(self.page));
         let name = if name.is_empty() { common::UNTITLED.to_owned() } else { name };
         if decode_ignoring_labels(&link).is_err() {
-            return self.tell(says::TOO_LONG);
+            return self.show_error(texts::TOO_LONG);
         }
         let (branch, all) = self.page.read(|playback| {
             (clean(playback.name()), playback.branches().iter().map(SavedBranch::of).collect::<Vec<_>>())
@@ -118,24 +118,24 @@ impl SavedRunsDesk {
         let left = count - branches.len();
         let run = SavedRun { name, at: Date::now() as u64, link, branch, branches, ..SavedRun::default() };
         self.change(move |book| {
-            Status::of(book.save(run.clone()).map_or_else(|_| says::full(), |()| says::saved(left)))
+            Status::of(book.save(run.clone()).map_or_else(|_| texts::full(), |()| texts::saved(left)))
         });
     }
 
     fn take_in(self, file: leptos::web_sys::File) {
-        if file.size() > MOST_BYTES as f64 {
-            return self.tell(says::refused(BookError::TooLarge.text()));
+        if file.size() > MAX_FILE_BYTES as f64 {
+            return self.show_error(texts::refused(BookError::TooLarge.text()));
         }
         leptos::task::spawn_local(async move {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
-            let Some(text) = text else { return self.tell(says::NO_FILE) };
+            let Some(text) = text else { return self.show_error(texts::NO_FILE) };
             match Book::read(&text) {
                 Ok(mut file) => {
                     storage::ask_to_persist();
                     let marked = progress::take_in(&std::mem::take(&mut file.done));
-                    self.change(move |book| Status::of(says::merged(book.merge(file.clone()), marked)));
+                    self.change(move |book| Status::of(texts::merged(book.merge(file.clone()), marked)));
                 }
-                Err(error) => self.tell(says::refused(error.text())),
+                Err(error) => self.show_error(texts::refused(error.text())),
             }
         });
     }
@@ -145,23 +145,23 @@ impl SavedRunsDesk {
 
 /// The dialog with the saved runs.
 #[component]
-pub fn SavedRunsDialog() -> impl IntoView {
+pub fn SavedWorkDialog() -> impl IntoView {
     use_page().pause();
     view! {
-        <Modal title=says::TITLE has_fields=true>
-            <SavedRuns can_save=true />
+        <Modal title=texts::TITLE has_fields=true>
+            <SavedWork can_save=true />
         </Modal>
     }
 }
 
 /// The saved runs with their files. `can_save` adds the form for the present run.
 #[component]
-pub fn SavedRuns(can_save: bool) -> impl IntoView {
+pub fn SavedWork(can_save: bool) -> impl IntoView {
     let page = use_page();
     let unread = set_aside();
     let value = storage::read(SAVED);
-    let first = warning(&value).or(unread.then_some(says::UNREADABLE)).unwrap_or_default();
-    let desk = SavedRunsDesk {
+    let first = warning(&value).or(unread.then_some(texts::UNREADABLE)).unwrap_or_default();
+    let desk = SavedWorkDesk {
         page,
         book: RwSignal::new(book_in(&value.text)),
         done: RwSignal::new(progress::done()),
@@ -173,7 +173,7 @@ pub fn SavedRuns(can_save: bool) -> impl IntoView {
     let is_drawing = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
     let begin_story = move |_| page.leave_dialog(move || _ = page.go(Place::Board(String::new())));
     view! {
-        <p>{t(if is_drawing { says::ABOUT_STORIES } else { says::ABOUT })}</p>
+        <p>{t(if is_drawing { texts::ABOUT_STORIES } else { texts::ABOUT })}</p>
         {(can_save && !is_drawing).then(|| view! { <SaveRunForm desk /> })}
         <When holds=move || is_drawing>
             <div class="with">
@@ -182,7 +182,7 @@ pub fn SavedRuns(can_save: bool) -> impl IntoView {
                 </button>
             </div>
         </When>
-        <SavedRunsStatus desk />
+        <SavedWorkStatus desk />
         <SavedRunList desk />
         <SavedRunFiles desk />
     }
@@ -190,7 +190,7 @@ pub fn SavedRuns(can_save: bool) -> impl IntoView {
 
 /// The form that saves the present run under a name.
 #[component]
-fn SaveRunForm(desk: SavedRunsDesk) -> impl IntoView {
+fn SaveRunForm(desk: SavedWorkDesk) -> impl IntoView {
     let name = RwSignal::new(clean(&untrack(|| desk.page.title_or(common::UNTITLED))));
     let save = move |event: SubmitEvent| {
         event.prevent_default();
@@ -198,7 +198,7 @@ fn SaveRunForm(desk: SavedRunsDesk) -> impl IntoView {
     };
     view! {
         <form class="field" on:submit=save>
-            <h3 id="kept-name-label">{t(says::NAME)}</h3>
+            <h3 id="kept-name-label">{t(texts::NAME)}</h3>
             <div class="with">
                 <input
                     type="text"
@@ -211,7 +211,7 @@ fn SaveRunForm(desk: SavedRunsDesk) -> impl IntoView {
                     on:input=move |event| name.set(event_target_value(&event))
                 />
                 <button class="primary" type="submit">
-                    {t(says::SAVE)}
+                    {t(texts::SAVE)}
                 </button>
             </div>
         </form>
@@ -220,13 +220,13 @@ fn SaveRunForm(desk: SavedRunsDesk) -> impl IntoView {
 
 /// The message about the last action, with the button that restores a deleted run.
 #[component]
-fn SavedRunsStatus(desk: SavedRunsDesk) -> impl IntoView {
+fn SavedWorkStatus(desk: SavedWorkDesk) -> impl IntoView {
     let undo = move || {
         let (place, run) = desk.status.with(|status| status.undo.clone())?;
         let back = move |_| {
             let run = run.clone();
             desk.change(move |book| {
-                book.restore(place, &run).map_or_else(|_| Status::of(says::full()), |()| Status::default())
+                book.restore(place, &run).map_or_else(|_| Status::of(texts::full()), |()| Status::default())
             });
             browser::focus("kept-name");
         };
@@ -248,11 +248,11 @@ fn SavedRunsStatus(desk: SavedRunsDesk) -> impl IntoView {
 
 /// The list of the saved runs.
 #[component]
-fn SavedRunList(desk: SavedRunsDesk) -> impl IntoView {
+fn SavedRunList(desk: SavedWorkDesk) -> impl IntoView {
     let items = move || {
         let (renames, book) = (desk.renames.get(), desk.book.get());
         if book.runs.is_empty() {
-            return view! { <p>{t(says::NONE)}</p> }.into_any();
+            return view! { <p>{t(texts::NONE)}</p> }.into_any();
         }
         let item = |(place, run)| match renames == Some(place) {
             true => view! {
@@ -267,7 +267,7 @@ fn SavedRunList(desk: SavedRunsDesk) -> impl IntoView {
     };
     view! {
         <div class="field">
-            <h3>{t(says::LIST)}</h3>
+            <h3>{t(texts::LIST)}</h3>
             <Anew view=items />
         </div>
     }
@@ -275,7 +275,7 @@ fn SavedRunList(desk: SavedRunsDesk) -> impl IntoView {
 
 /// A run with the buttons that open, rename, copy and delete it.
 #[component]
-fn SavedRunItem(desk: SavedRunsDesk, place: usize, run: SavedRun) -> impl IntoView {
+fn SavedRunItem(desk: SavedWorkDesk, place: usize, run: SavedRun) -> impl IntoView {
     let (page, known) = (use_page(), run.clone());
     let open = move |_| {
         if page.dispatch(Task::OpenLink(known.own_link())) {
@@ -292,7 +292,7 @@ fn SavedRunItem(desk: SavedRunsDesk, place: usize, run: SavedRun) -> impl IntoVi
     let delete = move |_| {
         let known = known.clone();
         desk.change(move |book| {
-            let Some(place) = book.runs.iter().position(|run| *run == known) else { return Status::of(says::GONE) };
+            let Some(place) = book.runs.iter().position(|run| *run == known) else { return Status::of(texts::GONE) };
             let text = common::deleted(&known.name);
             Status { text, undo: Some((place, book.runs.remove(place))) }
         });
@@ -301,8 +301,10 @@ fn SavedRunItem(desk: SavedRunsDesk, place: usize, run: SavedRun) -> impl IntoVi
     let known = run.clone();
     let copy = move |_| {
         let mut copy = SavedRun { at: Date::now() as u64, ..known.clone() };
-        copy.rename(&t(says::copy_of(&known.name)));
-        desk.change(move |book| Status::of(book.add(copy.clone()).map_or_else(|_| says::full(), |()| says::saved(0))));
+        copy.rename(&t(texts::copy_of(&known.name)));
+        desk.change(move |book| {
+            Status::of(book.add(copy.clone()).map_or_else(|_| texts::full(), |()| texts::saved(0)))
+        });
         browser::focus_soon("kept-name");
     };
     let when = time_of(&run);
@@ -315,14 +317,14 @@ fn SavedRunItem(desk: SavedRunsDesk, place: usize, run: SavedRun) -> impl IntoVi
                 <small>{when}</small>
                 {others}
             </button>
-            <button aria-label=t(says::of(says::RENAME, &run.name)) on:click=rename>
-                {t(says::RENAME)}
+            <button aria-label=t(texts::of(texts::RENAME, &run.name)) on:click=rename>
+                {t(texts::RENAME)}
             </button>
-            <button aria-label=t(says::of(says::COPY, &run.name)) hidden=run.id.is_none() on:click=copy>
-                {t(says::COPY)}
+            <button aria-label=t(texts::of(texts::COPY, &run.name)) hidden=run.id.is_none() on:click=copy>
+                {t(texts::COPY)}
             </button>
-            <button aria-label=t(says::of(says::DELETE, &run.name)) on:click=delete>
-                {t(says::DELETE)}
+            <button aria-label=t(texts::of(texts::DELETE, &run.name)) on:click=delete>
+                {t(texts::DELETE)}
             </button>
         </li>
     }
@@ -330,13 +332,13 @@ fn SavedRunItem(desk: SavedRunsDesk, place: usize, run: SavedRun) -> impl IntoVi
 
 /// The field for the new name of a run.
 #[component]
-fn RenameRunForm(desk: SavedRunsDesk, run: SavedRun) -> impl IntoView {
+fn RenameRunForm(desk: SavedWorkDesk, run: SavedRun) -> impl IntoView {
     let name = RwSignal::new(run.name.clone());
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
         let (known, name) = (run.clone(), clean(&name.get_untracked()));
         desk.change(move |book| {
-            let Some(run) = book.runs.iter_mut().find(|run| **run == known) else { return Status::of(says::GONE) };
+            let Some(run) = book.runs.iter_mut().find(|run| **run == known) else { return Status::of(texts::GONE) };
             if !name.is_empty() {
                 run.rename(&name);
             }
@@ -357,37 +359,37 @@ fn RenameRunForm(desk: SavedRunsDesk, run: SavedRun) -> impl IntoView {
                 type="text"
                 id="kept-rename"
                 maxlength="80"
-                aria-label=t(says::NEW_NAME)
+                aria-label=t(texts::NEW_NAME)
                 prop:value=name.get_untracked()
                 on:input=move |event| name.set(event_target_value(&event))
                 on:keydown=leave
             />
-            <button type="submit">{t(says::DONE)}</button>
+            <button type="submit">{t(texts::DONE)}</button>
         </form>
     }
 }
 
 /// The link that exports all runs, and the field that imports a file.
 #[component]
-fn SavedRunFiles(desk: SavedRunsDesk) -> impl IntoView {
+fn SavedRunFiles(desk: SavedWorkDesk) -> impl IntoView {
     let export = move || {
         let book = Book { done: desk.done.get(), ..desk.book.get() };
         (book != Book::default()).then(|| {
             let address = format!("data:application/json,{}", js_sys::encode_uri_component(&book.text()));
             view! {
                 <a class="button" href=address download="raft-playground-runs.json">
-                    {t(says::EXPORT)}
+                    {t(texts::EXPORT)}
                 </a>
             }
         })
     };
     view! {
         <When holds=move || desk.book.with(|book| !book.runs.is_empty())>
-            <p>{t(says::MAY_BE_CLEARED)}</p>
+            <p>{t(texts::MAY_BE_CLEARED)}</p>
         </When>
         <div class="with kept-files">
             <Anew view=export />
-            <Labelled name=says::IMPORT class="button">
+            <Labelled name=texts::IMPORT class="button">
                 <input
                     type="file"
                     accept=".json,application/json"

@@ -2,7 +2,7 @@
 
 use raft_sim_scenario::Scenario;
 
-use crate::state::embed_options::{Figure, is_about_logs};
+use crate::state::embed_options::{EmbedOptions, is_about_logs};
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -13,15 +13,15 @@ pub struct Run {
     pub fragment: String,
     /// Its title.
     pub title: String,
-    /// True if the figure shows the logs.
+    /// True if the embed shows the logs.
     pub has_logs: bool,
     /// True if the snippet has the option `view`, and does not leave the logs to the default.
     pub names_view: bool,
-    /// True if the figure is dark, whatever the system of the reader prefers.
+    /// True if the embed is dark, whatever the system of the reader prefers.
     pub is_dark: bool,
 }
 
-/// The parts of a figure with logs.
+/// The parts of an embed with logs.
 const WITH_LOGS: &str = "rows,legend";
 
 /// The width for which a frame has its height.
@@ -52,21 +52,21 @@ impl Run {
         Run { page, fragment, title, has_logs: false, names_view: false, is_dark: false }
     }
 
-    /// Returns the address of the run as a figure.
-    pub fn figure(&self) -> String {
+    /// Returns the address of the run as an embed.
+    pub fn embed_url(&self) -> String {
         let theme = if self.is_dark { "&theme=dark" } else { "" };
         format!("{}?embed=1{}{theme}#{}", self.page, self.view("&view=", ""), self.fragment)
     }
 
-    /// Returns the height that the figure needs.
+    /// Returns the height that the embed needs.
     pub fn height(&self) -> i32 {
-        let figure = Figure::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
-        figure.height(WIDTH) + if self.has_logs { ROOM_FOR_TEXT } else { 0 }
+        let embed = EmbedOptions::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
+        embed.height(WIDTH) + if self.has_logs { ROOM_FOR_TEXT } else { 0 }
     }
 
     /// Returns one frame for all tools. MDX refuses a `style` that is a text, and LiaScript does not read `&amp;`.
     pub fn frame(&self, height: i32) -> String {
-        let (src, title) = (escaped(&self.figure()).replace("&amp;", "&"), escaped(&self.title));
+        let (src, title) = (escaped(&self.embed_url()).replace("&amp;", "&"), escaped(&self.title));
         format!(
             "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" frameborder=\"0\" loading=\"lazy\" {SANDBOX}></iframe>"
         )
@@ -78,7 +78,7 @@ impl Run {
         format!("{}\n<raft-playground title=\"{title}\"{view} link=\"#{link}\"></raft-playground>", self.script(""))
     }
 
-    /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the figure.
+    /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
         let options = self.view(" view=", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
         let comment = if options.is_empty() { options } else { format!("# figure:{options}\n") };

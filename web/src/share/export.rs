@@ -13,16 +13,16 @@ use raft_sim_scenario::{labels, parse_time};
 use raft_sim_traces as foreign_traces;
 
 use super::raster_export::{GifMaker, PngMaker};
-use super::text as says;
+use super::text as texts;
 use crate::dom::browser;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
-use crate::dom::take_away::{CopyField, address_of};
+use crate::dom::take_away::{CopyField, url_of};
 use crate::state::app_state::{Page, use_page};
 use crate::text::language::t;
 
 /// The maximum number of events for an export on the page. `raftlab` has no such limit.
-pub const MOST_EVENTS: usize = 300_000;
+pub const MAX_EVENTS: usize = 300_000;
 
 /// The factor by which an animation is slower than the run.
 pub const SLOWER: u64 = 20;
@@ -45,26 +45,26 @@ enum Make {
 type Format = (&'static str, &'static str, Make);
 
 const FORMATS: [Format; 16] = [
-    (says::SPACE_TIME, "space-time.svg", Make::Picture(export::space_time)),
-    (says::LOGS, "logs.svg", Make::Picture(export::log)),
-    (says::RING, "ring.svg", Make::Picture(export::ring)),
-    (says::ROWS, "rows.svg", Make::Picture(export::rows)),
-    (says::HISTORY, "history.svg", Make::Picture(export::history)),
-    (says::METRICS, "metrics.svg", Make::Picture(export::metrics)),
-    (says::MOVING, "moving.svg", Make::Picture(|excerpt| export::moving(excerpt, SLOWER))),
-    (says::MOVING_ROWS, "moving-rows.svg", Make::Picture(|excerpt| export::moving_rows(excerpt, SLOWER))),
-    (says::GIF, "moving.gif", Make::Film),
-    (says::MERMAID, "run.mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
-    (says::PLANTUML, "run.puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),
-    (says::SHIVIZ, "run.log", Make::Data(export::shiviz)),
-    (says::TRANSCRIPT, "run.txt", Make::Text(|excerpt| export::transcript(excerpt, false))),
-    (says::JSON, "run.json", Make::Data(export::json)),
+    (texts::SPACE_TIME, "space-time.svg", Make::Picture(export::space_time)),
+    (texts::LOGS, "logs.svg", Make::Picture(export::log)),
+    (texts::RING, "ring.svg", Make::Picture(export::ring)),
+    (texts::ROWS, "rows.svg", Make::Picture(export::rows)),
+    (texts::HISTORY, "history.svg", Make::Picture(export::history)),
+    (texts::METRICS, "metrics.svg", Make::Picture(export::metrics)),
+    (texts::MOVING, "moving.svg", Make::Picture(|excerpt| export::moving(excerpt, SLOWER))),
+    (texts::MOVING_ROWS, "moving-rows.svg", Make::Picture(|excerpt| export::moving_rows(excerpt, SLOWER))),
+    (texts::GIF, "moving.gif", Make::Film),
+    (texts::MERMAID, "run.mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
+    (texts::PLANTUML, "run.puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),
+    (texts::SHIVIZ, "run.log", Make::Data(export::shiviz)),
+    (texts::TRANSCRIPT, "run.txt", Make::Text(|excerpt| export::transcript(excerpt, false))),
+    (texts::JSON, "run.json", Make::Data(export::json)),
     (
-        says::TRACE,
+        texts::TRACE,
         "run.jsonl",
         Make::Whole(|story, to, budget| foreign_traces::write(story.scenario.clone(), to, budget)),
     ),
-    (says::REPORT, "report.html", Make::Whole(export::story_report)),
+    (texts::REPORT, "report.html", Make::Whole(export::story_report)),
 ];
 
 /// The choice of a format and a time range, and the export.
@@ -87,7 +87,7 @@ pub fn ExportForm() -> impl IntoView {
             }
             _ => view! {
                 <p class="warm" role="status">
-                    {t(says::NO_STRETCH)}
+                    {t(texts::NO_STRETCH)}
                 </p>
             }
             .into_any(),
@@ -95,14 +95,14 @@ pub fn ExportForm() -> impl IntoView {
     };
     view! {
         <div class="field exporting">
-            <h3 id="share-tools-label">{t(says::HEAD)}</h3>
+            <h3 id="share-tools-label">{t(texts::HEAD)}</h3>
             <div class="with">
                 <select aria-labelledby="share-tools-label" on:change=pick>
-                    <Choice value="" name=says::CHOOSE is_chosen=false />
+                    <Choice value="" name=texts::CHOOSE is_chosen=false />
                     {formats.collect_view()}
                 </select>
-                <TimeField name=says::FROM time=from first=None empty=says::FROM_START />
-                <TimeField name=says::TO time=to first=last empty=says::TO_END />
+                <TimeField name=texts::FROM time=from first=None empty=texts::FROM_START />
+                <TimeField name=texts::TO time=to first=last empty=texts::TO_END />
             </div>
             <Anew view=shown />
         </div>
@@ -173,7 +173,7 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
     let page = use_page();
     let &(words, file, ref make) = format;
     let story = page.labelled();
-    let told = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MOST_EVENTS);
+    let told = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MAX_EVENTS);
     let saved_text = |text| view! { <SavedText text words file /> }.into_any();
     let made = match make {
         Make::Film => told().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
@@ -182,10 +182,10 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
         }),
         Make::Text(make) => told().as_ref().map(make).map(saved_text),
         Make::Data(make) => {
-            let excerpt = Excerpt::of(story.scenario.clone(), from.unwrap_or_default(), to, MOST_EVENTS);
+            let excerpt = Excerpt::of(story.scenario.clone(), from.unwrap_or_default(), to, MAX_EVENTS);
             excerpt.as_ref().map(make).map(saved_text)
         }
-        Make::Whole(make) => Some(saved_text(make(&story, to, MOST_EVENTS))),
+        Make::Whole(make) => Some(saved_text(make(&story, to, MAX_EVENTS))),
     };
     made.unwrap_or_else(|| view! { <TooLong /> }.into_any())
 }
@@ -193,19 +193,19 @@ fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -
 /// The message in place of an export with too many events.
 #[component]
 pub fn TooLong() -> impl IntoView {
-    view! { <p role="status">{t(says::TOO_LONG)}</p> }
+    view! { <p role="status">{t(texts::TOO_LONG)}</p> }
 }
 
 /// A text, with the buttons that copy and save it.
 #[component]
 fn SavedText(text: String, words: &'static str, file: &'static str) -> impl IntoView {
-    let address = address_of("text/plain", &text);
+    let address = url_of("text/plain", &text);
     view! {
         <div class="field">
             <CopyField id="share-export" name=words rows=5 text=move || text.clone() />
             <div class="with">
                 <a class="button" href=address download=file>
-                    {t(says::SAVE)}
+                    {t(texts::SAVE)}
                 </a>
             </div>
         </div>
@@ -216,14 +216,14 @@ fn SavedText(text: String, words: &'static str, file: &'static str) -> impl Into
 #[component]
 pub fn SavedPicture(svg: String, link: String, file: &'static str) -> impl IntoView {
     let svg = export::linked(&svg, &link);
-    let address = address_of("image/svg+xml", &svg);
+    let address = url_of("image/svg+xml", &svg);
     view! {
         <div class="form-preview">
-            <img src=address.clone() alt=t(says::PREVIEW) />
+            <img src=address.clone() alt=t(texts::PREVIEW) />
         </div>
         <div class="with">
             <a class="button" href=address download=file>
-                {t(says::SAVE_SVG)}
+                {t(texts::SAVE_SVG)}
             </a>
             <PngMaker svg file />
         </div>
@@ -239,6 +239,6 @@ pub fn link_to_view(page: Page, view: View) -> String {
 
 /// Returns the picture of the cluster and its moment, unless the run is too long for the page.
 pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, View)> {
-    let excerpt = Excerpt::of_story(story, None, until, MOST_EVENTS)?;
+    let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?;
     Some((if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) }, excerpt.view()))
 }

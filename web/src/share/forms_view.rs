@@ -9,10 +9,10 @@ use super::embed_snippets::Run;
 use super::export::cluster_picture;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
-use super::{subject_view, text as says};
+use super::{subject_view, text as texts};
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::PlayIcon;
-use crate::dom::take_away::{CopyField, address_of};
+use crate::dom::take_away::{CopyField, url_of};
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
@@ -24,10 +24,10 @@ use crate::text::language::t;
 
 /// The forms, each with its name and its use.
 const FORMS: [(Form, &str, &str); 4] = [
-    (Form::Frame, says::FRAME, says::FRAME_USE),
-    (Form::Component, says::COMPONENT, says::COMPONENT_USE),
-    (Form::Picture, says::PICTURE, says::PICTURE_USE),
-    (Form::Slides, says::SLIDES, says::SLIDES_USE),
+    (Form::Frame, texts::FRAME, texts::FRAME_USE),
+    (Form::Component, texts::COMPONENT, texts::COMPONENT_USE),
+    (Form::Picture, texts::PICTURE, texts::PICTURE_USE),
+    (Form::Slides, texts::SLIDES, texts::SLIDES_USE),
 ];
 
 /// The buttons of the forms, and the chosen form. `slides` creates the form with the slides.
@@ -61,7 +61,7 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     };
     view! {
         <section class="field forms" aria-labelledby="forms-label">
-            <h3 id="forms-label">{t(says::FORMS)}</h3>
+            <h3 id="forms-label">{t(texts::FORMS)}</h3>
             <div class="doors">{FORMS.into_iter().map(button).collect_view()}</div>
             <When holds=move || chosen.get().is_some()>
                 <subject_view::CaptionWarning />
@@ -78,22 +78,23 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
     let moments = moments(page);
     let choices: Vec<_> = moments.iter().map(|moment| moment.name.clone()).collect();
     // The whiteboard always has its logs.
-    let is_board = page.layout.get_untracked() == Layout::Board;
+    let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
     let chosen = RwSignal::new(0);
     let is_block = RwSignal::new(false);
     let result = move || {
         let &Moment { at, until, digest, .. } = moments.get(chosen.get())?;
         let is_story = is_story.get();
         let is_drawn = page.labelled().is_drawn();
-        let link = if is_story || is_board { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
-        let until = match (is_story, is_board) {
+        let link =
+            if is_story || is_whiteboard { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
+        let until = match (is_story, is_whiteboard) {
             (true, _) if is_drawn => Until::FirstStop,
             (true, _) => Until::Event(0),
             (false, true) => until,
             (false, false) => Until::Time(at),
         };
         let title = untrack(|| page.title_or(common::NAME));
-        let has_logs = has_logs.get() || is_board;
+        let has_logs = has_logs.get() || is_whiteboard;
         let names_view = has_logs != (is_drawn || is_about_logs(&page.scenario()));
         let run = Run { has_logs, names_view, ..Run::of_link(browser::published(), &link, title) };
         let is_block = is_block.get();
@@ -102,40 +103,40 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
                 run.code_block(&page.text(), (!is_story && at > Time::ZERO).then(|| at.to_string()))
             }
             Form::Component => run.component(),
-            _ => run.frame(if is_board { STAGED_HEIGHT as i32 } else { run.height() }),
+            _ => run.frame(if is_whiteboard { STAGED_HEIGHT as i32 } else { run.height() }),
         };
         let is_local = run.is_local();
-        let notes = move || is_local.then(|| view! { <small>{t(says::LOCAL)}</small> });
+        let notes = move || is_local.then(|| view! { <small>{t(texts::LOCAL)}</small> });
         let rows = if is_block { 5 } else { 2 };
         Some(view! {
-            <FigurePreview story=page.labelled() until run />
-            <CopyField id="share-embed" name=says::CODE rows text=move || code.clone() notes />
+            <EmbedPreview story=page.labelled() until run />
+            <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() notes />
         })
     };
     view! {
         <div class="with">
-            <span class="with" hidden=is_board>
+            <span class="with" hidden=is_whiteboard>
                 <span hidden=move || is_story.get()>
-                    <MomentField name=says::STARTS choices chosen />
+                    <MomentField name=texts::STARTS choices chosen />
                 </span>
-                <TickBox name=says::WITH_LOGS is_on=has_logs />
+                <TickBox name=texts::WITH_LOGS is_on=has_logs />
             </span>
-            {(form == Form::Component).then(|| view! { <TickBox name=says::AS_BLOCK is_on=is_block /> })}
+            {(form == Form::Component).then(|| view! { <TickBox name=texts::AS_BLOCK is_on=is_block /> })}
         </div>
         <Anew view=result />
     }
 }
 
-/// The first picture of a figure, as a link to the figure itself. The policy of the page allows no frame.
+/// The first picture of an embed, as a link to the embed itself. The policy of the page allows no frame.
 #[component]
-pub fn FigurePreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
+pub fn EmbedPreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
     let svg = cluster_picture(&story, until, run.has_logs).map(|(svg, _)| svg);
     view! {
-        <OuterLink href=run.figure() class="form-preview">
-            {svg.map(|svg| view! { <img src=address_of("image/svg+xml", &svg) alt=t(says::PREVIEW) /> })}
+        <OuterLink href=run.embed_url() class="form-preview">
+            {svg.map(|svg| view! { <img src=url_of("image/svg+xml", &svg) alt=t(texts::PREVIEW) /> })}
             <span>
                 <PlayIcon />
-                {t(says::TRY)}
+                {t(texts::TRY)}
             </span>
         </OuterLink>
     }
@@ -145,5 +146,5 @@ pub fn FigurePreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
 pub fn level_embed_code(fragment: String, title: String) -> AnyView {
     let code = Run { page: browser::published(), fragment, title, has_logs: false, names_view: false, is_dark: false }
         .frame(STAGED_HEIGHT as i32);
-    view! { <CopyField id="share-embed" name=says::CODE rows=2 text=move || code.clone() /> }.into_any()
+    view! { <CopyField id="share-embed" name=texts::CODE rows=2 text=move || code.clone() /> }.into_any()
 }

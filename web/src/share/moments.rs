@@ -6,7 +6,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_scenario::text::Text;
 
-use super::text as says;
+use super::text as texts;
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::state::app_state::Page;
@@ -36,20 +36,20 @@ pub fn moments(page: Page) -> Vec<Moment> {
         let now = playback.now();
         let moment = |name, at, until| Moment { name, at, until, digest: None };
         let mark = |record: &Record| match &record.what {
-            What::Marks(name) => Some(moment(says::mark(name, record.at), record.at, Until::Event(record.event))),
+            What::Marks(name) => Some(moment(texts::mark(name, record.at), record.at, Until::Event(record.event))),
             _ => None,
         };
         let mut moments = Vec::new();
         if now > Time::ZERO || playback.is_by_hand() {
             let is_last = playback.run().has_reached(Some(now));
             let until = if is_last { Until::Time(now) } else { Until::Event(world.events()) };
-            moments.push(Moment { name: says::present(now), at: now, until, digest: Some(world.digest()) });
+            moments.push(Moment { name: texts::present(now), at: now, until, digest: Some(world.digest()) });
         }
-        moments.push(moment(says::START.into(), Time::ZERO, Until::Event(0)));
+        moments.push(moment(texts::START.into(), Time::ZERO, Until::Event(0)));
         let records = whole.as_ref().map_or(playback.all_records(), |whole| &whole.records[..]);
         moments.extend(records.iter().filter_map(mark).take(MARKS));
         let end = whole.as_ref().filter(|whole| !whole.records.is_empty()).map(|whole| whole.to);
-        moments.extend(end.map(|end| moment(says::END.into(), end, Until::End)));
+        moments.extend(end.map(|end| moment(texts::END.into(), end, Until::End)));
         moments
     })
 }

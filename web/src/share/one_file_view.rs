@@ -6,7 +6,7 @@ use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::{Blob, Url};
 use raft_sim_explain::export::page_with_run;
 
-use super::text as says;
+use super::text as texts;
 use crate::dom::{browser, scheduler, take_away};
 use crate::text::language::t;
 
@@ -19,13 +19,13 @@ const DOWNLOAD: u64 = 60_000;
 /// The button that saves the run of a link as one HTML file, and the state of this work.
 #[component]
 pub fn OneFileField(link: String) -> impl IntoView {
-    let said = RwSignal::new(says::ONE_FILE_USE);
+    let said = RwSignal::new(texts::ONE_FILE_USE);
     let save = move |_| {
-        if said.get_untracked() != says::LOADS {
-            said.set(says::LOADS);
+        if said.get_untracked() != texts::LOADS {
+            said.set(texts::LOADS);
             let link = link.clone();
             leptos::task::spawn_local(async move {
-                let outcome = save(&link).await.map_or_else(why_not, |()| says::SAVED);
+                let outcome = save(&link).await.map_or_else(why_not, |()| texts::SAVED);
                 // The dialog can be closed by now.
                 said.try_set(outcome);
             });
@@ -35,7 +35,7 @@ pub fn OneFileField(link: String) -> impl IntoView {
         <div class="field">
             <div class="with">
                 <button aria-describedby="one-file-says" on:click=save>
-                    {t(says::ONE_FILE)}
+                    {t(texts::ONE_FILE)}
                 </button>
             </div>
             <small id="one-file-says" role="status">
@@ -56,5 +56,5 @@ async fn save(link: &str) -> Option<()> {
 
 /// Returns the reason why the file did not come. Only a release has reference pages.
 fn why_not() -> &'static str {
-    if browser::root().has_attribute("data-docs") { says::NO_ONE_FILE } else { says::DRAFT }
+    if browser::root().has_attribute("data-docs") { texts::NO_ONE_FILE } else { texts::DRAFT }
 }

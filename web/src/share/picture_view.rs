@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::embed_snippets::Run;
 use super::export::{SavedPicture, TooLong, cluster_picture, link_to_view};
 use super::moments::{MomentField, TickBox, moments};
-use super::text as says;
+use super::text as texts;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::dom::take_away::CopyField;
@@ -29,7 +29,7 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
     let has_stops = board.is_some();
     let moments = moments(page);
     let names = moments.iter().map(|moment| moment.name.clone());
-    let choices: Vec<Text> = has_stops.then(|| says::STOPS.into()).into_iter().chain(names).collect();
+    let choices: Vec<Text> = has_stops.then(|| texts::STOPS.into()).into_iter().chain(names).collect();
     // At the start of a run, a picture has nothing to show.
     let is_at_start = moments[0].digest.is_none();
     let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
@@ -46,9 +46,9 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
     };
     view! {
         <div class="with">
-            <MomentField name=says::SHOWS choices chosen />
+            <MomentField name=texts::SHOWS choices chosen />
             <span class="with" hidden=move || moment().is_none()>
-                <TickBox name=says::WITH_LOGS is_on=has_logs />
+                <TickBox name=texts::WITH_LOGS is_on=has_logs />
             </span>
         </div>
         <Anew view=result />
@@ -60,7 +60,7 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
 fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
     let ticks: Vec<RwSignal<bool>> = board.stops.iter().map(|_| RwSignal::new(true)).collect();
     let tick_box = |(index, stop): (usize, &Stop)| {
-        view! { <TickBox name=says::stop(index + 1, export::stop_caption(&stop.text)) is_on=ticks[index] /> }
+        view! { <TickBox name=texts::stop(index + 1, export::stop_caption(&stop.text)) is_on=ticks[index] /> }
     };
     let boxes = board.stops.iter().enumerate().map(tick_box).collect_view();
     let ticks = StoredValue::new(ticks);
@@ -73,19 +73,19 @@ fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
         let ticked = board.stops.iter().zip(ticks.get_value()).filter(|(_, tick)| tick.get());
         let stops: Vec<&Stop> = ticked.map(|(stop, _)| stop).collect();
         if stops.is_empty() {
-            return view! { <p role="status">{t(says::NO_STOP)}</p> }.into_any();
+            return view! { <p role="status">{t(texts::NO_STOP)}</p> }.into_any();
         }
         let svg = export::figure(&board, &stops, t);
         view! { <PictureResult svg opens=View::default() file="figure.svg" /> }.into_any()
     };
     view! {
         <div class="field stops-figure">
-            <div class="stop-ticks" role="group" aria-label=t(says::STOPS)>
+            <div class="stop-ticks" role="group" aria-label=t(texts::STOPS)>
                 {boxes}
             </div>
             <div class="with">
                 <button on:click=switch_all>
-                    {move || t(if has_all() { says::NO_STOPS } else { says::ALL_STOPS })}
+                    {move || t(if has_all() { texts::NO_STOPS } else { texts::ALL_STOPS })}
                 </button>
             </div>
             <Anew view=figure />
@@ -100,9 +100,9 @@ fn PictureResult(svg: String, opens: View, file: &'static str) -> impl IntoView 
     let link = link_to_view(page, opens);
     let run = Run::of_link(browser::published(), &link, untrack(|| page.title_or(common::NAME)));
     let is_local = run.is_local();
-    let notes = move || is_local.then(|| view! { <small>{t(says::LOCAL)}</small> });
+    let notes = move || is_local.then(|| view! { <small>{t(texts::LOCAL)}</small> });
     view! {
         <SavedPicture svg link file />
-        <CopyField id="share-embed" name=says::MARKDOWN rows=2 text=move || run.picture(file) notes />
+        <CopyField id="share-embed" name=texts::MARKDOWN rows=2 text=move || run.picture(file) notes />
     }
 }

@@ -11,7 +11,7 @@ use raft_sim_explain::export::{Excerpt, FRAME, Reel};
 use raft_sim_picture::svg::all_light;
 
 use super::export::SLOWER;
-use super::text as says;
+use super::text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::NotLoaded;
 use crate::dom::{js, lazy_script};
@@ -63,8 +63,8 @@ pub fn PngMaker(svg: String, file: &'static str) -> impl IntoView {
     };
     view! {
         <div class="with">
-            <button on:click=move |_| make.run(())>{t(says::PNG)}</button>
-            <SaveLink stage file=[file.trim_end_matches("svg"), "png"].concat() words=says::SAVE_PNG />
+            <button on:click=move |_| make.run(())>{t(texts::PNG)}</button>
+            <SaveLink stage file=[file.trim_end_matches("svg"), "png"].concat() words=texts::SAVE_PNG />
             <span role="status">{move || t(failure())}</span>
             <When holds=move || stage.get() == Export::NotLoaded>
                 <NotLoaded file=SCRIPT again=move || make.run(()) />
@@ -90,10 +90,10 @@ pub fn GifMaker(excerpt: Excerpt, file: &'static str) -> impl IntoView {
     let goes = move || matches!(stage.get(), Export::Goes { .. });
     let says = move || match stage.get() {
         Export::Idle | Export::NotLoaded => Text::default(),
-        Export::Goes { frames: so_far } => says::so_far(so_far, frames),
-        Export::Done { frames: made, kilobytes, .. } if made == frames => says::film(made, kilobytes),
-        Export::Done { frames: made, kilobytes, .. } => says::ended_early(made, kilobytes),
-        Export::Cancelled => says::CANCELLED.into(),
+        Export::Goes { frames: so_far } => texts::so_far(so_far, frames),
+        Export::Done { frames: made, kilobytes, .. } if made == frames => texts::film(made, kilobytes),
+        Export::Done { frames: made, kilobytes, .. } => texts::ended_early(made, kilobytes),
+        Export::Cancelled => texts::CANCELLED.into(),
         Export::Failed(why) => why,
     };
     let progress = move || match stage.get() {
@@ -109,14 +109,14 @@ pub fn GifMaker(excerpt: Excerpt, file: &'static str) -> impl IntoView {
         <div class="field">
             <div class="with">
                 <button disabled=goes on:click=move |_| make.run(())>
-                    {t(says::MAKE)}
+                    {t(texts::MAKE)}
                 </button>
-                <SaveLink stage file words=says::SAVE />
+                <SaveLink stage file words=texts::SAVE />
             </div>
             <When holds=goes>
                 <div class="with">
-                    <progress aria-label=t(says::GIF) max=frames.to_string() value=progress />
-                    <button on:click=cancel>{t(says::CANCEL)}</button>
+                    <progress aria-label=t(texts::GIF) max=frames.to_string() value=progress />
+                    <button on:click=cancel>{t(texts::CANCEL)}</button>
                 </div>
             </When>
             <When holds=move || stage.get() == Export::NotLoaded>
@@ -177,7 +177,7 @@ fn hear(stage: RwSignal<Export>, news: &JsValue) {
         "done" => {
             Export::Done { url: text("url"), frames: number("frames"), kilobytes: number("bytes").div_ceil(1_000) }
         }
-        _ => Export::Failed(says::failed(&text("what"))),
+        _ => Export::Failed(texts::failed(&text("what"))),
     };
     if is_wanted(stage) {
         stage.set(heard);

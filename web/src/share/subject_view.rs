@@ -34,7 +34,7 @@ pub fn begins_with_story(page: Page) -> bool {
     let is_asked = page.state::<AsksForStory>().0.take();
     let is_usual = match page.layout.get_untracked() {
         Layout::Tools | Layout::Answer | Layout::Present => false,
-        Layout::Board => page.story_route().view.at.is_none(),
+        Layout::Whiteboard => page.story_route().view.at.is_none(),
         _ => true,
     };
     (is_asked || is_usual) && !stops(page).is_empty()
@@ -42,8 +42,8 @@ pub fn begins_with_story(page: Page) -> bool {
 
 /// Returns the link to the story, or to the present moment.
 pub fn link(page: Page, is_story: bool) -> String {
-    let route = match (page.layout.get_untracked() == Layout::Board, is_story) {
-        (true, false) => page.route_to_board(),
+    let route = match (page.layout.get_untracked() == Layout::Whiteboard, is_story) {
+        (true, false) => page.route_to_whiteboard(),
         (_, true) => Place::of_run(&page.labelled()).into(),
         (false, false) => return page.link(),
     };
@@ -128,7 +128,7 @@ fn draw(page: Page, moment: &Moment<'_>) -> Picture {
 #[component]
 pub fn CaptionWarning() -> impl IntoView {
     let page = use_page();
-    let is_author = page.layout.get_untracked() == Layout::Board && !page.embed;
+    let is_author = page.layout.get_untracked() == Layout::Whiteboard && !page.is_embed;
     let warning = page.state::<ByHand>().caption_warning.get().filter(|_| is_author);
     untrack(|| warning?(page)).map(|words| view! { <p class="warm">{t(words)}</p> })
 }

@@ -54,7 +54,7 @@ pub const SLIDES_USE: &str = "One slide for each stop";
 pub const WITH_LOGS: &str = "With the logs";
 /// The tick box for a code block in place of the element.
 pub const AS_BLOCK: &str = "As a Markdown code block";
-/// The code of a figure.
+/// The code of an embed.
 pub const CODE: &str = "Embed code";
 /// The code of a picture.
 pub const MARKDOWN: &str = "Markdown for the saved picture";

@@ -43,10 +43,10 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     let is_solution = exercise.is_some() && page.read(|playback| scenarios::of(playback.scenario()).is_none());
     let name = if is_solution { super::text::SOLUTION } else { "Link" };
     let exercise = exercise.filter(|_| !is_solution);
-    // The sandbox of a figure refuses downloads.
+    // The sandbox of an embed refuses downloads.
     let in_file = {
         let exercise = exercise.clone();
-        move || (!page.embed && !is_too_long()).then(|| exercise.clone().unwrap_or_else(|| link.get()))
+        move || (!page.is_embed && !is_too_long()).then(|| exercise.clone().unwrap_or_else(|| link.get()))
     };
     let for_students = exercise.map(|exercise| {
         view! { <CopyField id="students-link" name=super::text::STUDENTS text=move || exercise.clone() /> }
@@ -72,7 +72,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             <p>{move || t(says())}</p>
             {for_students}
             <div class="with">
-                <DialogButton dialog=Dialog::SavedRuns words=super::text::KEEP />
+                <DialogButton dialog=Dialog::SavedWork words=super::text::KEEP />
                 <When holds=move || page.takes_captions()>
                     <button aria-haspopup="dialog" on:click=write_captions>
                         {t("Captions …")}

@@ -4,7 +4,7 @@ use leptos::portal::Portal;
 use leptos::prelude::*;
 use raft_sim_classroom::slides::{Deck, Slide};
 
-use crate::dom::take_away::address_of;
+use crate::dom::take_away::url_of;
 use crate::dom::{browser, js};
 
 /// All slides, which only a print shows. It opens the browser's dialog when they have loaded.
@@ -22,7 +22,7 @@ pub fn PrintedSlides(deck: StoredValue<Deck>) -> impl IntoView {
         let link = slide.link().replacen('#', if slide.link().contains('?') { "#" } else { "?#" }, 1);
         view! {
             <a href=link>
-                <img src=address_of("image/svg+xml", &slide.svg()) alt=slide.heading().to_owned() on:load=loaded />
+                <img src=url_of("image/svg+xml", &slide.svg()) alt=slide.heading().to_owned() on:load=loaded />
             </a>
         }
     };

@@ -6,9 +6,9 @@ use raft_sim_scenario::text::Text;
 
 use super::files::{self, Saving};
 use super::print_view::PrintedSlides;
-use super::text as says;
+use super::text as texts;
 use crate::dom::flow::Anew;
-use crate::dom::take_away::address_of;
+use crate::dom::take_away::url_of;
 use crate::dom::widgets::NotLoaded;
 use crate::text::language::{t, verbatim};
 
@@ -24,10 +24,10 @@ pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
         }
     });
     let status = move || match saving.get() {
-        Saving::Drawing(done) => says::drawing(done + 1, count),
-        Saving::Saved(file) => says::saved(&file),
-        Saving::Failed(why) => says::failed(&why),
-        _ if is_cut => says::cut(),
+        Saving::Drawing(done) => texts::drawing(done + 1, count),
+        Saving::Saved(file) => texts::saved(&file),
+        Saving::Failed(why) => texts::failed(&why),
+        _ if is_cut => texts::cut(),
         _ => Text::default(),
     };
     let not_loaded = move || {
@@ -39,12 +39,12 @@ pub fn SlideDeck(deck: Deck, title: String, name: String) -> impl IntoView {
             <SlidePreview deck count />
             <div class="offer-buttons">
                 <button class="primary" aria-disabled=move || is_busy().to_string() on:click=move |_| save.run("pptx")>
-                    {t(says::PPTX)}
+                    {t(texts::PPTX)}
                 </button>
                 <button aria-disabled=move || is_busy().to_string() on:click=move |_| save.run("zip")>
-                    {t(says::PICTURES)}
+                    {t(texts::PICTURES)}
                 </button>
-                <button on:click=move |_| prints.update(|prints| *prints += 1)>{t(says::PRINT)}</button>
+                <button on:click=move |_| prints.update(|prints| *prints += 1)>{t(texts::PRINT)}</button>
                 <small role="status">{move || t(status())}</small>
                 <Anew view=not_loaded />
             </div>
@@ -65,14 +65,14 @@ fn SlidePreview(deck: StoredValue<Deck>, count: usize) -> impl IntoView {
     view! {
         <div class="slide-preview">
             <img
-                src=of_slide(|slide| address_of("image/svg+xml", &slide.svg()))
+                src=of_slide(|slide| url_of("image/svg+xml", &slide.svg()))
                 alt=of_slide(|slide| slide.heading().into())
             />
-            <button class="quiet" aria-label=t(says::EARLIER) on:click=turn(count.saturating_sub(1))>
+            <button class="quiet" aria-label=t(texts::EARLIER) on:click=turn(count.saturating_sub(1))>
                 {verbatim("‹")}
             </button>
-            <small role="status">{move || t(says::place(place.get() + 1, count))}</small>
-            <button class="quiet" aria-label=t(says::LATER) on:click=turn(1)>
+            <small role="status">{move || t(texts::place(place.get() + 1, count))}</small>
+            <button class="quiet" aria-label=t(texts::LATER) on:click=turn(1)>
                 {verbatim("›")}
             </button>
         </div>

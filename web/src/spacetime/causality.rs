@@ -1,4 +1,4 @@
-//! The causes and the possible effects of an event (Lamport's happened-before), in the story and in the space-time
+//! The causes and the possible effects of an event (Lamport's happened-before), in the event list and in the space-time
 //! diagram. This code runs only when a reader asks for it.
 
 use raft_sim_scenario::text::Text;
@@ -9,7 +9,7 @@ use raft_core::Time;
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_explain::why::Cone;
 
-use super::text as words;
+use super::text as texts;
 use super::view;
 use crate::dom::browser;
 use crate::drawing::emphasis::Fact;
@@ -56,7 +56,7 @@ pub fn forget(page: Page) {
     led(page).set(None);
 }
 
-/// Returns the event that a click keeps highlighted.
+/// Returns the event that a click keeps emphasized.
 fn pinned(page: Page) -> Option<u64> {
     match page.focus.get().pinned {
         Some(Fact::Event(event)) => Some(event),
@@ -78,12 +78,12 @@ pub fn CausesButton() -> impl IntoView {
         led(page).update(|led| *led = if *led == event { None } else { event });
         page.refresh(true);
         if is_shown(page) {
-            page.live.set(said(page));
+            page.announcement.set(said(page));
         }
     };
     view! {
         <button class="small" aria-pressed=move || is_shown(page).to_string() on:click=press>
-            {t(words::LED)}
+            {t(texts::LED)}
         </button>
     }
 }
@@ -106,10 +106,10 @@ pub fn CausesLegend() -> impl IntoView {
 }
 
 fn said(page: Page) -> Text {
-    shown(page).borrow().as_ref().map(|s| words::led(s.cone.past.len(), s.cone.future.len())).unwrap_or_default()
+    shown(page).borrow().as_ref().map(|s| texts::led(s.cone.past.len(), s.cone.future.len())).unwrap_or_default()
 }
 
-/// Marks the lines of the story, and draws the arrows of the selected event.
+/// Marks the lines of the event list, and draws the arrows of the selected event.
 pub fn paint(model: &mut Model, page: Page, anew: bool) {
     let event =
         led(page).get_untracked().filter(|event| page.focus.get_untracked().pinned == Some(Fact::Event(*event)));
@@ -165,7 +165,7 @@ fn draw_arrows(page: Page, model: &mut Model) {
     model.painter.draw_above("#st", "cone-future", future);
 }
 
-/// Marks each line of the story as a cause, an effect, or neither.
+/// Marks each line of the event list as a cause, an effect, or neither.
 pub fn shade(page: Page) {
     let shown = shown(page).borrow();
     browser::mark_app("data-cone", Some(if shown.is_some() { "on" } else { "" }));

@@ -1,4 +1,4 @@
-//! The highlighted fact in the space-time diagram.
+//! The emphasized fact in the space-time diagram.
 
 use raft_sim_engine::world::network::Place;
 
@@ -7,26 +7,26 @@ use crate::drawing::geometry::{Point, circle, draw};
 use crate::drawing::spacetime::{Frame, Share};
 use crate::state::app_state::Model;
 
-/// Draws the highlighted lines, arrows and marks.
+/// Draws the emphasized lines, arrows and marks.
 pub fn paint(model: &mut Model, frame: &Frame) {
-    let Model { playback, painter, highlight, .. } = model;
+    let Model { playback, painter, emphasis, .. } = model;
     let now = playback.now();
     let (mut lines, mut arrows, mut marks) = (String::new(), String::new(), String::new());
-    if matches!(highlight.fact, Some(Fact::Server(_) | Fact::Client(_))) {
-        let all = highlight
+    if matches!(emphasis.fact, Some(Fact::Server(_) | Fact::Client(_))) {
+        let all = emphasis
             .servers
             .iter()
             .map(|id| Place::Server(*id))
-            .chain(highlight.clients.iter().map(|id| Place::Client(*id)));
+            .chain(emphasis.clients.iter().map(|id| Place::Client(*id)));
         for y in all.filter_map(|place| frame.place(place)) {
             draw(&mut lines, &[("M", frame.across.start), (" ", y), ("H", frame.across.end)], "");
         }
     }
-    let ended = highlight
+    let ended = emphasis
         .ended_messages
         .iter()
         .map(|message| (message.trip, message.at, if message.lost { Share::Lost } else { Share::All }));
-    let flights = playback.world().flights().into_iter().filter(|flight| highlight.messages.contains(&flight.id));
+    let flights = playback.world().flights().into_iter().filter(|flight| emphasis.messages.contains(&flight.id));
     let moving = flights.map(|flight| {
         let share = Share::Part(flight.progress(now) as f64 / 1_000.0);
         (flight.trip(), flight.held.unwrap_or(now).min(now), share)
@@ -36,7 +36,7 @@ pub fn paint(model: &mut Model, frame: &Frame) {
             draw(&mut arrows, &[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)], "");
         }
     }
-    for (at, place) in &highlight.marks {
+    for (at, place) in &emphasis.marks {
         let (x, inside) = (frame.x(*at), frame.window.start <= *at && *at <= frame.window.end);
         if let Some(y) = frame.place(*place).filter(|_| inside) {
             circle(&mut marks, Point { x, y }, 6.0);

@@ -6,11 +6,11 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Place;
 
 use crate::drawing::geometry::{circle, draw};
-use crate::drawing::history::StoryRecord;
+use crate::drawing::history::ListedRecord;
 use crate::drawing::spacetime::Frame;
 
-/// The maximum number of lines of the story that are examined for a window.
-const MOST: usize = 2_000;
+/// The maximum number of lines of the event list that are examined for a window.
+const MAX_LINES: usize = 2_000;
 
 /// The distance below which two marks of one kind become one.
 const NEAR: f64 = 5.0;
@@ -111,12 +111,12 @@ impl Kind {
 
 /// Returns the marks of a window, as path data in the order of [`Kind::ALL`]. A violation concerns the whole cluster,
 /// so its mark is at the top.
-pub fn marks(frame: &Frame, story: &[StoryRecord], now: Time) -> [String; Kind::ALL.len()] {
+pub fn marks(frame: &Frame, listed: &[ListedRecord], now: Time) -> [String; Kind::ALL.len()] {
     let mut paths: [String; Kind::ALL.len()] = Default::default();
     let mut drawn: Vec<(Kind, f64, f64)> = Vec::new();
-    let end = story.partition_point(|item| item.record.at <= now.min(frame.window.end));
-    let shown = story[..end].iter().rev().take_while(|item| item.record.at >= frame.window.start);
-    for StoryRecord { record: Record { at, what, .. }, .. } in shown.take(MOST) {
+    let end = listed.partition_point(|item| item.record.at <= now.min(frame.window.end));
+    let shown = listed[..end].iter().rev().take_while(|item| item.record.at >= frame.window.start);
+    for ListedRecord { record: Record { at, what, .. }, .. } in shown.take(MAX_LINES) {
         let Some((kind, id)) = Kind::of(what) else { continue };
         let x = frame.x(*at);
         let y = match id {
@@ -148,21 +148,21 @@ mod tests {
         while !playback.seek(Time::millis(now)) {}
         let servers: Vec<_> = playback.world().servers().iter().map(|server| server.id).collect();
         let frame = Frame::new(Time::millis(from)..Time::seconds(1), &servers, &[], 1_018.0, 120.0);
-        let paths = marks(&frame, &playback.history.story, playback.now());
+        let paths = marks(&frame, &playback.history.listed, playback.now());
         let counts = Kind::ALL.iter().zip(paths).map(|(kind, d)| (kind.class(), d.matches('M').count()));
         counts.filter(|(_, count)| *count > 0).collect()
     }
 
-    const STORY: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n\
+    const SCENARIO: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n\
         at 150ms pause S3\nat 190ms resume S3\nat 200ms crash S2\nat 250ms restart S2\nat 300ms timeout S3\n";
 
     #[test]
     fn each_kind_of_event_has_its_own_shape() {
         let all = [("event-commits", 3), ("event-stands", 2), ("event-steps-down", 1), ("event-leads", 2)];
         let all: Vec<_> = all.into_iter().chain([("event-back", 2), ("event-pauses", 1)]).collect();
-        assert_eq!(count(STORY, 0, 400), all);
-        assert_eq!(count(STORY, 0, 90), [("event-commits", 1), ("event-stands", 1), ("event-leads", 1)]);
-        assert_eq!(count(STORY, 195, 260), [("event-back", 1)]);
+        assert_eq!(count(SCENARIO, 0, 400), all);
+        assert_eq!(count(SCENARIO, 0, 90), [("event-commits", 1), ("event-stands", 1), ("event-leads", 1)]);
+        assert_eq!(count(SCENARIO, 195, 260), [("event-back", 1)]);
     }
 
     #[test]

@@ -25,7 +25,7 @@ use crate::drawing::geometry::{Point, draw, scrub, tenths};
 use crate::drawing::painter::{Painter, point_in};
 use crate::drawing::spacetime;
 use crate::drawing::spacetime::{Caption, Drawing, ENDS, Frame, WORDS};
-use crate::state::app_state::{Chosen, Page, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::t;
@@ -195,7 +195,7 @@ fn LineNames(servers: Vec<ServerId>, clients: Vec<ClientId>, left_out: usize) ->
         };
         let choose = move |_| {
             if let Place::Server(id) = line {
-                page.choose(Chosen::Server(id), false);
+                page.select(Selection::Server(id), false);
             }
         };
         view! {
@@ -223,8 +223,8 @@ fn choose_lines(page: Page, servers: &[ServerId], clients: &[ClientId], room: us
         first.set(0);
         return 0;
     }
-    let chosen = page.chosen.get();
-    let wanted = clients.iter().position(|id| chosen == Some(Chosen::Client(*id)));
+    let chosen = page.selection.get();
+    let wanted = clients.iter().position(|id| chosen == Some(Selection::Client(*id)));
     let room = room.saturating_sub(servers.len()).max(spacetime::CLIENTS);
     first.set(spacetime::first(first.get(), wanted, clients.len(), room));
     clients.len().saturating_sub(room)
@@ -310,7 +310,7 @@ fn outline(shown: &Frame, whole: &Frame) -> String {
 
 /// Draws the marks on the lines.
 fn mark_events(painter: &mut Painter, playback: &Playback, frame: &Frame) {
-    let marks = event_marks::marks(frame, &playback.history.story, playback.now());
+    let marks = event_marks::marks(frame, &playback.history.listed, playback.now());
     for (kind, d) in Kind::ALL.into_iter().zip(marks) {
         painter.draw_above("#st", kind.class(), d);
     }
@@ -346,7 +346,7 @@ fn ticks(painter: &mut Painter, frame: &Frame, (width, height): (f64, f64), zoom
     }
 }
 
-/// Returns the description for screen readers. The story contains everything in words.
+/// Returns the description for screen readers. The event list contains everything in words.
 fn said(playback: &Playback, frame: &Frame) -> Text {
     let last = playback.history.leaders.iter().rfind(|interval| interval.from <= playback.now());
     let leads = match last.filter(|interval| interval.to.is_none_or(|to| to > playback.now())) {

@@ -28,7 +28,7 @@ use crate::text::language::Say;
 impl Page {
     /// Executes an action now. Returns false if it is impossible.
     pub fn act(&self, action: Action) -> bool {
-        if self.figure.readonly {
+        if self.embed_options.readonly {
             return false;
         }
         self.experiment_here();
@@ -80,7 +80,7 @@ impl Page {
     pub fn crash_leader(&self) {
         if self.act(Action::Crash(Who::Leader)) {
             // An open menu has the actions of a running server.
-            self.menu.set(false);
+            self.is_menu_open.set(false);
             self.tried.update(|tried| tried.crash = true);
         }
     }
@@ -152,7 +152,7 @@ impl Page {
 
     /// Writes the next value, to one server or to the current leader.
     pub fn write_next(&self, to: Option<ServerId>) {
-        let operation = match self.layout.get_untracked() == Layout::Board && has_bare_terms(&self.labelled()) {
+        let operation = match self.layout.get_untracked() == Layout::Whiteboard && has_bare_terms(&self.labelled()) {
             true => Operation::filler(),
             false => Operation::Set { key: "x".into(), value: self.next_value().to_string().as_str().into() },
         };
@@ -214,14 +214,14 @@ impl Page {
 
     /// Replaces the run, for example by that of an edited text, and goes to the same time.
     pub fn rewrite(&self, scenario: Scenario) {
-        if self.figure.readonly {
+        if self.embed_options.readonly {
             return;
         }
         let was = self.scenario();
         let who =
             |of: &Scenario| (of.servers.clone(), of.learners.clone(), of.spares.clone(), of.newcomers(), of.clients);
         if who(&was) != who(&scenario) {
-            self.forget_choices();
+            self.reset_selections();
         }
         let now = self.now();
         let there = self.change(|playback| {
@@ -240,7 +240,7 @@ impl Page {
     /// Shows a run that was restarted. `there` is false while it has not reached the present moment.
     fn begin_again(&self, now: Time, there: bool) {
         self.update(|model| {
-            model.jump = Some(now).filter(|_| !there);
+            model.seek_target = Some(now).filter(|_| !there);
             model.painter.forget();
         });
         self.refresh(true);

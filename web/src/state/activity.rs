@@ -91,13 +91,13 @@ pub enum Layout {
     /// An exercise: its task, the picture, and the controls of time.
     Exercise,
     /// The viewer: the picture, one caption, and the way from stop to stop.
-    Story,
+    Viewer,
     /// An answer: the same frame, with the answer to a question of the user.
     Answer,
     /// A presentation: the same, large.
     Present,
     /// The whiteboard: the picture with waiting messages, a caption, and the stops.
-    Board,
+    Whiteboard,
     /// All tools at once.
     Tools,
     /// The library, which shows no run.
@@ -112,11 +112,11 @@ impl Layout {
         match self {
             Layout::Start => "start",
             Layout::Lesson => "lesson",
-            Layout::Story | Layout::Answer => "story",
+            Layout::Viewer | Layout::Answer => "story",
             Layout::Level => "level",
             Layout::Exercise => "exercise",
             Layout::Present => "present",
-            Layout::Board => "board",
+            Layout::Whiteboard => "board",
             Layout::Tools => "tools",
             Layout::Library => "library",
             Layout::Missing => "missing",
@@ -159,11 +159,11 @@ impl Activity {
             Activity::Level(_) => Layout::Level,
             Activity::Library(_) => Layout::Library,
             Activity::Missing(_) => Layout::Missing,
-            Activity::Sandbox(sandbox) if sandbox.is_by_hand => Layout::Board,
+            Activity::Sandbox(sandbox) if sandbox.is_by_hand => Layout::Whiteboard,
             _ if is_presenting => Layout::Present,
             Activity::Home => Layout::Start,
             Activity::Lesson(_) => Layout::Lesson,
-            Activity::Sandbox(sandbox) if sandbox.is_story => Layout::Story,
+            Activity::Sandbox(sandbox) if sandbox.is_story => Layout::Viewer,
             Activity::Sandbox(sandbox) if !sandbox.hides_tools => Layout::Tools,
             Activity::Sandbox(sandbox) if sandbox.answer.is_some() => Layout::Answer,
             Activity::Sandbox(_) => Layout::Exercise,
@@ -270,7 +270,7 @@ impl Activity {
             Layout::Start => Frame::Home,
             Layout::Exercise => Frame::Exercise,
             Layout::Answer => Frame::Answer,
-            Layout::Board => Frame::Board,
+            Layout::Whiteboard => Frame::Board,
             _ => Frame::Tools,
         };
         route.frame = (!sandbox.is_story && implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);

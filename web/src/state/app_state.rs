@@ -23,9 +23,9 @@ use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer, stop_name};
-use super::embed_options::{Figure, Part, is_about_logs, rows_fit};
+use super::embed_options::{EmbedOptions, Part, is_about_logs, rows_fit};
 use super::fixed_times::is_arranged;
-use super::highlight::Lens;
+use super::highlight::Highlight;
 use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
 use super::navigation::Origin;
 use super::open_game::OpenGame;
@@ -40,7 +40,7 @@ use super::tasks::{Hooks, Task};
 use crate::dom::signal::{SetIfNew as _, assert_unsealed};
 use crate::dom::{browser, js, scheduler};
 use crate::drawing::ClusterState;
-use crate::drawing::emphasis::{Focus, Highlight};
+use crate::drawing::emphasis::{Emphasis, Focus};
 use crate::drawing::painter::Painter;
 use crate::drawing::screen::Screen;
 use crate::text::language;
@@ -50,7 +50,7 @@ pub const PICTURE_SUMMARY: &str = "picture-summary";
 
 /// The selected object, shown in the inspector.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Chosen {
+pub enum Selection {
     /// A server.
     Server(ServerId),
     /// A message, by its number.
@@ -61,24 +61,24 @@ pub enum Chosen {
     Link(ServerId, ServerId),
 }
 
-impl Chosen {
+impl Selection {
     /// Returns the server, if it is one.
     pub fn server(self) -> Option<ServerId> {
-        if let Chosen::Server(id) = self { Some(id) } else { None }
+        if let Selection::Server(id) = self { Some(id) } else { None }
     }
 
     /// Moves the keyboard focus to a server or message.
     pub fn focus(self) {
         match self {
-            Chosen::Server(id) => browser::focus(&format!("server-{}", id.0)),
-            Chosen::Message(id) => browser::focus(&format!("flight-{id}")),
-            Chosen::Client(_) | Chosen::Link(..) => {}
+            Selection::Server(id) => browser::focus(&format!("server-{}", id.0)),
+            Selection::Message(id) => browser::focus(&format!("flight-{id}")),
+            Selection::Client(_) | Selection::Link(..) => {}
         }
     }
 
     /// Returns the message, if it is one.
     pub fn message(self) -> Option<u64> {
-        if let Chosen::Message(id) = self { Some(id) } else { None }
+        if let Selection::Message(id) = self { Some(id) } else { None }
     }
 }
 
@@ -102,7 +102,7 @@ pub enum Dialog {
     /// The text about the simulation and its limits.
     Model,
     /// The saved runs.
-    SavedRuns,
+    SavedWork,
     /// Exam questions with their key.
     Exam,
     /// The exam questions of a student.
@@ -126,9 +126,9 @@ pub struct Notice {
     pub calm: bool,
 }
 
-/// A line of the story.
+/// A line of the event list.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct StoryLine {
+pub struct EventLine {
     /// The number of its record.
     pub place: usize,
     /// The event that it belongs to.
@@ -147,11 +147,11 @@ pub struct StoryLine {
     pub note: bool,
 }
 
-/// The visible part of the story.
+/// The visible part of the event list.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Story {
+pub struct EventList {
     /// The lines.
-    pub lines: Vec<Arc<StoryLine>>,
+    pub lines: Vec<Arc<EventLine>>,
     /// The number of lines before the present moment.
     pub past: usize,
     /// True if there are earlier lines.
@@ -162,16 +162,16 @@ pub struct Story {
     pub pages: usize,
 }
 
-impl Story {
+impl EventList {
     /// Returns the latest important line up to the present moment.
-    pub fn last_news(&self) -> Option<&StoryLine> {
+    pub fn last_news(&self) -> Option<&EventLine> {
         self.lines.iter().take(self.past).map(Arc::as_ref).rfind(|line| line.big || line.note)
     }
 }
 
-/// The state that determines the lines of the story: the version of the run, the present line, the number of known
+/// The state that determines the lines of the event list: the version of the run, the present line, the number of known
 /// lines, and for all events the start and the length of the stored records.
-pub(crate) type StoryBasis = (u64, usize, usize, Option<(usize, usize)>);
+pub(crate) type EventListBasis = (u64, usize, usize, Option<(usize, usize)>);
 
 /// A message that pointer and keyboard can select.
 #[derive(Clone, PartialEq, Debug)]
@@ -194,40 +194,40 @@ pub struct Model {
     /// The run as the user found it in this place; `None` if it counts as edited anyway.
     pub(crate) unedited: Option<Labelled>,
     /// The picture of the cluster.
-    pub(crate) stage: Screen,
+    pub(crate) cluster_screen: Screen,
     /// The picture of the logs, beside a ring.
-    pub(crate) logs: Screen,
+    pub(crate) log_screen: Screen,
     /// The replies in flight that had news when they were first drawn, see `cluster_view/paint.rs`.
-    pub(crate) telling_replies: Vec<u64>,
+    pub(crate) replies_with_news: Vec<u64>,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,
     /// The link under the pointer.
     pub(crate) pointed_link: Option<(ServerId, ServerId)>,
     pub(crate) painter: Painter,
     /// The places where the fact under the pointer appears.
-    pub(crate) highlight: Highlight,
-    /// True if a lens has marked the pictures.
-    pub(crate) lens: bool,
-    pub(crate) turn: super::turns::Turns,
-    pub(crate) story_shown: Option<StoryBasis>,
-    pub(crate) story_due: u64,
-    pub(crate) story_brief: bool,
-    pub(crate) story_pages: usize,
+    pub(crate) emphasis: Emphasis,
+    /// True if a highlight has marked the pictures.
+    pub(crate) has_highlight_marks: bool,
+    pub(crate) render_turns: super::turns::RenderTurns,
+    pub(crate) event_list_shown: Option<EventListBasis>,
+    pub(crate) event_list_due: u64,
+    pub(crate) event_list_brief: bool,
+    pub(crate) event_list_pages: usize,
     /// The real time for which the run still has to advance. It collects frames that were skipped because of reduced
     /// motion or too many events.
-    pub(crate) saved: u64,
+    pub(crate) pending_micros: u64,
     pub(crate) rush: super::time::Rush,
     pub(crate) reduced_motion: bool,
     pub(crate) moment_due: u64,
     pub(crate) diagram_due: u64,
     pub(crate) logs_due: u64,
     /// A jump that takes more than one frame.
-    pub(crate) jump: Option<Time>,
+    pub(crate) seek_target: Option<Time>,
     /// The time of the next jump.
-    pub(crate) then: Option<Time>,
+    pub(crate) next_seek: Option<Time>,
     /// True for the first scenario before any action of the reader.
-    pub(crate) untouched: bool,
-    /// True while an embedded figure is not visible. It is then paused.
+    pub(crate) is_untouched: bool,
+    /// True while an embed is not visible. It is then paused.
     pub(crate) is_away: bool,
     pub(crate) announced: usize,
     pub(crate) announce_due: u64,
@@ -306,21 +306,21 @@ pub struct PageState {
     /// The description of the scenario.
     pub about: RwSignal<Vec<String>>,
     /// The selected object.
-    pub chosen: RwSignal<Option<Chosen>>,
+    pub selection: RwSignal<Option<Selection>>,
     /// True if its menu is open.
-    pub menu: RwSignal<bool>,
-    /// The current lens.
-    pub lens: RwSignal<Option<Lens>>,
-    /// The fact under the pointer, and the fact that a click keeps highlighted in every picture.
+    pub is_menu_open: RwSignal<bool>,
+    /// The current highlight.
+    pub highlight: RwSignal<Option<Highlight>>,
+    /// The fact under the pointer, and the fact that a click keeps emphasized in every picture.
     pub focus: RwSignal<Focus>,
     /// The messages that can be selected.
     pub targets: RwSignal<Vec<Target>>,
-    /// The story.
-    pub story: RwSignal<Story>,
-    /// True if the story also shows small steps.
-    pub every: RwSignal<bool>,
+    /// The event list.
+    pub event_list: RwSignal<EventList>,
+    /// True if the event list also shows routine events.
+    pub shows_routine_events: RwSignal<bool>,
     /// The version of the scrub bar's marks, and its time span. It changes whenever the bar must be drawn again.
-    pub paint: RwSignal<(u64, Time)>,
+    pub scrub_bar: RwSignal<(u64, Time)>,
     /// The version of the run on the page: see [`Playback::version`].
     pub version: RwSignal<u64>,
     /// The current event and time. It changes at most ten times per second, and with the version of the run.
@@ -340,7 +340,7 @@ pub struct PageState {
     /// The current notice.
     pub notice: RwSignal<Option<Notice>>,
     /// The current announcement for screen readers.
-    pub live: RwSignal<Text>,
+    pub announcement: RwSignal<Text>,
     /// True if the sandbox shows the side panel, and with it the tools of the picture and of time.
     pub is_panel_open: RwSignal<bool>,
     /// The selected panel.
@@ -351,22 +351,22 @@ pub struct PageState {
     pub language: RwSignal<u32>,
     /// The actions that the reader has tried.
     pub tried: RwSignal<Tried>,
-    /// True for an embedded figure.
-    pub embed: bool,
+    /// True for an embed.
+    pub is_embed: bool,
     /// Its visible parts and allowed actions.
-    pub figure: Figure,
-    /// True if the run was drawn or about logs when it opened. The reader's actions do not rearrange a figure.
+    pub embed_options: EmbedOptions,
+    /// True if the run was drawn or about logs when it opened. The reader's actions do not rearrange an embed.
     pub(super) needs_rows: RwSignal<bool>,
-    /// True while the figure waits behind its poster.
+    /// True while the embed waits behind its poster.
     pub poster: RwSignal<bool>,
 }
 
 impl Page {
     /// Creates the page with the first scenario.
     pub fn new(hooks: Hooks) -> Page {
-        let embed = browser::query("embed").as_deref() == Some("1");
-        let figure = if embed { Figure::read(browser::query) } else { Figure::WHOLE };
-        let model = Model { reduced_motion: browser::reduced_motion(), untouched: true, ..Model::default() };
+        let is_embed = browser::query("embed").as_deref() == Some("1");
+        let embed_options = if is_embed { EmbedOptions::read(browser::query) } else { EmbedOptions::WHOLE };
+        let model = Model { reduced_motion: browser::reduced_motion(), is_untouched: true, ..Model::default() };
         let activity = RwSignal::new(Activity::from(Sandbox::default()));
         let is_presenting = RwSignal::new(false);
         let state = PageState {
@@ -396,14 +396,14 @@ impl Page {
             bookmark: RwSignal::new(None),
             title: RwSignal::default(),
             about: RwSignal::default(),
-            chosen: RwSignal::new(None),
-            menu: RwSignal::new(false),
-            lens: RwSignal::new(None),
+            selection: RwSignal::new(None),
+            is_menu_open: RwSignal::new(false),
+            highlight: RwSignal::new(None),
             focus: RwSignal::default(),
             targets: RwSignal::default(),
-            story: RwSignal::default(),
-            every: RwSignal::new(false),
-            paint: RwSignal::new((0, Time::ZERO)),
+            event_list: RwSignal::default(),
+            shows_routine_events: RwSignal::new(false),
+            scrub_bar: RwSignal::new((0, Time::ZERO)),
             version: RwSignal::new(0),
             moment: RwSignal::new((0, Time::ZERO)),
             dialog: RwSignal::new(None),
@@ -413,16 +413,16 @@ impl Page {
             branches: RwSignal::new(0),
             fixed_times: RwSignal::new(false),
             notice: RwSignal::new(None),
-            live: RwSignal::default(),
-            is_panel_open: RwSignal::new(embed || panel_is_kept()),
-            panel: RwSignal::new(side_panel::STORY),
-            diagram: RwSignal::new(figure.shows(Part::Time) && (embed || diagram_is_kept())),
+            announcement: RwSignal::default(),
+            is_panel_open: RwSignal::new(is_embed || panel_is_kept()),
+            panel: RwSignal::new(side_panel::EVENT_LIST),
+            diagram: RwSignal::new(embed_options.shows(Part::Time) && (is_embed || diagram_is_kept())),
             language: RwSignal::new(0),
             tried: RwSignal::default(),
-            embed,
-            figure,
+            is_embed,
+            embed_options,
             needs_rows: RwSignal::new(false),
-            poster: RwSignal::new(figure.poster),
+            poster: RwSignal::new(embed_options.poster),
         };
         Page(Box::leak(Box::new(state)))
     }
@@ -487,10 +487,10 @@ impl Page {
     /// Changes the run and shows the result.
     pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
         let result = self.update(|model| {
-            if model.under_way() {
-                model.stay();
+            if model.is_seeking() {
+                model.cancel_seek();
             }
-            model.untouched = false;
+            model.is_untouched = false;
             model.announce_due = 0;
             change(&mut model.playback)
         });
@@ -500,23 +500,23 @@ impl Page {
 
     /// Shows a run at a time, in the same activity.
     pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
-        self.forget_choices();
-        if self.embed {
+        self.reset_selections();
+        if self.is_embed {
             // The viewer shrinks its picture until the rows fit.
-            let has_room = self.layout.get_untracked() == Layout::Story
+            let has_room = self.layout.get_untracked() == Layout::Viewer
                 || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
             self.needs_rows.set_if_new(has_room && (run.is_drawn() || is_about_logs(&run.scenario)));
         }
         self.update(|model| {
-            model.untouched = false;
-            model.stay();
+            model.is_untouched = false;
+            model.cancel_seek();
             model.origin = None;
             model.playback = Playback::new(run);
             model.unedited = Some(model.playback.labelled());
             model.painter.forget();
-            model.stage.settle();
-            model.logs.settle();
-            model.story_pages = 0;
+            model.cluster_screen.settle();
+            model.log_screen.settle();
+            model.event_list_pages = 0;
             model.announced = usize::MAX;
         });
         self.choose_pace();
@@ -547,7 +547,7 @@ impl Page {
         self.version.set_if_new(playback.version());
         // Another run can have the same numbers of events and marks at the same time.
         self.moment.update(|_| ());
-        self.paint.update(|_| ());
+        self.scrub_bar.update(|_| ());
         let scenario = playback.scenario();
         self.title.set_if_new(scenario.title.clone());
         self.about.set_if_new(scenario.about.clone());
@@ -555,12 +555,12 @@ impl Page {
     }
 
     /// Clears the selection: the selected object may not exist in the new run.
-    pub(crate) fn forget_choices(&self) {
-        self.chosen.set(None);
-        self.menu.set(false);
+    pub(crate) fn reset_selections(&self) {
+        self.selection.set(None);
+        self.is_menu_open.set(false);
         self.focus.set(Focus::default());
         self.logs_from.set(None);
-        self.lens.set(None);
+        self.highlight.set(None);
         self.leave_details();
         self.dispatch(Task::ForgetRun);
     }
@@ -590,7 +590,7 @@ impl Page {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
             return browser::published() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
         }
-        if self.layout.get_untracked() == Layout::Board {
+        if self.layout.get_untracked() == Layout::Whiteboard {
             return browser::published() + &self.story_route().to_string();
         }
         self.link_at(self.now(), Some(self.world(World::digest)))
@@ -652,13 +652,13 @@ impl Page {
 
     /// Returns the title of the scenario, or another text if it has none. An exam hides the title.
     pub fn title_or(&self, other: &str) -> String {
-        self.title.with(|title| if title.is_empty() || self.figure.exam { other } else { title }.to_owned())
+        self.title.with(|title| if title.is_empty() || self.embed_options.exam { other } else { title }.to_owned())
     }
 
     /// Shows an error to the reader.
-    pub fn tell(&self, head: impl Into<Text>, text: impl Into<Text>, quote: impl Into<String>) {
+    pub fn show_error(&self, head: impl Into<Text>, text: impl Into<Text>, quote: impl Into<String>) {
         let notice = Notice { head: head.into(), text: text.into(), quote: quote.into(), ..Notice::default() };
-        self.live.set(Text::sentences([notice.head.clone(), notice.text.clone()]));
+        self.announcement.set(Text::sentences([notice.head.clone(), notice.text.clone()]));
         self.dispatch(Task::ReportError(notice.clone()));
         self.notice.set(Some(notice));
     }

@@ -8,15 +8,15 @@ use super::progress::done;
 
 /// Opens a chapter of the course, from 1.
 pub fn go(page: Page, number: usize) {
-    // Without a stop, a figure would show the scenario of an old lesson.
+    // Without a stop, an embed would show the scenario of an old lesson.
     page.go(Route { stop: Some("1".into()), ..route_to(number) });
 }
 
 /// Returns the route that starts the course, or continues it. After the last chapter, the library offers what is left.
-pub fn next_lesson() -> Route {
+pub fn next_chapter() -> Route {
     Course::first().next(&done()).map_or_else(|| Place::Library(String::new()).into(), |index| route_to(index + 1))
 }
 
 fn route_to(number: usize) -> Route {
-    Place::Lesson(Course::first().lesson(number).map(|lesson| lesson.scenario.clone()).unwrap_or_default()).into()
+    Place::Lesson(Course::first().chapter(number).map(|lesson| lesson.scenario.clone()).unwrap_or_default()).into()
 }

@@ -28,7 +28,7 @@ pub struct Course {
     /// Its description.
     pub about: String,
     /// The lessons: the chapters, and then the extras.
-    pub lessons: Vec<Lesson>,
+    pub chapters: Vec<Chapter>,
     /// The groups of chapters. The first one has the name and the description of the course.
     pub parts: Vec<Part>,
 }
@@ -48,7 +48,7 @@ pub struct Part {
 
 /// A lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Lesson {
+pub struct Chapter {
     /// Its name.
     pub title: String,
     /// True if it follows the chapters as an extra.
@@ -75,7 +75,7 @@ pub struct Lesson {
     pub nearly: Nearly,
 }
 
-impl Lesson {
+impl Chapter {
     /// Returns true if the reader has completed it, or a lesson that it replaces.
     pub fn is_done(&self, done: &Done) -> bool {
         done.has(&self.scenario) || self.was.iter().any(|name| done.has(name))
@@ -119,7 +119,7 @@ impl Course {
             if rest.is_empty() {
                 return wrong("nothing is said after the first word");
             }
-            match (word, course.lessons.last_mut()) {
+            match (word, course.chapters.last_mut()) {
                 ("course", _) if !begun && rest == "1" => begun = true,
                 _ if !begun => return wrong("a course begins with `course 1`"),
                 ("title", None) => part.title = rest.into(),
@@ -134,7 +134,11 @@ impl Course {
                 }
                 ("lesson" | "extra", _) => {
                     part.chapters.end += usize::from(word == "lesson");
-                    course.lessons.push(Lesson { title: rest.into(), is_extra: word == "extra", ..Lesson::default() });
+                    course.chapters.push(Chapter {
+                        title: rest.into(),
+                        is_extra: word == "extra",
+                        ..Chapter::default()
+                    });
                 }
                 ("scenario", _) if !lesson_files::exists(rest) && scenarios::name(rest).is_none() => {
                     return wrong("no scenario has this name");
@@ -161,7 +165,7 @@ impl Course {
         course.parts.push(part);
         course.title.clone_from(&course.parts[0].title);
         course.about.clone_from(&course.parts[0].about);
-        match course.lessons.iter().find(|lesson| lesson.scenario.is_empty()) {
+        match course.chapters.iter().find(|lesson| lesson.scenario.is_empty()) {
             Some(lesson) => Err(format!("lesson `{}` has no scenario", lesson.title)),
             None if course.parts.iter().any(|part| part.chapters.is_empty()) => {
                 Err("each part of a course has lessons".into())
@@ -171,8 +175,8 @@ impl Course {
     }
 
     /// Returns the number of lessons that are no extras.
-    pub fn chapters(&self) -> usize {
-        self.lessons.iter().filter(|lesson| !lesson.is_extra).count()
+    pub fn chapter_count(&self) -> usize {
+        self.chapters.iter().filter(|lesson| !lesson.is_extra).count()
     }
 
     /// Returns the part of a chapter, from 1; `None` for an extra.
@@ -188,15 +192,15 @@ impl Course {
     /// Returns the chapter with which the reader continues, from 0; `None` if all are completed. A reader who has begun a
     /// later part finishes it before the gaps of an earlier one.
     pub fn next(&self, done: &Done) -> Option<usize> {
-        let is_done = |index: usize| self.lessons[index].is_done(done);
+        let is_done = |index: usize| self.chapters[index].is_done(done);
         let begun = self.parts.iter().rfind(|part| part.chapters.clone().any(is_done));
         let start = begun.map_or(0, |part| part.chapters.start);
-        (start..self.chapters()).chain(0..start).find(|index| !is_done(*index))
+        (start..self.chapter_count()).chain(0..start).find(|index| !is_done(*index))
     }
 
     /// Returns the number of completed chapters.
     pub fn chapters_done(&self, done: &Done) -> usize {
-        self.lessons.iter().filter(|lesson| !lesson.is_extra && lesson.is_done(done)).count()
+        self.chapters.iter().filter(|lesson| !lesson.is_extra && lesson.is_done(done)).count()
     }
 
     /// Returns the course of the page.
@@ -210,14 +214,14 @@ impl Course {
     }
 
     /// Returns a lesson, from 1.
-    pub fn lesson(&self, number: usize) -> Option<&Lesson> {
-        self.lessons.get(number.checked_sub(1)?)
+    pub fn chapter(&self, number: usize) -> Option<&Chapter> {
+        self.chapters.get(number.checked_sub(1)?)
     }
 
     /// Returns the number of the lesson that has or replaces this scenario, from 1.
     pub fn number(&self, scenario: &str) -> Option<usize> {
-        let is_its = |lesson: &Lesson| lesson.scenario == scenario || lesson.was.iter().any(|name| name == scenario);
-        self.lessons.iter().position(is_its).map(|place| place + 1)
+        let is_its = |lesson: &Chapter| lesson.scenario == scenario || lesson.was.iter().any(|name| name == scenario);
+        self.chapters.iter().position(is_its).map(|place| place + 1)
     }
 }
 

@@ -1,4 +1,4 @@
-//! The page as an embedded figure: its visible parts, and its allowed actions.
+//! The page as an embed: its visible parts, and its allowed actions.
 //!
 //! The options are in the query of an iframe, or in the attributes of `<raft-playground>` (`www/embed/v1.js`).
 //! [`table`] describes both, also for `docs/embed.md`.
@@ -12,10 +12,10 @@ use super::keymap::Command;
 #[cfg(test)]
 mod table;
 
-/// The height of a figure with a lesson or a level: its picture and its strip.
+/// The height of an embed with a lesson or a level: its picture and its strip.
 pub const STAGED_HEIGHT: u32 = 680;
 
-/// Returns the least height of a figure in the viewer. In a narrow one, the caption has more lines.
+/// Returns the least height of an embed in the viewer. In a narrow one, the caption has more lines.
 pub fn story_height(width: i32) -> i32 {
     if width < 560 { 600 } else { 474 }
 }
@@ -34,7 +34,7 @@ pub enum Part {
     /// The logs.
     Logs,
     /// The side panel.
-    Story,
+    EventList,
     /// The space-time diagram and the full scrub bar.
     Time,
 }
@@ -65,7 +65,7 @@ pub const PARTS: [(&str, Part); 7] = [
     ("legend", Part::Legend),
     ("title", Part::Title),
     ("logs", Part::Logs),
-    ("story", Part::Story),
+    ("story", Part::EventList),
     ("time", Part::Time),
 ];
 
@@ -80,7 +80,7 @@ pub const CONTROLS: [(&str, Control); 7] = [
     ("faults", Control::Faults),
 ];
 
-/// The parts and controls that the author of a figure has chosen.
+/// The parts and controls that the author of an embed has chosen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Choice {
     /// Neither `view` nor `controls`.
@@ -93,7 +93,7 @@ enum Choice {
 
 /// The appearance of the page inside another page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Figure {
+pub struct EmbedOptions {
     /// The visible parts, with one bit for each [`Part`].
     parts: u8,
     /// The visible controls, with one bit for each [`Control`].
@@ -101,7 +101,7 @@ pub struct Figure {
     choice: Choice,
     /// True if the run decides between the ring and the rows.
     follows_run: bool,
-    /// True if the figure links to the full page.
+    /// True if the embed links to the full page.
     pub links: bool,
     /// True if the reader can move in time and change nothing.
     pub readonly: bool,
@@ -109,19 +109,19 @@ pub struct Figure {
     pub exam: bool,
     /// True if a caption says what happens.
     pub has_caption: bool,
-    /// True if the figure waits behind a poster.
+    /// True if the embed waits behind a poster.
     pub poster: bool,
-    /// True if the figure has the menus, keys and first run of RaftScope.
+    /// True if the embed has the menus, keys and first run of RaftScope.
     pub raftscope: bool,
     /// True if the viewer can replace the controls: the options ask for nothing that it lacks.
-    pub tells_stories: bool,
+    pub uses_viewer: bool,
     /// True if the viewer shows the title.
     pub has_story_title: bool,
 }
 
-impl Figure {
+impl EmbedOptions {
     /// The page itself, with all parts.
-    pub const WHOLE: Figure = Figure {
+    pub const WHOLE: EmbedOptions = EmbedOptions {
         parts: u8::MAX,
         controls: u8::MAX,
         choice: Choice::Nothing,
@@ -132,12 +132,12 @@ impl Figure {
         has_caption: true,
         poster: false,
         raftscope: false,
-        tells_stories: true,
+        uses_viewer: true,
         has_story_title: true,
     };
 
     /// Reads the options from a query. Ignores unknown values, which can belong to a later version.
-    pub fn read(value: impl Fn(&str) -> Option<String>) -> Figure {
+    pub fn read(value: impl Fn(&str) -> Option<String>) -> EmbedOptions {
         let on = |name| value(name).is_some_and(|value| value != "0");
         let off = |name| value(name).is_some_and(|value| value == "0");
         let (readonly, exam) = (on("readonly"), on("exam"));
@@ -146,7 +146,7 @@ impl Figure {
             true => ("ring,logs,story", "step,play,clock,scrub,speed"),
             false => ("ring,legend", "step,play,clock,scrub"),
         };
-        let mut figure = Figure {
+        let mut embed = EmbedOptions {
             parts: bits(value("view"), view, &PARTS.map(|(name, part)| (name, part as u8))),
             controls: bits(value("controls"), controls, &CONTROLS.map(|(name, control)| (name, control as u8))),
             choice: match (value("view").as_deref(), value("controls")) {
@@ -161,32 +161,32 @@ impl Figure {
             has_caption: !exam && if raftscope { on("caption") } else { !off("caption") },
             poster: if raftscope { on("poster") } else { !off("poster") },
             raftscope,
-            tells_stories: !raftscope && value("controls").is_none(),
+            uses_viewer: !raftscope && value("controls").is_none(),
             has_story_title: value("view").is_none(),
         };
-        if figure.parts == u8::MAX {
+        if embed.parts == u8::MAX {
             // `all` is the ring with the logs beside it.
-            figure.parts &= !(1 << Part::Rows as u8);
-        } else if figure.shows(Part::Rows) {
+            embed.parts &= !(1 << Part::Rows as u8);
+        } else if embed.shows(Part::Rows) {
             // The rows stand in the place of the ring, and have the logs.
-            figure.parts = (figure.parts | 1 << Part::Ring as u8) & !(1 << Part::Logs as u8);
+            embed.parts = (embed.parts | 1 << Part::Ring as u8) & !(1 << Part::Logs as u8);
         }
         if exam {
-            figure.parts &= !(1 << Part::Title as u8 | 1 << Part::Story as u8);
+            embed.parts &= !(1 << Part::Title as u8 | 1 << Part::EventList as u8);
         }
         if readonly {
-            figure.controls &= !(1 << Control::Faults as u8);
+            embed.controls &= !(1 << Control::Faults as u8);
         }
         // The poster is part of the picture.
-        figure.poster &= figure.shows(Part::Ring);
-        figure.has_caption &= figure.shows(Part::Ring);
-        figure.tells_stories &=
-            figure.has_caption && ![Part::Logs, Part::Story, Part::Time].into_iter().any(|part| figure.shows(part));
-        figure.has_story_title |= figure.shows(Part::Title);
-        figure
+        embed.poster &= embed.shows(Part::Ring);
+        embed.has_caption &= embed.shows(Part::Ring);
+        embed.uses_viewer &=
+            embed.has_caption && ![Part::Logs, Part::EventList, Part::Time].into_iter().any(|part| embed.shows(part));
+        embed.has_story_title |= embed.shows(Part::Title);
+        embed
     }
 
-    /// Returns the frame of a run in the figure, given that of its link. `None` leaves it to the run.
+    /// Returns the frame of a run in the embed, given that of its link. `None` leaves it to the run.
     pub fn frame(self, linked: Option<Frame>, is_drawn: bool) -> Option<Frame> {
         match (self.choice, linked) {
             (Choice::Nothing | Choice::Rows, Some(Frame::Board)) => linked,
@@ -196,14 +196,14 @@ impl Figure {
         }
     }
 
-    /// Returns true if the figure shows this part.
+    /// Returns true if the embed shows this part.
     pub fn shows(self, part: Part) -> bool {
         self.parts & 1 << part as u8 != 0
     }
 
-    /// Returns the figure with the parts that its run needs, unless its options have chosen them.
-    pub fn for_run(self, needs_rows: bool) -> Figure {
-        Figure { parts: self.parts | u8::from(self.follows_run && needs_rows) << Part::Rows as u8, ..self }
+    /// Returns the embed with the parts that its run needs, unless its options have chosen them.
+    pub fn for_run(self, needs_rows: bool) -> EmbedOptions {
+        EmbedOptions { parts: self.parts | u8::from(self.follows_run && needs_rows) << Part::Rows as u8, ..self }
     }
 
     /// Returns true if the bar has this control.
@@ -221,22 +221,22 @@ impl Figure {
         self.links || self.controls != 0
     }
 
-    /// Returns true if this command is available in the figure.
+    /// Returns true if this command is available in the embed.
     pub fn allows(self, command: Command) -> bool {
         use Command::{
-            Commit, Crash, Deliver, Drop, Duplicate, ForgetLater, Heal, Hold, Isolate, Knowledge, Lens, OneElection,
-            Partition, Pause, Present, Quorum, Replication, Request, RestartAll, RestartLeader, Rules, SavedRuns,
-            Scenarios, Share, Text, Timeout, TwoElections, Why, Write,
+            Commit, Crash, Deliver, Drop, Duplicate, ForgetLater, Heal, Highlight, Hold, Isolate, Knowledge,
+            OneElection, Partition, Pause, Present, Quorum, Replication, Request, RestartAll, RestartLeader, Rules,
+            SavedWork, Scenarios, Share, Text, Timeout, TwoElections, Why, Write,
         };
         match command {
             Share => self.links,
             // The browser stores saved runs for the page itself, and an embedding page has its own presentation mode.
-            SavedRuns | Present => self == Figure::WHOLE,
+            SavedWork | Present => self == EmbedOptions::WHOLE,
             Scenarios | Replication => self.links && !self.readonly,
             Rules | Text => !self.exam && !self.readonly,
             // The side panel shows the answer, and an exam does not have it.
-            Why => self.shows(Part::Story),
-            Lens | Quorum | Knowledge | Commit => !self.exam,
+            Why => self.shows(Part::EventList),
+            Highlight | Quorum | Knowledge | Commit => !self.exam,
             Crash | Pause | Timeout | Write | Drop | Hold | Duplicate | Deliver | Isolate | Partition | Heal
             | Request | RestartLeader | RestartAll | OneElection | TwoElections | ForgetLater => !self.readonly,
             _ => true,
@@ -252,7 +252,7 @@ impl Figure {
     /// Returns the best height at this width.
     pub fn height(self, width: i32) -> i32 {
         let shows = |part, height| if self.shows(part) { height } else { 0 };
-        let side = shows(Part::Logs, 290) + shows(Part::Story, 260);
+        let side = shows(Part::Logs, 290) + shows(Part::EventList, 260);
         let beside = width >= WIDE && side > 0 && self.shows(Part::Ring);
         let ring = shows(Part::Ring, (if beside { width / 2 } else { width }) * 62 / 100) + shows(Part::Legend, 30);
         // Without `view`, the rows fit the iframes of 640×475 that other pages have for a ring.

@@ -1,11 +1,11 @@
-//! The selection of a lens. The content of each lens is in `lenses`.
+//! The selection of a highlight. The content of each highlight is in `highlights`.
 
 use raft_core::ServerId;
 use raft_core::compact;
 
 /// An additional view of the pictures.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Lens {
+pub enum Highlight {
     /// The decisions that the selected servers can make.
     Quorum(Vec<ServerId>),
     /// The knowledge of one server.
@@ -14,24 +14,24 @@ pub enum Lens {
     Commit,
 }
 
-impl Lens {
-    /// Adds a selected server. Returns false if the lens has no selection of servers.
+impl Highlight {
+    /// Adds a selected server. Returns false if the highlight has no selection of servers.
     pub fn pick(&mut self, id: ServerId) -> bool {
         match self {
-            Lens::Quorum(chosen) => {
+            Highlight::Quorum(chosen) => {
                 super::toggle(chosen, id);
                 compact::sort(chosen);
             }
-            Lens::Knowledge(of) => *of = id,
-            Lens::Commit => return false,
+            Highlight::Knowledge(of) => *of = id,
+            Highlight::Commit => return false,
         }
         true
     }
 }
 
-/// The words that a lens adds to the picture.
+/// The words that a highlight adds to the picture.
 #[derive(Default)]
-pub struct LensNotes {
+pub struct HighlightNotes {
     /// Words beside servers.
     pub servers: Vec<(ServerId, String)>,
     /// Words above columns of the logs, by their index.

@@ -9,8 +9,8 @@ pub enum Command {
     StepForward,
     /// Go one event back.
     StepBack,
-    /// Go to the next line of the story.
-    NextInStory,
+    /// Go to the next line of the event list.
+    NextListedEvent,
     /// Open the card that searches for an event or a condition.
     GoTo,
     /// Go to the next event of the selected kind.
@@ -33,8 +33,8 @@ pub enum Command {
     Rules,
     /// Open the run as text.
     Text,
-    /// Open or close the lenses.
-    Lens,
+    /// Open or close the highlights.
+    Highlight,
     /// Show the decisions that the selected servers can make.
     Quorum,
     /// Show the knowledge of a server.
@@ -86,7 +86,7 @@ pub enum Command {
     /// Open the list of scenarios.
     Scenarios,
     /// Open the saved runs.
-    SavedRuns,
+    SavedWork,
     /// Go to the next section and pause.
     NextSection,
     /// Go to the previous section and pause.
@@ -142,7 +142,7 @@ pub const KEYS: [Key; 48] = [
     key(&[" "], &["Space"], Command::Play, "play or pause"),
     key(&["ArrowRight"], &["→"], Command::StepForward, "one event forward"),
     key(&["ArrowLeft"], &["←"], Command::StepBack, "one event back"),
-    key(&["n"], &["N"], Command::NextInStory, "to the next line of the story"),
+    key(&["n"], &["N"], Command::NextListedEvent, "to the next line of the story"),
     key(&["f"], &["F"], Command::GoTo, "go to an event, or run until a condition holds"),
     key(&["]"], &["]"], Command::FindNext, "to the next event of the chosen kind"),
     key(&["["], &["["], Command::FindPrevious, "to the previous event of the chosen kind"),
@@ -154,7 +154,7 @@ pub const KEYS: [Key; 48] = [
     key(&["/"], &["/"], Command::Why, "why? (for the selection, otherwise for the cluster)"),
     key(&["!"], &["!"], Command::Rules, "the rules of Raft: switch one off"),
     key(&[":"], &[":"], Command::Text, "the run as text, to read and edit"),
-    key(&["l"], &["L"], Command::Lens, "open or close a lens, a view that answers one question"),
+    key(&["l"], &["L"], Command::Highlight, "open or close a lens, a view that answers one question"),
     key(&["q"], &["Q"], Command::Quorum, "lens: are these servers a majority?"),
     key(&["b"], &["B"], Command::Knowledge, "lens: what can a server know?"),
     key(&["g"], &["G"], Command::Commit, "lens: how safe is each entry?"),
@@ -180,7 +180,7 @@ pub const KEYS: [Key; 48] = [
     key(&["r"], &["R"], Command::Compare, "compare with another run"),
     key(&["s"], &["S"], Command::Share, "share this moment"),
     key(&["o"], &["O"], Command::Scenarios, "open the library of scenarios"),
-    key(&["'"], &["'"], Command::SavedRuns, "saved runs"),
+    key(&["'"], &["'"], Command::SavedWork, "saved runs"),
     key(
         &["PageDown"],
         &["Page ↓"],
@@ -199,7 +199,7 @@ pub const KEYS: [Key; 48] = [
     key(&["Escape"], &["Esc"], Command::Close, "close, or clear the selection"),
 ];
 
-/// The single-key shortcuts of a figure like RaftScope. Each has the meaning that it has there.
+/// The single-key shortcuts of an embed like RaftScope. Each has the meaning that it has there.
 pub const RAFTSCOPE_KEYS: [Key; 9] = [
     key(&[" ", "."], &["Space", "."], Command::Play, "play or pause"),
     key(&["c"], &["C"], Command::Request, "send a request to the leader"),
@@ -217,7 +217,7 @@ pub const RAFTSCOPE_KEYS: [Key; 9] = [
     key(&["?"], &["?"], Command::Help, "legend and keys"),
 ];
 
-/// Returns the keys of the page, or those of a figure like RaftScope.
+/// Returns the keys of the page, or those of an embed like RaftScope.
 pub fn keys(raftscope: bool) -> impl Iterator<Item = &'static Key> {
     let (own, page): (&'static [Key], &'static [Key]) = (if raftscope { &RAFTSCOPE_KEYS } else { &[] }, &KEYS);
     own.iter().chain(page.iter().filter(move |key| !raftscope || !is_character(key.keys[0])))

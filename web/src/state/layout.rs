@@ -5,7 +5,7 @@ use raft_sim_picture::Arrangement;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::embed_options::{Figure, Part};
+use super::embed_options::{EmbedOptions, Part};
 use crate::dom::browser;
 
 /// The name under which the browser stores that the reader uses the tools; `loader/chunks.js` reads it.
@@ -45,14 +45,14 @@ impl Page {
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
         let has_rows = match self.layout.get() {
-            Layout::Tools | Layout::Story if self.embed => return self.figure_arrangement(),
+            Layout::Tools | Layout::Viewer if self.is_embed => return self.embed_arrangement(),
             Layout::Tools => return self.chosen_arrangement.get(),
             Layout::Start => self.tried.get().write,
-            Layout::Board
+            Layout::Whiteboard
             | Layout::Lesson
             | Layout::Level
             | Layout::Exercise
-            | Layout::Story
+            | Layout::Viewer
             | Layout::Answer
             | Layout::Present
             | Layout::Library
@@ -61,20 +61,20 @@ impl Page {
         if has_rows { Arrangement::Rows } else { Arrangement::Ring }
     }
 
-    /// Returns the figure with the parts for its run, and subscribes to them.
-    pub fn fitted_figure(&self) -> Figure {
-        self.figure.for_run(self.needs_rows.get())
+    /// Returns the embed with the parts for its run, and subscribes to them.
+    pub fn fitted_embed_options(&self) -> EmbedOptions {
+        self.embed_options.for_run(self.needs_rows.get())
     }
 
     /// Returns the arrangement of an embed, and subscribes to it.
-    pub fn figure_arrangement(&self) -> Arrangement {
-        if self.fitted_figure().shows(Part::Rows) { Arrangement::Rows } else { Arrangement::Ring }
+    pub fn embed_arrangement(&self) -> Arrangement {
+        if self.fitted_embed_options().shows(Part::Rows) { Arrangement::Rows } else { Arrangement::Ring }
     }
 
     /// Arranges the servers in the layout with all tools, now and at the next visit.
     pub fn choose_arrangement(&self, arrangement: Arrangement) {
         browser::store(ARRANGEMENT, if arrangement == Arrangement::Ring { "ring" } else { "rows" });
-        self.menu.set(false);
+        self.is_menu_open.set(false);
         self.chosen_arrangement.set(arrangement);
     }
 
@@ -87,7 +87,7 @@ impl Page {
 
     /// Shows or hides the space-time diagram, now and at the next visit.
     pub fn show_diagram(&self, shows: bool) {
-        if !self.embed {
+        if !self.is_embed {
             browser::store(DIAGRAM, if shows { "open" } else { "" });
         }
         self.diagram.set(shows);

@@ -62,10 +62,10 @@ pub const NAMED: &str = "No lesson has this name. The course starts at #lesson=o
 
 /// Returns the heading of a lesson, from 1. It counts the chapters up to the end of its part.
 pub fn title(course: &Course, number: usize) -> Text {
-    let title = course.lessons[number - 1].title.clone();
+    let title = course.chapters[number - 1].title.clone();
     match course.part_of(number) {
         Some(part) => text!("Chapter {n} of {all} · {title}", n = number, all = part.chapters.end, title),
-        None => text!("Extra {n} · {title}", n = number - course.chapters(), title),
+        None => text!("Extra {n} · {title}", n = number - course.chapter_count(), title),
     }
 }
 

@@ -54,7 +54,7 @@ pub struct ByHand {
 impl Page {
     /// Makes a move. The whiteboard keeps the later steps of its story, and elsewhere the move replaces them.
     pub fn make_move(&self, change: Move<'_>) -> Result<(), Text> {
-        match self.state::<ByHand>().make_move.get().filter(|_| self.layout.get_untracked() == Layout::Board) {
+        match self.state::<ByHand>().make_move.get().filter(|_| self.layout.get_untracked() == Layout::Whiteboard) {
             Some(make_move) => make_move(*self, change),
             None => self.change(change),
         }
@@ -72,7 +72,7 @@ impl Page {
         self.poster.set(false);
         self.enter(Sandbox { is_by_hand: true, is_story: false, ..sandbox }.into());
         self.state::<LeftAuto>().0.replace(Some((self.scenario(), was_playing, self.visit.get_untracked())));
-        self.forget_choices();
+        self.reset_selections();
         self.change(|_| ());
     }
 
@@ -97,9 +97,9 @@ impl Page {
     }
 
     fn return_to(&self, left: LeftStory) {
-        let reached = (self.now() > left.cursor.now).then(|| self.route_to_board());
+        let reached = (self.now() > left.cursor.now).then(|| self.route_to_whiteboard());
         self.enter(left.sandbox.into());
-        self.forget_choices();
+        self.reset_selections();
         self.change(|playback| playback.show_cursor(&left.story.scenario, left.cursor));
         self.edit_labels(left.story.labels);
         self.mark_unedited();
@@ -114,12 +114,12 @@ impl Page {
         let is_story = story.is_drawn() && sandbox.library_scenario.is_none() || sandbox.saved_story.is_some();
         let unchanged = left.filter(|(scenario, ..)| moves(scenario).eq(moves(&story.scenario)));
         let cursor = self.read(|playback| Cursor::of(playback.run()));
-        let way_back = Route { saved_story: sandbox.saved_story.clone(), ..self.route_to_board() };
+        let way_back = Route { saved_story: sandbox.saved_story.clone(), ..self.route_to_whiteboard() };
         let back = if is_story && unchanged.is_none() { Some(Box::new(way_back)) } else { sandbox.back.clone() };
         // Without a move, Auto needs no copy, and the sandbox goes on saving the story itself.
         let saved_story = if unchanged.is_some() { sandbox.saved_story.clone() } else { None };
         self.enter(Sandbox { is_by_hand: false, saved_story, back, ..Sandbox::clone(&sandbox) }.into());
-        self.forget_choices();
+        self.reset_selections();
         if unchanged.is_none() {
             self.keep_way_to_later_steps();
             self.change(Playback::let_flow);
@@ -138,12 +138,12 @@ impl Page {
     pub fn story_route(&self) -> Route {
         let scenario = self.scenario();
         let has_stops = scenario.goals.is_empty() && scenario.steps.iter().any(|step| caption_of(step).is_some());
-        let route = self.route_to_board();
+        let route = self.route_to_whiteboard();
         Route { view: if has_stops { View::default() } else { route.view }, ..route }
     }
 
     /// Returns the route to the present moment on the whiteboard.
-    pub fn route_to_board(&self) -> Route {
+    pub fn route_to_whiteboard(&self) -> Route {
         let (scenario, event) = (self.scenario(), self.world(|world| world.events()));
         let view = View { at: Some(self.now()), event: Some(event), ..View::default() };
         let needs_program = scenario.programs.are_needed();
@@ -154,7 +154,7 @@ impl Page {
     pub fn keep_way_to_later_steps(&self) {
         let has_later_steps = self.read(|playback| playback.run().steps_done() < playback.scenario().steps.len());
         if has_later_steps && self.scenario().goals.is_empty() {
-            let route = Box::new(self.route_to_board());
+            let route = Box::new(self.route_to_whiteboard());
             self.change_sandbox(|sandbox| _ = sandbox.back.get_or_insert(route));
         }
     }

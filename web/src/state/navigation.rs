@@ -12,7 +12,7 @@ use super::activity::{Activity, Layout, OpenLibrary, Sandbox, has_moment};
 use super::app_state::Page;
 use super::layout::remember_tools;
 use super::playback::Playback;
-use super::side_panel::STORY;
+use super::side_panel::EVENT_LIST;
 use super::tasks::Task;
 use crate::dom::signal::SetIfNew as _;
 
@@ -41,9 +41,9 @@ impl Page {
             self.is_presenting.set_if_new(false);
         }
         if activity.layout(false) != Layout::Tools {
-            self.panel.set_if_new(STORY);
+            self.panel.set_if_new(EVENT_LIST);
             self.popover.set_if_new(None);
-            self.lens.set_if_new(None);
+            self.highlight.set_if_new(None);
         }
         self.update(|model| release(&mut model.playback));
         self.mark_unedited();
@@ -101,7 +101,7 @@ impl Page {
     /// Shows the same run with all tools, because the user has asked for one of them.
     pub fn show_tools(&self) {
         self.present(false);
-        self.leave_story(false, true);
+        self.leave_viewer(false, true);
         if self.layout.get_untracked() != Layout::Tools {
             self.enter_tools();
         }
@@ -109,7 +109,7 @@ impl Page {
 
     /// Makes the run of a lesson, a level or a story a free one. A presentation goes on.
     pub fn experiment(&self) {
-        if self.has_story() {
+        if self.is_in_viewer() {
             self.experiment_with_story();
         } else if self.has_lesson() || self.has_level() {
             self.enter_tools();
@@ -139,11 +139,11 @@ impl Page {
             other => other,
         };
         if self.read(|playback| playback.playing) {
-            let was_untouched = self.with(|model| model.untouched);
+            let was_untouched = self.with(|model| model.is_untouched);
             self.pause();
-            self.update(|model| model.untouched = was_untouched);
+            self.update(|model| model.is_untouched = was_untouched);
         }
-        self.menu.set_if_new(false);
+        self.is_menu_open.set_if_new(false);
         self.notice.set_if_new(None);
         self.enter_with(Activity::Library(Box::new(OpenLibrary { section, behind, last_story })), &|_| ());
     }
@@ -182,9 +182,9 @@ impl Page {
     pub(super) fn choose_pace(&self) {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
-        self.update(|model| model.playback.adapt_to(layout, !has_own_texts && self.figure.has_caption));
+        self.update(|model| model.playback.adapt_to(layout, !has_own_texts && self.embed_options.has_caption));
         // The command `play` of an embed plays on.
-        self.update(|model| model.playback.pause_at_script_end(layout == Layout::Tools && !self.embed));
+        self.update(|model| model.playback.pause_at_script_end(layout == Layout::Tools && !self.is_embed));
     }
 
     /// Returns true if a lesson is open, and does not subscribe to that.

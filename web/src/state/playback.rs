@@ -44,19 +44,19 @@ use level::ShownLevel;
 pub use reader::{Bookmark, Reader};
 use reading::{Limit, Reading};
 use script_end::AtScriptEnd;
-use story::Telling;
-pub use story::{Autoplay, Turn, is_story};
+use story::ViewerState;
+pub use story::{Autoplay, StoryCommand, is_story};
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
 /// scenario.
-pub const EVENTS_A_FRAME: usize = 4_000;
+pub const MAX_EVENTS_PER_FRAME: usize = 4_000;
 
 /// The number of events between two looks at the clock. A run with too many events for a frame plays slower, and its
 /// picture still moves smoothly.
-const EVENTS_A_LOOK: usize = 50;
+const EVENTS_PER_CLOCK_CHECK: usize = 50;
 
 /// The maximum number of events in one frame of a jump.
-pub const EVENTS_A_SEEK: usize = 8_000;
+pub const MAX_EVENTS_PER_SEEK: usize = 8_000;
 
 /// The maximum number of events that are simulated in advance to answer a question.
 const MAX_EVENTS_AHEAD: usize = 100_000;
@@ -177,7 +177,7 @@ enum Drive {
     /// A level stands at the end of the player's moves.
     Level(ShownLevel),
     /// The viewer moves from stop to stop.
-    Story(Box<Telling>),
+    Viewer(Box<ViewerState>),
 }
 
 impl Drive {
@@ -213,7 +213,7 @@ pub struct Playback {
     /// The version of the run, and the scenario that it stands for.
     version: (u64, Option<Arc<Scenario>>),
     /// True if the reader's program runs behind the page, and answers when the run needs it.
-    pub live: bool,
+    pub has_live_program: bool,
     /// True if the run was opened from a file with the answers of a program.
     pub is_recording: bool,
 }
@@ -258,10 +258,10 @@ impl Playback {
             next: VecDeque::new(),
             search: None,
             version: (0, None),
-            live: false,
+            has_live_program: false,
             is_recording: false,
         };
-        playback.look();
+        playback.sync_history();
         // The scenario can start with a text or a question.
         playback.halt_at_stop(0);
         playback
@@ -309,7 +309,7 @@ impl Playback {
     }
 
     /// Returns the number of records up to the present moment.
-    pub fn place(&self) -> usize {
+    pub fn record_count(&self) -> usize {
         self.timeline.place()
     }
 
@@ -335,12 +335,12 @@ impl Playback {
             return false;
         }
         let Limit { step, last_event } = self.limit_of_frame(real.min(LONGEST_FRAME));
-        let (before, to) = (self.place(), self.now() + step);
+        let (before, to) = (self.record_count(), self.now() + step);
         let awaits_end = self.awaits_script_end();
         // A lesson waits at an event, whatever the frame rate.
-        let look = if self.is_lesson() || awaits_end { 1 } else { EVENTS_A_LOOK };
+        let look = if self.is_lesson() || awaits_end { 1 } else { EVENTS_PER_CLOCK_CHECK };
         // The number of iterations is limited, in case the clock does not advance.
-        for _ in 0..EVENTS_A_FRAME / EVENTS_A_LOOK {
+        for _ in 0..MAX_EVENTS_PER_FRAME / EVENTS_PER_CLOCK_CHECK {
             if awaits_end && self.is_stranded() {
                 self.playing = false;
                 break;
@@ -353,7 +353,7 @@ impl Playback {
                 break;
             }
         }
-        self.look();
+        self.sync_history();
         self.halt_at_stop(before);
         true
     }
@@ -392,8 +392,8 @@ impl Playback {
     pub fn adapt_to(&mut self, layout: Layout, has_caption: bool) {
         match &mut self.drive {
             Drive::Lesson { obeys_speed, .. } => *obeys_speed = false,
-            Drive::Level(_) | Drive::Story(_) => {}
-            drive if layout == Layout::Board => {
+            Drive::Level(_) | Drive::Viewer(_) => {}
+            drive if layout == Layout::Whiteboard => {
                 *drive = Drive::ByHand;
                 self.playing = false;
             }
@@ -427,7 +427,7 @@ impl Playback {
         let event = first_at.min(if predicted <= self.timeline.events() { predicted } else { u64::MAX });
         if event == u64::MAX {
             if self.playing
-                && !self.live
+                && !self.has_live_program
                 && let Some(question) = self.timeline.run().world().question()
             {
                 let words = quiz_text::no_answer(question).to_string();
@@ -445,7 +445,7 @@ impl Playback {
         if event < self.timeline.events() {
             self.timeline.seek_event(event);
         } else if at < self.now() {
-            self.timeline.approach(at, EVENTS_A_SEEK);
+            self.timeline.approach(at, MAX_EVENTS_PER_SEEK);
         }
         self.playing = false;
         self.waits = halts.pop_front();
@@ -462,10 +462,10 @@ impl Playback {
     }
 
     /// Submits the selected answers.
-    pub fn give(&mut self) {
+    pub fn submit_answer(&mut self) {
         let Some(Halt::Asked(asked)) = &mut self.waits else { return };
         if !asked.given {
-            asked.give();
+            asked.submit_answer();
             self.answered_now();
         }
     }
@@ -487,7 +487,7 @@ impl Playback {
             return;
         }
         asked.event = events;
-        if matches!(self.drive, Drive::Story(_)) {
+        if matches!(self.drive, Drive::Viewer(_)) {
             return self.answered_in_story();
         }
         if let Answers::Run(predicate) = &asked.quiz.answers {
@@ -508,7 +508,7 @@ impl Playback {
     }
 
     /// Returns the run at a time, unless its replay needs more than `budget` events. The present moment stays.
-    pub fn glance(&self, time: Time, budget: usize) -> Option<Run> {
+    pub fn run_at(&self, time: Time, budget: usize) -> Option<Run> {
         self.timeline.glance(time, budget)
     }
 
@@ -545,8 +545,8 @@ impl Playback {
     /// Goes to a time without waiting for the reader on the way. Returns false if this needs more frames.
     pub fn seek(&mut self, to: Time) -> bool {
         self.forget_stop();
-        let there = self.timeline.approach(to, EVENTS_A_SEEK);
-        self.look();
+        let there = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
+        self.sync_history();
         there
     }
 
@@ -557,46 +557,46 @@ impl Playback {
             self.forget_stop();
         }
         self.waits = None;
-        let before = self.place();
+        let before = self.record_count();
         let mut done = 0;
-        for _ in 0..events.unsigned_abs().min(EVENTS_A_FRAME as u64) {
+        for _ in 0..events.unsigned_abs().min(MAX_EVENTS_PER_FRAME as u64) {
             let moved = if events < 0 { self.timeline.back() } else { self.timeline.step() };
             if !moved {
                 break;
             }
             done += 1;
         }
-        self.look();
+        self.sync_history();
         if events > 0 {
             self.halt_at_stop(before);
         }
         done
     }
 
-    /// Continues up to the next event of the story, within a limit.
-    pub fn next_big(&mut self) -> bool {
+    /// Continues up to the next event of the event list, within a limit.
+    pub fn next_listed_event(&mut self) -> bool {
         self.playing = false;
         self.waits = None;
         let limit = self.now() + Time::seconds(10);
-        for _ in 0..EVENTS_A_FRAME {
-            let before = self.place();
+        for _ in 0..MAX_EVENTS_PER_FRAME {
+            let before = self.record_count();
             if self.now() >= limit || !self.timeline.step() {
                 break;
             }
             let new = self.timeline.records_from(before);
             if new.iter().any(|record| !is_routine(&record.what) && line(record).weight == Weight::Story) {
-                self.look();
+                self.sync_history();
                 self.halt_at_stop(before);
                 return true;
             }
         }
-        self.look();
+        self.sync_history();
         false
     }
 
     /// Returns true if the run waits for the reader's program.
     pub fn needs_program(&self) -> bool {
-        self.live && self.world().question().is_some()
+        self.has_live_program && self.world().question().is_some()
     }
 
     /// Waits for the reader if the scenario starts with a text or a question.
@@ -634,7 +634,7 @@ impl Playback {
         if let Err(error) = add(self) {
             self.timeline.drop_branch(branches);
             // The remaining events of this time have happened.
-            self.look();
+            self.sync_history();
             return Err(error.text());
         }
         // The pending question belongs to the old run.
@@ -645,7 +645,7 @@ impl Playback {
         }
         let before = self.records().partition_point(|record| record.at < now);
         self.history.cut(self.timeline.first_record() + before, now);
-        self.look();
+        self.sync_history();
         Ok(())
     }
 
@@ -655,8 +655,8 @@ impl Playback {
         self.timeline.begin_anew(scenario);
         self.history = History::default();
         self.forget_stop();
-        let there = self.timeline.approach(now, EVENTS_A_SEEK);
-        self.look();
+        let there = self.timeline.approach(now, MAX_EVENTS_PER_SEEK);
+        self.sync_history();
         there
     }
 
@@ -705,7 +705,7 @@ impl Playback {
         self.history = History::default();
         self.playing = false;
         self.forget_stop();
-        self.look();
+        self.sync_history();
         Some(ways)
     }
 
@@ -719,22 +719,22 @@ impl Playback {
         self.timeline.name()
     }
 
-    /// Starts a search in the run. [`Playback::search_on`] continues it.
-    pub fn look_for(&mut self, goal: Goal, within: Time) {
+    /// Starts a search in the run. [`Playback::continue_search`] continues it.
+    pub fn start_search(&mut self, goal: Goal, within: Time) {
         self.pause();
         self.forget_stop();
         self.search = Some(Search::new(&self.timeline, goal, within));
     }
 
     /// Returns true while a search runs.
-    pub fn searches(&self) -> bool {
+    pub fn is_searching(&self) -> bool {
         self.search.is_some()
     }
 
     /// Continues the search. Returns its result when it has ended.
-    pub fn search_on(&mut self) -> Option<Progress> {
-        let progress = self.search.as_mut()?.go_on(&mut self.timeline, EVENTS_A_FRAME);
-        self.look();
+    pub fn continue_search(&mut self) -> Option<Progress> {
+        let progress = self.search.as_mut()?.go_on(&mut self.timeline, MAX_EVENTS_PER_FRAME);
+        self.sync_history();
         if progress == Progress::Open {
             return None;
         }
@@ -743,7 +743,7 @@ impl Playback {
     }
 
     /// Cancels the search.
-    pub fn give_up(&mut self) {
+    pub fn cancel_search(&mut self) {
         self.search = None;
     }
 
@@ -758,7 +758,7 @@ impl Playback {
     }
 
     /// Reads the new records, and gives a changed run a new version.
-    fn look(&mut self) {
+    fn sync_history(&mut self) {
         let scenario = self.timeline.scenario();
         if !self.version.1.as_ref().is_some_and(|known| Arc::ptr_eq(known, scenario)) {
             // No move on the whiteboard may change the look of a story.
@@ -775,7 +775,7 @@ impl Playback {
         self.playing = false;
         self.forget_stop();
         self.timeline.seek_event(event);
-        self.look();
+        self.sync_history();
     }
 }
 
@@ -803,7 +803,7 @@ mod tests {
         };
         assert!(playback.tick(16_667, has_time));
         let (events, passed) = (playback.world().events() - events, playback.now().since(now));
-        assert_eq!(events, 20 * EVENTS_A_LOOK as u64);
+        assert_eq!(events, 20 * EVENTS_PER_CLOCK_CHECK as u64);
         assert!(passed > Time::ZERO && passed < Time::micros(1_666_700), "{passed:?}");
     }
 
@@ -836,7 +836,7 @@ mod tests {
         playback.act(Action::Crash(Who::Leader)).expect("a server leads by now");
         playback.seek(Time::millis(700));
         let fresh = at(&format(playback.scenario()), 700);
-        assert_eq!((&playback.history.story, &playback.history.marks), (&fresh.history.story, &fresh.history.marks));
+        assert_eq!((&playback.history.listed, &playback.history.marks), (&fresh.history.listed, &fresh.history.marks));
     }
 
     #[test]

@@ -6,7 +6,7 @@ use raft_sim_classroom::prediction::Prediction;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Answer, Answers, Predicate, Quiz, Scenario, State, Who};
 
-use super::quiz_text as words;
+use super::quiz_text as texts;
 
 /// The reason why the run waits for the reader.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -91,7 +91,7 @@ impl Asked {
     /// Returns the answers as the page shows them.
     pub fn answers(&self) -> Vec<String> {
         match &self.quiz.answers {
-            Answers::Run(_) => vec![words::YES.to_owned(), words::NO.to_owned()],
+            Answers::Run(_) => vec![texts::YES.to_owned(), texts::NO.to_owned()],
             answers => self.shown().into_iter().map(|place| answers.listed()[place].text.clone()).collect(),
         }
     }
@@ -105,8 +105,8 @@ impl Asked {
     pub fn way(&self) -> &'static str {
         match self.quiz.answers {
             _ if self.given => "",
-            Answers::All(_) => words::ALL,
-            Answers::Order(_) => words::ORDER,
+            Answers::All(_) => texts::ALL,
+            Answers::Order(_) => texts::ORDER,
             Answers::Choice(_) | Answers::Run(_) | Answers::Text(_) => "",
         }
     }
@@ -126,7 +126,7 @@ impl Asked {
     }
 
     /// Submits the answer.
-    pub fn give(&mut self) {
+    pub fn submit_answer(&mut self) {
         self.given |= self.wants_all() && !self.picked.is_empty();
     }
 
@@ -185,25 +185,25 @@ impl Asked {
     /// Returns the text about the answer, when the result is known.
     pub fn verdict(&self) -> Option<Text> {
         if self.written().is_some() {
-            return self.given.then(|| words::SAVED.into());
+            return self.given.then(|| texts::SAVED.into());
         }
         let right = self.is_all_right().filter(|_| self.given)?;
         let verdict = match right {
             // A reader who has not answered is not wrong.
             _ if self.picked.is_empty() => Text::default(),
-            true => words::RIGHT.into(),
-            false => words::WRONG.into(),
+            true => texts::RIGHT.into(),
+            false => texts::WRONG.into(),
         };
         let right_ones = self.quiz.answers.listed().iter().filter(|answer| answer.right);
         let mut right_ones = right_ones.map(|answer| answer.text.as_str());
         Some(match (&self.quiz.answers, self.prediction) {
             (Answers::Run(_), Some(prediction)) => {
-                Text::sentences([verdict, words::foretold(prediction.yes, prediction.at)])
+                Text::sentences([verdict, texts::foretold(prediction.yes, prediction.at)])
             }
             _ if right => verdict,
-            (Answers::Order(_), _) => Text::sentences([verdict, words::order_is(&mut right_ones)]),
+            (Answers::Order(_), _) => Text::sentences([verdict, texts::order_is(&mut right_ones)]),
             (Answers::Run(_), None) => verdict,
-            _ => Text::sentences([verdict, words::right_is(&mut right_ones)]),
+            _ => Text::sentences([verdict, texts::right_is(&mut right_ones)]),
         })
     }
 
@@ -326,11 +326,11 @@ mod tests {
         let asked = asked("ask all \"Which are committed?\" 1@1 (2@1 3@1) 4@2");
         let said = |places: &[usize]| {
             let mut asked = asked.clone();
-            asked.give();
+            asked.submit_answer();
             assert!(!asked.given);
             places.iter().for_each(|place| asked.pick(*place));
             assert_eq!(asked.verdict(), None);
-            asked.give();
+            asked.submit_answer();
             asked.pick(3);
             ([0, 1, 2, 3].map(|n| asked.mark(n)), asked.verdict().expect("a verdict"))
         };

@@ -37,11 +37,11 @@ pub fn find(page: Page, rules: Vec<EditedRule>, then: impl FnOnce(Failure) + 'st
     rounds.set(round);
     let trials = [known_runs(&rules), worse_runs(&rules)];
     let is_safe = rules.iter().all(|edited| edited.compare().is_safe());
-    go_on(page, round, trials, usize::from(is_safe), Box::new(then));
+    advance(page, round, trials, usize::from(is_safe), Box::new(then));
 }
 
 /// Continues with the known runs (0) or with the runs that need progress (1).
-fn go_on(page: Page, round: u32, mut trials: [Trials; 2], at: usize, then: Box<dyn FnOnce(Failure)>) {
+fn advance(page: Page, round: u32, mut trials: [Trials; 2], at: usize, then: Box<dyn FnOnce(Failure)>) {
     if page.state::<Rounds>().0.get() != round {
         return;
     }
@@ -49,8 +49,8 @@ fn go_on(page: Page, round: u32, mut trials: [Trials; 2], at: usize, then: Box<d
     match scheduler::work(|| current.run(EVENTS), |trial| *trial == Trial::Open) {
         Trial::Fails(run) if at == 0 => then(Failure::Violates(Scenario::clone(&run))),
         Trial::Fails(run) => then(Failure::Stalls(Scenario::clone(&run), end_of(&run))),
-        Trial::Passed => scheduler::later(0, move || go_on(page, round, trials, at + 1, then)),
-        Trial::Open => scheduler::later(0, move || go_on(page, round, trials, at, then)),
+        Trial::Passed => scheduler::later(0, move || advance(page, round, trials, at + 1, then)),
+        Trial::Open => scheduler::later(0, move || advance(page, round, trials, at, then)),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The selection of an object, and its menu.
 
-use super::app_state::{Chosen, Page};
-use super::highlight::Lens;
+use super::app_state::{Page, Selection};
+use super::highlight::Highlight;
 use super::quiz::Halt;
 use super::side_panel::DETAILS;
 use super::tasks::Task;
@@ -15,105 +15,106 @@ use raft_sim_picture::geometry::Rect;
 
 impl Page {
     /// Selects an object. `open` also opens its menu.
-    pub fn choose(&self, chosen: Chosen, open: bool) {
-        if let Chosen::Server(id) = chosen
-            && self.lens.with_untracked(|lens| {
-                matches!(lens, Some(Lens::Quorum(_)) if open) || matches!(lens, Some(Lens::Knowledge(_)))
+    pub fn select(&self, chosen: Selection, open: bool) {
+        if let Selection::Server(id) = chosen
+            && self.highlight.with_untracked(|highlight| {
+                matches!(highlight, Some(Highlight::Quorum(_)) if open)
+                    || matches!(highlight, Some(Highlight::Knowledge(_)))
             })
             && self.pick(id)
         {
             return;
         }
-        if let Chosen::Server(id) = chosen
+        if let Selection::Server(id) = chosen
             && open
             && self.answer_by(&id.to_string())
         {
             return;
         }
-        if let Chosen::Message(_) = chosen {
+        if let Selection::Message(_) = chosen {
             // A moving message is hard to select, so the run pauses.
             self.pause();
         }
-        if let Chosen::Client(_) | Chosen::Link(..) = chosen {
+        if let Selection::Client(_) | Selection::Link(..) = chosen {
             // The object has no menu.
             self.open_side_panel();
         }
-        self.chosen.set(Some(chosen));
+        self.selection.set(Some(chosen));
         self.panel.set(DETAILS);
-        let menu = open && !self.poster.get_untracked() && !self.figure.readonly;
+        let menu = open && !self.poster.get_untracked() && !self.embed_options.readonly;
         // The viewer shows the checks of a message instead.
-        let menu = menu && !(self.has_story() && chosen.message().is_some());
-        self.menu.set(menu && self.whereabouts(chosen).is_some());
+        let menu = menu && !(self.is_in_viewer() && chosen.message().is_some());
+        self.is_menu_open.set(menu && self.area_of(chosen).is_some());
         self.refresh(true);
     }
 
     /// Returns the area of a server or message in the picture.
-    pub fn whereabouts(&self, chosen: Chosen) -> Option<Rect> {
+    pub fn area_of(&self, chosen: Selection) -> Option<Rect> {
         self.with(|model| {
-            let Picture { seating, messages, .. } = &model.stage.picture;
+            let Picture { seating, messages, .. } = &model.cluster_screen.picture;
             match chosen {
-                Chosen::Server(id) => seating.seat(id).map(|seat| seating.body(seat)),
-                Chosen::Message(id) => messages.iter().find(|(other, _)| *other == id).map(|(_, area)| *area),
-                Chosen::Client(_) | Chosen::Link(..) => None,
+                Selection::Server(id) => seating.seat(id).map(|seat| seating.body(seat)),
+                Selection::Message(id) => messages.iter().find(|(other, _)| *other == id).map(|(_, area)| *area),
+                Selection::Client(_) | Selection::Link(..) => None,
             }
         })
     }
 
     /// Closes the menu and returns the focus to its server or message.
     pub fn close_menu(&self) {
-        if self.menu.get_untracked() {
-            self.menu.set(false);
-            self.chosen.get_untracked().into_iter().for_each(Chosen::focus);
+        if self.is_menu_open.get_untracked() {
+            self.is_menu_open.set(false);
+            self.selection.get_untracked().into_iter().for_each(Selection::focus);
         }
     }
 
     /// Clears the selection.
-    pub fn choose_nothing(&self) {
-        self.chosen.set(None);
+    pub fn clear_selection(&self) {
+        self.selection.set(None);
         self.leave_details();
-        self.menu.set(false);
+        self.is_menu_open.set(false);
         self.refresh(true);
     }
 
     /// Selects the next client.
-    pub(crate) fn choose_next_client(&self) {
+    pub(crate) fn select_next_client(&self) {
         let next = self.roster.with_untracked(|(_, clients)| {
-            let here = clients.iter().position(|id| self.chosen.get_untracked() == Some(Chosen::Client(*id)));
+            let here = clients.iter().position(|id| self.selection.get_untracked() == Some(Selection::Client(*id)));
             clients.get(here.map_or(0, |here| (here + 1) % clients.len())).copied()
         });
         if let Some(id) = next {
-            self.choose(Chosen::Client(id), false);
+            self.select(Selection::Client(id), false);
         }
     }
 
     /// Selects the next link, or the first link of a selected server.
-    pub(crate) fn choose_next_link(&self) {
-        let (after, of) = match self.chosen.get_untracked() {
-            Some(Chosen::Link(a, b)) => (Some((a, b)), None),
-            Some(Chosen::Server(id)) => (None, Some(id)),
+    pub(crate) fn select_next_link(&self) {
+        let (after, of) = match self.selection.get_untracked() {
+            Some(Selection::Link(a, b)) => (Some((a, b)), None),
+            Some(Selection::Server(id)) => (None, Some(id)),
             _ => (None, None),
         };
         if let Some((a, b)) = self.roster.with_untracked(|(servers, _)| next_link(servers, after, of)) {
-            self.choose(Chosen::Link(a, b), false);
+            self.select(Selection::Link(a, b), false);
         }
     }
 
     /// Selects the next message.
-    pub(crate) fn choose_next_message(&self) {
+    pub(crate) fn select_next_message(&self) {
         self.pause();
-        let chosen = self.chosen.get_untracked().and_then(Chosen::message).unwrap_or(0);
+        let chosen = self.selection.get_untracked().and_then(Selection::message).unwrap_or(0);
         let next = self.world(|world| {
             let flights = world.flights();
             let mut ids = flights.iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.id);
             ids.clone().find(|id| *id > chosen).or_else(|| ids.next())
         });
         if let Some(id) = next {
-            self.choose(Chosen::Message(id), false);
-            scheduler::soon(move || Chosen::Message(id).focus());
+            self.select(Selection::Message(id), false);
+            scheduler::soon(move || Selection::Message(id).focus());
         }
     }
 
-    /// Highlights the fact at the pointer or the keyboard focus.
+    /// Emphasizes the fact at the pointer or the keyboard focus.
     pub fn point(&self, at: Option<Fact>) {
         if self.focus.with_untracked(|focus| focus.pointed != at) {
             self.focus.update(|focus| focus.pointed = at);
@@ -121,19 +122,19 @@ impl Page {
         }
     }
 
-    /// Keeps a fact highlighted. The same fact again ends the highlighting.
+    /// Keeps a fact emphasized. The same fact again ends the emphasis.
     pub fn pin(&self, at: Option<Fact>) {
         self.focus.update(|focus| focus.pinned = at.filter(|_| focus.pinned != at));
         self.refresh(true);
     }
 
-    /// Adds a server to what the open lens shows, or removes it. Returns false if the lens takes no servers.
+    /// Adds a server to what the open highlight shows, or removes it. Returns false if the highlight takes no servers.
     pub fn pick(&self, id: ServerId) -> bool {
-        let Some(mut lens) = self.lens.get_untracked() else { return false };
-        let wanted = lens.pick(id);
+        let Some(mut highlight) = self.highlight.get_untracked() else { return false };
+        let wanted = highlight.pick(id);
         if wanted {
-            self.lens.set(Some(lens));
-            self.dispatch(Task::SayLens);
+            self.highlight.set(Some(highlight));
+            self.dispatch(Task::AnnounceHighlight);
             self.refresh(true);
         }
         wanted

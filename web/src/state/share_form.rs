@@ -10,9 +10,9 @@ use super::app_state::{Dialog, Page};
 /// A form of a run for course material.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Form {
-    /// A figure as an `iframe`.
+    /// An embed as an `iframe`.
     Frame,
-    /// A figure as `<raft-playground>`, or as a code block.
+    /// An embed as `<raft-playground>`, or as a code block.
     Component,
     /// A picture of one moment.
     Picture,
@@ -33,7 +33,7 @@ impl Page {
     /// they are.
     pub fn takes_captions(&self) -> bool {
         self.version.track();
-        !self.embed && self.layout.get() == Layout::Tools && self.scenario().goals.is_empty()
+        !self.is_embed && self.layout.get() == Layout::Tools && self.scenario().goals.is_empty()
     }
 
     /// Opens the share dialog with the link to the story.

@@ -25,7 +25,7 @@ impl Page {
     /// Returns the present moment with the mechanisms that this place shows.
     pub(crate) fn shown_moment(self, playback: &Playback) -> Moment<'_> {
         let mut moment = playback.moment();
-        if self.layout.get_untracked() == Layout::Start || self.figure.exam {
+        if self.layout.get_untracked() == Layout::Start || self.embed_options.exam {
             moment.hide_mechanisms();
         } else if let Some(question) = self.answer.with_untracked(|answer| answer.as_ref().map(|it| it.question)) {
             let wanted = moment.mechanism_set().with_subjects_of(question);

@@ -13,8 +13,8 @@ const SIDE_BY_SIDE: f64 = 900.0;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PanelId(pub &'static str);
 
-/// The panel with the story.
-pub const STORY: PanelId = PanelId("story");
+/// The panel with the event list.
+pub const EVENT_LIST: PanelId = PanelId("story");
 /// The panel with the details of the selected object.
 pub const DETAILS: PanelId = PanelId("details");
 /// The editor for the reader's program.
@@ -40,14 +40,14 @@ pub struct Panel {
     pub view: fn() -> AnyView,
     /// Runs when its tab is pressed, before the panel appears.
     pub open: fn(Page),
-    /// The command that must be allowed in a figure with this panel.
+    /// The command that must be allowed in an embed with this panel.
     pub needs: Option<Command>,
 }
 
 impl PanelId {
-    /// Returns true if the panel is one of the tools, which load later. Readers have the story and the details.
+    /// Returns true if the panel is one of the tools, which load later. Readers have the event list and the details.
     pub fn is_tool(self) -> bool {
-        self != STORY && self != DETAILS
+        self != EVENT_LIST && self != DETAILS
     }
 
     /// Returns the id of its tab.
@@ -56,7 +56,7 @@ impl PanelId {
     }
 }
 
-/// Scrolls to the top. The story stays at its end, and the other panels start at their beginning.
+/// Scrolls to the top. The event list stays at its end, and the other panels start at their beginning.
 pub fn from_the_top() {
     scheduler::soon(|| {
         if let Some(pane) = browser::by_id("pane") {
@@ -81,25 +81,25 @@ impl Page {
     /// Opens the side panel. On a narrow page it is below the picture, so the page scrolls there.
     pub fn open_side_panel(&self) {
         if !self.is_panel_open.get_untracked() {
-            self.menu.set(false);
+            self.is_menu_open.set(false);
             self.is_panel_open.set(true);
         }
-        if !self.embed && browser::width() < SIDE_BY_SIDE {
+        if !self.is_embed && browser::width() < SIDE_BY_SIDE {
             browser::reveal(".tale");
         }
     }
 
-    /// Returns to the story and focuses its tab.
-    pub fn show_story(&self) {
-        self.panel.set(STORY);
-        browser::focus(&STORY.tab());
+    /// Returns to the event list and focuses its tab.
+    pub fn show_event_list(&self) {
+        self.panel.set(EVENT_LIST);
+        browser::focus(&EVENT_LIST.tab());
     }
 
-    /// Shows the story instead of the details, because nothing is selected.
+    /// Shows the event list instead of the details, because nothing is selected.
     pub fn leave_details(&self) {
         self.panel.update(|panel| {
             if *panel == DETAILS {
-                *panel = STORY;
+                *panel = EVENT_LIST;
             }
         });
     }

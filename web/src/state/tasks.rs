@@ -62,8 +62,8 @@ pub enum Task {
     ForgetRun,
     /// Announces the effect of a step to screen readers.
     SayStep,
-    /// Announces the text of the lens to screen readers.
-    SayLens,
+    /// Announces the text of the highlight to screen readers.
+    AnnounceHighlight,
     /// Shows the result of a search in the run.
     SearchEnded(Progress),
     /// Sends an error to an embedding page.

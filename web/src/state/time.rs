@@ -37,38 +37,41 @@ pub(crate) enum Rush {
 
 impl Model {
     /// Returns true if a jump or a search continues in the next frame.
-    pub(crate) fn under_way(&self) -> bool {
-        self.jump.is_some() || self.playback.searches()
+    pub(crate) fn is_seeking(&self) -> bool {
+        self.seek_target.is_some() || self.playback.is_searching()
     }
 
     /// Returns true if the next frame shows another picture although the run may be the same.
     fn is_unsettled(&self) -> bool {
-        self.is_stale || self.stage.is_sliding() || self.logs.is_sliding() || self.playback.is_preparing()
+        self.is_stale
+            || self.cluster_screen.is_sliding()
+            || self.log_screen.is_sliding()
+            || self.playback.is_preparing()
     }
 
     /// Continues a jump or a search. Returns the result of a search that has ended.
-    fn go_on(&mut self) -> Option<Progress> {
-        if let Some(to) = self.jump {
+    fn continue_seek(&mut self) -> Option<Progress> {
+        if let Some(to) = self.seek_target {
             if self.playback.seek(to) {
-                self.jump = self.then.take();
+                self.seek_target = self.next_seek.take();
             }
             return None;
         }
-        self.playback.search_on()
+        self.playback.continue_search()
     }
 
     /// Lets time run for this many real microseconds. Returns true if there is something new to draw.
-    fn run_on(&mut self, real: u64) -> bool {
-        self.saved += real;
+    fn advance_time(&mut self, real: u64) -> bool {
+        self.pending_micros += real;
         // With reduced motion, the picture changes in larger steps with pauses between them.
-        if self.reduced_motion && self.saved < 500_000 {
+        if self.reduced_motion && self.pending_micros < 500_000 {
             return false;
         }
         if self.rush == Rush::Undrawn {
             self.rush = Rush::Drawn;
             return true;
         }
-        let real = std::mem::take(&mut self.saved);
+        let real = std::mem::take(&mut self.pending_micros);
         let mut has_time = scheduler::time(if self.rush == Rush::None { PLAY } else { PLAY_IN_A_RUSH });
         let events = self.playback.world().events();
         let mut tick = |real| self.playback.tick(real, &mut has_time);
@@ -81,15 +84,15 @@ impl Model {
     }
 
     /// Cancels a jump and a search.
-    pub(crate) fn stay(&mut self) {
-        (self.jump, self.then) = (None, None);
-        self.playback.give_up();
+    pub(crate) fn cancel_seek(&mut self) {
+        (self.seek_target, self.next_seek) = (None, None);
+        self.playback.cancel_search();
     }
 }
 
 impl Page {
-    /// Pauses an invisible figure, and continues when it is visible again.
-    pub fn rest(&self, is_away: bool) {
+    /// Pauses an invisible embed, and continues when it is visible again.
+    pub fn set_away(&self, is_away: bool) {
         self.update(|model| model.is_away = is_away);
         if !is_away {
             scheduler::wake();
@@ -98,22 +101,22 @@ impl Page {
 
     /// Handles a frame. Returns true if another frame is needed, because something moves and is visible.
     pub fn frame(&self, real: u64) -> bool {
-        if self.embed && self.with(|model| model.is_away) {
+        if self.is_embed && self.with(|model| model.is_away) {
             return false;
         }
         let (mut found, mut has_arrived) = (None, false);
         let moved = self.try_update(|model| {
-            if model.under_way() {
-                found = model.go_on();
-                has_arrived = !model.under_way();
+            if model.is_seeking() {
+                found = model.continue_seek();
+                has_arrived = !model.is_seeking();
                 return true;
             }
             if model.playback.reader().is_some() {
                 let moved = model.playback.tick_story(real, &mut scheduler::time(PLAY_A_STORY));
                 has_arrived = moved && !model.playback.playing;
-                return moved || model.is_stale || model.stage.is_sliding();
+                return moved || model.is_stale || model.cluster_screen.is_sliding();
             }
-            model.run_on(real) | model.is_unsettled()
+            model.advance_time(real) | model.is_unsettled()
         });
         if moved == Some(true) {
             // No frame may follow the end of a jump or a search, so the texts cannot wait for their turn.
@@ -127,7 +130,7 @@ impl Page {
             // A program that is busy or has failed is asked again.
             return true;
         }
-        self.with(|model| model.playback.playing || model.under_way() || model.is_unsettled())
+        self.with(|model| model.playback.playing || model.is_seeking() || model.is_unsettled())
     }
 
     /// Starts to play.
@@ -137,7 +140,7 @@ impl Page {
             return;
         }
         self.poster.set(false);
-        self.menu.set(false);
+        self.is_menu_open.set(false);
         self.change(Playback::play);
     }
 
@@ -161,7 +164,7 @@ impl Page {
         self.experiment();
         let there = self.change(|playback| playback.seek(to));
         if !there {
-            self.update(|model| model.jump = Some(to));
+            self.update(|model| model.seek_target = Some(to));
             scheduler::wake();
         }
     }
@@ -175,7 +178,7 @@ impl Page {
     /// Goes to the latest time of a branch that was shown, and then to its start.
     fn go_along(&self, ways: Option<(Time, Time)>) {
         if let Some((end, from)) = ways {
-            self.update(|model| (model.jump, model.then) = (Some(end), Some(from)));
+            self.update(|model| (model.seek_target, model.next_seek) = (Some(end), Some(from)));
         }
     }
 
@@ -219,9 +222,9 @@ impl Page {
         self.dispatch(Task::SayStep);
     }
 
-    /// Goes to the next line of the story.
-    pub fn next_in_story(&self) {
-        self.change(Playback::next_big);
+    /// Goes to the next line of the event list.
+    pub fn next_listed_event(&self) {
+        self.change(Playback::next_listed_event);
     }
 
     /// Sets the speed; `None` is the automatic pace.

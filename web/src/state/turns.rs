@@ -3,7 +3,7 @@
 /// The part of the page that a frame draws besides the messages. With many events per frame, the parts take turns: no
 /// eye sees the difference between two frames, and each frame has a third of the work.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
-pub enum Turn {
+pub enum RenderPart {
     /// All of them.
     #[default]
     All,
@@ -17,17 +17,17 @@ pub enum Turn {
     Rest,
 }
 
-impl Turn {
+impl RenderPart {
     /// Returns true if this frame draws the part.
-    pub fn of(self, part: Turn) -> bool {
-        self == Turn::All || self == part || (self == Turn::Picture && part != Turn::Diagram)
+    pub fn of(self, part: RenderPart) -> bool {
+        self == RenderPart::All || self == part || (self == RenderPart::Picture && part != RenderPart::Diagram)
     }
 }
 
 /// The order in which frames draw the parts.
 #[derive(Default)]
-pub struct Turns {
-    last: Turn,
+pub struct RenderTurns {
+    last: RenderPart,
     /// The number of events before the last frame.
     events: u64,
 }
@@ -35,16 +35,16 @@ pub struct Turns {
 /// The number of events since the previous frame above which the parts take turns.
 const MUCH: u64 = 40;
 
-impl Turns {
+impl RenderTurns {
     /// Returns the part that the next frame draws.
-    pub fn next(&mut self, crowd: bool, events: u64) -> Turn {
+    pub fn next(&mut self, crowd: bool, events: u64) -> RenderPart {
         let much = crowd || events > self.events + MUCH;
         self.events = events;
         self.last = match self.last {
-            _ if !much => Turn::All,
-            Turn::Logs => Turn::Diagram,
-            Turn::Diagram => Turn::Rest,
-            _ => Turn::Logs,
+            _ if !much => RenderPart::All,
+            RenderPart::Logs => RenderPart::Diagram,
+            RenderPart::Diagram => RenderPart::Rest,
+            _ => RenderPart::Logs,
         };
         self.last
     }

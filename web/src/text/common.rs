@@ -41,7 +41,7 @@ pub const WHY: &str = "Why?";
 /// The message during a search for steps.
 pub const LOOKS: &str = "Searching for steps …";
 /// The button that continues the run.
-pub const GO_ON: &str = "Continue";
+pub const CONTINUE: &str = "Continue";
 /// The name of the branch with the rules before a change.
 pub const EARLIER_RULES: &str = "with the earlier rules";
 /// The button that undoes the last action.

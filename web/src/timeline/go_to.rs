@@ -10,7 +10,7 @@ use raft_core::Time;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
 use raft_sim_scenario::{parse_time, read_condition};
 
-use super::text as says;
+use super::text as texts;
 use crate::components::popover::PopoverCard;
 use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
@@ -58,7 +58,7 @@ impl Default for GoToState {
 }
 
 /// Shows the state of the search.
-fn tell(page: Page, find: Find) {
+fn show_status(page: Page, find: Find) {
     page.state::<GoToState>().find.replace(find);
     // The elements listen to this signal.
     page.moment.update(|_| ());
@@ -69,20 +69,20 @@ pub fn ended(page: Page, progress: Progress) {
     let Find::Looks { what, failing, back } = page.state::<GoToState>().find.take() else { return };
     let said = match progress {
         Progress::Open => return,
-        Progress::Found => says::found(what, common::moment(page.now())),
+        Progress::Found => texts::found(what, common::moment(page.now())),
         Progress::Nowhere => {
             back.into_iter().for_each(|event| page.seek_event(event));
             failing
         }
     };
-    tell(page, Find::Said(said));
+    show_status(page, Find::Said(said));
 }
 
 /// Starts a search that covers at most this simulated time.
-pub fn look_for(page: Page, goal: Goal, within: Time, find: Find) {
+pub fn start_search(page: Page, goal: Goal, within: Time, find: Find) {
     page.poster.set(false);
-    page.change(|playback| playback.look_for(goal, within));
-    tell(page, find);
+    page.change(|playback| playback.start_search(goal, within));
+    show_status(page, find);
 }
 
 /// The simulated time in which an event must occur.
@@ -95,14 +95,14 @@ const WITHIN: [u64; 4] = [10, 60, 600, 3_600];
 pub fn go(page: Page, forward: bool) {
     let kind = page.state::<GoToState>().kind.get();
     let goal = if forward { Goal::Next(kind) } else { Goal::Previous(kind) };
-    let what = Text::from(says::kind(kind));
+    let what = Text::from(texts::kind(kind));
     let failing = if forward {
-        says::none_after(what.clone(), says::limit(FAR.0 / 1_000_000))
+        texts::none_after(what.clone(), texts::limit(FAR.0 / 1_000_000))
     } else {
-        says::none_before(what.clone())
+        texts::none_before(what.clone())
     };
     let back = Some(page.world(World::events));
-    look_for(page, goal, FAR, Find::Looks { what, failing, back });
+    start_search(page, goal, FAR, Find::Looks { what, failing, back });
 }
 
 /// The card that starts a search.
@@ -111,28 +111,28 @@ pub fn GoToCard() -> impl IntoView {
     let page = use_page();
     let chosen = &page.state::<GoToState>().kind;
     let kinds = Stop::ALL
-        .map(|(kind, name)| view! { <Choice value=name name=says::kind(kind) is_chosen=kind == chosen.get() /> });
+        .map(|(kind, name)| view! { <Choice value=name name=texts::kind(kind) is_chosen=kind == chosen.get() /> });
     let pick = move |event| {
         if let Some(kind) = Stop::find(&event_target_value(&event)) {
             page.state::<GoToState>().kind.set(kind);
         }
     };
     view! {
-        <PopoverCard popover=Popover::GoTo title=says::TITLE>
+        <PopoverCard popover=Popover::GoTo title=texts::TITLE>
             <div class="row">
-                <select class="wide first full" aria-label=t(says::KIND) on:change=pick>
+                <select class="wide first full" aria-label=t(texts::KIND) on:change=pick>
                     {kinds.collect_view()}
                 </select>
             </div>
             <div class="row">
-                <FindButton words=says::PREVIOUS command=Command::FindPrevious />
-                <FindButton words=says::NEXT command=Command::FindNext />
+                <FindButton words=texts::PREVIOUS command=Command::FindPrevious />
+                <FindButton words=texts::NEXT command=Command::FindNext />
             </div>
             <MomentForm />
             <ConditionForm />
             <SearchStatus />
             <div class="row">
-                <button on:click=move |_| _ = page.dispatch(Task::CompareBranch(None))>{t(says::COMPARE)}</button>
+                <button on:click=move |_| _ = page.dispatch(Task::CompareBranch(None))>{t(texts::COMPARE)}</button>
             </div>
         </PopoverCard>
     }
@@ -206,15 +206,15 @@ fn MomentForm() -> impl IntoView {
                 page.pause();
                 page.seek(to);
             }
-            None => wrong.set(says::no_moment(&plain)),
+            None => wrong.set(texts::no_moment(&plain)),
         }
     };
     view! {
         <div>
-            <label for="to-moment">{t(says::MOMENT)}</label>
+            <label for="to-moment">{t(texts::MOMENT)}</label>
             <div class="row">
                 <CheckedField id="to-moment" example="1.5s" text wrong enter=go />
-                <button on:click=move |_| go()>{t(says::GO)}</button>
+                <button on:click=move |_| go()>{t(texts::GO)}</button>
             </div>
             <FieldError of="to-moment" wrong />
         </div>
@@ -233,8 +233,8 @@ fn ConditionForm() -> impl IntoView {
         match page.read(|playback| read_condition(&condition, playback.scenario())) {
             Ok((predicate, limit)) => {
                 let limit = limit.unwrap_or(Time::seconds(within.get_untracked()));
-                let failing = says::nowhere(&condition, common::length(limit));
-                look_for(
+                let failing = texts::nowhere(&condition, common::length(limit));
+                start_search(
                     page,
                     Goal::Holds(predicate),
                     limit,
@@ -252,10 +252,10 @@ fn ConditionForm() -> impl IntoView {
             }
         }
     };
-    let limit = |seconds: u64| view! { <Choice value=seconds.to_string() name=says::limit(seconds) is_chosen=seconds == WITHIN[1] /> };
+    let limit = |seconds: u64| view! { <Choice value=seconds.to_string() name=texts::limit(seconds) is_chosen=seconds == WITHIN[1] /> };
     view! {
         <div>
-            <label for="until">{t(says::CONDITION)}</label>
+            <label for="until">{t(texts::CONDITION)}</label>
             <div class="row">
                 <CheckedField id="until" example="S1 is leader" list="until-some" node_ref=input text wrong enter=run />
                 <datalist id="until-some">
@@ -265,12 +265,12 @@ fn ConditionForm() -> impl IntoView {
             <FieldError of="until" wrong />
             <div class="row">
                 <label>
-                    {t(says::AT_MOST)}
-                    <select aria-label=t(says::WITHIN) on:change=on_number(move |seconds| within.set(seconds))>
+                    {t(texts::AT_MOST)}
+                    <select aria-label=t(texts::WITHIN) on:change=on_number(move |seconds| within.set(seconds))>
                         {WITHIN.map(limit).collect_view()}
                     </select>
                 </label>
-                <button on:click=move |_| run()>{t(says::RUN)}</button>
+                <button on:click=move |_| run()>{t(texts::RUN)}</button>
             </div>
         </div>
     }
@@ -281,25 +281,25 @@ fn ConditionForm() -> impl IntoView {
 fn SearchStatus() -> impl IntoView {
     let page = use_page();
     // Any action of the reader ends the search.
-    let under_way = move || page.with(Model::under_way);
+    let is_seeking = move || page.with(Model::is_seeking);
     let said = move || {
         let (_, now) = page.moment.get();
-        if let Some(to) = page.with(|model| model.jump) {
-            return says::looks(Text::verbatim(common::moment(to)), common::moment(now));
+        if let Some(to) = page.with(|model| model.seek_target) {
+            return texts::looks(Text::verbatim(common::moment(to)), common::moment(now));
         }
         match &*page.state::<GoToState>().find.borrow() {
-            Find::Looks { what, .. } if under_way() => says::looks(what.clone(), common::moment(now)),
+            Find::Looks { what, .. } if is_seeking() => texts::looks(what.clone(), common::moment(now)),
             Find::Said(words) => words.clone(),
             _ => Text::default(),
         }
     };
     let looks = move || {
         page.moment.track();
-        under_way()
+        is_seeking()
     };
     let cancel = move |_| {
-        page.change(Playback::give_up);
-        tell(page, Find::Idle);
+        page.change(Playback::cancel_search);
+        show_status(page, Find::Idle);
         browser::focus("until");
     };
     view! {
@@ -308,7 +308,7 @@ fn SearchStatus() -> impl IntoView {
                 {move || t(said())}
             </p>
             <When holds=looks>
-                <button on:click=cancel>{t(says::CANCEL)}</button>
+                <button on:click=cancel>{t(texts::CANCEL)}</button>
             </When>
         </div>
     }

@@ -22,7 +22,7 @@ pub const NAME_Y: f64 = TRACK.0 + 13.0;
 const MARKS: [&str; 7] = ["mark-commit", "stands", "mark-cut", "mark-stop", "mark-pause", "mark-back", "mark-crash"];
 
 /// The number of marks that the bar shows: the latest ones.
-const MOST_MARKS: usize = 400;
+const MAX_MARKS: usize = 400;
 
 /// Everything on the bar that changes only with its span and with new events.
 #[derive(Default, PartialEq)]
@@ -63,7 +63,7 @@ impl Landmarks {
             })
         });
         let mut all = Landmarks { ticks: ticks.collect(), bands: bands.collect(), ..Landmarks::default() };
-        history.marks.iter().rev().take(MOST_MARKS).for_each(|mark| all.mark(mark.sign, at(mark.at)));
+        history.marks.iter().rev().take(MAX_MARKS).for_each(|mark| all.mark(mark.sign, at(mark.at)));
         all
     }
 

@@ -30,7 +30,7 @@ pub struct Preview {
     pub servers: Vec<(ServerId, Option<State>)>,
     /// The cut links.
     pub cuts: Cuts,
-    /// The last line of the story until then.
+    /// The last line of the event list until then.
     pub last: Option<Text>,
 }
 
@@ -55,7 +55,7 @@ impl Preview {
             latest.find(|one| one.what.0 == id && lasts(one, at)).map(|one| one.what.1)
         };
         let interval = history.leaders.iter().rfind(|interval| interval.from <= at);
-        let story = &history.story[..history.story.partition_point(|item| item.record.at <= at)];
+        let listed = &history.listed[..history.listed.partition_point(|item| item.record.at <= at)];
         let cut = lanes.parted.iter().rev().find(|one| lasts(one, at));
         Preview {
             at,
@@ -65,7 +65,7 @@ impl Preview {
                 .map(|interval| (interval.leader, interval.term)),
             servers: servers.iter().map(|id| (*id, state(*id))).collect(),
             cuts: cut.map(|cut| cut.what.clone()).unwrap_or_default(),
-            last: last_line(story).map(|line| line.text),
+            last: last_line(listed).map(|line| line.text),
         }
     }
 
@@ -102,7 +102,7 @@ impl Preview {
 /// Returns the servers of a time on a small ring, without clients and messages. A time that the run has not reached has
 /// no picture, and neither has one whose replay is too long.
 pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> Option<Picture> {
-    let run = (at <= playback.end()).then(|| playback.glance(at, REPLAYED))??;
+    let run = (at <= playback.end()).then(|| playback.run_at(at, REPLAYED))??;
     let mut moment = Moment::of(run.world(), &[]);
     moment.read_scenario(run.scenario());
     (moment.clients, moment.messages) = (Vec::new(), Vec::new());
@@ -121,11 +121,11 @@ mod tests {
     use super::*;
     use raft_sim_scenario::parse;
 
-    const STORY: &str = "raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms crash S5\n\
+    const SCENARIO: &str = "raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms crash S5\n\
         at 150ms pause S4\nat 200ms partition S1 S2 | S3 S4 S5\nat 300ms heal\nat 350ms crash S1\n";
 
     fn played() -> Playback {
-        let mut playback = Playback::plain(parse(STORY).expect("a scenario").scenario);
+        let mut playback = Playback::plain(parse(SCENARIO).expect("a scenario").scenario);
         while !playback.seek(Time::millis(400)) {}
         playback
     }

@@ -31,9 +31,9 @@ struct ScrubState {
     has_focus: Cell<bool>,
 }
 
-/// Returns true in a figure without the diagram above the bar. It has no names that need space.
+/// Returns true in an embed without the diagram above the bar. It has no names that need space.
 fn is_slim(page: Page) -> bool {
-    !page.figure.shows(Part::Time)
+    !page.embed_options.shows(Part::Time)
 }
 
 /// Returns the free space at both ends.
@@ -156,7 +156,7 @@ pub fn ScrubBar() -> impl IntoView {
             aria-label=t("Time")
             aria-orientation="horizontal"
             aria-valuemin="0"
-            aria-valuemax=move || (page.paint.get().1.0 / 1_000).to_string()
+            aria-valuemax=move || (page.scrub_bar.get().1.0 / 1_000).to_string()
             node_ref=bar
             on:pointerdown=down
             on:pointermove=drag
@@ -181,7 +181,7 @@ fn pointed(page: Page, place: Place, event: &PointerEvent) -> Spot {
     let x = place.point(event.client_x(), event.client_y()).x;
     let wide = page.state::<ScrubState>().width.get();
     let share = (x - pad) / (wide - 2.0 * pad).max(1.0);
-    let span = page.paint.get_untracked().1;
+    let span = page.scrub_bar.get_untracked().1;
     Spot { at: Time((span.0 as f64 * share.clamp(0.0, 1.0)) as u64), x, wide }
 }
 
@@ -193,7 +193,7 @@ fn seek(page: Page, to: Time) {
 
 /// Handles the keys of a slider.
 fn key(page: Page, previewed: RwSignal<Option<Spot>>, event: &KeyboardEvent) {
-    let span = page.paint.get_untracked().1.0;
+    let span = page.scrub_bar.get_untracked().1.0;
     let now = page.now().0;
     let to = match event.key().as_str() {
         "ArrowUp" | "ArrowRight" if event.shift_key() => now + span / 20,
@@ -214,7 +214,7 @@ fn key(page: Page, previewed: RwSignal<Option<Spot>>, event: &KeyboardEvent) {
     event.stop_propagation();
     page.pause();
     page.seek(Time(to));
-    let (at, wide, span) = (Time(to), page.state::<ScrubState>().width.get(), page.paint.get_untracked().1);
+    let (at, wide, span) = (Time(to), page.state::<ScrubState>().width.get(), page.scrub_bar.get_untracked().1);
     previewed.set(Some(Spot { at, x: axis(page, span, wide)(at), wide }));
 }
 
@@ -224,7 +224,7 @@ fn ScrubDrawing(width: RwSignal<f64>) -> impl IntoView {
     let page = use_page();
     let ((top, high), pad) = (TRACK, room(page));
     let landmarks = Memo::new(move |_| {
-        let ((_, span), width) = (page.paint.get(), width.get());
+        let ((_, span), width) = (page.scrub_bar.get(), width.get());
         let of = |playback: &Playback| Landmarks::of(&playback.history, span, width, axis(page, span, width));
         if width > 0.0 { page.read(of) } else { Landmarks::default() }
     });

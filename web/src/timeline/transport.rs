@@ -18,9 +18,9 @@ use crate::text::language::t;
 #[component]
 pub fn ControlBar(children: Children) -> impl IntoView {
     let page = use_page();
-    let has = |control| page.figure.has(control);
-    // A figure with the full scrub bar needs no small one.
-    let slim = page.embed && has(Control::Scrub) && !page.figure.shows(Part::Time);
+    let has = |control| page.embed_options.has(control);
+    // An embed with the full scrub bar needs no small one.
+    let slim = page.is_embed && has(Control::Scrub) && !page.embed_options.shows(Part::Time);
     view! {
         <section class="bar" aria-label=t("Controls")>
             {has(Control::Step).then(|| view! { <BackButton /> })}
@@ -29,12 +29,12 @@ pub fn ControlBar(children: Children) -> impl IntoView {
             {has(Control::Clock).then(|| view! { <span class="clock" id="clock" /> })}
             {slim.then(|| view! { <ScrubBar /> })}
             {has(Control::Speed).then(|| view! { <SpeedChoice /> })}
-            {(page.embed && has(Control::Next)).then(|| view! { <NextInStoryButton /> })}
+            {(page.is_embed && has(Control::Next)).then(|| view! { <NextListedEventButton /> })}
             {(!slim).then(|| view! { <span class="space" /> })}
             {has(Control::Faults).then(children)}
-            {page.embed.then(|| view! { <BackToStoryLink /> })}
-            {(page.embed && page.figure.has_switch()).then(|| view! { <ModeSwitch /> })}
-            {(page.embed && page.figure.links).then(|| view! { <PlaygroundLink /> })}
+            {page.is_embed.then(|| view! { <BackToStoryLink /> })}
+            {(page.is_embed && page.embed_options.has_switch()).then(|| view! { <ModeSwitch /> })}
+            {(page.is_embed && page.embed_options.links).then(|| view! { <PlaygroundLink /> })}
         </section>
     }
 }
@@ -144,18 +144,18 @@ fn SpeedChoice() -> impl IntoView {
     }
 }
 
-/// The button for the next line of the story.
+/// The button for the next line of the event list.
 #[component]
-pub fn NextInStoryButton() -> impl IntoView {
+pub fn NextListedEventButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="next-event" title=t("To the next line of the story (N)") on:click=move |_| page.next_in_story()>
+        <button class="next-event" title=t("To the next line of the story (N)") on:click=move |_| page.next_listed_event()>
             {t("Next in story")}
         </button>
     }
 }
 
-/// The link from a figure to its run on the whole page.
+/// The link from an embed to its run on the whole page.
 #[component]
 pub fn PlaygroundLink() -> impl IntoView {
     let (page, link) = (use_page(), NodeRef::<html::A>::new());

@@ -12,7 +12,7 @@ use raft_sim_suite::recording;
 use raft_sim_traces::problems::Advice;
 use raft_sim_traces::{MOST_BYTES, Reading, Sighting};
 
-use super::{Walk, quote, text as says};
+use super::{Walk, quote, text as texts};
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::Page;
 
@@ -80,7 +80,7 @@ impl TraceDesk {
         }
         // A log in UTF-16 has twice as many bytes.
         if files.iter().map(|file| file.size()).sum::<f64>() > 2.0 * MOST_BYTES as f64 {
-            return self.refuse(&says::too_large(MOST_BYTES));
+            return self.refuse(&texts::too_large(MOST_BYTES));
         }
         leptos::task::spawn_local(async move {
             let mut texts = Vec::new();
@@ -135,12 +135,12 @@ impl TraceDesk {
         };
         self.reading.set(None);
         let (names, texts): (Vec<String>, Vec<Rc<str>>) = files.into_iter().unzip();
-        let problem = |sighting: &Sighting| (says::sighting(sighting, &names), sighting.advice.clone());
+        let problem = |sighting: &Sighting| (texts::sighting(sighting, &names), sighting.advice.clone());
         self.problems.set(reading.sightings().iter().map(problem).collect());
         match error.map_or_else(|| reading.end(), Err) {
             Ok((report, replay)) => {
-                let odd = report.leaderless.as_ref().map(|odd| (says::leaderless(&report, odd), odd.line));
-                let cause = report.causes.first().map(|cause| (says::cause(&report, cause), cause.line.line));
+                let odd = report.leaderless.as_ref().map(|odd| (texts::leaderless(&report, odd), odd.line));
+                let cause = report.causes.first().map(|cause| (texts::cause(&report, cause), cause.line.line));
                 let cause = cause.or(odd).and_then(|(said, line)| Some((said, quote(&report, &texts, line)?)));
                 self.cause.set_value(cause);
                 self.walk.set_value(Some(Walk::new(report, replay)));
@@ -201,7 +201,7 @@ impl TraceDesk {
 
     fn refuse(self, why: &str) {
         self.reading.try_set(None);
-        self.wrong.try_set(Text::sentences([says::UNREADABLE.into(), why.to_owned().into()]));
+        self.wrong.try_set(Text::sentences([texts::UNREADABLE.into(), why.to_owned().into()]));
     }
 
     /// Reads the log, and subscribes to the position in it.

@@ -398,29 +398,29 @@ fn history(replay: &Replay, clock: &[Time]) -> (History, Vec<usize>) {
     let mut records = Vec::new();
     for ((step, at), past) in replay.steps().iter().zip(clock).zip(1usize..) {
         let id = step.server;
-        let mut tell = |what: What| records.push(Record { at: *at, event: past as u64, what });
+        let mut add_record = |what: What| records.push(Record { at: *at, event: past as u64, what });
         match &step.change {
             Change::Leads(term) => {
                 leads.insert(id, *term);
                 elections.push(past);
-                tell(What::Decided(id, Note::Leads { term: *term, votes: Vec::new() }));
+                add_record(What::Decided(id, Note::Leads { term: *term, votes: Vec::new() }));
             }
             Change::Term(term) => {
                 let (led, reason) = (leads.remove(&id).is_some(), StepDown::HigherTerm { term: *term, from: id });
-                tell(What::Decided(id, Note::StepsDown { reason, led }));
+                add_record(What::Decided(id, Note::StepsDown { reason, led }));
             }
             Change::Votes(term, to) if *to == id => {
-                tell(What::Decided(id, Note::Campaigns { term: *term, cause: Cause::Timeout }));
+                add_record(What::Decided(id, Note::Campaigns { term: *term, cause: Cause::Timeout }));
             }
             Change::Crashes => {
                 leads.remove(&id);
-                tell(What::Crashed(id, 0));
+                add_record(What::Crashed(id, 0));
             }
             Change::Restarts => {
                 if leads.remove(&id).is_some() {
-                    tell(What::Crashed(id, 0));
+                    add_record(What::Crashed(id, 0));
                 }
-                tell(What::Restarted(id));
+                add_record(What::Restarted(id));
             }
             _ => {}
         }

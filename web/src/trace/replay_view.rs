@@ -8,7 +8,7 @@ use raft_core::Time;
 
 use super::desk::TraceDesk;
 use super::report_view::TitledSection;
-use super::{Said, Walk, text as says};
+use super::{Said, Walk, text as texts};
 use crate::dom::events::on_number;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
@@ -42,10 +42,10 @@ pub fn TraceReplay(desk: TraceDesk) -> impl IntoView {
     view! {
         <TracePosition desk />
         <div class="trace-views">
-            <TitledSection title=says::SERVERS>
+            <TitledSection title=texts::SERVERS>
                 <TracedCluster desk />
             </TitledSection>
-            <TitledSection title=says::LINES>
+            <TitledSection title=texts::LINES>
                 <div>
                     <Anew view=lines />
                 </div>
@@ -64,8 +64,8 @@ type Destination = fn(&Walk) -> Option<usize>;
 #[component]
 fn TracePosition(desk: TraceDesk) -> impl IntoView {
     let line = |walk: &Walk| {
-        let line = says::line(&walk.report, walk.line());
-        if walk.is_recording() { says::moment(line, walk.now()) } else { line }
+        let line = texts::line(&walk.report, walk.line());
+        if walk.is_recording() { texts::moment(line, walk.now()) } else { line }
     };
     let line = move || t(desk.read(line).unwrap_or_default());
     let play = (desk.peek(Walk::is_recording) == Some(true)).then(|| {
@@ -77,20 +77,20 @@ fn TracePosition(desk: TraceDesk) -> impl IntoView {
     });
     view! {
         <div class="compare-time">
-            {play} <StepButton desk name=says::TO_START sign="⇤" to=|_| Some(0) />
-            <StepButton desk name=says::BACK sign="‹" to=|walk| walk.here().checked_sub(1) />
+            {play} <StepButton desk name=texts::TO_START sign="⇤" to=|_| Some(0) />
+            <StepButton desk name=texts::BACK sign="‹" to=|walk| walk.here().checked_sub(1) />
             <input
                 type="range"
                 min="0"
                 max=desk.peek(Walk::len).unwrap_or_default().to_string()
-                aria-label=t(says::PLACE)
+                aria-label=t(texts::PLACE)
                 aria-valuetext=line
                 prop:value=move || desk.read(Walk::here).unwrap_or_default().to_string()
                 on:input=on_number(move |step| desk.seek(|_| Some(step as usize)))
-            /> <StepButton desk name=says::ON sign="›" to=|walk| Some(walk.here() + 1) />
-            <StepButton desk name=says::TO_END sign="⇥" to=|walk| Some(walk.len()) /> <span class="mono">{line}</span>
-            <NextButton desk words=says::NEXT_LEADER to=Walk::next_leader />
-            <NextButton desk words=says::NEXT_FINDING to=Walk::next_finding />
+            /> <StepButton desk name=texts::ON sign="›" to=|walk| Some(walk.here() + 1) />
+            <StepButton desk name=texts::TO_END sign="⇥" to=|walk| Some(walk.len()) /> <span class="mono">{line}</span>
+            <NextButton desk words=texts::NEXT_LEADER to=Walk::next_leader />
+            <NextButton desk words=texts::NEXT_FINDING to=Walk::next_finding />
         </div>
     }
 }
@@ -154,7 +154,7 @@ fn TraceLines(desk: TraceDesk, said: Vec<Said>) -> impl IntoView {
         }
     };
     view! {
-        <ol class="trace-lines" tabindex="0" role="list" aria-label=t(says::LINES) node_ref=list>
+        <ol class="trace-lines" tabindex="0" role="list" aria-label=t(texts::LINES) node_ref=list>
             {said.into_iter().map(item).collect_view()}
         </ol>
     }
@@ -192,7 +192,7 @@ fn TraceDiagram(desk: TraceDesk) -> impl IntoView {
         };
         view! {
             <div class="space-time trace-time">
-                <svg viewBox=format!("0 0 {WIDTH} {height}") role="img" aria-label=t(says::SPACE_TIME) on:click=go>
+                <svg viewBox=format!("0 0 {WIDTH} {height}") role="img" aria-label=t(texts::SPACE_TIME) on:click=go>
                     <path class="empty-time" d=all.empty />
                     <path class="line" d=all.lines />
                     <path class="silent" d=all.silent />

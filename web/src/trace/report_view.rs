@@ -7,7 +7,7 @@ use raft_sim_traces::problems::Advice;
 use raft_sim_traces::{Finding, Gap, LeaderInterval};
 
 use super::desk::TraceDesk;
-use super::text as says;
+use super::text as texts;
 use crate::dom::log_advice::LogAdvice;
 use crate::state::app_state::use_page;
 use crate::state::tasks::Task;
@@ -47,7 +47,7 @@ pub fn KnownProblems(problems: Vec<(Text, Advice)>) -> impl IntoView {
         }
     };
     view! {
-        <TitledSection title=says::PROBLEMS>{problems.into_iter().enumerate().map(item).collect_view()}</TitledSection>
+        <TitledSection title=texts::PROBLEMS>{problems.into_iter().enumerate().map(item).collect_view()}</TitledSection>
     }
 }
 
@@ -57,12 +57,12 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
     desk.peek(|walk| {
         let (report, failure) = (&walk.report, walk.failure());
         let is_wrong = !report.findings.is_empty() || failure.is_some();
-        let verdict = failure.map_or_else(|| says::verdict(report), |failure| Text::verbatim(&failure.text));
+        let verdict = failure.map_or_else(|| texts::verdict(report), |failure| Text::verbatim(&failure.text));
         let verdict = view! {
             <p role="status">
                 <b class=if is_wrong { "warm" } else { "" }>{t(verdict)}</b>
                 " "
-                <span>{t(says::size(report))}</span>
+                <span>{t(texts::size(report))}</span>
             </p>
         };
         let cause = desk.cause.get_value().map(|(cause, line)| {
@@ -79,7 +79,7 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
         view! {
             // A violation explains more than a slow disk.
             {if is_wrong { (verdict, cause).into_any() } else { (cause, verdict).into_any() }}
-            {raft.map(|raft| view! { <p>{t(says::raft(raft))}</p> })}
+            {raft.map(|raft| view! { <p>{t(texts::raft(raft))}</p> })}
             {report
                 .notes
                 .iter()
@@ -107,7 +107,7 @@ pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
                     <b class="warm">{verbatim(rule)}</b>
                     " "
                     <button class="quiet" on:click=move |_| desk.seek(|_| Some(step))>
-                        {t(says::finding(&walk.report, finding))}
+                        {t(texts::finding(&walk.report, finding))}
                     </button>
                     " "
                     {finding.certainty.text().map(|sure| view! { <small>{t(sure)}</small> })}
@@ -118,7 +118,7 @@ pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
     });
     items.filter(|items| !items.is_empty()).map(|items| {
         view! {
-            <TitledSection title=says::FINDINGS>
+            <TitledSection title=texts::FINDINGS>
                 <ul class="trace-findings">{items}</ul>
             </TitledSection>
         }
@@ -156,17 +156,17 @@ pub fn TraceLeaders(desk: TraceDesk) -> impl IntoView {
     let head = |name| view! { <th scope="col">{t(name)}</th> };
     rows.flatten().map(|rows| {
         view! {
-            <TitledSection title=says::LEADERS>
+            <TitledSection title=texts::LEADERS>
                 <div>
                     <div class="scroll">
                         <table class="grid-table">
                             <thead>
-                                <tr>{says::LEADER_COLUMNS.map(head).collect_view()}</tr>
+                                <tr>{texts::LEADER_COLUMNS.map(head).collect_view()}</tr>
                             </thead>
                             <tbody>{rows}</tbody>
                         </table>
                     </div>
-                    <button on:click=play>{t(says::TRY)}</button>
+                    <button on:click=play>{t(texts::TRY)}</button>
                 </div>
             </TitledSection>
         }

@@ -10,7 +10,7 @@ use raft_sim_traces as foreign_traces;
 use super::desk::TraceDesk;
 use super::replay_view::TraceReplay;
 use super::report_view::{KnownProblems, TraceFindings, TraceLeaders, TraceVerdict};
-use super::{Walk, text as says};
+use super::{Walk, text as texts};
 use crate::components::modal::Modal;
 use crate::dom::fields::{Labelled, PasteField};
 use crate::dom::flow::Anew;
@@ -62,13 +62,13 @@ pub fn TraceDialog() -> impl IntoView {
         })
     };
     view! {
-        <Modal title=says::TITLE>
+        <Modal title=texts::TITLE>
             <div class="compare trace">
                 <p>
-                    <Prose words=says::ABOUT />
+                    <Prose words=texts::ABOUT />
                 </p>
                 <TraceSource desk />
-                <p role="status">{move || t(desk.reading.get().map(says::reading).unwrap_or_default())}</p>
+                <p role="status">{move || t(desk.reading.get().map(texts::reading).unwrap_or_default())}</p>
                 <Anew view=problems />
                 <p class="warm" role="alert">
                     {move || t(desk.wrong.get())}
@@ -92,12 +92,12 @@ fn TraceSource(desk: TraceDesk) -> impl IntoView {
     let example = "{\"server\":\"S2\",\"event\":\"vote\",\"term\":5,\"for\":\"S1\"}";
     view! {
         <div class="trace-source">
-            <Labelled name=says::FILE>" " <input type="file" multiple id="trace-file" on:change=take /></Labelled>
-            <button on:click=this_run>{t(says::THIS_RUN)}</button>
+            <Labelled name=texts::FILE>" " <input type="file" multiple id="trace-file" on:change=take /></Labelled>
+            <button on:click=this_run>{t(texts::THIS_RUN)}</button>
             <PasteField
                 id="trace-text"
-                title=says::PASTE
-                button=says::READ
+                title=texts::PASTE
+                button=texts::READ
                 example
                 take=move |text| desk.take_text(text)
             />

@@ -5,7 +5,7 @@ use raft_sim_scenario::text::Text;
 
 use super::contents_view::{broken_rule, read};
 use super::room_view::TextRoom;
-use super::text as words;
+use super::text as texts;
 use crate::components::sentence::{Sentence, lead_while};
 use crate::components::stop_view::{LatestEvents, StopWords};
 use crate::dom::direction::directed;
@@ -69,13 +69,13 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
     let page = use_page();
     let said = Memo::new(move |_| {
         page.version.track();
-        let caption = read(page, |it| Some(words::caption(it.walk().stops().get(stop.checked_sub(1)?)?, is_past)));
+        let caption = read(page, |it| Some(texts::caption(it.walk().stops().get(stop.checked_sub(1)?)?, is_past)));
         t(caption.unwrap_or_default())
     });
     // A drawn story looks as it did on the whiteboard, and the servers of a violation must not be pale.
     let leads = !is_past && !page.labelled().is_drawn() && violation(page).is_none();
     lead_while(page, Memo::new(move |_| leads), said);
-    let epilogue = read(page, words::epilogue).filter(|_| is_past).map(t);
+    let epilogue = read(page, texts::epilogue).filter(|_| is_past).map(t);
     view! {
         <div class="story-caption" hidden=move || said.with(String::is_empty)>
             <StopWords said />
@@ -101,7 +101,7 @@ fn Outcome() -> impl IntoView {
 #[component]
 fn OpenGuess() -> impl IntoView {
     let answer = authored(read(use_page(), Reader::open_guess)?);
-    Some(view! { <p class="story-outcome">{t(words::open_guess(answer))}</p> })
+    Some(view! { <p class="story-outcome">{t(texts::open_guess(answer))}</p> })
 }
 
 /// A violation, and the reason for an early end.
@@ -127,9 +127,9 @@ fn Warnings() -> impl IntoView {
 }
 
 fn violation(page: Page) -> Option<Text> {
-    read(page, |reader| words::violation(reader.walk()).filter(|_| !reader.has_open_question()))
+    read(page, |reader| texts::violation(reader.walk()).filter(|_| !reader.has_open_question()))
 }
 
 fn early_end(page: Page) -> Option<Text> {
-    read(page, |reader| words::early_end(reader).filter(|_| reader.is_at_end()))
+    read(page, |reader| texts::early_end(reader).filter(|_| reader.is_at_end()))
 }

@@ -11,7 +11,7 @@ use crate::dom::flow::Anew;
 use crate::dom::signal::react;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::checks::CheckList;
-use crate::state::app_state::{Chosen, use_page};
+use crate::state::app_state::{Selection, use_page};
 use crate::text::language::{t, verbatim};
 
 /// The card of a message. Without a margin, that of a delivered message waits behind a button.
@@ -19,7 +19,7 @@ use crate::text::language::{t, verbatim};
 pub fn ChecksCard() -> impl IntoView {
     let page = use_page();
     let selected = Memo::new(move |_| {
-        let id = page.chosen.get().and_then(Chosen::message).filter(|_| !page.playing.get())?;
+        let id = page.selection.get().and_then(Selection::message).filter(|_| !page.playing.get())?;
         page.watch(|playback| {
             let world = playback.world();
             Some(on_arrival(world, world.flights().into_iter().find(|flight| flight.id == id)?))
@@ -35,10 +35,10 @@ pub fn ChecksCard() -> impl IntoView {
     let is_open = RwSignal::new(false);
     react(move || is_open.set(card.with(Option::is_some) && selected.with(Option::is_some)));
     let close = move || {
-        page.chosen.get_untracked().into_iter().for_each(Chosen::focus);
+        page.selection.get_untracked().into_iter().for_each(Selection::focus);
         is_open.set(false);
         page.pin(None);
-        page.choose_nothing();
+        page.clear_selection();
     };
     let content = move || {
         let card = card.get()?;

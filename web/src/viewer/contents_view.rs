@@ -10,7 +10,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::{Page, use_page};
-use crate::state::playback::{Reader, Turn};
+use crate::state::playback::{Reader, StoryCommand};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -60,7 +60,7 @@ pub fn StopList() -> impl IntoView {
                     aria-current=move || (current.get() == number).then_some("step")
                     // Tab reaches one stop, and the arrow keys reach the others.
                     tabindex=move || if current.get().max(1) == number { "0" } else { "-1" }
-                    on:click=move |_| _ = page.turn(Turn::To(number))
+                    on:click=move |_| _ = page.turn(StoryCommand::To(number))
                 >
                     <b>{number}</b>
                     " "
@@ -112,7 +112,7 @@ pub fn WaysOnward(children: ChildrenFn) -> impl IntoView {
     };
     let ways = move || {
         page.version.track();
-        let is_editable = !page.embed && page.labelled().is_drawn();
+        let is_editable = !page.is_embed && page.labelled().is_drawn();
         view! {
             <button on:click=move |_| {
                 page.keep_running()

@@ -10,9 +10,9 @@ use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, scheduler};
 use crate::state::activity::END;
-use crate::state::app_state::{Chosen, Page, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap::Command;
-use crate::state::playback::{Autoplay, Playback, Reader, Turn};
+use crate::state::playback::{Autoplay, Playback, Reader, StoryCommand};
 use crate::text::language::t;
 
 /// The id of the button that goes on.
@@ -33,7 +33,7 @@ pub fn StoryControls() -> impl IntoView {
     };
     let is_first = move || page.bookmark.with_some(|it| it.is_first).to_string();
     view! {
-        <button class="story-back" aria-disabled=is_first on:click=move |_| _ = page.turn(Turn::Back)>
+        <button class="story-back" aria-disabled=is_first on:click=move |_| _ = page.turn(StoryCommand::Back)>
             {t("← Back")}
         </button>
         <NextButton />
@@ -61,7 +61,7 @@ fn NextButton() -> impl IntoView {
     let is_last_stop =
         move || page.bookmark.with_some(|it| it.stop) == read(page, |it| it.walk().stops().len()) && !is_at_end(page);
     let words = move || match () {
-        () if is_at_end(page) && !page.figure.readonly => t("Experiment"),
+        () if is_at_end(page) && !page.embed_options.readonly => t("Experiment"),
         () if is_moving() => t("Skip the motion"),
         () if is_asking() && page.read(Playback::reveals_answer) => t("Show the answer"),
         () if is_last_stop() => t("To the end →"),
@@ -69,7 +69,7 @@ fn NextButton() -> impl IntoView {
     };
     let press = move |event: leptos::web_sys::MouseEvent| {
         // A double click that skips the last motion must not leave the story.
-        if !page.turn(Turn::Next) && !page.figure.readonly && event.detail() < 2 {
+        if !page.turn(StoryCommand::Next) && !page.embed_options.readonly && event.detail() < 2 {
             experiment(page);
         }
     };
@@ -78,7 +78,7 @@ fn NextButton() -> impl IntoView {
         page.waits.track();
         scheduler::soon(move || {
             let is_lost = browser::document().active_element().is_none_or(|at| at.tag_name() == "BODY");
-            if is_lost && browser::may_take_focus(page.embed) {
+            if is_lost && browser::may_take_focus(page.is_embed) {
                 browser::focus(NEXT);
             }
         });
@@ -87,7 +87,7 @@ fn NextButton() -> impl IntoView {
         <button
             id=NEXT
             class:primary=move || !is_moving() && !is_asking()
-            aria-disabled=move || (is_at_end(page) && page.figure.readonly).to_string()
+            aria-disabled=move || (is_at_end(page) && page.embed_options.readonly).to_string()
             on:click=press
         >
             {words}
@@ -98,10 +98,10 @@ fn NextButton() -> impl IntoView {
 /// Starts an experiment. An embed has no buttons for faults, so it opens the menu of a server, which has them.
 fn experiment(page: Page) {
     page.experiment();
-    if page.embed {
+    if page.is_embed {
         let server = page.world(|world| world.servers().iter().min_by_key(|it| !it.leads()).map(|it| it.id));
         // The menu needs the server's place in the new picture.
-        scheduler::soon(move || server.into_iter().for_each(|id| page.choose(Chosen::Server(id), true)));
+        scheduler::soon(move || server.into_iter().for_each(|id| page.select(Selection::Server(id), true)));
     }
 }
 
@@ -114,7 +114,7 @@ fn PlayAllButton() -> impl IntoView {
         () if page.playing.get() => t("Pause"),
         () => t("Play all"),
     };
-    let press = move |_| if read(page, Reader::is_at_end) { _ = page.turn(Turn::To(0)) } else { toggle(page) };
+    let press = move |_| if read(page, Reader::is_at_end) { _ = page.turn(StoryCommand::To(0)) } else { toggle(page) };
     view! {
         <button class="story-play" aria-label=words title=words on:click=press>
             <When holds=move || is_at_end(page)>
@@ -139,14 +139,14 @@ fn toggle(page: Page) {
 /// Executes the command of a key. Returns `None` if it has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     Some(match command {
-        Command::StepForward | Command::NextSection | Command::NextInStory => page.turn(Turn::Next),
-        Command::StepBack | Command::PreviousSection => page.turn(Turn::Back),
+        Command::StepForward | Command::NextSection | Command::NextListedEvent => page.turn(StoryCommand::Next),
+        Command::StepBack | Command::PreviousSection => page.turn(StoryCommand::Back),
         Command::Play => {
             toggle(page);
             true
         }
-        Command::Start => page.turn(Turn::To(0)),
-        Command::End => page.turn(Turn::To(END)),
+        Command::Start => page.turn(StoryCommand::To(0)),
+        Command::End => page.turn(StoryCommand::To(END)),
         Command::Faster | Command::Slower | Command::FindNext | Command::FindPrevious => false,
         Command::Client | Command::Link => false,
         _ => return None,

@@ -8,7 +8,7 @@ use raft_sim_picture::mentions::{Mention, mentions};
 use raft_sim_scenario::text::Text;
 
 use super::contents_view::{broken_rule, read};
-use super::text as words;
+use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
@@ -49,7 +49,7 @@ pub fn TextRoom() -> impl IntoView {
         page.version.track();
         page.visit.track();
         is_outlined.track();
-        let mut texts = read(page, |reader| texts(reader, !page.embed));
+        let mut texts = read(page, |reader| texts(reader, !page.is_embed));
         let end = texts.pop();
         compact::sort_by_key(&mut texts, |text| text.iter().map(|it| it.1.len() + it.2.concat().len()).sum::<usize>());
         texts.into_iter().rev().take(MAX_COPIES).chain(end).map(copy).collect_view()
@@ -84,9 +84,9 @@ fn texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
             text.push(outcome);
             has_guess = false;
         }
-        text.extend(has_guess.then(|| plain("room-note", t(words::open_guess(t(quiz_text::YES))))));
-        let caption = padded(stop.map(|stop| words::caption(stop, is_past)).unwrap_or_default());
-        let violation = words::violation(walk).map(warning);
+        text.extend(has_guess.then(|| plain("room-note", t(texts::open_guess(t(quiz_text::YES))))));
+        let caption = padded(stop.map(|stop| texts::caption(stop, is_past)).unwrap_or_default());
+        let violation = texts::violation(walk).map(warning);
         if let Some(quiz) = stop.and_then(|stop| stop.question.as_ref()).filter(|_| !is_past) {
             let mut asked = reader.asked(quiz);
             let question = padded(quiz.question.clone().into());
@@ -110,13 +110,13 @@ fn texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
         } else {
             let (heading, rest) = heading_and_rest(&caption);
             text.push(Paragraph("room-caption", heading.into(), vec![rest.into()]));
-            text.extend(is_past.then(|| words::epilogue(reader)).flatten().map(|it| plain("room-note", t(it))));
+            text.extend(is_past.then(|| texts::epilogue(reader)).flatten().map(|it| plain("room-note", t(it))));
         }
         text.extend(violation);
         texts.push(text);
     }
     if let Some(end) = texts.last_mut() {
-        end.extend(words::early_end(reader).map(warning));
+        end.extend(texts::early_end(reader).map(warning));
         end.push(plain("room-ways", String::new()));
     }
     texts

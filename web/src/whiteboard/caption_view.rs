@@ -40,8 +40,8 @@ struct CaptionState {
 /// Returns true sentences about the way to the present moment.
 fn proposal(page: Page, playback: &Playback) -> String {
     // The reader of an embed keeps no stops, and needs the result of each single move.
-    let caption = if page.embed { caption_of_last_move } else { proposed_caption };
-    if page.figure.exam { String::new() } else { t(caption(playback.scenario(), playback.records())) }
+    let caption = if page.is_embed { caption_of_last_move } else { proposed_caption };
+    if page.embed_options.exam { String::new() } else { t(caption(playback.scenario(), playback.records())) }
 }
 
 /// The caption with its buttons.
@@ -64,13 +64,13 @@ pub(super) fn StopCaption() -> impl IntoView {
         wish.set_if_new(Wish::Read);
     });
     let state = CaptionState { wish, stop, given, typed, selected: selection(page) };
-    let is_read = move || page.embed || stop.get().is_some() && wish.get() == Wish::Read && typed.get().is_none();
+    let is_read = move || page.is_embed || stop.get().is_some() && wish.get() == Wish::Read && typed.get().is_none();
     view! {
         <When holds=is_read fallback=move || view! { <CaptionField state /> }>
             <p id="kept-caption" class="kept-caption" role="status" tabindex="0">
                 {move || if stop.get().is_some() { authored(given.get()) } else { verbatim(given.get()) }}
             </p>
-            {(!page.embed).then(|| view! { <StopButtons state /> })}
+            {(!page.is_embed).then(|| view! { <StopButtons state /> })}
         </When>
     }
 }

@@ -11,7 +11,7 @@ use raft_sim_scenario::{Action, Select, Who, text};
 
 use super::decision_view::reveal_deciding_check;
 use super::story::{OpenCard, close_card, neighbour, story};
-use super::{draft, session, text as words};
+use super::{draft, session, text as texts};
 use crate::components::board::{BoardState, mark_deciding};
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
@@ -40,7 +40,7 @@ fn shown(page: Page) -> Shown {
                 let pile = piles.into_iter().find(|pile| (pile.from, pile.to) == (flight.from, flight.to))?;
                 Some(Shown::Waiting(figure_2::fields(world, flight), id, pile))
             }
-            OpenCard::Delivered if !page.figure.exam => {
+            OpenCard::Delivered if !page.embed_options.exam => {
                 let card = playback.last_delivery()?;
                 let mut replies = piles.iter().flat_map(|pile| &pile.messages).filter(|message| message.card.is_reply);
                 let reply = replies.find(|it| it.id == world.flights_sent()).filter(|_| card.is_accepted.is_some());
@@ -69,7 +69,7 @@ pub(super) fn MessagePanel() -> impl IntoView {
         .into_any(),
         Shown::Delivered(card, reply) => {
             let (checks, verdict) = (card.checks.clone(), card.verdict.clone());
-            let reply = reply.filter(|_| !page.figure.readonly);
+            let reply = reply.filter(|_| !page.embed_options.readonly);
             scheduler::soon(reveal_deciding_check);
             view! {
                 <MessageCard card>
@@ -179,7 +179,7 @@ fn WaitingMoves(id: u64, pile: WaitingPile) -> impl IntoView {
     let is_down = |end: Place| page.world(|world| world.server(end.server()?).filter(|it| !it.is_up()).map(|it| it.id));
     let warning =
         is_down(pile.to).map(|server| text!("{server} is down: a message that you deliver now is lost.", server));
-    let moves = (!page.figure.readonly).then(|| {
+    let moves = (!page.embed_options.readonly).then(|| {
         view! {
             <div class="message-moves">
                 <MoveButton id words="Deliver" action=Action::Deliver class="primary first" />
@@ -200,25 +200,25 @@ fn WaitingMoves(id: u64, pile: WaitingPile) -> impl IntoView {
 #[component]
 fn Advice() -> impl IntoView {
     let page = use_page();
-    let is_drawable = move || page.embed && draft::is_drawable(page);
-    let inserts = move || !page.embed && session::read(page, |it| it.editor.can_insert());
+    let is_drawable = move || page.is_embed && draft::is_drawable(page);
+    let inserts = move || !page.is_embed && session::read(page, |it| it.editor.can_insert());
     let advice = Memo::new(move |_| match neighbour(page, true) {
-        Some(_) if inserts() => [words::HOW_TO_READ[0], words::HOW_TO_READ[1], words::HOW_TO_INSERT],
-        Some(_) => words::HOW_TO_READ,
-        None if has_lost_messages(page) => ["Your move", words::LOST, words::HOW_MORE],
-        None if is_write_unsent(page) => ["Your move", words::NOT_SENT, words::HOW_MORE],
-        None => ["Your move", words::HOW, words::HOW_MORE],
+        Some(_) if inserts() => [texts::HOW_TO_READ[0], texts::HOW_TO_READ[1], texts::HOW_TO_INSERT],
+        Some(_) => texts::HOW_TO_READ,
+        None if has_lost_messages(page) => ["Your move", texts::LOST, texts::HOW_MORE],
+        None if is_write_unsent(page) => ["Your move", texts::NOT_SENT, texts::HOW_MORE],
+        None => ["Your move", texts::HOW, texts::HOW_MORE],
     });
     let heading = move || match page.title.get() {
-        title if advice.get()[0] == words::HOW_TO_READ[0] && !title.is_empty() => title,
+        title if advice.get()[0] == texts::HOW_TO_READ[0] && !title.is_empty() => title,
         _ => t(advice.get()[0]),
     };
     view! {
-        <div class="board-advice" hidden=page.figure.readonly>
+        <div class="board-advice" hidden=page.embed_options.readonly>
             <h3>{heading}</h3>
             <p>{move || t(advice.get()[1])}</p>
             <p>{move || t(advice.get()[2])}</p>
-            <p hidden=move || page.watch(|_| !session::can_save(page))>{t(words::HOW_TO_POINT)}</p>
+            <p hidden=move || page.watch(|_| !session::can_save(page))>{t(texts::HOW_TO_POINT)}</p>
             <When holds=is_drawable>
                 <button on:click=move |_| draft::open(page)>{t("Edit the start")}</button>
             </When>

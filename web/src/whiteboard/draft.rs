@@ -61,8 +61,8 @@ pub(super) fn has_moves(page: Page) -> bool {
 
 /// Returns true if the start of the run can be drawn, and subscribes to this.
 pub(super) fn is_drawable(page: Page) -> bool {
-    !page.figure.readonly
-        && !page.figure.exam
+    !page.embed_options.readonly
+        && !page.embed_options.exam
         && page.watch(|playback| Setup::can_draw(playback.scenario(), playback.labels()))
 }
 
@@ -83,7 +83,7 @@ pub(super) fn follow(page: Page, store: StoryStore) {
     let Draft { is_open, is_asked, shows_answers, linked, refusal, .. } = draft(page);
     react(move || {
         page.visit.track();
-        if session::is_current(page) || page.layout.get_untracked() != Layout::Board {
+        if session::is_current(page) || page.layout.get_untracked() != Layout::Whiteboard {
             return;
         }
         untrack(|| {
@@ -94,7 +94,7 @@ pub(super) fn follow(page: Page, store: StoryStore) {
             session::begin(page, store, link.map(|(setup, _)| setup));
             let scenario = page.scenario();
             let is_new = page.now() == Time::ZERO && scenario.steps.len() == Setup::steps_in(&scenario);
-            is_open.set(is_drawable(page) && is_new && (!page.embed || shows_answers.get()));
+            is_open.set(is_drawable(page) && is_new && (!page.is_embed || shows_answers.get()));
         });
     });
     react(move || {
@@ -109,7 +109,7 @@ pub(super) fn follow(page: Page, store: StoryStore) {
 pub(super) fn open(page: Page) {
     let scenario = Scenario::clone(&page.scenario());
     let steps = steps_before_moves(&scenario);
-    page.menu.set(false);
+    page.is_menu_open.set(false);
     page.change(|playback| playback.show_steps(scenario, steps));
     draft(page).is_open.set(true);
     untrack(|| read_editor(page));

@@ -8,7 +8,7 @@ use raft_sim_classroom::whiteboard::read_write;
 use raft_sim_picture::marks::hue;
 
 use super::draft::{draft, edit, number, set_start, with_row};
-use super::text as words;
+use super::text as texts;
 use super::verdict_view::clashes;
 use crate::dom::events::select_all;
 use crate::dom::flow::Anew;
@@ -133,7 +133,7 @@ pub(super) fn EntryField(row: usize, index: Signal<usize>, selected: RwSignal<Op
                 autocomplete="off"
                 placeholder=verbatim("+")
                 tabindex=move || if entry.with(Option::is_none) || is_selected() { "0" } else { "-1" }
-                aria-label=move || page.watch(|_| server().map(|server| t(words::entry(server, index.get()))))
+                aria-label=move || page.watch(|_| server().map(|server| t(texts::entry(server, index.get()))))
                 aria-invalid=move || is_invalid().to_string()
                 prop:value=shown
                 on:input=input
@@ -167,7 +167,7 @@ pub(super) fn EntryTools(selected: RwSignal<Option<SelectedEntry>>) -> impl Into
             focus(page, (row, index));
         };
         Some(view! {
-            <b>{move || page.watch(|_| t(words::entry(server, index)))}</b>
+            <b>{move || page.watch(|_| t(texts::entry(server, index)))}</b>
             <button
                 aria-pressed=move || (commit(page, row) == index as u64).to_string()
                 on:click=move |_| toggle_commit(page, (row, index))

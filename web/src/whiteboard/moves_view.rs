@@ -7,11 +7,11 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Select, Which, Who};
 
-use super::text as words;
+use super::text as texts;
 use crate::components::board::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
-use crate::state::app_state::{Chosen, use_page};
+use crate::state::app_state::{Selection, use_page};
 use crate::text::language::{t, verbatim};
 
 const ALL: Select = Select { link: None, kind: None, which: Which::All };
@@ -30,7 +30,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
     };
     let acting = move |action: Action| Box::new(move || _ = page.act(action.clone()));
     let buttons = move || {
-        let all = match state.get().filter(|_| !page.figure.readonly)? {
+        let all = match state.get().filter(|_| !page.embed_options.readonly)? {
             (Condition::Down, _) => vec![button("Restart", acting(Action::Restart(who)))],
             (Condition::Paused, _) => vec![button("Resume", acting(Action::Resume(who)))],
             (_, true) => vec![
@@ -42,7 +42,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
         Some(all)
     };
     let open_menu = move |_| {
-        page.choose(Chosen::Server(id), true);
+        page.select(Selection::Server(id), true);
         browser::enter(".menu");
     };
     let name = move || page.watch(|_| t(of_server("More moves", id)));
@@ -50,7 +50,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
         <div>
             <Anew view=buttons />
         </div>
-        {(has_menu && !page.figure.readonly)
+        {(has_menu && !page.embed_options.readonly)
             .then(|| {
                 view! {
                     <button class="more" aria-haspopup="dialog" aria-label=name on:click=open_menu>
@@ -63,7 +63,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
 
 /// The moves for all waiting messages, and for time. Its children follow them.
 #[component]
-pub(super) fn BoardMoves(children: Children) -> impl IntoView {
+pub(super) fn WhiteboardMoves(children: Children) -> impl IntoView {
     let page = use_page();
     let is_quiet = Memo::new(move |_| page.watch(|playback| !WaitingPile::any(playback.world())));
     let button = move |words: &'static str, action: Action| {
@@ -82,8 +82,8 @@ pub(super) fn BoardMoves(children: Children) -> impl IntoView {
     };
     view! {
         <div class="board-moves" role="group" aria-label=t("Moves for the whole board")>
-            {button(words::DELIVER_ROUND, Action::Deliver(ALL))}
-            {button(words::DELIVER_ALL, Action::Settle(Vec::new()))}
+            {button(texts::DELIVER_ROUND, Action::Deliver(ALL))}
+            {button(texts::DELIVER_ALL, Action::Settle(Vec::new()))}
             {button("Drop all", Action::Drop(ALL))}
             <span class="space" />
             {children()}

@@ -17,7 +17,7 @@ pub(super) fn is_flagged(page: Page, step: usize) -> bool {
     let has_flag = session::read(page, |it| {
         it.editor.strip().stops.iter().any(|stop| stop.step == step && it.editor.drawing().is_flagged(stop))
     });
-    has_flag && !page.embed
+    has_flag && !page.is_embed
 }
 
 /// The warning about a story that is not saved.
@@ -58,7 +58,7 @@ pub(super) fn StoryNotes() -> impl IntoView {
                 <button hidden=move || steps_done(page) == step on:click=move |_| story::show_steps(page, step)>
                     {t("Go to this move")}
                 </button>
-                <button hidden=page.figure.readonly on:click=move |_| story::remove_move(page, step)>
+                <button hidden=page.embed_options.readonly on:click=move |_| story::remove_move(page, step)>
                     {t("Remove this move")}
                 </button>
             </p>
@@ -83,7 +83,7 @@ pub(super) fn StoryNotes() -> impl IntoView {
     };
     let reached = move || {
         let (route, _) = page.state::<ByHand>().reached.get().filter(|(_, visit)| *visit == page.visit.get())?;
-        (!page.embed).then(|| {
+        (!page.is_embed).then(|| {
             view! {
                 <p class="board-note" role="status">
                     <span>{t("Auto has played a copy, so the story is unchanged.")}</span>

@@ -9,7 +9,7 @@ use super::story::{OpenCard, position, story};
 use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::{Chosen, Page, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::text::language::t;
 
 /// Returns the thing that the author has selected last at the present moment.
@@ -17,9 +17,9 @@ pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
     let selected = RwSignal::new(None);
     let position = position(page);
     let pinned = Memo::new(move |_| page.focus.with(|focus| focus.pinned));
-    let mut before = untrack(|| (position.get(), page.chosen.get(), pinned.get(), story(page).card.get()));
+    let mut before = untrack(|| (position.get(), page.selection.get(), pinned.get(), story(page).card.get()));
     react(move || {
-        let now = (position.get(), page.chosen.get(), pinned.get(), story(page).card.get());
+        let now = (position.get(), page.selection.get(), pinned.get(), story(page).card.get());
         let (old_position, old_chosen, old_pinned, old_card) = std::mem::replace(&mut before, now);
         selected.set_if_new(match now {
             // A server stays selected after a move from its menu, which does not mean to point at it.
@@ -34,7 +34,7 @@ pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
             (_, _, Some(Fact::Entry(at)), _) if now.2 != old_pinned => Some(Pointer::Entry(at)),
             (_, _, Some(Fact::Server(id)), _) if now.2 != old_pinned => Some(Pointer::Server(id)),
             (_, _, pinned, card) if pinned != old_pinned || card != old_card => None,
-            (_, Some(Chosen::Server(id)), ..) if now.1 != old_chosen => Some(Pointer::Server(id)),
+            (_, Some(Selection::Server(id)), ..) if now.1 != old_chosen => Some(Pointer::Server(id)),
             _ => return,
         });
     });

@@ -150,7 +150,7 @@ pub(super) fn leave_field() -> Option<HtmlElement> {
 /// Undoes or redoes an edit.
 fn travel(page: Page, way: fn(&mut Editor)) {
     let field = leave_field();
-    page.menu.set(false);
+    page.is_menu_open.set(false);
     draft::draft(page).refusal.set(None);
     session::edit(page, way);
     scheduler::soon(move || field.iter().for_each(|field| browser::focus_in_place(field)));

@@ -98,7 +98,7 @@ impl Caption {
 
 /// Returns true in the sandbox, also during a presentation, and subscribes to this.
 pub(super) fn is_open(page: Page) -> bool {
-    !page.embed && page.activity().layout(false) == Layout::Tools
+    !page.is_embed && page.activity().layout(false) == Layout::Tools
 }
 
 /// Returns true if the run of the sandbox is a story, a branch of one, or about to become one. Subscribes to this.

@@ -13,7 +13,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, clean_text, text};
 
-use super::{sandbox, text as words};
+use super::{sandbox, text as texts};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::storage;
 use crate::state::activity::{Layout, Sandbox};
@@ -92,7 +92,7 @@ impl Session {
             page.inform(text!("Another tab has changed this story."), text!("Both versions are under “My stories”."));
         }
         let name = name_of(&self.editor);
-        let version = if is_on_board(page) { self.editor.stored() } else { self.editor.stored_for_sandbox() };
+        let version = if is_on_whiteboard(page) { self.editor.stored() } else { self.editor.stored_for_sandbox() };
         self.is_deleted = false;
         let id = self.id.get_or_insert_with(new_id);
         self.failure = (store.save)(page, id, &name, &version).err();
@@ -144,13 +144,13 @@ fn name_of(editor: &Editor) -> String {
     // Every new sandbox has the same title.
     let title = Some(&editor.story().scenario.title).filter(|title| **title != scenarios::first().title);
     let mut names = title.into_iter().chain(captions);
-    names.find(|name| name.contains(char::is_alphanumeric)).cloned().unwrap_or_else(|| t(words::UNTITLED))
+    names.find(|name| name.contains(char::is_alphanumeric)).cloned().unwrap_or_else(|| t(texts::UNTITLED))
 }
 
 /// Returns false in an embed, in an exercise, for a recording, and for a run that needs a program.
 pub(super) fn can_save(page: Page) -> bool {
     let fits_link = !page.scenario().programs.are_needed() && !page.read(|playback| playback.is_recording);
-    !page.embed && page.scenario().goals.is_empty() && fits_link
+    !page.is_embed && page.scenario().goals.is_empty() && fits_link
 }
 
 /// Asks the browser to keep its storage, because the author has saved a caption on purpose.
@@ -160,8 +160,8 @@ pub(super) fn ask_to_persist(page: Page) {
     }
 }
 
-fn is_on_board(page: Page) -> bool {
-    page.layout.get_untracked() == Layout::Board
+fn is_on_whiteboard(page: Page) -> bool {
+    page.layout.get_untracked() == Layout::Whiteboard
 }
 
 /// Reads the open session, and subscribes to its edits.
@@ -181,7 +181,7 @@ pub(super) fn cursor(page: Page) -> Cursor {
 
 /// Returns true if the run belongs to the open session. An effect can still run after the user has gone elsewhere.
 pub(super) fn is_current(page: Page) -> bool {
-    let is_editable = is_on_board(page) || untrack(|| sandbox::is_open(page));
+    let is_editable = is_on_whiteboard(page) || untrack(|| sandbox::is_open(page));
     sessions(page).visit.get() == Some(page.visit.get_untracked()) && is_editable
 }
 
@@ -256,7 +256,7 @@ fn show(page: Page, mut session: Session) {
     let story = session.editor.story().clone();
     if !is_shown(page, &story) || cursor(page) != session.editor.cursor() {
         let target = session.editor.cursor();
-        if is_on_board(page) {
+        if is_on_whiteboard(page) {
             page.change(|playback| playback.show_cursor(&story.scenario, target));
         } else {
             page.change(|playback| playback.show_version(Scenario::clone(&story.scenario), target.now, target.event));
@@ -288,7 +288,7 @@ fn apply(page: Page, is_caption: bool, change: &mut dyn FnMut(&mut Editor)) {
     update(page, &mut |session| {
         let before = session.editor.drawing().clone();
         change(&mut session.editor);
-        let is_drawn = is_on_board(page) && session.editor.story().is_drawn() && !is_experiment(page);
+        let is_drawn = is_on_whiteboard(page) && session.editor.story().is_drawn() && !is_experiment(page);
         if *session.editor.drawing() != before && (is_caption || is_drawn || session.id.is_some()) {
             page.state::<ByHand>().reached.set_if_new(None);
             page.mark_edited();
@@ -304,7 +304,7 @@ pub(super) fn follow_run(page: Page) {
     }
     if untrack(|| read(page, |session| is_shown(page, session.editor.story()))) {
         sessions(page).open.update_untracked(|open| open.iter_mut().for_each(|it| it.editor.look_at(cursor(page))));
-    } else if is_on_board(page) {
+    } else if is_on_whiteboard(page) {
         apply(page, false, &mut |editor| editor.record(page.labelled(), cursor(page)));
     } else {
         follow_sandbox(page);
@@ -330,7 +330,7 @@ fn follow_sandbox(page: Page) {
     new.catch_up(page);
     page.change_sandbox(|sandbox| sandbox.back = loses_captions.then(|| Box::new(old.route_to_sandbox())));
     if loses_captions {
-        page.inform(text!("This run continues without some captions."), words::way_to_captions(old.is_saved()));
+        page.inform(text!("This run continues without some captions."), texts::way_to_captions(old.is_saved()));
     } else {
         page.notice.set(None);
     }
@@ -349,7 +349,7 @@ pub(super) fn follow(page: Page) {
     });
     let mut last_dialog = None;
     react(move || {
-        if std::mem::replace(&mut last_dialog, page.dialog.get()) == Some(Dialog::SavedRuns) {
+        if std::mem::replace(&mut last_dialog, page.dialog.get()) == Some(Dialog::SavedWork) {
             untrack(|| sync_with_store(page, Session::catch_up));
         }
     });
@@ -391,7 +391,7 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     if ask(|editor| editor.drawing().refusal.is_some()) {
         return Err(text!("correct the start first"));
     }
-    let inserts = !page.embed && ask(|editor| editor.can_insert() && !editor.later_steps().is_empty());
+    let inserts = !page.is_embed && ask(|editor| editor.can_insert() && !editor.later_steps().is_empty());
     if !inserts {
         page.keep_way_to_later_steps();
     }

@@ -13,7 +13,7 @@ use super::draft::{self, draft, edit, number, with_row};
 use super::entry_view::{EntryField, EntryTools, SelectedEntry};
 use super::moves_view::ServerButtons;
 use super::verdict_view::{LogsVerdict, UncheckedLogs};
-use super::{session, story, text as words};
+use super::{session, story, text as texts};
 use crate::components::board::of_server;
 use crate::dom::events::select_all;
 use crate::dom::fields::{Labelled, PasteField};
@@ -48,7 +48,7 @@ pub(super) fn SetupPanel(stories: ViewFn) -> impl IntoView {
     let template = move |&(name, title, _): &(&'static str, &'static str, &str)| {
         view! { <button on:click=move |_| session::edit(page, |editor| editor.use_template(name))>{t(title)}</button> }
     };
-    let lists_stories = move || !page.embed && !draft::has_moves(page) && !draft(page).shows_answers.get();
+    let lists_stories = move || !page.is_embed && !draft::has_moves(page) && !draft(page).shows_answers.get();
     let can_be_checked = move || draft(page).setup.with(Setup::can_be_checked);
     let advice = move || {
         let is_drawing = draft(page).problem.with(Option::is_none) && !draft(page).shows_answers.get();
@@ -59,9 +59,9 @@ pub(super) fn SetupPanel(stories: ViewFn) -> impl IntoView {
         <div class="message-panel setup-panel">
             <div class="board-advice">
                 <h3>{t("Draw the start")}</h3>
-                <p>{t(words::HOW_TO_DRAW)}</p>
+                <p>{t(texts::HOW_TO_DRAW)}</p>
                 <TablePaste />
-                <p class="templates" hidden=page.embed>
+                <p class="templates" hidden=page.is_embed>
                     {t("From the paper:")}
                     {TEMPLATES[1..].iter().map(template).collect_view()}
                 </p>

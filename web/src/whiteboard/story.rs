@@ -70,7 +70,7 @@ pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<StripStop> {
 pub(super) fn show_stop(page: Page, stop: &StripStop) {
     if let Some(event) = stop.event {
         draft::close(page);
-        page.menu.set_if_new(false);
+        page.is_menu_open.set_if_new(false);
         page.seek_event(event);
     }
 }
@@ -84,7 +84,7 @@ pub(super) fn show_end(page: Page) {
 pub(super) fn show_steps(page: Page, steps: usize) {
     let scenario = Scenario::clone(&page.scenario());
     draft::close(page);
-    page.menu.set_if_new(false);
+    page.is_menu_open.set_if_new(false);
     page.change(|playback| playback.show_steps(scenario, steps));
 }
 
@@ -103,7 +103,7 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
     let open = story(page).card.get_untracked();
     let turn = |is_forward| untrack(|| neighbour(page, is_forward)).map(|stop| show_stop(page, &stop)).is_some();
     match (command, open) {
-        (Command::Play | Command::StepForward | Command::NextSection | Command::NextInStory, _) => {
+        (Command::Play | Command::StepForward | Command::NextSection | Command::NextListedEvent, _) => {
             return Some(turn(true));
         }
         (Command::StepBack | Command::PreviousSection, _) => return Some(turn(false)),
@@ -111,10 +111,10 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
         (Command::Deliver | Command::Drop | Command::Duplicate, OpenCard::Waiting(id)) => {
             page.act_on_message(id, message_action(command, false));
         }
-        (Command::Close, OpenCard::Waiting(_)) if !page.menu.get_untracked() => close_card(page),
+        (Command::Close, OpenCard::Waiting(_)) if !page.is_menu_open.get_untracked() => close_card(page),
         (Command::Close | Command::FullScreen | Command::Help | Command::Scenarios | Command::Share, _) => return None,
         (Command::Server(_) | Command::Crash | Command::Pause | Command::Timeout | Command::Write, _) => return None,
-        (Command::Heal | Command::Isolate | Command::SavedRuns, _) => return None,
+        (Command::Heal | Command::Isolate | Command::SavedWork, _) => return None,
         _ => return Some(false),
     }
     Some(true)

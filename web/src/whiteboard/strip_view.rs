@@ -9,7 +9,7 @@ use super::caption_view::StopCaption;
 use super::notes_view::{StoryNotes, is_flagged};
 use super::revise_view::{HistoryButtons, ReviseRow, centre_current};
 use super::story::{self, neighbour, show_stop, steps_done, story};
-use super::text as words;
+use super::text as texts;
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -23,12 +23,12 @@ pub fn StoryStrip() -> impl IntoView {
     view! {
         <section class="story-strip" aria-label=t("Captions and stops")>
             <StoryNotes />
-            {(!page.embed).then(|| view! { <ReviseRow /> })}
+            {(!page.is_embed).then(|| view! { <ReviseRow /> })}
             <CaptionRow />
             <When holds=move || has_stops(page)>
                 <div class="stops-row">
                     <Stops />
-                    {(!page.embed).then(|| view! { <UsesOfStops /> })}
+                    {(!page.is_embed).then(|| view! { <UsesOfStops /> })}
                 </div>
             </When>
         </section>
@@ -46,7 +46,7 @@ fn CaptionRow() -> impl IntoView {
                 <TurnButton is_forward=false />
                 <TurnButton is_forward=true />
             </When>
-            {(page.embed && !page.figure.readonly).then(|| view! { <HistoryButtons /> })}
+            {(page.is_embed && !page.embed_options.readonly).then(|| view! { <HistoryButtons /> })}
         </div>
     }
 }
@@ -55,7 +55,7 @@ fn CaptionRow() -> impl IntoView {
 fn TurnButton(is_forward: bool) -> impl IntoView {
     let page = use_page();
     let stop = Memo::new(move |_| neighbour(page, is_forward));
-    let is_at_stop = move || page.embed || page.watch(|playback| playback.caption_here().is_some());
+    let is_at_stop = move || page.is_embed || page.watch(|playback| playback.caption_here().is_some());
     view! {
         <button
             class="turn"
@@ -109,7 +109,7 @@ fn Stops() -> impl IntoView {
             view! {
                 <button
                     aria-description=flag
-                    aria-label=t(words::stop(number, &caption))
+                    aria-label=t(texts::stop(number, &caption))
                     aria-current=move || (here.get() == Some(step)).then_some("step")
                     aria-disabled=stop.event.is_none().to_string()
                     on:click=move |_| show_stop(page, &stop)
@@ -177,9 +177,9 @@ fn UsesOfStops() -> impl IntoView {
         }
     };
     view! {
-        <When holds=move || count.get() != 0 fallback=|| view! { <p class="no-stops">{t(words::NO_STOPS)}</p> }>
+        <When holds=move || count.get() != 0 fallback=|| view! { <p class="no-stops">{t(texts::NO_STOPS)}</p> }>
             <div class="uses-of-stops" role="group" aria-labelledby="uses-of-stops">
-                <span id="uses-of-stops">{move || t(words::use_stops(count.get()))}</span>
+                <span id="uses-of-stops">{move || t(texts::use_stops(count.get()))}</span>
                 {button("Link", None)}
                 {button("Embed", Some(Form::Frame))}
                 {button("Slides", Some(Form::Slides))}
@@ -191,5 +191,5 @@ fn UsesOfStops() -> impl IntoView {
 
 /// Returns false in an embed whose stops the viewer tells. Its whiteboard is only for experiments.
 fn has_stops(page: Page) -> bool {
-    !page.embed || !page.figure.tells_stories
+    !page.is_embed || !page.embed_options.uses_viewer
 }

@@ -10,7 +10,7 @@ use raft_sim_engine::share_link::View;
 use raft_sim_scenario::text::Text;
 
 use super::draft::draft;
-use super::verdict_text as says;
+use super::verdict_text as texts;
 use crate::components::modal::DialogButton;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{SetIfNew as _, react};
@@ -47,9 +47,9 @@ pub(super) fn LogsVerdict() -> impl IntoView {
     let verdict = move || {
         page.version.track();
         answer.with(|answer| match answer {
-            _ if is_asked.get() => (t(says::TASK), String::new()),
-            Ok(_) => (t(says::POSSIBLE), String::new()),
-            Err(reason) => (t(says::IMPOSSIBLE), t(&reason.text)),
+            _ if is_asked.get() => (t(texts::TASK), String::new()),
+            Ok(_) => (t(texts::POSSIBLE), String::new()),
+            Err(reason) => (t(texts::IMPOSSIBLE), t(&reason.text)),
         })
     };
     let details = move || {
@@ -69,10 +69,10 @@ pub(super) fn LogsVerdict() -> impl IntoView {
                 <span>{move || verdict().1}</span>
             </p>
             <When holds=move || is_asked.get()>
-                <button on:click=show>{t(says::SHOW)}</button>
+                <button on:click=show>{t(texts::SHOW)}</button>
             </When>
             <Anew view=details />
-            <When holds=move || !page.embed>
+            <When holds=move || !page.is_embed>
                 <QuestionForms table />
             </When>
         </div>
@@ -85,7 +85,7 @@ pub(super) fn UncheckedLogs() -> impl IntoView {
     clashes(use_page()).set_if_new(Vec::new());
     view! {
         <p class="logs-verdict" role="status">
-            {t(says::unchecked(MOST_ENTRIES))}
+            {t(texts::unchecked(MOST_ENTRIES))}
         </p>
     }
 }
@@ -124,15 +124,15 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let first = table.first();
     view! {
         <div class="logs-future">
-            <Fold title=says::ELECTION>
+            <Fold title=texts::ELECTION>
                 <ul>{candidates}</ul>
             </Fold>
-            <Fold title=says::ENTRIES>
+            <Fold title=texts::ENTRIES>
                 <EntryFates first answer />
             </Fold>
-            <Fold title=says::HISTORY>
+            <Fold title=texts::HISTORY>
                 <ul>{history}</ul>
-                <button on:click=play>{t(says::PLAY)}</button>
+                <button on:click=play>{t(texts::PLAY)}</button>
             </Fold>
         </div>
     }
@@ -144,14 +144,14 @@ fn QuestionForms(table: Memo<LogTable>) -> impl IntoView {
     let as_question = RwSignal::new(false);
     let link = move || browser::here() + &table.with(LogTable::link) + if as_question.get() { QUESTION } else { "" };
     view! {
-        <Fold title=says::AS_TASK>
-            <CopyField id="logs-link" name=says::LINK rows=2 text=link />
+        <Fold title=texts::AS_TASK>
+            <CopyField id="logs-link" name=texts::LINK rows=2 text=link />
             <label>
                 <input type="checkbox" on:change=move |event| as_question.set(event_target_checked(&event)) />
-                {t(says::AS_QUESTION)}
+                {t(texts::AS_QUESTION)}
             </label>
             <SheetButton table />
-            <DialogButton dialog=Dialog::Exam words=says::EXAM />
+            <DialogButton dialog=Dialog::Exam words=texts::EXAM />
         </Fold>
     }
 }
@@ -179,11 +179,11 @@ fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
     };
     view! {
         <button aria-haspopup="dialog" on:click=add>
-            {t(says::ON_SHEET)}
+            {t(texts::ON_SHEET)}
         </button>
         <When holds=move || is_full.get()>
             <p class="warm" role="alert">
-                {t(says::sheet_is_full(MOST_OWN_QUESTIONS))}
+                {t(texts::sheet_is_full(MOST_OWN_QUESTIONS))}
             </p>
         </When>
     }
@@ -201,7 +201,7 @@ fn EntryFates(first: Index, answer: LogAnswer) -> impl IntoView {
                 <td>{fate.at.index.to_string()}</td>
                 <td>{fate.at.term.to_string()}</td>
                 <td>{servers.join(" ")}</td>
-                <td>{t(says::committed(fate.committed))}</td>
+                <td>{t(texts::committed(fate.committed))}</td>
                 <td>{t(&risk.text)}</td>
             </tr>
         }
@@ -211,16 +211,16 @@ fn EntryFates(first: Index, answer: LogAnswer) -> impl IntoView {
     let missing_fact = answer.missing_fact.clone().map(|fact| view! { <p class="missing-fact">{t(fact)}</p> });
     view! {
         <div class="scroll">
-            <table class="grid-table" aria-label=t(says::ENTRIES)>
+            <table class="grid-table" aria-label=t(texts::ENTRIES)>
                 <thead>
-                    <tr>{says::COLUMNS.map(head).collect_view()}</tr>
+                    <tr>{texts::COLUMNS.map(head).collect_view()}</tr>
                 </thead>
                 <tbody>{rows}</tbody>
             </table>
         </div>
         {missing_fact}
         <p>
-            <small>{t(says::COMMITTED)}</small>
+            <small>{t(texts::COMMITTED)}</small>
         </p>
     }
 }

@@ -5,11 +5,11 @@ use raft_sim_scenario::{MAX_TITLE, Scenario, whole_clean_text};
 
 use super::card_view::MessagePanel;
 use super::decision_view::LineToEntry;
-use super::moves_view::{BoardMoves, ServerButtons};
+use super::moves_view::{ServerButtons, WhiteboardMoves};
 use super::revise_view::leave_field;
 use super::setup_view::{SetupPanel, SetupTable};
 use super::story::{OpenCard, story};
-use super::{draft, session, text as words};
+use super::{draft, session, text as texts};
 use crate::components::board::{Board, BoardRows, PileActions};
 use crate::components::modal::DialogButton;
 use crate::dom::events::on_window;
@@ -60,13 +60,13 @@ pub fn Whiteboard(
                     <BoardRows actions=PILES buttons=|id| view! { <ServerButtons id has_menu=true /> }.into_any() />
                 </Board>
             </div>
-            {(!page.figure.readonly).then(|| view! { <BoardMoves>{tools.run()}</BoardMoves> })}
+            {(!page.embed_options.readonly).then(|| view! { <WhiteboardMoves>{tools.run()}</WhiteboardMoves> })}
             <LineToEntry />
         }
     };
     view! {
-        <main class="whiteboard" aria-label=t(words::NAME) data-start=move || is_drawn.get() data-long=is_long>
-            <h2 class="unseen">{t(words::NAME)}</h2>
+        <main class="whiteboard" aria-label=t(texts::NAME) data-start=move || is_drawn.get() data-long=is_long>
+            <h2 class="unseen">{t(texts::NAME)}</h2>
             <When holds=move || is_drawn.get() fallback=run>
                 <SetupPanel stories=stories.clone() />
                 <SetupTable />
@@ -80,7 +80,7 @@ fn keep_focus(page: Page) {
     let mut is_first = true;
     react(move || {
         page.version.track();
-        if std::mem::take(&mut is_first) || !browser::may_take_focus(page.embed) {
+        if std::mem::take(&mut is_first) || !browser::may_take_focus(page.is_embed) {
             return;
         }
         scheduler::soon(|| {
@@ -108,7 +108,7 @@ pub fn StoryTitle() -> impl IntoView {
         <input
             class="story-title"
             aria-label=t("Title of the story")
-            placeholder=t(words::UNTITLED)
+            placeholder=t(texts::UNTITLED)
             readonly=move || page.watch(|playback| !playback.scenario().goals.is_empty())
             prop:value=move || page.title.get()
             on:change=rename
@@ -118,13 +118,13 @@ pub fn StoryTitle() -> impl IntoView {
 
 /// The way to all saved stories, and the sign that the open one is among them.
 #[component]
-pub fn StoriesButton() -> impl IntoView {
+pub fn SavedWorkButton() -> impl IntoView {
     let page = use_page();
     let is_saved = move || session::read(page, session::Session::is_saved) && session::can_save(page);
     view! {
         <span class="my-stories">
             <small hidden=move || !is_saved()>{t("Saved")}</small>
-            <DialogButton dialog=Dialog::SavedRuns words="My stories" class="quiet" />
+            <DialogButton dialog=Dialog::SavedWork words="My stories" class="quiet" />
         </span>
     }
 }

@@ -10,10 +10,10 @@ use raft_sim_explain::why::{Found, Goal, Question, Search, Step};
 use raft_sim_scenario::Action;
 use raft_sim_scenario::text::Text;
 
-use super::text as words;
+use super::text as texts;
 use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Chosen, Page};
+use crate::state::app_state::{Page, Selection};
 use crate::state::side_panel::{PanelId, from_the_top};
 use crate::text::common;
 use crate::text::common::steps;
@@ -71,7 +71,7 @@ fn found_steps(page: Page) -> &'static RefCell<Vec<Step>> {
 
 // ---- The question ------------------------------------------------------------------------------------
 
-/// Explains the highlighted or selected object, or the current situation. The same key closes the panel.
+/// Explains the emphasized or selected object, or the current situation. The same key closes the panel.
 pub fn toggle(page: Page) {
     if page.shows_panel(WHY) {
         return close(page);
@@ -80,12 +80,12 @@ pub fn toggle(page: Page) {
     browser::focus_soon("pane");
 }
 
-/// Explains the highlighted or selected object, or the current situation.
+/// Explains the emphasized or selected object, or the current situation.
 pub(super) fn ask_about_it(page: Page) {
-    let highlight = page.focus.get_untracked().shown();
-    let chosen = page.chosen.get_untracked().and_then(Chosen::server);
+    let emphasis = page.focus.get_untracked().shown();
+    let chosen = page.selection.get_untracked().and_then(Selection::server);
     let entry = page.focus.get_untracked().entry();
-    let question = page.world(|world| about(highlight, chosen, world));
+    let question = page.world(|world| about(emphasis, chosen, world));
     answer(page, question, entry);
 }
 
@@ -98,13 +98,13 @@ pub fn ask(page: Page, question: Question, entry: Option<Position>) {
 /// Pauses, and answers a question about the current moment.
 pub(super) fn answer(page: Page, question: Question, entry: Option<Position>) {
     page.pause();
-    page.menu.set(false);
+    page.is_menu_open.set(false);
     forget(page);
     let reply = page.read(|playback| Reply::to(question, entry, playback));
     let said = first_line(&reply);
     asked(page).set(Some(Why { reply, way: Solution::Unasked }));
     page.show_panel(WHY);
-    page.live.set(said);
+    page.announcement.set(said);
     from_the_top();
 }
 
@@ -112,10 +112,10 @@ pub(super) fn first_line(reply: &Reply) -> Text {
     reply.lines.first().map(|line| line.text.clone()).unwrap_or_default()
 }
 
-/// Returns to the story and ends the search.
+/// Returns to the event list and ends the search.
 pub fn close(page: Page) {
     forget(page);
-    page.show_story();
+    page.show_event_list();
 }
 
 /// Removes the question and ends the search.
@@ -163,7 +163,7 @@ pub(super) fn look(page: Page) {
     let Some(reply) = reply(page) else { return };
     let mut search = page.world(|world| Search::new(Goal::of(reply.question, world), world));
     set_way(page, Solution::Looks);
-    page.live.set(common::LOOKS.into());
+    page.announcement.set(common::LOOKS.into());
     browser::focus_soon("why-stop");
     SEARCH.start(move || look_on(page, &reply, &mut search));
 }
@@ -181,13 +181,13 @@ fn look_on(page: Page, of: &Reply, search: &mut Search) -> bool {
         Found::NotYet => return false,
         Found::Way(way) if !way.is_empty() => {
             let orders = page.world(|world| steps(&way, world));
-            page.live.set(Text::sentences([head.clone()].into_iter().chain(orders.iter().cloned())));
+            page.announcement.set(Text::sentences([head.clone()].into_iter().chain(orders.iter().cloned())));
             found_steps(page).replace(way);
             set_way(page, Solution::Steps { head, orders, done: 0, goes: false });
             browser::focus_soon("why-do");
         }
         _ => {
-            page.live.set(head.clone());
+            page.announcement.set(head.clone());
             set_way(page, Solution::None(head));
         }
     }
@@ -223,7 +223,7 @@ fn step(page: Page, n: usize) {
     asked(page).update(|why| {
         if let Some(Why { way: Solution::Steps { orders, done, goes, .. }, .. }) = why {
             (*done, *goes) = (n + 1, true);
-            page.live.set(words::done(n + 1, all, orders[n].clone()));
+            page.announcement.set(texts::done(n + 1, all, orders[n].clone()));
         }
     });
     scheduler::later(STEP, move || {
@@ -249,11 +249,11 @@ fn finish(page: Page, done: bool) {
     let reply = page.read(|playback| Reply::to(old.question, None, playback));
     let way = if reply.so { Solution::Missed } else { Solution::Unasked };
     let said = match way {
-        Solution::Missed => words::MISSED.into(),
+        Solution::Missed => texts::MISSED.into(),
         _ => first_line(&reply),
     };
     forget(page);
     asked(page).set(Some(Why { reply, way }));
-    page.live.set(said);
+    page.announcement.set(said);
     browser::focus_soon("pane");
 }

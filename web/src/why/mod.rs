@@ -14,7 +14,7 @@ use raft_sim_explain::narration::why::Said;
 use raft_sim_explain::why::{Answer, Goal, Question, Since};
 use raft_sim_scenario::text::Text;
 
-use self::text as words;
+use self::text as texts;
 use crate::drawing::emphasis::Fact;
 use crate::state::playback::Playback;
 
@@ -79,9 +79,9 @@ impl Reply {
     }
 }
 
-/// Returns the question about the highlighted fact or the selected server, or else about the cluster.
-pub fn about(highlight: Option<Fact>, chosen: Option<ServerId>, world: &World) -> Question {
-    match (highlight, chosen) {
+/// Returns the question about the emphasized fact or the selected server, or else about the cluster.
+pub fn about(emphasis: Option<Fact>, chosen: Option<ServerId>, world: &World) -> Question {
+    match (emphasis, chosen) {
         (Some(Fact::Entry(at)), _) => about_entry(at, world),
         (Some(Fact::Client(id)), _) => Question::Waits(id, None),
         (Some(Fact::Call(id, serial)), _) => Question::Waits(id, Some(serial)),
@@ -132,7 +132,7 @@ fn other_entry(question: Question, entry: Position, world: &World) -> Option<Sai
     let is_other = |meant: Position| meant.index == entry.index && meant.term != entry.term && meant.term.0 > 0;
     match goal {
         Goal::Committed(meant) | Goal::Known(_, meant) if is_other(meant) => {
-            Some(words::other_entry(meant, entry, Goal::Committed(meant).is_reached(world)))
+            Some(texts::other_entry(meant, entry, Goal::Committed(meant).is_reached(world)))
         }
         _ => None,
     }

@@ -21,18 +21,18 @@ fn entry(index: u64, term: u64) -> Position {
     Position { term: Term(term), index: Index(index) }
 }
 
-const STORY: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
+const SCENARIO: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
 
 #[test]
 fn a_question_is_about_the_highlighted_fact_then_the_selection_then_the_cluster() {
     let (s2, c1) = (ServerId(2), ClientId(1));
-    let playback = at_time(STORY, 5);
-    let ask = |highlight, chosen| about(highlight, chosen, playback.world());
+    let playback = at_time(SCENARIO, 5);
+    let ask = |emphasis, chosen| about(emphasis, chosen, playback.world());
     assert_eq!(ask(None, None), Question::NoLeader);
     assert_eq!(ask(None, Some(s2)), Question::NotLeader(s2));
     assert_eq!(ask(Some(Fact::Client(c1)), Some(s2)), Question::Waits(c1, None));
     assert_eq!(ask(Some(Fact::Entry(entry(2, 1))), None), Question::NotCommitted(Index(2)));
-    let playback = at_time(STORY, 115);
+    let playback = at_time(SCENARIO, 115);
     assert_eq!(about(None, None, playback.world()), Question::Waits(c1, None));
     let all = questions(playback.world());
     assert!(all.contains(&Question::NotCommitted(Index(2))) && !all.contains(&Question::NoLeader), "{all:?}");
@@ -41,10 +41,10 @@ fn a_question_is_about_the_highlighted_fact_then_the_selection_then_the_cluster(
 
 #[test]
 fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
-    let playback = at_time(STORY, 135);
+    let playback = at_time(SCENARIO, 135);
     let s2 = ServerId(2);
     assert_eq!(about_entry(entry(2, 1), playback.world()), Question::NotKnown(s2, Index(2)));
-    let later = at_time(STORY, 400);
+    let later = at_time(SCENARIO, 400);
     assert_eq!(about_entry(entry(2, 1), later.world()), Question::NotCommitted(Index(2)));
     let reply = Reply::to(Question::NotCommitted(Index(2)), None, &later);
     assert!(!reply.so);
@@ -54,7 +54,7 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
 
 #[test]
 fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
-    let reply = Reply::to(Question::NotLeader(ServerId(1)), None, &at_time(STORY, 400));
+    let reply = Reply::to(Question::NotLeader(ServerId(1)), None, &at_time(SCENARIO, 400));
     assert!(!reply.so && reply.lines[0].text.starts_with("S1 starts an election"), "{:?}", reply.lines);
 }
 
@@ -105,7 +105,7 @@ fn steps_are_instructions_and_a_wait_counts_from_the_previous_one() {
 
 #[test]
 fn in_paxos_a_selected_entry_is_not_replaced_by_itself() {
-    let playback = at_time(&STORY.replace("servers 3", "protocol multi-paxos\nservers 3"), 300);
+    let playback = at_time(&SCENARIO.replace("servers 3", "protocol multi-paxos\nservers 3"), 300);
     let last = playback.world().server(ServerId(1)).expect("a server").log().last();
     assert_eq!(other_entry(Question::NotCommitted(last.index), last, playback.world()), None);
 }

@@ -6,7 +6,7 @@ use raft_sim_explain::why::{Goal, Question};
 use raft_sim_scenario::text::Text;
 
 use super::inquiry::{self, Solution, Why, asked};
-use super::text as words;
+use super::text as texts;
 use crate::components::sentence::{Sentence, lead_while};
 use crate::dom::browser;
 use crate::dom::events::on_number;
@@ -75,7 +75,7 @@ fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
             view! { <Choice value=n.to_string() name is_chosen=question == now /> }
         };
         Some(view! {
-            <select id="why-question" aria-label=t(words::QUESTION) on:change=on_number(choose)>
+            <select id="why-question" aria-label=t(texts::QUESTION) on:change=on_number(choose)>
                 {all.into_iter().enumerate().map(choice).collect_view()}
             </select>
         })
@@ -126,12 +126,12 @@ fn OtherMomentRow() -> impl IntoView {
     });
     let row = move || {
         let (question, at, same) = away.get()?;
-        let back = || view! { <button on:click=move |_| inquiry::go_back(page)>{t(words::back(at))}</button> };
+        let back = || view! { <button on:click=move |_| inquiry::go_back(page)>{t(texts::back(at))}</button> };
         Some(view! {
             <div class="why-row">
-                <p>{t(if same { words::asked(at) } else { words::CHANGED.into() })}</p>
+                <p>{t(if same { texts::asked(at) } else { texts::CHANGED.into() })}</p>
                 {same.then(back)}
-                <button on:click=move |_| inquiry::ask(page, question, None)>{t(words::AGAIN)}</button>
+                <button on:click=move |_| inquiry::ask(page, question, None)>{t(texts::AGAIN)}</button>
             </div>
         })
     };
@@ -146,14 +146,14 @@ fn SolutionSearch() -> impl IntoView {
     let ask = move || {
         view! {
             <button id="why-take" on:click=move |_| inquiry::look(page)>
-                {t(words::TAKE)}
+                {t(texts::TAKE)}
             </button>
         }
     };
     let stop = move || {
         view! {
             <button id="why-stop" on:click=move |_| inquiry::stop(page)>
-                {t(words::STOP)}
+                {t(texts::STOP)}
             </button>
         }
     };
@@ -177,7 +177,7 @@ fn SolutionSearch() -> impl IntoView {
             .into_any(),
             Solution::Missed => view! {
                 <div class="why-row">
-                    <p>{t(words::MISSED)}</p>
+                    <p>{t(texts::MISSED)}</p>
                     {ask()}
                 </div>
             }
@@ -208,7 +208,7 @@ fn SolutionSteps(head: Text, orders: Vec<Text>, done: usize, goes: bool) -> impl
                 .then(|| {
                     view! {
                         <button class="primary" id="why-do" on:click=act>
-                            {t(words::DO)}
+                            {t(texts::DO)}
                         </button>
                     }
                 })}

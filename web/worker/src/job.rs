@@ -12,7 +12,7 @@ use raft_sim_scenario::{self as scenario, Protocol, Scenario};
 const EACH: u64 = PHASE;
 
 /// The maximum number of events before the moment at which the search starts.
-const MOST_BEFORE: usize = 5_000_000;
+const MAX_EVENTS_BEFORE: usize = 5_000_000;
 
 /// The start of all schedules.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -89,7 +89,7 @@ impl Job {
         let (rules, protocol) = (scenario.rules.clone(), scenario.protocol);
         let (start, begins) = match from {
             From::Anywhere => (Start::Anywhere(scenario.bugs), Time::ZERO),
-            From::Moment(at) => (Start::moment(scenario, *at, MOST_BEFORE)?, *at),
+            From::Moment(at) => (Start::moment(scenario, *at, MAX_EVENTS_BEFORE)?, *at),
         };
         start.must_be_whole()?;
         let job = Job::new(start, begins, budget, seed, u64::MAX);

@@ -13,7 +13,7 @@ const CALLS: [&str; 10] =
     ["t", "button", "button_of", "item", "because", "want", "Expected", "Bounds", "Unknown", "TooMany"];
 
 /// The methods whose first argument is a text.
-const METHODS: [&str; 5] = ["tell", "show_error", "button", "because", "want"];
+const METHODS: [&str; 4] = ["show_error", "button", "because", "want"];
 
 /// The fields of structs that hold a text.
 const FIELDS: [&str; 7] = ["title", "about", "means", "does", "rule", "instead", "why"];
@@ -183,7 +183,7 @@ mod tests {
             (r#"t(if name == "on" { "Pause" } else { "Play" })"#, &["Pause", "Play"][..]),
             (r#"t(match key { "p" => "Play", _ => label("id") })"#, &["Play"]),
             ("text!(\"{a} says \\\n    \\\"no\\\".\", a = name(\"id\"))", &["{a} says \"no\"."]),
-            (r#"vec![Row { id: "row", title: "Story" }]; page.tell("Saved")"#, &["Story", "Saved"]),
+            (r#"vec![Row { id: "row", title: "Story" }]; page.show_error("Saved")"#, &["Story", "Saved"]),
             (r#"view! { <input name="seed" title=t("Seed") /><Tab id="a" name="Story" /> }"#, &["Seed", "Story"]),
             (r#"view! { <p>{move || view! { <b>{t("Crash")}</b> }}</p> }"#, &["Crash"]),
             ("// t(\"Comment\")\nformat!(\"{n} px\")", &[]),

@@ -8,13 +8,13 @@ use raft_sim_scenario::labels;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::slides::FIGURE_8;
-use super::{TaskCard, text as says};
+use super::{TaskCard, text as texts};
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::take_away::CopyButton;
 use crate::dom::{browser, scheduler};
 use crate::share::embed_snippets::Run;
-use crate::share::forms_view::FigurePreview;
+use crate::share::forms_view::EmbedPreview;
 use crate::share::text::LOCAL;
 use crate::state::answer_link;
 use crate::state::app_state::{Page, use_page};
@@ -50,29 +50,29 @@ pub fn RunChoices() -> impl IntoView {
     RUNS.map(choice).collect_view()
 }
 
-/// The task with the choice of a scenario, the preview of its figure, and its code.
+/// The task with the choice of a scenario, the preview of its embed, and its code.
 #[component]
-pub fn FigureTask() -> impl IntoView {
+pub fn EmbedTask() -> impl IntoView {
     let chosen = RwSignal::new(RUNS[0]);
     let choose =
         move |event| chosen.set(RUNS.into_iter().find(|name| *name == event_target_value(&event)).unwrap_or(RUNS[0]));
     let choice = move || {
         view! {
-            <select aria-label=t(says::FIGURE_OF) on:change=choose>
+            <select aria-label=t(texts::EMBED_OF) on:change=choose>
                 <RunChoices />
             </select>
         }
     };
     view! {
-        <TaskCard words=says::FIGURE choice>
-            <Anew view=move || view! { <FigureOffer name=chosen.get() /> } />
+        <TaskCard words=texts::EMBED choice>
+            <Anew view=move || view! { <EmbedOffer name=chosen.get() /> } />
         </TaskCard>
     }
 }
 
-/// The figure of a scenario at its start.
+/// The embed of a scenario at its start.
 #[component]
-fn FigureOffer(name: &'static str) -> impl IntoView {
+fn EmbedOffer(name: &'static str) -> impl IntoView {
     let page = use_page();
     let scenario = shipped_run(page, name)?;
     let mut run = Run::of_shipped(browser::published(), name, &scenario);
@@ -89,16 +89,16 @@ fn FigureOffer(name: &'static str) -> impl IntoView {
     };
     Some(view! {
         <div class="offer">
-            <FigurePreview story=labels::Labelled::plain(scenario) until=Until::Time(Time::ZERO) run />
+            <EmbedPreview story=labels::Labelled::plain(scenario) until=Until::Time(Time::ZERO) run />
             <div class="offer-buttons">
-                <CopyButton field=CODE words=says::COPY_CODE />
-                <input type="text" id=CODE readonly aria-label=t(says::CODE) value=code />
+                <CopyButton field=CODE words=texts::COPY_CODE />
+                <input type="text" id=CODE readonly aria-label=t(texts::CODE) value=code />
                 <label>
                     <input type="checkbox" on:change=move |event| is_dark.set(event_target_checked(&event)) />
                     {t("For a dark page")}
                 </label>
                 <button aria-haspopup="dialog" on:click=move |_| page.leave_dialog(open)>
-                    {t(says::OTHER_FORMS)}
+                    {t(texts::OTHER_FORMS)}
                 </button>
                 {is_local.then(|| view! { <small>{t(LOCAL)}</small> })}
             </div>

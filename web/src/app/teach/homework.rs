@@ -5,7 +5,7 @@ use raft_library::levels;
 use raft_sim_classroom::class_list::Homework;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 
-use super::{TaskCard, text as says};
+use super::{TaskCard, text as texts};
 use crate::components::modal::DialogButton;
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
@@ -34,7 +34,7 @@ pub fn HomeworkTask() -> impl IntoView {
     let task = Memo::new(move |_| list.with(|list| levels::homework(list)).map(|homework| task(&homework)));
     let choice = move || {
         view! {
-            <Labelled name=says::LEVELS>
+            <Labelled name=texts::LEVELS>
                 <input
                     type="text"
                     size="9"
@@ -46,21 +46,21 @@ pub fn HomeworkTask() -> impl IntoView {
         }
     };
     view! {
-        <TaskCard words=says::HOMEWORK choice>
+        <TaskCard words=texts::HOMEWORK choice>
             <div class="offer">
                 <textarea
                     id=TASK
                     class="paper-preview"
                     readonly
-                    aria-label=t(says::TASK)
+                    aria-label=t(texts::TASK)
                     prop:value=move || task.get().unwrap_or_default()
                 />
                 <div class="offer-buttons">
-                    <CopyButton field=TASK words=says::COPY_TASK />
+                    <CopyButton field=TASK words=texts::COPY_TASK />
                     <DialogButton dialog=Dialog::Grade words=grade::text::OPEN />
                     <button on:click=move |_| {
                         page.leave_dialog(move || _ = page.go(Section::Exercises.place()))
-                    }>{t(says::EXERCISES)}</button>
+                    }>{t(texts::EXERCISES)}</button>
                     <small class="warm" role="alert">
                         {move || t(task.get().err().map(common::error).unwrap_or_default())}
                     </small>
@@ -73,14 +73,14 @@ pub fn HomeworkTask() -> impl IntoView {
 /// Returns the text for the students, with a link to each level.
 fn task(homework: &Homework) -> String {
     let page = browser::published();
-    let mut lines = vec![t(says::win(game::text::NAME)), String::new()];
+    let mut lines = vec![t(texts::win(game::text::NAME)), String::new()];
     for (_, level) in homework.levels() {
         let number = levels::number(level.name()).unwrap_or_default();
         lines.push(format!("{number}. {}: {page}#level={number}", authored(level.title())));
     }
     lines.extend([
         String::new(),
-        format!("{} {page}{}", t(says::hand_in(game::text::SOLUTIONS)), Route::from(Overlay::Map)),
+        format!("{} {page}{}", t(texts::hand_in(game::text::SOLUTIONS)), Route::from(Overlay::Map)),
     ]);
     lines.join("\n")
 }

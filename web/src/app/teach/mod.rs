@@ -8,7 +8,7 @@ pub mod text;
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place};
 
-use self::embed::FigureTask;
+use self::embed::EmbedTask;
 use self::homework::HomeworkTask;
 use self::slides::SlidesTask;
 use crate::components::modal::{DialogButton, Modal};
@@ -27,12 +27,12 @@ pub fn TeachDialog() -> impl IntoView {
         <Modal title=text::TITLE>
             <p class="own-story">
                 {t("Draw your own story, and get a link, an embed and slides:")}
-                <BoardButton name="" words="Empty whiteboard" /> <BoardButton name="figure-7" words="Figure 7" />
-                <BoardButton name="figure-8" words="Figure 8" />
+                <WhiteboardButton name="" words="Empty whiteboard" /> <WhiteboardButton name="figure-7" words="Figure 7" />
+                <WhiteboardButton name="figure-8" words="Figure 8" />
             </p>
             <div class="teach">
                 <SlidesTask />
-                <FigureTask />
+                <EmbedTask />
                 <HomeworkTask />
                 <ExamTask />
             </div>
@@ -42,7 +42,7 @@ pub fn TeachDialog() -> impl IntoView {
 
 /// The button that opens a template of the whiteboard.
 #[component]
-fn BoardButton(name: &'static str, words: &'static str) -> impl IntoView {
+fn WhiteboardButton(name: &'static str, words: &'static str) -> impl IntoView {
     let page = use_page();
     view! {
         <button on:click=move |_| page.leave_dialog(move || _ = page.go(Place::Board(name.into())))>{t(words)}</button>

@@ -11,7 +11,7 @@ use raft_sim_engine::share_link::{self, View};
 use raft_sim_picture::Arrangement;
 
 use super::embed::{RunChoices, shipped_run};
-use super::{TaskCard, text as says};
+use super::{TaskCard, text as texts};
 use crate::course::lecture;
 use crate::dom::browser;
 use crate::dom::fields::Choice;
@@ -42,21 +42,21 @@ pub fn SlidesTask() -> impl IntoView {
             let name = lesson_text::title(&course, number);
             view! { <Choice value=number.to_string() name is_chosen=false /> }
         };
-        let chapters = (1..=course.lessons.len()).map(chapter).collect_view();
+        let chapters = (1..=course.chapters.len()).map(chapter).collect_view();
         view! {
-            <select aria-label=t(says::SLIDES_OF) on:change=move |event| chosen.set(event_target_value(&event))>
-                <Choice value=COURSE name=says::COURSE is_chosen=true />
-                <Choice value=PART_TWO name=says::PART_TWO is_chosen=false />
-                <Choice value=THIS_RUN name=says::THIS_RUN is_chosen=false />
-                <optgroup label=t(says::RUNS)>
+            <select aria-label=t(texts::SLIDES_OF) on:change=move |event| chosen.set(event_target_value(&event))>
+                <Choice value=COURSE name=texts::COURSE is_chosen=true />
+                <Choice value=PART_TWO name=texts::PART_TWO is_chosen=false />
+                <Choice value=THIS_RUN name=texts::THIS_RUN is_chosen=false />
+                <optgroup label=t(texts::RUNS)>
                     <RunChoices />
                 </optgroup>
-                <optgroup label=t(says::CHAPTERS)>{chapters}</optgroup>
+                <optgroup label=t(texts::CHAPTERS)>{chapters}</optgroup>
             </select>
         }
     };
     view! {
-        <TaskCard words=says::SLIDES choice>
+        <TaskCard words=texts::SLIDES choice>
             <Anew view=move || {
                 let chosen = chosen.get();
                 untrack(|| slides(page, &chosen))
@@ -79,7 +79,7 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         let view = View { event: Some(stop.event), ..View::default() };
         [address.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
     };
-    let (title, name) = if let Some((number, lesson)) = number.and_then(|it| Some((it, course.lesson(it)?))) {
+    let (title, name) = if let Some((number, lesson)) = number.and_then(|it| Some((it, course.chapter(it)?))) {
         lecture::add_chapter(&mut deck, number, &address);
         (lesson.title.clone(), lesson.scenario.as_str())
     } else if let Some((part, _)) = course.parts.iter().zip([COURSE, PART_TWO]).find(|(_, value)| *value == chosen) {
@@ -102,7 +102,7 @@ fn slides(page: Page, chosen: &str) -> AnyView {
             None => {
                 deck.set_ring(page.arrangement() == Arrangement::Ring && browser::width() >= 600.0);
                 let run = page.labelled();
-                let link = match page.can_tell() {
+                let link = match page.can_open_in_viewer() {
                     true => format!("{address}{}", Route::from(Place::of_run(&run))),
                     false => page.link_at(Time::ZERO, None),
                 };

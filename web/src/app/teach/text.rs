@@ -8,7 +8,7 @@ pub const TITLE: &str = "Teach Raft";
 /// The first task, and its result.
 pub const SLIDES: (&str, &str) = ("Slides", "One slide for each step, with the reasons in the speaker's notes.");
 /// The second task.
-pub const FIGURE: (&str, &str) = ("An embed for my page", "Your students play the run inside your own page.");
+pub const EMBED: (&str, &str) = ("An embed for my page", "Your students play the run inside your own page.");
 /// The third task.
 pub const HOMEWORK: (&str, &str) =
     ("Homework", "Students win levels of the game and hand in one link, which this page checks.");
@@ -16,8 +16,8 @@ pub const HOMEWORK: (&str, &str) =
 pub const EXAM: (&str, &str) = ("An exam", "Questions with a key: to print, as links, or for Moodle.");
 /// The name of the list of runs for slides.
 pub const SLIDES_OF: &str = "Slide topic";
-/// The name of the list of runs for a figure.
-pub const FIGURE_OF: &str = "Run to embed";
+/// The name of the list of runs for an embed.
+pub const EMBED_OF: &str = "Run to embed";
 /// The choice of the chapters that invent Raft.
 pub const COURSE: &str = "The course, part one";
 /// The choice of the chapters on Raft in production.
@@ -28,11 +28,11 @@ pub const THIS_RUN: &str = "The run on the page";
 pub const CHAPTERS: &str = "Chapters";
 /// The group of the scenarios.
 pub const RUNS: &str = "Runs";
-/// The button that copies the code of a figure.
+/// The button that copies the code of an embed.
 pub const COPY_CODE: &str = "Copy the HTML";
 /// The name of this code.
 pub const CODE: &str = "Embed HTML";
-/// The button that opens the run with all forms of a figure.
+/// The button that opens the run with all forms of an embed.
 pub const OTHER_FORMS: &str = "More options …";
 /// The field for the numbers of the levels.
 pub const LEVELS: &str = "Levels";

@@ -11,7 +11,7 @@ use raft_sim_scenario::labels::Labelled;
 use super::refusal::Refusal;
 use super::request::{Download, Obstacle, Request, code, shipped};
 use super::run;
-use crate::app::chunks::{BOARD, COURSE, DETAILS, GAME, TOOLS};
+use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::app::history::{self, Arrival};
 use crate::library::Section;
 use crate::state::activity::{Activity, Layout};
@@ -27,7 +27,7 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
     }
     let Some(overlay) = &request.route.overlay else { return show_place(page, request) };
     if let Overlay::PossibleLogs(link) = overlay {
-        let logs = (code(&BOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
+        let logs = (code(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
         let route =
             Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::of_run(&logs).into() };
         return run::show(page, route, &logs, request.left.as_ref());
@@ -45,18 +45,18 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
 /// Returns the place of a URL that names none.
 pub(super) fn start(page: Page, overlay: Option<&Overlay>) -> Place {
     let is_of_tool = matches!(overlay, Some(Overlay::Exam(_) | Overlay::Sheet(_)));
-    if page.embed || is_of_tool { Place::FreePlay } else { Place::Home }
+    if page.is_embed || is_of_tool { Place::FreePlay } else { Place::Home }
 }
 
 fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     let mut route = request.route.clone();
     // An embed has no home page.
-    if route.place == Place::Start || route.place == Place::Home && page.embed {
+    if route.place == Place::Start || route.place == Place::Home && page.is_embed {
         route.place = start(page, None);
     }
     // The sandbox must not take an action before it can save the story.
     let is_in_sandbox = route.frame.map_or(route.view.at.is_some(), |frame| frame == Frame::Tools);
-    if route.saved_story.is_some() && is_in_sandbox && !page.embed {
+    if route.saved_story.is_some() && is_in_sandbox && !page.is_embed {
         code(&TOOLS)?;
     }
     // A share link has no frame, and opens with the built-in Raft. So does the tab that has the program in its editor.
@@ -81,7 +81,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
         (Place::Src(url), ..) => return Err(Obstacle::Needs(Download::File(url.clone()))),
         (Place::Board(name), ..) => {
             let unknown = || LinkError::View { name: "board".into(), found: name.clone() };
-            Some((code(&BOARD)?.template)(name).ok_or_else(unknown)?)
+            Some((code(&WHITEBOARD)?.template)(name).ok_or_else(unknown)?)
         }
         (Place::Scenario(linked), ..) => Some(linked.clone()),
         (Place::Start | Place::Home | Place::FreePlay, ..) => Some(run::first(&route.place)),

@@ -29,17 +29,17 @@ impl Refusal {
     pub(super) fn show(self, page: Page) {
         match self {
             Refusal::Link(error) => show_link_error(page, &error),
-            // The author of a figure has written a text, and knows of no link.
-            Refusal::Mistake { text, mistake } if page.embed => embedded_page::show_mistake(page, &text, &mistake),
+            // The author of an embed has written a text, and knows of no link.
+            Refusal::Mistake { text, mistake } if page.is_embed => embedded_page::show_mistake(page, &text, &mistake),
             Refusal::Mistake { mistake, .. } => show_link_error(page, &LinkError::Scenario(*mistake)),
-            Refusal::File { url, reason } => page.tell("The file could not be opened.", reason, url),
+            Refusal::File { url, reason } => page.show_error("The file could not be opened.", reason, url),
             Refusal::Stop { found, stops } => {
                 let advice = text!("The story has no such stop. Write a number up to {stops}, or “end”.", stops);
-                page.tell("This link could not be opened.", advice, ["stop=", &found].concat());
+                page.show_error("This link could not be opened.", advice, ["stop=", &found].concat());
             }
             Refusal::Topic(found) => {
                 let advice = text!("The library has no such topic. Open #library to see all topics.");
-                page.tell("This link could not be opened.", advice, ["library=", &found].concat());
+                page.show_error("This link could not be opened.", advice, ["library=", &found].concat());
             }
             Refusal::AlreadyShown => {}
         }
@@ -53,5 +53,5 @@ fn show_link_error(page: Page, error: &LinkError) {
         LinkError::View { name, found } => format!("{name}={found}"),
         _ => String::new(),
     };
-    page.tell("This link could not be opened.", common::error(error.text()), quote);
+    page.show_error("This link could not be opened.", common::error(error.text()), quote);
 }

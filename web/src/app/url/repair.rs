@@ -13,6 +13,6 @@ pub fn repair(page: Page, text: &str) -> Option<String> {
         DocumentKind::Level => crate::game::text::UNREADABLE,
         _ => "This scenario cannot be read.",
     };
-    let tell = |error: &ParseError| page.tell(heading, common::mistake_there(error), error.found.clone());
-    Document::repaired(text).inspect_err(|mistakes| tell(&mistakes[0])).ok()
+    let show_error = |error: &ParseError| page.show_error(heading, common::mistake_there(error), error.found.clone());
+    Document::repaired(text).inspect_err(|mistakes| show_error(&mistakes[0])).ok()
 }

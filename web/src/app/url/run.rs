@@ -15,14 +15,14 @@ use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::refusal::Refusal;
 use super::request::{Obstacle, code, shipped};
-use crate::app::chunks::{BOARD, TOOLS};
+use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::app::history::LeftRun;
 use crate::dom::browser;
 use crate::program;
 use crate::state::activity::{
     Activity, Layout, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
 };
-use crate::state::app_state::{Chosen, Model, Page};
+use crate::state::app_state::{Model, Page, Selection};
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
 use crate::state::variant::OpenVariant;
@@ -49,7 +49,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     }
     let changed = run.with_scenario(scenario);
     if opens_viewer(page, &route, &changed) {
-        show_story(page, route, changed, left)?;
+        show_event_list(page, route, changed, left)?;
     } else {
         show_run(page, route, changed, left)?;
     }
@@ -66,13 +66,13 @@ pub(super) fn changes_run(view: &View) -> bool {
 fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let view = route.view;
     let sandbox = sandbox_of(page, &route)?;
-    if page.embed {
-        route.frame = page.figure.frame(route.frame, run.is_drawn());
+    if page.is_embed {
+        route.frame = page.embed_options.frame(route.frame, run.is_drawn());
     }
-    let comparison = (view.compare.is_some() && !page.embed).then(|| code(&TOOLS)).transpose()?;
+    let comparison = (view.compare.is_some() && !page.is_embed).then(|| code(&TOOLS)).transpose()?;
     let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
     if route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board) {
-        code(&BOARD)?;
+        code(&WHITEBOARD)?;
     }
     page.notice.set(None);
     enter(page, route, sandbox, run, left);
@@ -81,7 +81,7 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     }
     if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
-    } else if !page.with(Model::under_way) && view.digest.is_some_and(|expected| expected != page.world(World::digest))
+    } else if !page.with(Model::is_seeking) && view.digest.is_some_and(|expected| expected != page.world(World::digest))
     {
         page.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
     }
@@ -90,15 +90,15 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
 
 fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
     // Released embeds of drawn stories name the whiteboard.
-    let frame = route.frame.filter(|frame| !page.embed || *frame != Frame::Board);
+    let frame = route.frame.filter(|frame| !page.is_embed || *frame != Frame::Board);
     // Whoever runs a program opens a scenario to test it, and the captions are not about that program.
-    let has_program = program::script::key().is_some() || page.read(|playback| playback.live);
-    let is_possible = page.figure.tells_stories && !has_program;
+    let has_program = program::script::key().is_some() || page.read(|playback| playback.has_live_program);
+    let is_possible = page.embed_options.uses_viewer && !has_program;
     is_possible && asks_for_story(&Route { frame, ..route.clone() }) && is_story(run)
 }
 
 /// Shows a story in the viewer, at the stop of its route.
-fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_event_list(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { is_story: true, ..sandbox_of(page, &route)? };
     let stops = stops_in(&run).len();
@@ -113,7 +113,7 @@ fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -
     if browser::query("poster").is_none() {
         page.poster.set(false);
     }
-    page.change(|playback| playback.tell(position, !browser::reduced_motion()));
+    page.change(|playback| playback.open_in_viewer(position, !browser::reduced_motion()));
     page.update(|model| model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() }));
     Ok(())
 }
@@ -123,7 +123,7 @@ pub(super) fn show_paused(page: Page, place: Place) {
     let run = first(&place);
     enter(page, place.into(), Sandbox::default(), run, None);
     page.pause();
-    page.update(|model| model.untouched = true);
+    page.update(|model| model.is_untouched = true);
 }
 
 /// Returns the run of the home page, or that of free play.
@@ -153,30 +153,30 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     if kind == RunKind::Home {
         page.tried.update(|tried| tried.recall(&run.scenario));
     }
-    page.enter(Activity::of_run(&route, sandbox, kind, page.embed));
-    page.replace_run(run, at, !has_moment(&view) && !page.embed);
+    page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
+    page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
     go_to_event(page, &view, is_drawn);
     // These changes would otherwise end a jump that takes several frames.
-    let jump = page.with(|model| model.jump);
+    let jump = page.with(|model| model.seek_target);
     restore_branches(page, left);
     if let Some(speed) = view.speed {
         page.set_pace(Some(Pace::of_speed(speed)));
     }
     if let Some(id) = view.select.filter(|id| page.condition(*id).is_some()) {
-        page.choose(Chosen::Server(id), false);
+        page.select(Selection::Server(id), false);
     }
     page.update(|model| {
-        model.jump = jump;
-        model.untouched = is_first_run || matches!(route.place, Place::Board(_)) && !has_moment(&view);
+        model.seek_target = jump;
+        model.is_untouched = is_first_run || matches!(route.place, Place::Board(_)) && !has_moment(&view);
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
 }
 
 /// Goes to the event that a link opens, where its time alone does not lead there.
 fn go_to_event(page: Page, view: &View, is_drawn: bool) {
-    let is_by_hand = page.layout.get_untracked() == Layout::Board;
+    let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
     // The steps before the first stop only set a drawn story up.
-    if !has_moment(view) && (is_by_hand || is_drawn && page.embed) {
+    if !has_moment(view) && (is_by_hand || is_drawn && page.is_embed) {
         page.change(Playback::show_first_stop);
         if !is_by_hand {
             // The poster would cover the first stop, and its button would skip it.
@@ -203,7 +203,7 @@ fn restore_branches(page: Page, left: Option<&LeftRun>) {
 
 /// Returns the run with the fix for the open scenario of the library, as another branch.
 fn fix_branch(page: Page) -> Option<Branch> {
-    let name = scenarios::fix_name(page.library_scenario.get_untracked()?).filter(|_| !page.embed)?;
+    let name = scenarios::fix_name(page.library_scenario.get_untracked()?).filter(|_| !page.is_embed)?;
     let fix = scenario::parse(page.shipped(name)?.text).ok()?.scenario;
     Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: SEEN_OF_A_FIX })
 }

@@ -1,4 +1,4 @@
-//! The path of the deeds, and the truth of the sentences.
+//! The path of the actions, and the truth of the sentences.
 
 use raft_core::{RoleName, Time};
 use raft_sim_engine::world::kv_store::{Operation, caption};
@@ -11,18 +11,18 @@ fn write(value: u64) -> Action {
     Action::Request { operation, to: None, by: None }
 }
 
-/// Carries out a deed, as the page does.
-fn carry_out(playback: &mut Playback, tried: &mut Tried, deed: Deed, value: u64) {
-    tried.write |= deed == Deed::Write;
-    tried.crash |= deed == Deed::CrashLeader;
-    tried.wall |= deed == Deed::Wall;
-    let action = match deed {
-        Deed::Write => write(value),
-        Deed::CrashLeader => Action::Crash(Who::Leader),
-        Deed::Restart(id) => Action::Restart(Who::Server(id)),
-        Deed::Wall => wall(playback.world()),
-        Deed::Heal => Action::Heal(raft_sim_scenario::Heal::All),
-        Deed::Course | Deed::Share => return,
+/// Carries out an action, as the page does.
+fn carry_out(playback: &mut Playback, tried: &mut Tried, tour_action: TourAction, value: u64) {
+    tried.write |= tour_action == TourAction::Write;
+    tried.crash |= tour_action == TourAction::CrashLeader;
+    tried.wall |= tour_action == TourAction::Wall;
+    let action = match tour_action {
+        TourAction::Write => write(value),
+        TourAction::CrashLeader => Action::Crash(Who::Leader),
+        TourAction::Restart(id) => Action::Restart(Who::Server(id)),
+        TourAction::Wall => wall(playback.world()),
+        TourAction::Heal => Action::Heal(raft_sim_scenario::Heal::All),
+        TourAction::Course | TourAction::Share => return,
     };
     playback.act(action).expect("a deed that is due is possible");
 }
@@ -63,23 +63,23 @@ fn check_truth(says: &str, world: &World) {
 fn the_deeds_are_a_write_a_crash_and_a_wall_whenever_the_reader_presses() {
     for patience in [0, 1, 3, 10, 40] {
         let (mut playback, mut tried) = (Playback::plain(first_run::with_value()), Tried::default());
-        let (mut deeds, mut said, mut waited) = (Vec::new(), String::new(), 0);
-        while deeds.last() != Some(&Deed::Course) {
-            assert!(playback.now() < Time::seconds(20), "{deeds:?}: {said}");
-            let Hint { says, deed, is_due, .. } = hint(&playback, tried);
+        let (mut tour_actions, mut said, mut waited) = (Vec::new(), String::new(), 0);
+        while tour_actions.last() != Some(&TourAction::Course) {
+            assert!(playback.now() < Time::seconds(20), "{tour_actions:?}: {said}");
+            let Hint { says, tour_action, is_due, .. } = hint(&playback, tried);
             check_truth(&says, playback.world());
             said.push_str(&says);
             waited = if is_due { waited + 1 } else { 0 };
             if waited > patience {
-                carry_out(&mut playback, &mut tried, deed, 2);
-                deeds.push(deed);
+                carry_out(&mut playback, &mut tried, tour_action, 2);
+                tour_actions.push(tour_action);
                 waited = 0;
             } else {
                 playback.step(1);
             }
         }
-        use Deed::*;
-        assert!(matches!(deeds[..], [Write, CrashLeader, Restart(_), Wall, Heal, Course]), "{deeds:?}");
+        use TourAction::*;
+        assert!(matches!(tour_actions[..], [Write, CrashLeader, Restart(_), Wall, Heal, Course]), "{tour_actions:?}");
         for part in [
             "C1 writes x=2",
             "x=2 is committed",
@@ -108,7 +108,7 @@ fn each_sentence_is_true_of_its_moment_whatever_the_reader_does() {
                 0 => _ = playback.act(Action::Crash(who)),
                 1 => _ = playback.act(Action::Isolate(who)),
                 2 | 3 => _ = playback.act(write(n + 1)),
-                4..10 if hint.is_due => carry_out(&mut playback, &mut tried, hint.deed, n + 1),
+                4..10 if hint.is_due => carry_out(&mut playback, &mut tried, hint.tour_action, n + 1),
                 _ => _ = playback.step(1),
             }
         }
@@ -138,6 +138,6 @@ fn after_all_deeds_come_the_course_and_sharing() {
     let mut playback = Playback::plain(scenarios::first());
     playback.seek(Time::seconds(1));
     let tried = Tried { crash: true, write: true, wall: true, ..Tried::default() };
-    assert_eq!(hint(&playback, tried).deed, Deed::Course);
-    assert_eq!(hint(&playback, Tried { course: true, ..tried }).deed, Deed::Share);
+    assert_eq!(hint(&playback, tried).tour_action, TourAction::Course);
+    assert_eq!(hint(&playback, Tried { course: true, ..tried }).tour_action, TourAction::Share);
 }

@@ -13,7 +13,7 @@ fn at(text: &str, at: u64) -> Playback {
 }
 
 fn proof(world: &World) -> Proof {
-    let mut check = Check::new(world.history(), MOST_WORK);
+    let mut check = Check::new(world.history(), MAX_WORK);
     let verdict = loop {
         if let Some(verdict) = check.go(SLICE) {
             break verdict;
@@ -22,12 +22,12 @@ fn proof(world: &World) -> Proof {
     prove(&check, &verdict, world.now())
 }
 
-const STORY: &str = "raft 1\nservers 3\nclients 2\nset latency 10ms\nset client-timeout 100ms\nat 0ms timeout S1\n\
+const SCENARIO: &str = "raft 1\nservers 3\nclients 2\nset latency 10ms\nset client-timeout 100ms\nat 0ms timeout S1\n\
     at 100ms write x=1\nat 200ms isolate S1\nat 250ms write x=2 to S1\n";
 
 #[test]
 fn a_history_has_operations_attempts_and_results() {
-    let playback = at(STORY, 800);
+    let playback = at(SCENARIO, 800);
     let (requests, earlier) = history(&playback.world().clients()[0]);
     let short: Vec<_> =
         requests.iter().map(|request| (request.asked.as_str(), request.end, request.told.clone())).collect();
@@ -53,7 +53,7 @@ fn a_client_does_not_know_that_its_lock_expired() {
 #[test]
 fn writes_are_pending_until_they_are_applied() {
     let stages = |ms: u64, id: u32| {
-        let playback = at(STORY, ms);
+        let playback = at(SCENARIO, ms);
         let server = playback.world().server(ServerId(id)).expect("there").clone();
         let all = contents(&server).expect("it runs");
         (all.values, all.pending.into_iter().map(|one| (one.words, one.stage)).collect::<Vec<_>>())
@@ -67,7 +67,7 @@ fn writes_are_pending_until_they_are_applied() {
 
 #[test]
 fn each_operation_takes_effect_between_request_and_answer() {
-    let playback = at(STORY, 800);
+    let playback = at(SCENARIO, 800);
     let proof = proof(playback.world());
     assert_eq!((proof.answer, proof.all), (Answer::Yes, 2));
     assert_eq!(proof.steps[0].place, Place::At(Time::millis(100)));

@@ -25,7 +25,7 @@ fn each_snippet_has_the_run_and_its_parts() {
          <raft-playground title=\"An election\" link=\"#s1.Kys&amp;at=1.2s\"></raft-playground>",
     );
     assert!(logs.component().contains(" view=\"rows,legend\" "));
-    assert_eq!((ring.figure(), ring.height()), ("https://host/raft/?embed=1#s1.Kys&at=1.2s".into(), 474));
+    assert_eq!((ring.embed_url(), ring.height()), ("https://host/raft/?embed=1#s1.Kys&at=1.2s".into(), 474));
     assert!(logs.frame(logs.height()).starts_with(
         "<iframe src=\"https://host/raft/?embed=1&view=rows,legend#s1.Kys&at=1.2s\" title=\"Figure 8 [why]\" \
          width=\"100%\" height=\"588\""

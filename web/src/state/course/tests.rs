@@ -33,7 +33,7 @@ const INTRODUCED: [(RaftPart, usize); RaftPart::ALL.len()] = [
     (RaftPart::Names, 13),
 ];
 
-fn script(lesson: &Lesson) -> LessonScript {
+fn script(lesson: &Chapter) -> LessonScript {
     lesson
         .script(&|name| lesson_files::text(name).map(String::from))
         .unwrap_or_else(|error| panic!("{}: {error}", lesson.title))
@@ -41,7 +41,7 @@ fn script(lesson: &Lesson) -> LessonScript {
 
 fn scripts_of_part(index: usize) -> Vec<LessonScript> {
     let course = Course::first();
-    course.lessons[course.parts[index].chapters.clone()].iter().map(script).collect()
+    course.chapters[course.parts[index].chapters.clone()].iter().map(script).collect()
 }
 
 fn at(stop: &LessonStop) -> Playback {
@@ -77,7 +77,7 @@ fn used<'w>(words: &[&'w str], text: &str) -> Option<&'w str> {
 
 /// Returns the standards of the course that the script of a lesson, from 1, does not keep.
 fn flaws(course: &Course, number: usize, script: &LessonScript) -> Vec<String> {
-    let later: Vec<&str> = course.lessons[number..].iter().flat_map(|it| &it.words).map(String::as_str).collect();
+    let later: Vec<&str> = course.chapters[number..].iter().flat_map(|it| &it.words).map(String::as_str).collect();
     let mut flaws: Vec<String> =
         script.false_claims().iter().map(|(_, claim)| format!("false claim in line {claim}")).collect();
     let mut idle = 0;
@@ -102,7 +102,7 @@ fn flaws(course: &Course, number: usize, script: &LessonScript) -> Vec<String> {
         let pictures = [(1_000.0, 540.0), (374.0, 470.0)]
             .map(|(wide, high)| picture(&moment, &View::new(wide, high, Arrangement::Rows)));
         let drawn = pictures.iter().flat_map(|picture| picture.labels()).map(|(label, _)| &*label.words);
-        let lesson = &course.lessons[number - 1];
+        let lesson = &course.chapters[number - 1];
         let captions = stop.run.captions(playback.records());
         let captions = captions.iter().map(|caption| &**caption);
         for text in texts(stop).into_iter().chain(drawn).chain(captions).chain([&*lesson.title, &*lesson.rule]) {
@@ -115,11 +115,11 @@ fn flaws(course: &Course, number: usize, script: &LessonScript) -> Vec<String> {
 #[test]
 fn each_lesson_keeps_the_standards_of_the_course() {
     let course = Course::read(FIRST).expect("the first course");
-    assert_eq!((course.chapters(), course.lessons.len()), (21, 25));
+    assert_eq!((course.chapter_count(), course.chapters.len()), (21, 25));
     // Released links count these stops.
-    let counts: Vec<usize> = course.lessons.iter().map(|lesson| script(lesson).stops().len()).collect();
+    let counts: Vec<usize> = course.chapters.iter().map(|lesson| script(lesson).stops().len()).collect();
     assert_eq!(counts, [8, 8, 9, 10, 8, 11, 12, 10, 10, 7, 13, 13, 9, 9, 8, 7, 8, 9, 9, 10, 9, 6, 5, 6, 8]);
-    let found = course.lessons.iter().zip(1..).map(|(it, number)| (&it.title, flaws(&course, number, &script(it))));
+    let found = course.chapters.iter().zip(1..).map(|(it, number)| (&it.title, flaws(&course, number, &script(it))));
     let found: Vec<_> = found.filter(|(_, flaws)| !flaws.is_empty()).collect();
     assert!(found.is_empty(), "{found:#?}");
 }
@@ -144,14 +144,14 @@ fn the_check_of_the_standards_finds_each_kind_of_flaw() {
 #[test]
 fn each_chapter_has_a_deed_a_prediction_and_a_rule_and_each_part_at_most_3500_words() {
     let course = Course::first();
-    course.parts.iter().for_each(|part| check_chapters(&course.lessons[part.chapters.clone()]));
+    course.parts.iter().for_each(|part| check_chapters(&course.chapters[part.chapters.clone()]));
     // Only part one hides what the reader has not invented yet.
     for script in scripts_of_part(0) {
         assert!(script.stops().iter().any(|stop| stop.run.parts() != ShownParts::default()));
     }
 }
 
-fn check_chapters(chapters: &[Lesson]) {
+fn check_chapters(chapters: &[Chapter]) {
     let mut words = 0;
     for lesson in chapters {
         let script = script(lesson);
@@ -168,7 +168,7 @@ fn check_chapters(chapters: &[Lesson]) {
 
 #[test]
 fn a_lesson_waits_exactly_at_its_stops_at_every_frame_rate() {
-    for lesson in Course::first().lessons {
+    for lesson in Course::first().chapters {
         let script = script(&lesson);
         let pairs = paths(&script).into_iter().flat_map(|stops| stops.windows(2));
         for (pair, frame) in pairs.zip([4_000, 16_667, 100_000].into_iter().cycle()) {
@@ -247,7 +247,7 @@ fn neither_the_place_nor_the_length_of_a_rule_shows_that_it_is_right() {
 
 #[test]
 fn a_detour_has_its_own_address_and_leads_back_to_its_choice() {
-    let script = script(&Course::first().lessons[4]).into();
+    let script = script(&Course::first().chapters[4]).into();
     let source = Place::Lesson("silent-leader".into());
     let choice = OpenLesson { number: Some(5), source, script, place: 2, ..OpenLesson::default() };
     let trying = choice.trying("deputy").expect("a detour");
@@ -261,7 +261,7 @@ fn a_detour_has_its_own_address_and_leads_back_to_its_choice() {
 #[test]
 fn each_fault_that_a_button_names_has_a_place_in_the_picture() {
     let mut count = 0;
-    for script in Course::first().lessons.iter().map(script) {
+    for script in Course::first().chapters.iter().map(script) {
         for stop in paths(&script).into_iter().flatten() {
             let Some(Button::Deed(words)) = &stop.button else { continue };
             if used(&["crash", "destroy", "cut", "lose", "heal", "join", "timer", "take over"], words).is_some() {
@@ -280,7 +280,7 @@ fn the_captions_on_the_way_to_a_stop_are_its_events_in_the_words_of_its_chapter(
         (6, 3, "S2 takes over. S3 takes over."),
         (6, 8, "S1 votes for S2. S1 does not vote for S3."),
     ] {
-        let script = script(&Course::first().lessons[lesson]);
+        let script = script(&Course::first().chapters[lesson]);
         let (left, next) = (&script.stops()[stop - 1], &script.stops()[stop]);
         let records: Vec<_> = at(next).records().iter().filter(|record| record.event > left.event).cloned().collect();
         assert_eq!(Text::sentences(next.run.captions(&records)), expected);
@@ -290,7 +290,7 @@ fn the_captions_on_the_way_to_a_stop_are_its_events_in_the_words_of_its_chapter(
 #[test]
 fn the_essay_has_an_aside_for_each_wrong_rule_and_uses_no_word_before_its_chapter() {
     let course = Course::first();
-    for (place, lesson) in course.lessons.iter().enumerate() {
+    for (place, lesson) in course.chapters.iter().enumerate() {
         let files = [&lesson.scenario].into_iter().chain(&lesson.further).filter_map(|name| lesson_files::text(name));
         let essay: Vec<&str> = files.flat_map(str::lines).filter_map(|line| line.strip_prefix("#> ")).collect();
         assert!(essay[0].starts_with("from 1"), "{}", lesson.title);
@@ -299,7 +299,7 @@ fn the_essay_has_an_aside_for_each_wrong_rule_and_uses_no_word_before_its_chapte
         let detours: BTreeSet<&str> = script.detours().map(|(_, detour)| &*detour.name).collect();
         assert_eq!(asides.collect::<BTreeSet<_>>(), detours);
         let later: Vec<&str> =
-            course.lessons[place + 1..].iter().flat_map(|it| &it.words).map(String::as_str).collect();
+            course.chapters[place + 1..].iter().flat_map(|it| &it.words).map(String::as_str).collect();
         assert_eq!(essay.iter().find_map(|line| used(&later, line)), None, "{}", lesson.title);
     }
 }
@@ -325,7 +325,7 @@ fn a_lesson_that_was_done_stays_done() {
     let mut done = Done::read(" terms  no-such figure-8 <b> split-vote one-server");
     assert_eq!(done.write(), "figure-8 one-server split-vote terms");
     let course = Course::first();
-    let numbers: Vec<_> = (1..=25).filter(|number| course.lessons[number - 1].is_done(&done)).collect();
+    let numbers: Vec<_> = (1..=25).filter(|number| course.chapters[number - 1].is_done(&done)).collect();
     assert_eq!((numbers, course.chapters_done(&done), course.next(&done)), (vec![1, 8, 12, 23], 3, Some(1)));
     assert!(done.add("copies") && !done.add("copies"));
     assert_eq!(course.next(&done), Some(2));

@@ -1,25 +1,25 @@
-//! Tests of the parts and keys of a figure, and of the tables in docs/embed.md.
+//! Tests of the parts and keys of an embed, and of the tables in docs/embed.md.
 
 use super::table::{COMMANDS, MESSAGES, OPTIONS, OURS, Row, SHOWN};
 use super::*;
 use crate::embed::commands;
 use crate::embed::commands::Field;
 
-fn figure(query: &str) -> Figure {
+fn embed(query: &str) -> EmbedOptions {
     let value = |name: &str| {
         query.split('&').find_map(|pair| {
             let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
             (key == name).then(|| value.to_owned())
         })
     };
-    Figure::read(value)
+    EmbedOptions::read(value)
 }
 
 #[track_caller]
 fn check(query: &str, view: &str, controls: &str) {
-    let figure = figure(query);
-    let has = CONTROLS.iter().filter(|(_, control)| figure.has(*control));
-    assert_eq!(figure.view(), view, "{query}");
+    let embed = embed(query);
+    let has = CONTROLS.iter().filter(|(_, control)| embed.has(*control));
+    assert_eq!(embed.view(), view, "{query}");
     assert_eq!(has.map(|(name, _)| *name).collect::<Vec<_>>().join(" "), controls, "{query}");
 }
 
@@ -43,20 +43,20 @@ fn a_run_about_logs_gets_rows_unless_the_options_choose() {
     for (query, has_rows) in
         [("", true), ("controls=play", true), ("view=ring,legend", false), ("exam=1", false), ("like=raftscope", false)]
     {
-        assert_eq!(figure(query).for_run(true).shows(Part::Rows), has_rows, "{query}");
-        assert_eq!(figure(query).for_run(false), figure(query), "{query}");
+        assert_eq!(embed(query).for_run(true).shows(Part::Rows), has_rows, "{query}");
+        assert_eq!(embed(query).for_run(false), embed(query), "{query}");
     }
-    assert_eq!(figure("").for_run(true).height(640), figure("").height(640));
+    assert_eq!(embed("").for_run(true).height(640), embed("").height(640));
 }
 
 #[test]
 fn switches_are_off_until_they_are_asked_for() {
-    let plain = figure("embed=1");
+    let plain = embed("embed=1");
     assert!(plain.links && plain.poster && !plain.readonly && !plain.exam);
-    assert!(!figure("links=0").links && !figure("exam=1").links && figure("links=1").links);
-    assert!(figure("readonly").readonly && !figure("readonly=0").readonly);
-    assert!(!figure("poster=0").poster && !figure("view=logs").poster, "a poster lies over the ring");
-    assert!(figure("links=0").has_bar() && !figure("links=0&controls=0").has_bar());
+    assert!(!embed("links=0").links && !embed("exam=1").links && embed("links=1").links);
+    assert!(embed("readonly").readonly && !embed("readonly=0").readonly);
+    assert!(!embed("poster=0").poster && !embed("view=logs").poster, "a poster lies over the ring");
+    assert!(embed("links=0").has_bar() && !embed("links=0&controls=0").has_bar());
 }
 
 #[test]
@@ -64,15 +64,15 @@ fn a_figure_like_raftscope_has_its_parts_and_no_poster() {
     check("like=raftscope", "ring logs story", "step play clock scrub speed");
     check("like=raftscope&view=ring&controls=play", "ring", "play");
     check("like=something", "ring legend", "step play clock scrub");
-    let like = figure("like=raftscope");
-    assert!(like.raftscope && !like.poster && !figure("like=something").raftscope);
-    assert!(like.allows(Command::Request) && !figure("like=raftscope&readonly").allows(Command::Request));
-    assert!(!figure("like=raftscope&links=0").allows(Command::Replication), "the reader keeps the run");
+    let like = embed("like=raftscope");
+    assert!(like.raftscope && !like.poster && !embed("like=something").raftscope);
+    assert!(like.allows(Command::Request) && !embed("like=raftscope&readonly").allows(Command::Request));
+    assert!(!embed("like=raftscope&links=0").allows(Command::Replication), "the reader keeps the run");
 }
 
 #[test]
 fn keys_have_no_effect_without_their_control() {
-    let allows = |query: &str, command| figure(query).allows(command);
+    let allows = |query: &str, command| embed(query).allows(command);
     assert!(allows("", Command::Crash) && allows("", Command::Knowledge) && allows("", Command::Share));
     assert!(!allows("", Command::Why) && allows("view=ring,story", Command::Why), "an answer needs a place");
     assert!(!allows("readonly", Command::Crash) && !allows("readonly", Command::Scenarios));
@@ -83,16 +83,16 @@ fn keys_have_no_effect_without_their_control() {
             && allows("exam", Command::Crash)
     );
     assert!(!allows("links=0", Command::Share) && allows("links=0", Command::Help));
-    assert!(crate::state::keymap::KEYS.iter().all(|key| Figure::WHOLE.allows(key.command)));
+    assert!(crate::state::keymap::KEYS.iter().all(|key| EmbedOptions::WHOLE.allows(key.command)));
 }
 
 #[test]
 fn the_height_of_a_figure_depends_on_its_parts() {
     // The initial height of `<raft-playground>`: `www/embed/v1.js` has the same numbers.
-    assert_eq!(figure("").height(640), 640 * 62 / 100 + 78);
-    assert!(figure("view=ring").height(640) < figure("").height(640));
-    assert!(figure("view=all").height(640) > figure("view=all").height(720), "beside each other they need less");
-    assert_eq!(figure("view=logs&controls=0&links=0").height(640), 290);
+    assert_eq!(embed("").height(640), 640 * 62 / 100 + 78);
+    assert!(embed("view=ring").height(640) < embed("").height(640));
+    assert!(embed("view=all").height(640) > embed("view=all").height(720), "beside each other they need less");
+    assert_eq!(embed("view=logs&controls=0&links=0").height(640), 290);
 }
 
 fn rows(head: &str, rows: impl Iterator<Item = Vec<String>>) -> String {

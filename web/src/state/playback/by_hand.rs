@@ -10,7 +10,7 @@ use raft_sim_picture::moment::Pointed;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set, Step};
 
-use super::{Drive, EVENTS_A_SEEK, Playback};
+use super::{Drive, MAX_EVENTS_PER_SEEK, Playback};
 use crate::drawing::history::History;
 
 impl Playback {
@@ -65,7 +65,7 @@ impl Playback {
     pub fn wait_until(&mut self, until: Time) -> Result<(), Text> {
         self.change_run(|playback| {
             playback.timeline.cut_script();
-            playback.timeline.approach(until, EVENTS_A_SEEK);
+            playback.timeline.approach(until, MAX_EVENTS_PER_SEEK);
             playback.timeline.act_here(Vec::new())
         })
     }
@@ -80,7 +80,7 @@ impl Playback {
                 break;
             }
         }
-        self.look();
+        self.sync_history();
     }
 
     /// Replaces the scenario, and goes to a moment at which it has been.
@@ -106,7 +106,7 @@ impl Playback {
     /// Moves the clock to a time before the next event.
     pub fn pass_time(&mut self, now: Time) {
         self.timeline.pass_time(now);
-        self.look();
+        self.sync_history();
     }
 
     fn begin_story(&mut self, scenario: Scenario) {

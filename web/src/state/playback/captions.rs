@@ -108,7 +108,7 @@ mod tests {
             assert_eq!(texts(&playback), expected);
             assert_eq!(place(&playback), before, "{expected:?}");
             let linked = rewound(&format(playback.scenario()));
-            assert_eq!(playback.history.story, linked.history.story, "{expected:?}");
+            assert_eq!(playback.history.listed, linked.history.listed, "{expected:?}");
             assert_eq!(last_digest(linked), last_digest(rewound(STORY)), "{expected:?}");
         }
     }

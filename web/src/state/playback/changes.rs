@@ -8,10 +8,10 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_scenario::hasher::Digest;
 
-use super::{EVENTS_A_FRAME, Playback};
+use super::{MAX_EVENTS_PER_FRAME, Playback};
 
 /// The number of events in which a step looks for a change, in a first attempt and in a second one.
-const NEAR_AND_FAR: [u64; 2] = [200, EVENTS_A_FRAME as u64];
+const NEAR_AND_FAR: [u64; 2] = [200, MAX_EVENTS_PER_FRAME as u64];
 
 /// The number of uncommitted entries of a log that are compared. Multi-Paxos fills holes before the end of a log.
 const OPEN_ENTRIES: u64 = 32;
@@ -22,7 +22,7 @@ impl Playback {
         // The search runs on a copy, so that the story does not show a future that the reader has not reached.
         let (mut run, mut trace) = (self.run().clone(), Trace::new());
         let before = state_of(run.world());
-        let mut events = (1..=EVENTS_A_FRAME as i64).map_while(|events| {
+        let mut events = (1..=MAX_EVENTS_PER_FRAME as i64).map_while(|events| {
             let has_moved = run.step(&mut trace);
             let is_told = trace.drain().filter(waits_for_reader).count() > 0;
             has_moved.then(|| (events, is_told || state_of(run.world()) != before))
@@ -136,7 +136,7 @@ mod tests {
         playback.next_change();
         assert_eq!(playback.world().events(), events + 1);
         playback.previous_change();
-        assert_eq!(playback.world().events(), events + 1 - EVENTS_A_FRAME as u64);
+        assert_eq!(playback.world().events(), events + 1 - MAX_EVENTS_PER_FRAME as u64);
     }
 
     #[test]

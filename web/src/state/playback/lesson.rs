@@ -32,7 +32,7 @@ impl Playback {
     pub(super) fn skip_to_stop(&mut self) {
         if let Some(stop) = self.next_stop().filter(|_| self.playing) {
             self.timeline.seek_event(stop.event);
-            self.look();
+            self.sync_history();
         }
     }
 

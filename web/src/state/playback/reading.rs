@@ -131,7 +131,7 @@ impl Playback {
 
     /// Returns the records until now without the routine ones, the latest first.
     fn past(&self) -> impl Iterator<Item = &Record> + Clone {
-        self.history.story[..self.history.current(self.place())].iter().rev().map(|item| &item.record)
+        self.history.listed[..self.history.current(self.record_count())].iter().rev().map(|item| &item.record)
     }
 }
 

@@ -12,7 +12,7 @@ use raft_sim_scenario::{Action, Answers};
 
 use super::reader::Reader;
 use super::reading::{PER_LETTER_OF_A_NOTE, SHORTEST};
-use super::{Drive, EVENTS_A_LOOK, Playback};
+use super::{Drive, EVENTS_PER_CLOCK_CHECK, Playback};
 use crate::state::quiz::Halt;
 
 /// The longest frame that counts, in microseconds. A slow device then still reaches each stop in time.
@@ -20,7 +20,7 @@ const LONGEST_FRAME: u64 = 250_000;
 
 /// A wish of the reader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Turn {
+pub enum StoryCommand {
     /// Go on: to the answer, to the next position, or to the end of the motion.
     Next,
     /// Go to the position before.
@@ -42,7 +42,7 @@ pub enum Autoplay {
 
 /// A story that is being told.
 #[derive(Clone, Debug)]
-pub(super) struct Telling {
+pub(super) struct ViewerState {
     reader: Reader,
     /// False if the reader has asked for less motion.
     animates: bool,
@@ -55,10 +55,10 @@ pub(super) struct Telling {
 
 impl Playback {
     /// Makes the run a story, at a position.
-    pub fn tell(&mut self, position: usize, animates: bool) {
+    pub fn open_in_viewer(&mut self, position: usize, animates: bool) {
         self.seek_event(0);
         let reader = Reader::new(&self.labelled(), position);
-        self.drive = Drive::Story(Box::new(Telling {
+        self.drive = Drive::Viewer(Box::new(ViewerState {
             reader,
             animates,
             autoplay: Autoplay::Off,
@@ -70,7 +70,7 @@ impl Playback {
 
     /// Returns the reader, if the run is in the viewer.
     pub fn reader(&self) -> Option<&Reader> {
-        self.telling().map(|telling| &telling.reader)
+        self.viewer().map(|viewer| &viewer.reader)
     }
 
     /// Returns the number of stops that an ordinary run has passed.
@@ -80,10 +80,10 @@ impl Playback {
 
     /// Returns true if a story needs further frames although it may stand still.
     pub fn is_preparing(&self) -> bool {
-        self.telling().is_some_and(|telling| telling.is_ahead || !telling.reader.is_outlined())
+        self.viewer().is_some_and(|viewer| viewer.is_ahead || !viewer.reader.is_outlined())
     }
 
-    /// Returns true if [`Turn::Next`] shows the answer to the present question.
+    /// Returns true if [`StoryCommand::Next`] shows the answer to the present question.
     pub fn reveals_answer(&self) -> bool {
         let Some(Halt::Asked(asked)) = &self.waits else { return false };
         let is_open = self.reader().is_some_and(Reader::has_open_question);
@@ -92,31 +92,31 @@ impl Playback {
 
     /// Follows the reader's setting for motion.
     pub fn set_animates(&mut self, animates: bool) {
-        if let Drive::Story(telling) = &mut self.drive {
-            telling.animates = animates;
+        if let Drive::Viewer(viewer) = &mut self.drive {
+            viewer.animates = animates;
         }
     }
 
     /// Moves in the story. Returns false if it has nothing in this direction.
-    pub fn turn(&mut self, turn: Turn) -> bool {
-        if turn == Turn::Next && self.reveals_answer() {
+    pub fn turn(&mut self, turn: StoryCommand) -> bool {
+        if turn == StoryCommand::Next && self.reveals_answer() {
             self.skip();
             return true;
         }
-        let Drive::Story(telling) = &mut self.drive else { return false };
-        let Telling { reader, animates, autoplay, .. } = &mut **telling;
-        if turn != Turn::Next {
+        let Drive::Viewer(viewer) = &mut self.drive else { return false };
+        let ViewerState { reader, animates, autoplay, .. } = &mut **viewer;
+        if turn != StoryCommand::Next {
             *autoplay = Autoplay::Off;
         }
         match turn {
-            Turn::Next if reader.is_at_end() => return false,
-            Turn::Next if reader.has_arrived() => reader.go(reader.position() + 1, *animates),
-            Turn::Next if self.playing => reader.go(reader.position(), false),
+            StoryCommand::Next if reader.is_at_end() => return false,
+            StoryCommand::Next if reader.has_arrived() => reader.go(reader.position() + 1, *animates),
+            StoryCommand::Next if self.playing => reader.go(reader.position(), false),
             // A paused motion goes on.
-            Turn::Next => {}
-            Turn::Back if reader.bookmark().is_first => return false,
-            Turn::Back => reader.go((reader.position() - 1).min(reader.walk().stops().len()), false),
-            Turn::To(position) => reader.go(position, false),
+            StoryCommand::Next => {}
+            StoryCommand::Back if reader.bookmark().is_first => return false,
+            StoryCommand::Back => reader.go((reader.position() - 1).min(reader.walk().stops().len()), false),
+            StoryCommand::To(position) => reader.go(position, false),
         }
         self.follow_reader();
         true
@@ -124,7 +124,7 @@ impl Playback {
 
     /// Makes the story an ordinary run at the same moment. Inside a step, `cuts` removes the lines after this moment,
     /// and otherwise the step is finished.
-    pub fn stop_telling(&mut self, cuts: bool) {
+    pub fn leave_viewer(&mut self, cuts: bool) {
         let Some(walk) = self.reader().map(|reader| reader.walk().clone()) else { return };
         self.drive = Drive::FREE;
         let (now, events) = (walk.world().now(), walk.world().events());
@@ -144,21 +144,21 @@ impl Playback {
     pub fn autoplay(&mut self, autoplay: Autoplay) {
         let plays = autoplay != Autoplay::Off;
         if plays && self.reader().is_some_and(Reader::is_at_end) {
-            self.turn(Turn::To(0));
+            self.turn(StoryCommand::To(0));
         }
         let was_playing = self.playing;
-        let Drive::Story(telling) = &mut self.drive else { return };
-        telling.autoplay = autoplay;
+        let Drive::Viewer(viewer) = &mut self.drive else { return };
+        viewer.autoplay = autoplay;
         self.playing = plays;
-        if plays && !was_playing && telling.reader.has_arrived() {
-            self.turn(Turn::Next);
+        if plays && !was_playing && viewer.reader.has_arrived() {
+            self.turn(StoryCommand::Next);
         }
     }
 
     /// Lets a frame pass. Returns true if there is something new to draw.
     pub fn tick_story(&mut self, real: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
-        let Drive::Story(telling) = &mut self.drive else { return false };
-        let Telling { reader, reading_time, is_ahead, .. } = &mut **telling;
+        let Drive::Viewer(viewer) = &mut self.drive else { return false };
+        let ViewerState { reader, reading_time, is_ahead, .. } = &mut **viewer;
         let real = real.min(LONGEST_FRAME);
         let (had_arrived, was_outlined) = (reader.has_arrived(), reader.is_outlined());
         if self.playing {
@@ -173,68 +173,68 @@ impl Playback {
             self.follow_reader();
             has_changed = true;
         } else if self.playing && had_arrived && *reading_time == 0 {
-            has_changed = self.turn(Turn::Next);
+            has_changed = self.turn(StoryCommand::Next);
         }
-        while self.catch_up(EVENTS_A_LOOK) && has_time() {}
+        while self.catch_up(EVENTS_PER_CLOCK_CHECK) && has_time() {}
         has_changed
     }
 
     /// Goes on after the reader's answer. If the run decides, it plays to the next stop.
     pub(super) fn answered_in_story(&mut self) {
-        let (Drive::Story(telling), Some(Halt::Asked(asked))) = (&mut self.drive, &self.waits) else { return };
+        let (Drive::Viewer(viewer), Some(Halt::Asked(asked))) = (&mut self.drive, &self.waits) else { return };
         if matches!(asked.quiz.answers, Answers::Run(_)) {
-            telling.reader.pass(asked.picked.first().copied());
-            self.turn(Turn::Next);
+            viewer.reader.pass(asked.picked.first().copied());
+            self.turn(StoryCommand::Next);
         } else {
-            telling.reader.pass(None);
-            telling.reading_time = reading_time(asked.reason().unwrap_or_default().len());
-            self.playing = telling.autoplay != Autoplay::Off;
+            viewer.reader.pass(None);
+            viewer.reading_time = reading_time(asked.reason().unwrap_or_default().len());
+            self.playing = viewer.autoplay != Autoplay::Off;
         }
     }
 
     /// Reads the story again at the same position, because a written answer has changed its text.
-    pub(super) fn retell(&mut self) {
-        if let Some(telling) = self.telling() {
-            self.tell(telling.reader.position(), telling.animates);
+    pub(super) fn reload_story(&mut self) {
+        if let Some(viewer) = self.viewer() {
+            self.open_in_viewer(viewer.reader.position(), viewer.animates);
             self.answered_in_story();
         }
     }
 
-    fn telling(&self) -> Option<&Telling> {
-        if let Drive::Story(telling) = &self.drive { Some(telling) } else { None }
+    fn viewer(&self) -> Option<&ViewerState> {
+        if let Drive::Viewer(viewer) = &self.drive { Some(viewer) } else { None }
     }
 
     /// Updates the playback after the reader has left or reached a position.
     fn follow_reader(&mut self) {
-        let Drive::Story(telling) = &mut self.drive else { return };
-        let reader = &telling.reader;
+        let Drive::Viewer(viewer) = &mut self.drive else { return };
+        let reader = &viewer.reader;
         let outcome = reader.outcome().and_then(|asked| asked.reason()).unwrap_or_default();
-        telling.reading_time = reading_time(reader.stop().map_or(0, |stop| stop.caption().len()) + outcome.len());
+        viewer.reading_time = reading_time(reader.stop().map_or(0, |stop| stop.caption().len()) + outcome.len());
         let step =
             reader.stop().filter(|_| reader.has_arrived()).map(|it| &self.timeline.scenario().steps[it.line.step]);
         let halts = step.is_some_and(|step| step.actions.iter().any(|action| matches!(action, Action::Stop(_))));
-        if reader.is_at_end() || halts && telling.autoplay == Autoplay::Notes {
-            telling.autoplay = Autoplay::Off;
+        if reader.is_at_end() || halts && viewer.autoplay == Autoplay::Notes {
+            viewer.autoplay = Autoplay::Off;
         }
-        telling.is_ahead = true;
+        viewer.is_ahead = true;
         self.waits = reader.question().map(Halt::Asked);
-        self.playing = !reader.has_arrived() || telling.autoplay != Autoplay::Off && !reader.has_open_question();
-        self.catch_up(20 * EVENTS_A_LOOK);
+        self.playing = !reader.has_arrived() || viewer.autoplay != Autoplay::Off && !reader.has_open_question();
+        self.catch_up(20 * EVENTS_PER_CLOCK_CHECK);
     }
 
     /// Moves the timeline towards the reader. Returns true if it needs more than this many events.
     pub(super) fn catch_up(&mut self, events: usize) -> bool {
-        let Drive::Story(telling) = &mut self.drive else { return false };
-        if !telling.is_ahead {
+        let Drive::Viewer(viewer) = &mut self.drive else { return false };
+        if !viewer.is_ahead {
             return false;
         }
-        let goal = telling.reader.walk().world().events();
+        let goal = viewer.reader.walk().world().events();
         let next = goal.min(self.timeline.events().saturating_add(events as u64));
         self.timeline.seek_event(next);
         // A timeline ends after a simulated day.
         let is_ahead = next < goal && self.timeline.events() == next;
-        telling.is_ahead = is_ahead;
-        self.look();
+        viewer.is_ahead = is_ahead;
+        self.sync_history();
         is_ahead
     }
 }

@@ -8,7 +8,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, clean_text, whole_clean_text};
 
-use super::{EVENTS_A_SEEK, Playback};
+use super::{MAX_EVENTS_PER_SEEK, Playback};
 use crate::state::quiz::{Asked, Halt};
 
 impl Playback {
@@ -31,7 +31,7 @@ impl Playback {
         let answered = question.clone();
         self.revise(scenario, event);
         self.waits = Some(Halt::Asked(Asked::new(answered, self.scenario())));
-        self.retell();
+        self.reload_story();
     }
 
     /// Gives the present moment a caption, or another one. A caption that is too long changes nothing.
@@ -74,7 +74,7 @@ impl Playback {
         self.simulate_again(end);
         if present > event {
             self.timeline.seek_event(present);
-            self.look();
+            self.sync_history();
         }
     }
 
@@ -84,8 +84,8 @@ impl Playback {
         let (event, now) = (self.timeline.events(), self.now());
         let before = self.records().partition_point(|record| record.at < now);
         self.history.cut(self.timeline.first_record() + before, now);
-        self.timeline.approach(end, EVENTS_A_SEEK);
-        self.look();
+        self.timeline.approach(end, MAX_EVENTS_PER_SEEK);
+        self.sync_history();
         // The number of an event alone does not take the clock back if no other event has followed.
         self.timeline.approach(now, 0);
         self.timeline.seek_event(event);
@@ -135,7 +135,7 @@ mod tests {
     fn a_moment_of_the_past_gets_a_caption_and_loses_it_without_a_branch() {
         let mut playback = playback();
         playback.seek(Time::seconds(1));
-        let (story, steps) = (playback.history.story.len(), playback.scenario().steps.len());
+        let (story, steps) = (playback.history.listed.len(), playback.scenario().steps.len());
         playback.seek(Time::millis(80));
         assert_eq!(playback.caption_here(), None);
         playback.keep_stop("S1 leads.").expect("there is room");
@@ -146,7 +146,7 @@ mod tests {
             (playback.now(), playback.end(), playback.branches().len()),
             (Time::millis(80), Time::seconds(1), 0)
         );
-        assert_eq!(playback.history.story.len(), story + 1, "the later part is still there");
+        assert_eq!(playback.history.listed.len(), story + 1, "the later part is still there");
         assert!(format(playback.scenario()).contains("at 80ms stop S1 leads now.\n"));
         playback.remove_stop();
         assert_eq!((playback.caption_here(), playback.now()), (None, Time::millis(80)));

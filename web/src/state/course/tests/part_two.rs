@@ -21,7 +21,7 @@ pub(super) fn is_exempt_from_halfway(stop: &LessonStop, now: Time) -> bool {
 
 fn chapter(name: &str) -> LessonScript {
     let course = Course::first();
-    script(&course.lessons[course.number(name).expect(name) - 1])
+    script(&course.chapters[course.number(name).expect(name) - 1])
 }
 
 /// Returns the faults and requests of a detour's run, without the actions that play its rule.
@@ -123,7 +123,7 @@ fn the_captions_on_the_way_tell_of_each_mechanism() {
 fn the_reader_continues_in_the_latest_part_that_is_begun() {
     let course = Course::first();
     let next = |chapters: Range<usize>| {
-        let names: Vec<&str> = course.lessons[chapters].iter().map(|lesson| &*lesson.scenario).collect();
+        let names: Vec<&str> = course.chapters[chapters].iter().map(|lesson| &*lesson.scenario).collect();
         course.next(&Done::read(&names.join(" ")))
     };
     assert_eq!([0..0, 0..12, 12..14, 12..21, 0..21].map(next), [Some(0), Some(12), Some(14), Some(0), None]);

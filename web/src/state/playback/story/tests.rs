@@ -13,7 +13,7 @@ const FRAME: u64 = 50_000;
 
 fn told(text: &str) -> Playback {
     let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
-    playback.tell(0, true);
+    playback.open_in_viewer(0, true);
     playback
 }
 
@@ -71,9 +71,9 @@ fn every_shipped_story_is_read_to_its_end_and_back() {
             assert_eq!(walk.run_after_step().world().digest(), sandbox.world().digest(), "{name}");
             digests.push(playback.world().digest());
             if playback.reveals_answer() {
-                playback.turn(Turn::Next);
+                playback.turn(StoryCommand::Next);
             }
-            if !playback.turn(Turn::Next) {
+            if !playback.turn(StoryCommand::Next) {
                 break;
             }
         }
@@ -81,7 +81,7 @@ fn every_shipped_story_is_read_to_its_end_and_back() {
         assert_eq!((bookmark(&playback).ending, predictions), (Some(Ending::Complete), Vec::new()), "{name}");
         while let Some(digest) = digests.pop() {
             assert_eq!((playback.world().digest(), playback.playing), (digest, false), "{name}");
-            assert_eq!(playback.turn(Turn::Back), !digests.is_empty(), "{name}");
+            assert_eq!(playback.turn(StoryCommand::Back), !digests.is_empty(), "{name}");
         }
     }
     assert!(stories > 100, "{stories}");
@@ -93,7 +93,7 @@ const BY_HAND: &str =
 #[test]
 fn each_scripted_delivery_travels_its_whole_way_in_order() {
     let mut playback = told(BY_HAND);
-    playback.turn(Turn::Next);
+    playback.turn(StoryCommand::Next);
     // For each message: its shares, and the last frame that has it.
     let mut ways = std::collections::BTreeMap::<u64, (Vec<f64>, usize)>::new();
     for frame in 0..1_000 {
@@ -114,12 +114,12 @@ fn each_scripted_delivery_travels_its_whole_way_in_order() {
 #[test]
 fn a_second_press_skips_the_motion_and_reduced_motion_has_none() {
     let mut playback = told(BY_HAND);
-    playback.turn(Turn::Next);
+    playback.turn(StoryCommand::Next);
     assert!(playback.playing && playback.world().leader().is_none());
-    playback.turn(Turn::Next);
+    playback.turn(StoryCommand::Next);
     assert!(!playback.playing && playback.world().leader().is_some());
     playback.set_animates(false);
-    playback.turn(Turn::Next);
+    playback.turn(StoryCommand::Next);
     assert_eq!((playback.playing, bookmark(&playback).position), (false, 2));
     assert!(reader(&playback).is_at_end());
 }
@@ -129,11 +129,11 @@ fn an_experiment_starts_in_the_world_of_its_stop() {
     for text in [BY_HAND, find("figure-8").expect("a story").text, find("double-vote").expect("a story").text] {
         for position in 0..=reader(&told(text)).walk().stops().len() + 1 {
             let mut playback = told(text);
-            playback.turn(Turn::To(position));
+            playback.turn(StoryCommand::To(position));
             rest(&mut playback);
             let shown = |it: &Playback| (state_of(it.world()), it.now(), it.world().flights().len());
             let before = shown(&playback);
-            playback.stop_telling(true);
+            playback.leave_viewer(true);
             assert!(playback.reader().is_none());
             assert_eq!(shown(&playback), before, "position {position} of {text}");
         }
@@ -155,7 +155,7 @@ fn play_all_waits_only_for_an_answer_and_later_headings_wait_too() {
 #[test]
 fn the_run_answers_a_guess_even_after_its_last_step() {
     let mut playback = told("raft 1\nat 0ms ask \"A leader?\" = leader\n");
-    playback.turn(Turn::To(1));
+    playback.turn(StoryCommand::To(1));
     playback.answer(1);
     rest(&mut playback);
     let verdict = reader(&playback).outcome().and_then(|asked| asked.verdict()).expect("a verdict");
@@ -165,10 +165,10 @@ fn the_run_answers_a_guess_even_after_its_last_step() {
 #[test]
 fn a_written_answer_stays_in_the_story() {
     let mut playback = told("raft 1\nat 5ms ask text \"Why?\"\nat 9ms note So.\n");
-    playback.turn(Turn::To(1));
+    playback.turn(StoryCommand::To(1));
     playback.write_answer("Terms.");
-    playback.turn(Turn::To(2));
-    playback.turn(Turn::Back);
+    playback.turn(StoryCommand::To(2));
+    playback.turn(StoryCommand::Back);
     assert!(matches!(&playback.waits, Some(Halt::Asked(asked)) if asked.written() == Some("Terms.")));
 }
 
@@ -176,7 +176,7 @@ fn a_written_answer_stays_in_the_story() {
 fn a_story_that_cannot_reach_a_stop_ends_before_it_and_in_slices() {
     for (line, ending) in [("when S1 is down within 30s", Ending::Halted), ("at 3600s", Ending::TooLong)] {
         let mut playback = told(&format!("raft 1\nat 1ms note First.\n{line} note Never.\n"));
-        playback.turn(Turn::To(2));
+        playback.turn(StoryCommand::To(2));
         playback.tick_story(FRAME, &mut || false);
         assert!(!bookmark(&playback).has_arrived, "one frame does not simulate it all");
         rest(&mut playback);
