@@ -7,7 +7,7 @@ use clap::Args;
 use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_explain::export::millis;
-use raft_sim_explain::narration::why as words;
+use raft_sim_explain::narration::why as text;
 use raft_sim_explain::why::{Answer, Found, Goal, Search, Step, ask};
 use raft_sim_scenario::format_action;
 use serde_json::{Value, json};
@@ -61,19 +61,19 @@ impl Why {
 
 fn as_text(answer: &Answer, found: &Found, world: &World) -> String {
     let mut text = format!("{} (at {})\n", answer.question, millis(world.now()));
-    if let Some(premise) = words::premise(answer.question, answer.so) {
+    if let Some(premise) = text::premise(answer.question, answer.so) {
         text.push_str(&format!("  {premise}\n"));
     }
     for reason in &answer.reasons {
-        let (sentence, section) = words::fact(&reason.fact);
+        let (sentence, section) = text::fact(&reason.fact);
         let section = section.map(|section| format!(" · {section}")).unwrap_or_default();
         let since = reason.since.map(|since| format!("  (event {}, {})", since.event, millis(since.at)));
         text.push_str(&format!("  {sentence}{section}{}\n", since.unwrap_or_default()));
     }
     if answer.so {
-        text.push_str(&format!("What would it take? {}\n", words::found(found)));
+        text.push_str(&format!("What would it take? {}\n", text::found(found)));
         for (number, step) in way(found).iter().enumerate() {
-            text.push_str(&format!("  {}. {}  [{}]\n", number + 1, words::step(world, step), script(step)));
+            text.push_str(&format!("  {}. {}  [{}]\n", number + 1, text::step(world, step), script(step)));
         }
     }
     text
@@ -96,12 +96,12 @@ fn script(step: &Step) -> String {
 
 fn as_json(answer: &Answer, found: &Found, world: &World) -> Value {
     let reasons = answer.reasons.iter().map(|reason| {
-        let (text, section) = words::fact(&reason.fact);
+        let (text, section) = text::fact(&reason.fact);
         let (event, at) = (reason.since.map(|since| since.event), reason.since.map(|since| since.at.0));
         json!({ "text": text, "section": section, "event": event, "at_us": at })
     });
     let steps = way(found).iter();
-    let steps = steps.map(|step| json!({ "text": words::step(world, step), "script": script(step) }));
+    let steps = steps.map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
     json!({
         "question": answer.question.to_string(),
         "at_us": world.now().0,

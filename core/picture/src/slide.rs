@@ -49,7 +49,7 @@ pub struct Slide {
     pub picture: Option<SlidePicture>,
     #[doc(hidden)]
     pub paragraphs: Vec<Paragraph>,
-    /// The deed between this slide and the next one.
+    /// The action between this slide and the next one.
     #[doc(hidden)]
     pub next: String,
     /// The broken rules and violated properties of its run. They take the place of `next`, which only a lesson has.
@@ -178,7 +178,7 @@ pub enum TextRole {
     Heading,
     /// The other sentences.
     Body,
-    /// The name of the run, or the next deed.
+    /// The name of the run, or the next action.
     Aside,
     /// The words of the link, at the right edge of their area.
     Link,

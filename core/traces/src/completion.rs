@@ -9,7 +9,7 @@ use super::{Event, Fact, Format, LogReader, TraceError, clusters, report, sighti
 impl LogReader {
     /// Completes the log after the last line.
     pub(crate) fn end(&mut self) -> Result<(), TraceError> {
-        if !self.facts.iter().any(Fact::tells) {
+        if !self.facts.iter().any(Fact::is_substantial) {
             self.server_log.sightings = sightings::all(self);
             return Err(TraceError::new(0, report::nothing(self)));
         }

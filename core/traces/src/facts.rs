@@ -101,7 +101,7 @@ impl Fact {
     }
 
     /// Returns true if it contains more than the stop or start of a server.
-    pub(crate) fn tells(&self) -> bool {
+    pub(crate) fn is_substantial(&self) -> bool {
         let silent = matches!(self.event, Event::Crash | Event::Restart | Event::LookAway | Event::Mentions(_));
         !silent && !matches!(self.event, Event::Campaigns(_) | Event::Follows | Event::NoLeader)
     }

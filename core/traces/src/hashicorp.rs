@@ -47,7 +47,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         && reader.names.known(id.trim()).is_some()
         && let (Some(term), Some(own)) = (term(), reader.server(id.trim()))
     {
-        return !line.contains("pre-voting") && reader.tell_early(id.trim(), Event::Vote(term, own));
+        return !line.contains("pre-voting") && reader.try_record_early(id.trim(), Event::Vote(term, own));
     }
     let role = line.split_once("entering ").and_then(|(_, rest)| rest.split_once(" state")).map(|(role, _)| role);
     let node = word(line, "Node at ").or(reader.home()).map(ToString::to_string);
@@ -58,17 +58,17 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
             if let Some(leader) = word(line, "leader-address=").or_else(|| word(line, "leader=")) {
                 reader.join_peers(node, leader);
             }
-            reader.tell_early(node, Event::Follows)
+            reader.try_record_early(node, Event::Follows)
         }
         "candidate" | "Candidate" => {
             // The server may only ask for pre-votes. It is then still in the previous term.
             let term = term().unwrap_or_default();
             reader.record_candidacy(node, term);
-            reader.tell_early(node, Event::Campaigns(term))
+            reader.try_record_early(node, Event::Campaigns(term))
         }
         "leader" | "Leader" => {
             let term = reader.candidacy_term(node);
-            reader.tell_early(node, Event::Leads(term))
+            reader.try_record_early(node, Event::Leads(term))
         }
         _ => false,
     }
@@ -85,7 +85,7 @@ fn read_restart(node: &str, reader: &mut LogReader) {
     }
     let is_same = reader.names.known(node).is_some_and(|id| reader.names.known(&before.last) == Some(id));
     if is_same && !before.stored_members.is_empty() {
-        reader.tell_early(node, Event::Restart);
+        reader.try_record_early(node, Event::Restart);
     }
 }
 

@@ -155,7 +155,8 @@ impl Leadership {
             let without = next.zip(lost).map(|(next, (at, _))| (next.at.0 - at.0).max(0).unsigned_abs());
             leaders.push(LeaderInterval { term, leader, from, line: reign.line, lost, without });
         }
-        let mut servers: Vec<ServerId> = facts.iter().filter(|fact| fact.tells()).map(|fact| fact.server).collect();
+        let mut servers: Vec<ServerId> =
+            facts.iter().filter(|fact| fact.is_substantial()).map(|fact| fact.server).collect();
         servers.sort_unstable();
         servers.dedup();
         let first = leaders.first().map_or(Moment::default(), |reign| reign.from);

@@ -57,7 +57,7 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
             if let Some(id) = body.field("msg_id").and_then(Value::count) {
                 reader.maelstrom.asked.insert((from.to_string(), id), term);
             }
-            reader.tell_vote(&from, term, &from, Basis::Implied)
+            reader.try_record_vote(&from, term, &from, Basis::Implied)
         }
         () if is(&[
             "requestvoteres",
@@ -73,18 +73,18 @@ pub(crate) fn read(value: &Value<'_>, before: &str, reader: &mut LogReader) -> b
                 number(&["inreplyto"]).and_then(|id| reader.maelstrom.asked.get(&(to.to_string(), id)).copied());
             let term = asked.unwrap_or(term);
             if yes(&["votegranted", "granted", "vote"]) {
-                reader.tell_vote(&from, term, &to, Basis::Sent)
+                reader.try_record_vote(&from, term, &to, Basis::Sent)
             } else {
-                reader.tell(&from, Event::Term(term), Basis::Sent)
+                reader.try_record(&from, Event::Term(term), Basis::Sent)
             }
         }
         () if is(&["appendentries", "heartbeat"]) => {
             // Another node can have forwarded the message.
             let leader = body.any(&["leaderid", "leader"]).and_then(Value::text).unwrap_or_else(|| from.clone());
-            reader.tell(&leader, Event::Leads(Some(term)), Basis::Sent)
+            reader.try_record(&leader, Event::Leads(Some(term)), Basis::Sent)
         }
         () if is(&["appendentriesres", "appendentriesresponse", "appendentriesreply", "appendentriesok"]) => {
-            reader.tell(&from, Event::Term(term), Basis::Sent)
+            reader.try_record(&from, Event::Term(term), Basis::Sent)
         }
         () => false,
     }

@@ -46,7 +46,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     let Some((_, message)) = line.split_once("JetStream cluster ") else { return false };
     if let Some(leader) = message.strip_prefix("new metadata leader: ") {
         reader.set_program(META);
-        return reader.tell(leader.split('/').next().unwrap_or(leader), Event::Leads(None), Basis::Sent);
+        return reader.try_record(leader.split('/').next().unwrap_or(leader), Event::Leads(None), Basis::Sent);
     }
     let event = match message {
         "metadata leader" if line.contains("Self is new ") => Event::Leads(None),
@@ -55,7 +55,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     };
     reader.set_program(META);
     let home = reader.home().map(ToString::to_string);
-    home.is_some_and(|home| tell_own(&home, event, reader))
+    home.is_some_and(|home| try_record_own(&home, event, reader))
 }
 
 /// Reads the name of a server that starts. Another name without a prefix begins the log of another server.
@@ -74,41 +74,41 @@ fn restarts(reader: &mut LogReader) -> bool {
     let led = reader.origins.get_mut(reader.origin).map(|writer| core::mem::take(&mut writer.led)).unwrap_or_default();
     for (group, name) in &led {
         reader.group = *group;
-        reader.tell_early(name, Event::Restart);
+        reader.try_record_early(name, Event::Restart);
     }
     !led.is_empty()
 }
 
 /// Records an event of the writer.
-fn tell_own(name: &str, event: Event, reader: &mut LogReader) -> bool {
+fn try_record_own(name: &str, event: Event, reader: &mut LogReader) -> bool {
     if let (Event::Leads(_), Some(writer)) = (&event, reader.origins.get_mut(reader.origin)) {
         writer.led.insert((reader.group, name.into()));
     }
-    reader.tell_early(name, event)
+    reader.try_record_early(name, event)
 }
 
 fn of_raft(id: &str, message: &str, reader: &mut LogReader) -> bool {
     let number = |label| term_after(message, label);
     match message {
-        "Switching to candidate" => reader.tell_early(id, Event::Campaigns(Term(0))),
-        "Switching to follower" => reader.tell_early(id, Event::Follows),
+        "Switching to candidate" => reader.try_record_early(id, Event::Campaigns(Term(0))),
+        "Switching to follower" => reader.try_record_early(id, Event::Follows),
         "Switching to leader" => {
             let term = reader.candidacy_term(id);
-            tell_own(id, Event::Leads(term), reader)
+            try_record_own(id, Event::Leads(term), reader)
         }
         _ if message.starts_with("Sending out voteRequest") => {
             let (Some(term), Some(own)) = (number("{term:"), reader.server(id)) else { return false };
             reader.record_candidacy(id, term);
-            reader.tell_early(id, Event::Vote(term, own))
+            reader.try_record_early(id, Event::Vote(term, own))
         }
         _ if message.starts_with("Received a voteRequest") => {
             let candidate = message.split_once("candidate:").and_then(|(_, rest)| rest.split([' ', '}']).next());
             let (Some(term), Some(candidate)) = (number("{term:"), candidate) else { return false };
             reader.join_peers(id, candidate);
-            reader.tell(candidate, Event::Campaigns(term), Basis::Sent)
+            reader.try_record(candidate, Event::Campaigns(term), Basis::Sent)
         }
         _ if message.contains("detected higher term: ") => {
-            number("detected higher term: ").is_some_and(|term| reader.tell_early(id, Event::Term(term)))
+            number("detected higher term: ").is_some_and(|term| reader.try_record_early(id, Event::Term(term)))
         }
         _ => false,
     }

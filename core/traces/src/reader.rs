@@ -206,7 +206,7 @@ impl LogReader {
     /// Reads a sentence of a program: a line, or the message of an object with its fields. Returns the format if it
     /// contains a fact.
     pub(crate) fn sentence(&mut self, line: &str) -> Option<Format> {
-        if !text::may_tell(line) {
+        if !text::may_have_fact(line) {
             return None;
         }
         if self.server_log.is_server && self.wants(Format::Hashicorp) && hashicorp::read(line, self) {
@@ -301,7 +301,7 @@ impl LogReader {
     }
 
     /// Records an event of a server. Returns false if this is not possible.
-    pub(crate) fn tell(&mut self, name: &str, event: Event, basis: Basis) -> bool {
+    pub(crate) fn try_record(&mut self, name: &str, event: Event, basis: Basis) -> bool {
         let is_too_high = matches!(&event, Event::Term(term) | Event::Vote(term, _) | Event::Leads(Some(term)) | Event::Mentions(term) if term.0 > MOST_NUMBER);
         let server = self.server(name).filter(|_| !is_too_high);
         if let Some(server) = server {
@@ -311,13 +311,13 @@ impl LogReader {
     }
 
     /// Records the vote of a server for a candidate. Returns false if this is not possible.
-    pub(crate) fn tell_vote(&mut self, voter: &str, term: Term, candidate: &str, basis: Basis) -> bool {
-        self.server(candidate).is_some_and(|to| self.tell(voter, Event::Vote(term, to), basis))
+    pub(crate) fn try_record_vote(&mut self, voter: &str, term: Term, candidate: &str, basis: Basis) -> bool {
+        self.server(candidate).is_some_and(|to| self.try_record(voter, Event::Vote(term, to), basis))
     }
 
     /// Records an event of a server that may not be on its disk yet.
-    pub(crate) fn tell_early(&mut self, name: &str, event: Event) -> bool {
-        self.tell(name, event, Basis::Early)
+    pub(crate) fn try_record_early(&mut self, name: &str, event: Event) -> bool {
+        self.try_record(name, event, Basis::Early)
     }
 
     /// Returns a valid term or index.

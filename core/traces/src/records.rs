@@ -44,7 +44,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     }
     let restarted = field(line, "local-member-id=").filter(|_| line.starts_with("restarting local member"));
     if let Some(id) = restarted.or_else(|| field(line, "etcdserver: restarting member ")) {
-        return reader.tell_early(id, Event::Restart);
+        return reader.try_record_early(id, Event::Restart);
     }
     // `raft: 8e9e… became leader at term 2` has words before it.
     let Some(term) = line.rfind(" at term ").or_else(|| line.find("newRaft ")) else { return false };
@@ -62,13 +62,13 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
                 let event = match role {
                     "leader" => Event::Leads(Some(term)),
                     "follower" => Event::Term(term),
-                    "candidate" => return reader.tell_vote(before, term, before, Basis::Early),
+                    "candidate" => return reader.try_record_vote(before, term, before, Basis::Early),
                     // The server is still in the previous term.
                     "pre-candidate" => Event::Campaigns(term.next()),
                     _ => return false,
                 };
-                return reader.tell_early(before, event)
-                    && (role != "follower" || reader.tell_early(before, Event::Follows));
+                return reader.try_record_early(before, event)
+                    && (role != "follower" || reader.try_record_early(before, Event::Follows));
             }
             // `8e9e… [logterm: 1, index: 3, vote: 0] cast MsgVote for 91bc… [logterm: 1, index: 3] at term 2`
             "cast" | "voted" => {
@@ -76,26 +76,26 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
                 let to = all.find(|word| *word != "for").filter(|to| plain && is_id(to));
                 let voter = words().take_while(|word| !word.starts_with("logterm")).last().filter(|voter| is_id(voter));
                 let (Some(to), Some(voter), Some(term)) = (to, voter, term()) else { return false };
-                return reader.tell_vote(voter, term, to, Basis::Early);
+                return reader.try_record_vote(voter, term, to, Basis::Early);
             }
             // `raft.node: 8e9e… elected leader 91bc… at term 2`: the server received a message from that leader.
             "elected" | "changed" if is_id(before) => {
                 let leader = words().rev().nth(3).filter(|leader| is_id(leader));
                 let (Some(leader), Some(term)) = (leader, term()) else { return false };
                 reader.join_peers(before, leader);
-                return reader.tell(leader, Event::Leads(Some(term)), Basis::Sent);
+                return reader.try_record(leader, Event::Leads(Some(term)), Basis::Sent);
             }
             "is" if is_id(before) && all.next() == Some("starting") => {
-                return term().is_some_and(|term| reader.tell_early(before, Event::Campaigns(term.next())));
+                return term().is_some_and(|term| reader.try_record_early(before, Event::Campaigns(term.next())));
             }
             // `91bc… received MsgVoteResp from 8e9e… at term 2`
             "received" if is_id(before) && matches!(all.next(), Some("MsgVoteResp" | "vote")) => {
                 let voter = all.nth(1).filter(|voter| is_id(voter) && *voter != before);
                 let (Some(voter), Some(term), Some(to)) = (voter, term(), reader.server(before)) else { return false };
-                return reader.tell(voter, Event::Vote(term, to), Basis::Sent);
+                return reader.try_record(voter, Event::Vote(term, to), Basis::Sent);
             }
             // `newRaft 8e9e… [peers: [], term: 2, commit: 4, …]`
-            "newRaft" => return all.next().is_some_and(|id| is_id(id) && reader.tell_early(id, Event::Restart)),
+            "newRaft" => return all.next().is_some_and(|id| is_id(id) && reader.try_record_early(id, Event::Restart)),
             _ => before = word,
         }
     }

@@ -316,9 +316,10 @@ impl<'a> Reign<'a> {
 /// Returns true if a line says that there is no leader, and its writer has not known another leader than this one last.
 pub(crate) fn misses(facts: &[Fact], line: &Fact, leader: &Fact) -> bool {
     let mut earlier = facts[..facts.partition_point(|fact| fact.line < line.line)].iter();
-    let tells = |fact: &&Fact| fact.origin == line.origin && matches!(fact.event, Event::Leads(_) | Event::NoLeader);
+    let is_about_leader =
+        |fact: &&Fact| fact.origin == line.origin && matches!(fact.event, Event::Leads(_) | Event::NoLeader);
     let is_this = |known: &Fact| known.event != Event::NoLeader && known.server == leader.server;
-    line.event == Event::NoLeader && earlier.rfind(tells).is_none_or(is_this)
+    line.event == Event::NoLeader && earlier.rfind(is_about_leader).is_none_or(is_this)
 }
 
 fn is_stop(fact: &Fact) -> bool {

@@ -128,7 +128,7 @@ impl LogCheck {
                 self.done_replay = self.done_replay.take().or(self.replay.take());
             }
             self.group = fact.group;
-            if fact.tells() && !core::mem::replace(&mut self.begun, true) {
+            if fact.is_substantial() && !core::mem::replace(&mut self.begun, true) {
                 self.clusters.push(fact.line);
             }
             self.check.take(fact, &mut self.replay);

@@ -36,7 +36,7 @@ pub(crate) enum Lacks {
 }
 
 /// Returns true if a line can contain a fact in text. Most lines of a log are about other things.
-pub(crate) fn may_tell(line: &str) -> bool {
+pub(crate) fn may_have_fact(line: &str) -> bool {
     let bytes = line.as_bytes();
     let starts = |at: usize, word: &&str| {
         bytes.get(at..at + word.len()).is_some_and(|part| part.eq_ignore_ascii_case(word.as_bytes()))
@@ -66,20 +66,20 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
     // Real servers use labels for other servers, too.
     words.has_names = !reader.server_log.is_server;
     if let Some((term, voter, to)) = words.reply() {
-        return reader.tell_vote(&voter, Term(term), &to, Basis::Sent);
+        return reader.try_record_vote(&voter, Term(term), &to, Basis::Sent);
     }
     if let Some((term, leader)) = words.append() {
-        return reader.tell(&leader, Event::Leads(Some(Term(term))), Basis::Sent);
+        return reader.try_record(&leader, Event::Leads(Some(Term(term))), Basis::Sent);
     }
     // Lines of a real server have their own reader. Its other lines are about other events.
     let home = reader.home().filter(|_| !reader.server_log.is_server).map(String::from);
     let end = words.all.len();
     if let Some((name, _)) = words.starts_anew().then(|| words.subject(end, end, home.as_deref())).flatten() {
-        reader.tell(&name, Event::Mentions(Term(0)), Basis::Printed);
+        reader.try_record(&name, Event::Mentions(Term(0)), Basis::Printed);
     }
     let Some(act) = words.act() else {
         if let (Some((name, _)), Some(term)) = (words.subject(end, end, home.as_deref()), words.newest_term()) {
-            reader.tell(&name, Event::Mentions(Term(term)), Basis::Printed);
+            reader.try_record(&name, Event::Mentions(Term(term)), Basis::Printed);
         }
         return false;
     };
@@ -93,7 +93,7 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
         reader.names.rename(&usual(&name), &name);
     }
     if act.kind == ActKind::Restart {
-        return reader.tell(&name, Event::Restart, printed);
+        return reader.try_record(&name, Event::Restart, printed);
     }
     let (term, basis) = match words.term(subject_end, &act) {
         Some((term, _)) if act.implied => (Term(term), Basis::Implied),
@@ -103,13 +103,13 @@ pub(crate) fn read(line: &str, reader: &mut LogReader) -> bool {
             // The server is the leader of the term of its candidacy.
             return act.kind == ActKind::Leads
                 && reader.is_told_of(&name)
-                && reader.tell(&name, Event::Leads(None), Basis::Implied);
+                && reader.try_record(&name, Event::Leads(None), Basis::Implied);
         }
     };
     match act.kind {
-        ActKind::Votes(to) => reader.tell_vote(&name, term, to.as_ref().unwrap_or(&name), basis),
-        ActKind::Leads => reader.tell(&name, Event::Leads(Some(term)), basis),
-        ActKind::Is => reader.tell(&name, Event::Term(term), basis),
+        ActKind::Votes(to) => reader.try_record_vote(&name, term, to.as_ref().unwrap_or(&name), basis),
+        ActKind::Leads => reader.try_record(&name, Event::Leads(Some(term)), basis),
+        ActKind::Is => reader.try_record(&name, Event::Term(term), basis),
         ActKind::Restart => false,
     }
 }

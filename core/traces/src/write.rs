@@ -32,7 +32,7 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
     let mut known: Vec<WrittenState> = run.world().servers().iter().map(|_| WrittenState::default()).collect();
     for _ in 0..budget {
         for (server, known) in run.world().servers().iter().zip(&mut known) {
-            known.tell(run.world().now(), run.world().protocol(), server, &mut out);
+            known.write_changes(run.world().now(), run.world().protocol(), server, &mut out);
         }
         if run.has_reached(until) || !run.step(&mut trace) {
             break;
@@ -43,19 +43,19 @@ pub fn write(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> Str
 
 impl WrittenState {
     /// Writes the changes of a server.
-    fn tell(&mut self, at: Time, protocol: Protocol, server: &Server, out: &mut String) {
-        let mut say = |event: &str, fields: &str| {
+    fn write_changes(&mut self, at: Time, protocol: Protocol, server: &Server, out: &mut String) {
+        let mut write_line = |event: &str, fields: &str| {
             let t = format!("{}.{:03}", at.0 / 1_000, at.0 % 1_000);
             out.push_str(&format!("{{\"t\":{t},\"server\":\"{}\",\"event\":\"{event}\"{fields}}}\n", server.id));
         };
         let up = server.is_up();
         // The server crashed and restarted at the same time.
         if up && !self.is_down && server.commit() < self.commit {
-            say("restart", "");
+            write_line("restart", "");
             (self.leads, self.commit) = (false, Index(0));
         }
         if up == self.is_down {
-            say(if up { "restart" } else { "crash" }, "");
+            write_line(if up { "restart" } else { "crash" }, "");
             (self.is_down, self.leads, self.commit) = (!up, false, Index(0));
         }
         if !up {
@@ -63,38 +63,38 @@ impl WrittenState {
         }
         let (term, vote) = (server.term(), server.voted_for());
         if term != self.term {
-            say("term", &format!(",\"term\":{term}"));
+            write_line("term", &format!(",\"term\":{term}"));
             (self.term, self.vote, self.leads) = (term, None, false);
         }
         if let Some(to) = vote.filter(|_| vote != self.vote) {
-            say("vote", &format!(",\"term\":{term},\"for\":\"{to}\""));
+            write_line("vote", &format!(",\"term\":{term},\"for\":\"{to}\""));
         }
         self.vote = vote;
         let leads = server.leads();
         if leads && !self.leads {
             // This line comes before the first entry of the term.
-            say("leader", &format!(",\"term\":{term}"));
+            write_line("leader", &format!(",\"term\":{term}"));
         }
         self.leads = leads;
         let commit = server.commit();
         // The reader of a trace judges logs by the rules of Raft.
         if protocol == Protocol::Raft {
-            self.tell_log(server, &mut say);
+            self.write_log_changes(server, &mut write_line);
             if commit != self.commit {
-                say("commit", &format!(",\"index\":{commit}"));
+                write_line("commit", &format!(",\"index\":{commit}"));
             }
         }
         self.commit = commit;
     }
 
-    fn tell_log(&mut self, server: &Server, say: &mut impl FnMut(&str, &str)) {
+    fn write_log_changes(&mut self, server: &Server, write_line: &mut impl FnMut(&str, &str)) {
         let (old, log) = (&self.log, server.log());
         if old.last() == log.last() && old.base() == log.base() {
             return;
         }
         if log.base() != old.base() {
             let base = log.base();
-            say("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
+            write_line("snapshot", &format!(",\"index\":{},\"term\":{}", base.index, base.term));
         }
         // The last common entry: the logs are identical up to there (§5.3).
         let mut same = old.last_index().min(log.last_index());
@@ -102,12 +102,12 @@ impl WrittenState {
             same = same.previous();
         }
         if old.last_index() > same {
-            say("truncate", &format!(",\"index\":{}", same.next()));
+            write_line("truncate", &format!(",\"index\":{}", same.next()));
         }
         for n in same.max(log.base().index).0 + 1..=log.last_index().0 {
             let Some(entry) = log.entry(Index(n)) else { continue };
             let value = caption(&entry.payload).replace(['"', '\\'], "?");
-            say("append", &format!(",\"index\":{n},\"term\":{},\"value\":\"{value}\"", entry.term));
+            write_line("append", &format!(",\"index\":{n},\"term\":{},\"value\":\"{value}\"", entry.term));
         }
         self.log = log.clone();
     }

@@ -101,8 +101,8 @@ impl LogReader {
         let name = |program: &LogWriter| program.prefix.clone().or_else(|| several.then(|| file(program)));
         let names: Vec<Option<String>> = self.origins.iter().map(name).collect();
         let mut own: BTreeMap<usize, BTreeSet<ServerId>> = BTreeMap::new();
-        let tells = |fact: &&Fact| fact.basis.is_in_order() && !matches!(fact.event, Event::Mentions(_));
-        for fact in self.facts.iter().filter(tells) {
+        let is_ordered_event = |fact: &&Fact| fact.basis.is_in_order() && !matches!(fact.event, Event::Mentions(_));
+        for fact in self.facts.iter().filter(is_ordered_event) {
             own.entry(fact.origin).or_default().insert(fact.server);
         }
         for (origin, servers) in own {

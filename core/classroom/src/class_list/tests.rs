@@ -31,7 +31,7 @@ impl Links {
     }
 
     /// Returns the names with the numbers of their solutions: `Ada 1, Eve -`.
-    fn tell(&self, text: &str) -> String {
+    fn summary_of(&self, text: &str) -> String {
         let number = |solution: &Solution| match solution {
             Solution::Text(_) => "text".to_string(),
             // A line end can remove the start of an address.
@@ -41,11 +41,11 @@ impl Links {
             },
         };
         let submissions = ClassList::read(text).submissions;
-        let told = submissions.iter().map(|Submission { name, solutions, .. }| match &**solutions {
+        let summary = submissions.iter().map(|Submission { name, solutions, .. }| match &**solutions {
             [] => format!("{name} -"),
             all => format!("{name} {}", all.iter().map(number).collect::<Vec<_>>().join("+")),
         });
-        told.collect::<Vec<_>>().join(", ")
+        summary.collect::<Vec<_>>().join(", ")
     }
 }
 
@@ -53,9 +53,9 @@ impl Links {
 fn each_student_of_a_list_keeps_name_and_solution() {
     let (links, mut wrong) = (Links::new(), String::new());
     for (kind, text, expected) in LISTS {
-        let told = links.tell(&links.fill(text));
-        if told != *expected {
-            wrong += &format!("{kind}: {told}\n");
+        let summary = links.summary_of(&links.fill(text));
+        if summary != *expected {
+            wrong += &format!("{kind}: {summary}\n");
         }
     }
     assert!(wrong.is_empty(), "\n{wrong}");
@@ -170,9 +170,9 @@ fn a_link_over_several_lines_is_one_link() {
             let pieces = first.as_bytes().chunks(width).map(String::from_utf8_lossy);
             let broken = pieces.collect::<Vec<_>>().join(end);
             let list = format!("Ada: {broken}\nBen: {second}\n");
-            assert_eq!(links.tell(&list), "Ada 1, Ben 2", "{list}");
+            assert_eq!(links.summary_of(&list), "Ada 1, Ben 2", "{list}");
             let table = format!("Name,Link\nAda,\"{broken}\"\nBen,{second}\n");
-            assert_eq!(links.tell(&table), "Ada 1, Ben 2", "{table}");
+            assert_eq!(links.summary_of(&table), "Ada 1, Ben 2", "{table}");
         }
     }
 }

@@ -79,8 +79,8 @@ impl Deck {
             Some(Button::Switch(rule)) if !next.is_some_and(|next| has_same_rules(stop, next)) => {
                 slide.add(self.say(text!("New rule: {rule}", rule = rule.clone())), true)
             }
-            Some(Button::Deed(deed) | Button::Switch(deed)) => {
-                slide.next = self.say(text!("Next: {deed}", deed = deed.clone()))
+            Some(Button::Deed(label) | Button::Switch(label)) => {
+                slide.next = self.say(text!("Next: {deed}", deed = label.clone()))
             }
             None => {}
         }

@@ -18,8 +18,8 @@ pub(crate) struct Majority {
     /// The voters. The list is empty after a change was requested: only the programs know when it takes effect.
     voters: Vec<ServerId>,
     /// The servers that report their vote, and those that report their log.
-    tell_vote: BTreeSet<ServerId>,
-    tell_log: BTreeSet<ServerId>,
+    vote_reporters: BTreeSet<ServerId>,
+    log_reporters: BTreeSet<ServerId>,
     /// The latest end of each candidate's log in its term.
     candidates: BTreeMap<(Term, ServerId), Position>,
     /// The voters of each candidate.
@@ -48,8 +48,8 @@ impl Majority {
         self.voters.len() / 2 + 1
     }
 
-    fn all_tell(&self, tell: &BTreeSet<ServerId>) -> bool {
-        !self.voters.is_empty() && self.voters.iter().all(|voter| tell.contains(voter))
+    fn are_all_voters_in(&self, servers: &BTreeSet<ServerId>) -> bool {
+        !self.voters.is_empty() && self.voters.iter().all(|voter| servers.contains(voter))
     }
 
     /// Checks a report. `state` is the state of the server with this report.
@@ -57,7 +57,7 @@ impl Majority {
         let Some(term) = state.term else { return Ok(()) };
         self.forget(server, term);
         if let Some(log) = &state.log {
-            self.tell_log.insert(server);
+            self.log_reporters.insert(server);
             self.store(server, term, log);
             // A program with threads can build a vote request late, after it has won and appended entries.
             if let Some((known, end)) = self.candidates.get_mut(&(term, server)).zip(log.end()) {
@@ -65,11 +65,11 @@ impl Majority {
             }
         }
         if let Some(vote) = report.vote {
-            self.tell_vote.insert(server);
+            self.vote_reporters.insert(server);
             vote.map_or(Ok(()), |to| self.vote(server, term, to, state))?;
         }
         let is_leader = state.role == Some(RoleName::Leader);
-        if is_leader && self.voters.len() > 1 && self.all_tell(&self.tell_vote) && self.led.insert(term) {
+        if is_leader && self.voters.len() > 1 && self.are_all_voters_in(&self.vote_reporters) && self.led.insert(term) {
             let votes = self.votes.get(&(term, server)).map_or(0, BTreeSet::len);
             if votes < self.need() {
                 return Err(Problem::NotElected { server, term, votes, need: self.need() });
@@ -135,7 +135,7 @@ impl Majority {
     /// Checks that an entry is committed before a server applies it.
     pub(crate) fn apply(&self, server: ServerId, state: &Report, index: Index) -> Result<(), Problem> {
         let term = state.log.as_ref().and_then(|log| log.term(index));
-        let Some(term) = term.filter(|_| self.all_tell(&self.tell_log)) else { return Ok(()) };
+        let Some(term) = term.filter(|_| self.are_all_voters_in(&self.log_reporters)) else { return Ok(()) };
         if self.committed.contains(&(index, term)) {
             return Ok(());
         }

@@ -159,8 +159,8 @@ macro_rules! settings {
             pub fn config(&self) -> Config {
                 let mut config = Config::default();
                 $($({
-                    let tell: fn(&mut Config, &Settings) = $config;
-                    tell(&mut config, self);
+                    let configure: fn(&mut Config, &Settings) = $config;
+                    configure(&mut config, self);
                 })?)+
                 config
             }
