@@ -26,6 +26,8 @@ use raft_sim_scenario::text::Text;
 pub use self::brief::brief;
 pub use self::decisions::vote_refusal;
 #[doc(hidden)]
+pub use self::events::is_retry;
+#[doc(hidden)]
 pub use self::headlines::{headline, headline_between, headlines};
 pub use self::joined::{has_line, line_at};
 pub use self::own_rules::own_rule;

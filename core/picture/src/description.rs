@@ -57,7 +57,8 @@ pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
 pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
     let mut facts = moment.mechanisms.in_words();
     for server in &moment.servers {
-        let clock = server.pace.as_deref().map(|pace| text!("clock at {speed}", speed = &drawn::clock_speed(pace)[0]));
+        let clock =
+            server.pace.as_deref().map(|pace| text!("clock at {speed}", speed = &drawn::clock_speed(pace).long));
         let link = server.link_speed.clone().map(|speed| listed(vec![drawn::SLOW_LINK.into(), speed]));
         facts.extend(clock.into_iter().chain(link).map(|fact| about(server.id, fact)));
     }

@@ -64,6 +64,8 @@ pub mod link;
 pub mod geometry;
 pub mod lettering;
 pub mod text;
+mod wording;
+mod caption;
 
 pub use marks::Picture;
 pub use moment::Moment;

@@ -6,13 +6,14 @@ use alloc::sync::Arc;
 
 use raft_core::{Entry, Index, Membership, Payload, RoleName, ServerId, Tally, Term};
 use raft_sim_engine::world::client::Verdict;
-use raft_sim_engine::world::kv_store::{self, Operation, Outcome};
+use raft_sim_engine::world::kv_store::{self, Operation, Outcome, Request};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::programs::contract;
 use raft_sim_scenario::text::Text;
 
 use crate::moment::{ClientState, Counted, MessageState, RaftPart, ShownParts, Standing, request_of};
+use crate::wording::Wording;
 
 pub(crate) const COMMITTED: &str = "committed";
 pub(crate) const IN_CLUSTER: &str = "committed in the cluster";
@@ -47,11 +48,11 @@ pub(crate) const REPLY: &str = "reply";
 pub(crate) const TIMER: &str = "election timer";
 pub(crate) const STREAM: &str = "open stream";
 
-/// Returns the meaning of a filled entry: in long words, and in short ones.
-pub(crate) fn known(parts: ShownParts) -> [Text; 2] {
+/// Returns the meaning of a filled entry.
+pub(crate) fn known(parts: ShownParts) -> Wording {
     match parts.has(RaftPart::Commits) {
-        true => ["this server knows it is committed".into(), "known as committed".into()],
-        false => ["this server counts it as saved".into(), "counted as saved".into()],
+        true => Wording { long: "this server knows it is committed".into(), short: "known as committed".into() },
+        false => Wording { long: "this server counts it as saved".into(), short: "counted as saved".into() },
     }
 }
 
@@ -93,11 +94,11 @@ pub(crate) fn short_term(term: Term) -> Text {
     text!("t{term}", term)
 }
 
-/// Returns the speed of a clock such as `x0.4`: in long words, and in short ones.
-pub(crate) fn clock_speed(pace: &str) -> [Text; 2] {
+/// Returns the speed of a clock such as `x0.4`.
+pub(crate) fn clock_speed(pace: &str) -> Wording {
     let percent = raft_sim_scenario::clock::Pace::parse(pace).map(|pace| format!("{}%", pace.as_percent()));
     let percent = Text::verbatim(percent.as_deref().unwrap_or(pace));
-    [text!("{percent} speed", percent = &percent), percent]
+    Wording { long: text!("{percent} speed", percent = &percent), short: percent }
 }
 
 /// Returns the value of a key, as a server or client shows it.
@@ -127,18 +128,45 @@ pub fn caption(entry: &Entry) -> Text {
     match &entry.payload {
         Payload::Noop if entry.term == Term(0) => "hole".into(),
         // Otherwise the entry that adds a learner would look like no change.
-        Payload::Membership(members)
-            if !members.is_joint() && members.voters.len() > 1 && members.learners.len() == 1 =>
-        {
+        Payload::Membership(members) if shows_learner(members) => {
             text!("{n} voters + {learner}", n = members.voters.len(), learner = members.learners[0])
         }
         other => payload(other),
     }
 }
 
-/// Returns a short form for the text of an entry or an operation whose first letters alone would say nothing.
-pub(crate) fn short_form(caption: &str) -> Option<Text> {
-    let (first, rest) = caption.split_once(' ').unwrap_or((caption, ""));
+fn shows_learner(members: &Membership) -> bool {
+    !members.is_joint() && members.voters.len() > 1 && members.learners.len() == 1
+}
+
+/// Returns the short form of an entry's [`caption`].
+pub(crate) fn short_entry(entry: &Entry) -> Option<Text> {
+    Some(match &entry.payload {
+        Payload::Noop if entry.term == Term(0) => return None,
+        Payload::Noop => Text::verbatim("noop"),
+        Payload::Membership(members) if members.is_joint() => text!("joint"),
+        Payload::Membership(members) if shows_learner(members) => Text::verbatim(format!("{}+1", members.voters.len())),
+        Payload::Membership(members) => text!("cfg {n}", n = members.voters.len()),
+        Payload::Command(command) => short_operation(&Request::decode(command)?.operation)?,
+    })
+}
+
+pub(crate) fn short_operation(operation: &Operation) -> Option<Text> {
+    let key: &str = operation.key();
+    let verb = match operation {
+        Operation::Get { .. } => "get",
+        Operation::Cas { .. } => "cas",
+        Operation::Delete { .. } => "del",
+        Operation::Expire { .. } => "exp",
+        Operation::Append { value, .. } => return Some(Text::verbatim(format!("{key}+{value}"))),
+        Operation::Set { .. } | Operation::SetWith { .. } | Operation::Lock { .. } => return None,
+    };
+    Some(Text::verbatim([verb, " ", key].concat()))
+}
+
+/// Guesses a short form for a value from the log file of another implementation, which exists only as text.
+pub(crate) fn short_logged_value(logged: &str) -> Option<Text> {
+    let (first, rest) = logged.split_once(' ').unwrap_or((logged, ""));
     let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
     Some(match (first, key) {
         (NO_OP, _) => Text::verbatim("noop"),
@@ -187,16 +215,16 @@ pub(crate) fn tally(tally: Tally) -> Text {
     text!("{have} of {all}", have = tally.have, all = tally.of)
 }
 
-/// Returns the size of a group of a partition, and whether it can decide: in long words, and in short ones.
-pub(crate) fn majority(count: Counted) -> [Text; 2] {
+/// Returns the size of a group of a partition, and whether it can decide.
+pub(crate) fn majority(count: Counted) -> Wording {
     let new = tally(count.voters);
     let have = match count.old {
         Some(old) => text!("{old} old, {new} new", old = tally(old), new),
         None => new,
     };
     match count.agreed {
-        true => [text!("{have} · a majority", have), "a majority".into()],
-        false => [text!("{have} · no majority", have), "no majority".into()],
+        true => Wording { long: text!("{have} · a majority", have), short: "a majority".into() },
+        false => Wording { long: text!("{have} · no majority", have), short: "no majority".into() },
     }
 }
 

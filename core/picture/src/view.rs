@@ -7,6 +7,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::text::Text;
 
+use crate::caption::Caption;
 use crate::card::DecidingEntry;
 use crate::extent::Extent;
 use crate::lettering::Font;
@@ -130,10 +131,14 @@ impl View<'_> {
     }
 
     /// Returns the text of an entry or an operation in the reader's language, in its short form if it is too wide.
-    pub(crate) fn say_within(&self, caption: Text, font: Font, width: f64) -> String {
-        let short = crate::text::short_form(&caption);
-        let whole = self.say(caption);
-        short.filter(|_| font.width(&whole) > width).map_or(whole, |short| self.say(short))
+    pub(crate) fn say_within(&self, caption: Caption<'_>, font: Font, width: f64) -> String {
+        let whole = self.say(&caption.text);
+        if font.width(&whole) > width
+            && let Some(short) = caption.short_form()
+        {
+            return self.say(short);
+        }
+        whole
     }
 
     /// Returns a text in the reader's language.

@@ -518,6 +518,25 @@ impl Bug {
         usize::from(self.0) >= TABLE.len()
     }
 
+    /// Returns true if a server with this bug relies on state that its disk does not keep, or does not have yet.
+    #[doc(hidden)]
+    pub fn is_about_durability(self) -> bool {
+        use HostMistake as H;
+        match self.row().change {
+            Change::Host(H::ForgetsVote | H::ForgetsTerm | H::LosesUncommitted) => true,
+            Change::Host(H::ConfirmsVoteEarly | H::ConfirmsFollowerEarly | H::ConfirmsLeaderEarly) => true,
+            Change::Host(H::OmitsSessions | H::AppliesRepeats | H::OmitsNoOp | H::OmitsCheckQuorum) => false,
+            Change::Rule(_) | Change::Statement => false,
+            // In Multi-Paxos, a rule decides whether a candidate waits for its disk.
+            Change::Paxos(change) => {
+                let mut rules = raft_paxos::Rules::PAPER;
+                change(&mut rules);
+                let term_is_on_disk = false;
+                (rules.may_ask)(term_is_on_disk)
+            }
+        }
+    }
+
     /// Returns the bug with this name.
     pub fn find(name: &str) -> Option<Bug> {
         Bug::of_both_protocols().find(|bug| bug.name() == name)

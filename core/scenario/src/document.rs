@@ -37,22 +37,42 @@ pub const PICTURE_PARTS: [&str; 11] = [
     "disks", "copies", "roles", "logs", "timers", "counts", "majorities", "terms", "entry-terms", "commits", "names",
 ];
 
+/// A part of Raft beyond roles and logs that the picture can draw.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Mechanism {
+    Violations,
+    Votes,
+    NextIndex,
+    CommitIndex,
+    Voters,
+    Reads,
+    CheckQuorum,
+    Durability,
+    Snapshots,
+    Sessions,
+    Windows,
+    Waiting,
+    Leases,
+}
+
 /// The further words of `show`. A lesson draws these mechanisms only if it names them.
 #[doc(hidden)]
-pub const PICTURE_MECHANISMS: [&str; 13] = [
-    "violations",
-    "votes",
-    "next-index",
-    "commit-index",
-    "voters",
-    "reads",
-    "check-quorum",
-    "durability",
-    "snapshots",
-    "sessions",
-    "windows",
-    "waiting",
-    "leases",
+pub const PICTURE_MECHANISMS: [(&str, Mechanism); 13] = [
+    ("violations", Mechanism::Violations),
+    ("votes", Mechanism::Votes),
+    ("next-index", Mechanism::NextIndex),
+    ("commit-index", Mechanism::CommitIndex),
+    ("voters", Mechanism::Voters),
+    ("reads", Mechanism::Reads),
+    ("check-quorum", Mechanism::CheckQuorum),
+    ("durability", Mechanism::Durability),
+    ("snapshots", Mechanism::Snapshots),
+    ("sessions", Mechanism::Sessions),
+    ("windows", Mechanism::Windows),
+    ("waiting", Mechanism::Waiting),
+    ("leases", Mechanism::Leases),
 ];
 
 /// A scenario, a lesson or a level. Two documents are equal if they mean the same, whatever their texts look like.

@@ -176,7 +176,9 @@ impl<'a> Highlighter<'a> {
         match text {
             _ if starts_statement && statements().any(|(word, _)| word == text) => Class::Statement,
             _ if self.all.is_empty() => Class::Value,
-            _ if self.head == "show" && (PICTURE_PARTS.contains(&text) || PICTURE_MECHANISMS.contains(&text)) => {
+            _ if self.head == "show"
+                && (PICTURE_PARTS.contains(&text) || PICTURE_MECHANISMS.iter().any(|(word, _)| *word == text)) =>
+            {
                 Class::Name
             }
             _ if self.head == "goal" && self.text[self.all[0].at.end..].trim_start().starts_with(LOST_WRITE) => {

@@ -25,7 +25,7 @@ use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Predicate, Scenario, State, Step, Trigger, Who, format_action, format_predicate};
 
-use super::possible_causes::possible_cause;
+use super::possible_causes::{append_cause, possible_cause};
 use super::records::{Record, What};
 
 /// A run that is over.
@@ -238,10 +238,12 @@ impl<'p> LiveRun<'p> {
             }
             _ => failure.found.clone(),
         };
-        let cause = possible_cause(condition, world, &self.records);
-        let cause = cause.map(|cause| alloc::format!(". A possible cause: {cause}"));
+        let mut found = String::from(found);
+        if let Some(cause) = possible_cause(condition, world, &self.records) {
+            append_cause(&mut found, &cause);
+        }
         let condition = alloc::format!("{}{within}", format_predicate(condition));
-        Some(Problem::Expected { condition, found: String::from(found) + &cause.unwrap_or_default() })
+        Some(Problem::Expected { condition, found })
     }
 }
 

@@ -59,6 +59,14 @@ impl Identity {
     }
 }
 
+/// A column that may identify the students.
+struct Candidate {
+    column: usize,
+    kind: ColumnKind,
+    /// True if only its values suggest the kind. A column with a known heading is preferred.
+    is_guessed: bool,
+}
+
 /// The columns that identify the students of a table.
 pub(super) struct IdentityColumns(Vec<(usize, ColumnKind)>);
 
@@ -70,13 +78,15 @@ impl IdentityColumns {
             let filled = rows.iter().filter_map(|(name, cells)| Some((&**name, *cells.get(column)?)));
             let (names, values): (Vec<&str>, Vec<&str>) = filled.filter(|(_, value)| !is_nobody(value)).unzip();
             let by_heading = headings::kind(headings.get(column).unwrap_or(&""));
-            Some((column, kind_of(by_heading, &names, &values)?, by_heading == ColumnKind::Unknown))
+            let kind = kind_of(by_heading, &names, &values)?;
+            Some(Candidate { column, kind, is_guessed: by_heading == ColumnKind::Unknown })
         };
         let columns: Vec<_> = (0..width).filter_map(classify).collect();
-        let best = |kind| columns.iter().filter(|it| it.1 == kind).min_by_key(|it| it.2).map(|it| it.0);
+        let best =
+            |kind| columns.iter().filter(|it| it.kind == kind).min_by_key(|it| it.is_guessed).map(|it| it.column);
         let number = best(ColumnKind::StudentNumber).or(best(ColumnKind::Id));
         let email = best(ColumnKind::Email);
-        let chosen = columns.iter().map(|&(column, kind, _)| match kind {
+        let chosen = columns.iter().map(|&Candidate { column, kind, .. }| match kind {
             ColumnKind::Login => (column, kind),
             _ if [number, email].contains(&Some(column)) => (column, kind),
             _ => (column, ColumnKind::Unknown),

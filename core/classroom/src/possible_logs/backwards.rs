@@ -27,6 +27,14 @@ pub(super) const MOST_SERVERS: usize = 7;
 /// Some servers, one bit each.
 pub(super) type ServerSet = u8;
 
+/// The fact that a server learns, during a term, that an entry is committed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct LearnedCommit {
+    pub server: usize,
+    pub entry: Position,
+    pub term: Term,
+}
+
 /// The logs that a run must produce, and facts about the run.
 #[derive(Clone, Debug)]
 pub(super) struct ElectionSearch<'a> {
@@ -42,8 +50,8 @@ pub(super) struct ElectionSearch<'a> {
     pub has_leader: bool,
     /// Entries that the leader of their term stores on a majority.
     pub committed: &'a [Position],
-    /// Servers that learn in this term that an entry is committed.
-    pub learns: &'a [(usize, Position, Term)],
+    /// The commits that particular servers must know of.
+    pub learns: &'a [LearnedCommit],
     /// An entry that must not be committed.
     pub open: Option<Position>,
     /// The terms whose leaders need votes; without any, all leaders need them. This finds the terms that make the logs
@@ -302,7 +310,7 @@ impl ElectionSearch<'_> {
         if self.committed.iter().any(|entry| entry.term < term && !self.contains(start, *entry)) {
             return None;
         }
-        for (server, entry, _) in self.learns.iter().filter(|(_, _, learned)| *learned == term) {
+        for LearnedCommit { server, entry, .. } in self.learns.iter().filter(|learned| learned.term == term) {
             self.undo_learning(moment, &mut earlier, *server, *entry)?;
         }
         earlier.needs[leader] = start;

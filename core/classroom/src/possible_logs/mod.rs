@@ -35,7 +35,7 @@ use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_scenario::{Scenario, Start};
 
 pub use self::answer::{EntryRisk, LogAnswer};
-use self::backwards::{Chain, Election, ElectionSearch, ServerSet, chains, common, end, has};
+use self::backwards::{Chain, Election, ElectionSearch, LearnedCommit, ServerSet, chains, common, end, has};
 pub use self::contradiction::{Cell, Contradiction};
 pub use self::link::QUESTION;
 pub use self::outlook::{Candidate, Committed, Fate, Outlook};
@@ -197,8 +197,8 @@ impl Logs {
 struct Commitments {
     /// Entries that the leader of their term stores on a majority.
     committed: Vec<Position>,
-    /// Servers that learn in this term that an entry is committed.
-    learns: Vec<(usize, Position, Term)>,
+    /// The commits that particular servers must know of.
+    learns: Vec<LearnedCommit>,
 }
 
 /// The logs as the search needs them.
@@ -268,7 +268,7 @@ impl SearchInput {
             if !chosen.committed.contains(&commit) {
                 chosen.committed.push(commit);
             }
-            chosen.learns.extend(server.map(|server| (server, *entry, commit.term)));
+            chosen.learns.extend(server.map(|server| LearnedCommit { server, entry: *entry, term: commit.term }));
             self.with_facts(rest, chosen, must_stay_open)
         })
     }

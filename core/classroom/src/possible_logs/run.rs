@@ -11,7 +11,7 @@ use raft_core::compact;
 use raft_core::{Index, Position, Term};
 use raft_sim_scenario::text::Text;
 
-use super::{Commitments, Election, Logs, Origin, ServerSet};
+use super::{Commitments, Election, LearnedCommit, Logs, Origin, ServerSet};
 
 /// The settings with which nothing happens without a step, and each message takes the same time.
 pub(super) const CALM: &str =
@@ -252,8 +252,8 @@ impl ScenarioWriter<'_> {
             self.send(leader, &group, commit.index.0 - length);
             length = commit.index.0;
             self.line(&format!("when {name} commit >= {}", commit.index));
-            let learn = |learner: &&(usize, Position, Term)| learner.2 == term && group.contains(&learner.0);
-            for (server, entry, _) in facts.learns.iter().filter(learn) {
+            let is_due = |learned: &&LearnedCommit| learned.term == term && group.contains(&learned.server);
+            for LearnedCommit { server, entry, .. } in facts.learns.iter().filter(is_due) {
                 self.line(&format!("heartbeat {name}\nwhen {} commit >= {}", self.name(*server), entry.index));
             }
         }

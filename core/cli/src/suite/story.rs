@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::{ServerId, Time};
 use raft_sim_explain::export::millis;
+use raft_sim_explain::narration::is_retry;
 use raft_sim_scenario::programs::contract::type_of;
 use raft_sim_scenario::programs::extensions::WAKE;
 use raft_sim_suite::failure::Answered;
@@ -27,9 +28,6 @@ const STALL: Time = Time::seconds(1);
 /// The number of similar events in a stall from which one line stands for all.
 const REPEATS: usize = 3;
 
-/// The beginning of the line of an action.
-const ACTION: &str = "scenario: ";
-
 /// The log lines of a program in an excerpt, and those of one step.
 const EXCERPT_PRINTS: usize = 8;
 const EXCERPT_PRINTS_OF_A_STEP: usize = 3;
@@ -45,6 +43,8 @@ pub struct StoryLine {
     pub printed: Vec<String>,
     /// The text that similar events share. Only steps of programs and retries of clients have one.
     pub shape: Option<String>,
+    /// True for an action of the scenario.
+    pub is_action: bool,
     /// True for a step that changes nothing.
     pub is_quiet: bool,
     /// True for an action of the scenario, and for a step that applies a command for the first time on its server.
@@ -58,10 +58,10 @@ impl StoryLine {
     pub fn of_scenario(Record { at, what }: &Record) -> Option<StoryLine> {
         let line = |text| StoryLine { at: *at, text, ..StoryLine::default() };
         match what {
-            What::Act(action) => Some(StoryLine { is_progress: true, ..line(format!("{ACTION}{}", action.trim())) }),
-            What::Client(text) => {
-                Some(StoryLine { shape: text.contains(" (attempt ").then(|| shape(text)), ..line(text.clone()) })
+            What::Act(action) => {
+                Some(StoryLine { is_action: true, is_progress: true, ..line(format!("scenario: {}", action.trim())) })
             }
+            What::Client(text) => Some(StoryLine { shape: is_retry(text).then(|| shape(text)), ..line(text.clone()) }),
             _ => None,
         }
     }
@@ -96,7 +96,7 @@ pub fn excerpt(events: &[StoryLine], count: usize) -> Vec<String> {
     let mut ranked: Vec<(usize, StoryLine)> = lines.into_iter().enumerate().collect();
     ranked.sort_by_key(|(index, line)| {
         let age = total - index;
-        (!line.is_key, age > count / 2, !line.text.starts_with(ACTION), age)
+        (!line.is_key, age > count / 2, !line.is_action, age)
     });
     ranked.truncate(count);
     let mut prints = EXCERPT_PRINTS;

@@ -10,7 +10,7 @@ use raft_sim_engine::world::kv_store::{ClientId, Operation, Outcome};
 use raft_sim_engine::world::network::Loss;
 use raft_sim_scenario::Answers;
 use raft_sim_scenario::clock::Pace;
-use raft_sim_scenario::text::Text;
+use raft_sim_scenario::text::{Piece, Text, pieces};
 
 use super::stalls::{drops_surplus, refuses_load};
 use super::violations::{conflict, section, title};
@@ -169,13 +169,7 @@ pub(super) fn event(what: &What) -> Line {
             let operation = quoted(operation);
             story(text!("{client} sends {operation} to {server}.", client, operation, server))
         }
-        What::Asks { client, server, operation, tries } => detail(text!(
-            "{client} sends {operation} to {server} (attempt {attempt}).",
-            client,
-            operation = quoted(operation),
-            server,
-            attempt = tries
-        )),
+        What::Asks { client, server, operation, tries } => detail(retry(client.into(), quoted(operation), server.into(), tries.into())),
         What::Ended { client, operation, verdict } => story(outcome(*client, operation, verdict)),
 
         What::ClientPaused(client) => story(text!("{client} is paused.", client)),
@@ -216,6 +210,23 @@ pub(super) fn event(what: &What) -> Line {
             story(text!("{property} is violated: {facts}", property = title(property), facts)).see(section(property))
         }
     }
+}
+
+fn retry(client: Text, operation: Text, server: Text, attempt: Text) -> Text {
+    text!("{client} sends {operation} to {server} (attempt {attempt}).", client, operation, server, attempt)
+}
+
+/// Returns true if an English sentence is the one about a client's retry.
+///
+/// The released records of the test suite keep only the sentence of a request. It is compared with the template
+/// itself, so the wording is free to change.
+pub fn is_retry(sentence: &str) -> bool {
+    let sample = retry(Text::default(), Text::default(), Text::default(), Text::default());
+    let Some(template) = sample.template() else { return false };
+    pieces(template).all(|piece| match piece {
+        Piece::Words(words) => sentence.contains(words),
+        Piece::Gap(_) => true,
+    })
 }
 
 /// Returns the sentence about a lost message.

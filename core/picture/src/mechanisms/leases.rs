@@ -8,6 +8,7 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
 use super::remark::{duration, joined};
+use crate::wording::Wording;
 
 /// The time left of a lease whose timer does not run.
 pub const ENDLESS: Time = Time(u64::MAX);
@@ -46,11 +47,11 @@ impl Leases {
         self.safe.filter(|(holder, safe)| *holder == span.server && span.left > *safe).map(|(_, safe)| safe)
     }
 
-    /// Returns the meaning of the end of the safe time, in long and in short words.
-    pub fn limit(&self) -> [Text; 2] {
+    /// Returns the meaning of the end of the safe time.
+    pub fn limit(&self) -> Wording {
         match self.is_replaced {
-            true => [text!("another server has won"), text!("replaced")],
-            false => [text!("another server can win"), text!("others can win")],
+            true => Wording { long: text!("another server has won"), short: text!("replaced") },
+            false => Wording { long: text!("another server can win"), short: text!("others can win") },
         }
     }
 

@@ -19,9 +19,10 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Record;
 use raft_sim_scenario::text::Text;
 
+use crate::wording::Length;
 use remark::{Remark, Topic};
 pub use set::{Mechanism, MechanismSet};
-pub use votes::lasting_key;
+pub use votes::{LastingKey, lasting_key};
 
 /// The state of the mechanisms that a picture shows.
 #[derive(Clone, Debug, Default)]
@@ -97,9 +98,9 @@ impl Mechanisms {
 
     /// Returns the few facts that a printed panel, which has only logs, lists under its caption.
     pub fn summary(&self) -> Vec<Text> {
-        let telling = self.remarks.iter().filter(|it| !matches!(it.topic, Topic::MatchIndex | Topic::Request));
+        let notable = self.remarks.iter().filter(|it| !matches!(it.topic, Topic::MatchIndex | Topic::Request));
         let quorum = self.quorum.iter().filter(|it| it.rails.len() > 1 || it.is_about_answers);
-        let mut all: Vec<_> = telling.take(3).map(|remark| remark.in_words(0)).collect();
+        let mut all: Vec<_> = notable.take(3).map(|remark| remark.in_words(Length::Long)).collect();
         all.extend(quorum.flat_map(|quorum| quorum.in_words(self.is_asked)));
         all.extend(self.leases.iter().flat_map(|leases| leases.in_words(self.is_asked)));
         all
@@ -109,7 +110,7 @@ impl Mechanisms {
     pub fn in_words(&self) -> Vec<Text> {
         let mut all = Vec::new();
         all.extend(self.violation.as_ref().map(violation::Clash::verdict));
-        all.extend(self.remarks.iter().map(|remark| remark.in_words(0)));
+        all.extend(self.remarks.iter().map(|remark| remark.in_words(Length::Long)));
         all.extend(self.election.in_words());
         all.extend(self.quorum.iter().flat_map(|quorum| quorum.in_words(self.is_asked)));
         all.extend(self.reads.iter().map(|(server, read)| text!("{read} waits at {server}", read, server)));

@@ -8,9 +8,10 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
-use super::remark::{Remark, Topic, about, both, duration, joined};
+use super::remark::{Remark, Topic, about, duration, joined};
 use super::set::{Mechanism, MechanismSet};
 use super::votes::electoral_view;
+use crate::wording::Wording;
 
 /// A set of voters.
 #[derive(Clone, Debug)]
@@ -31,13 +32,13 @@ impl Rail {
     }
 }
 
-/// One or two sets of voters. Its texts are in long and in short words.
+/// One or two sets of voters.
 #[derive(Clone, Debug, Default)]
 pub struct Quorum {
     pub rails: Vec<Rail>,
     /// The thing that is counted.
-    pub basis: [Text; 2],
-    pub verdict: [Text; 2],
+    pub basis: Wording,
+    pub verdict: Wording,
     pub is_harm: bool,
     /// True if it counts the answers to a leader.
     pub is_about_answers: bool,
@@ -51,7 +52,8 @@ impl Quorum {
             let counted = if rail.agreeing.is_empty() { text!("none") } else { Text::list(&rail.agreeing) };
             about(&rail.title, text!("{counted} out of {voters}", counted, voters = Text::list(&rail.voters)))
         };
-        let verdict = joined(self.basis[0].clone(), if is_asked { Text::default() } else { self.verdict[0].clone() });
+        let verdict =
+            joined(self.basis.long.clone(), if is_asked { Text::default() } else { self.verdict.long.clone() });
         self.rails.iter().map(rail).chain(Some(verdict).filter(|words| !words.is_empty())).collect()
     }
 }
@@ -91,8 +93,8 @@ fn confirmation(world: &World, leader: &Server) -> Option<Quorum> {
     let (round, view) = waiting_round(leader).zip(leader.view())?;
     let rail = heard(world, &view, &|id| view.followers.iter().any(|it| it.server == id && it.answered >= round))?;
     Some(Quorum {
-        basis: [text!("in the round for this read"), text!("for this read")],
-        verdict: both(text!("the read needs {n}", n = rail.need?)),
+        basis: Wording { long: text!("in the round for this read"), short: text!("for this read") },
+        verdict: Wording::same(text!("the read needs {n}", n = rail.need?)),
         rails: [rail].into(),
         ..Quorum::default()
     })
@@ -108,7 +110,10 @@ fn deafness(world: &World, server: &Server, set: MechanismSet) -> Option<Quorum>
     let Some((_, due)) = server.other_timers().find(|(timer, _)| *timer == Timer::Quorum) else {
         return set.is_about(Mechanism::CheckQuorum).then(|| Quorum {
             rails: [reachable].into(),
-            verdict: [text!("no majority, but {leader} still leads", leader), text!("no majority")],
+            verdict: Wording {
+                long: text!("no majority, but {leader} still leads", leader),
+                short: text!("no majority"),
+            },
             ..Quorum::default()
         });
     };
@@ -117,10 +122,13 @@ fn deafness(world: &World, server: &Server, set: MechanismSet) -> Option<Quorum>
     Some(Quorum {
         rails: [reachable].into(),
         basis: match heard(world, &view, &counts)?.lack() {
-            0 => [text!("earlier answers still count"), Text::default()],
-            _ => [text!("next check in {time}", time = &time), text!("check in {time}", time)],
+            0 => Wording { long: text!("earlier answers still count"), short: Text::default() },
+            _ => Wording { long: text!("next check in {time}", time = &time), short: text!("check in {time}", time) },
         },
-        verdict: [text!("{leader} needs {n}, or it steps down", leader, n), text!("needs {n} to stay", n)],
+        verdict: Wording {
+            long: text!("{leader} needs {n}, or it steps down", leader, n),
+            short: text!("needs {n} to stay", n),
+        },
         ..Quorum::default()
     })
 }
@@ -134,7 +142,7 @@ pub fn waiting_reads(world: &World, remarks: &mut Vec<Remark>) -> Vec<(ServerId,
         if server.leads() && waiting_round(server).is_none() && server.log().term(server.commit()) < Some(server.term())
         {
             let mut remark = Remark::new(server.id, Topic::Request, text!("the read waits"), text!("for a commit"));
-            remark.detail[0] = text!("for a commit in term {term}", term = server.term());
+            remark.detail.long = text!("for a commit in term {term}", term = server.term());
             remarks.push(remark);
         }
     }
@@ -207,13 +215,13 @@ fn rivals(world: &World, views: [&View<'_>; 2]) -> Quorum {
     let is_harm = old.lack() + new.lack() == 0 && !old.agreeing.iter().any(|id| new.agreeing.contains(id));
     let [first, second] = views.map(|view| basis(view, column(view)));
     let [one, other] = views.map(|view| if column(view).is_some() { text!("copies") } else { text!("votes") });
-    let verdict = [text!("two majorities that share no server"), text!("no overlap")];
+    let verdict = Wording { long: text!("two majorities that share no server"), short: text!("no overlap") };
     Quorum {
         rails: [old, new].into(),
         basis: if first == second {
-            [text!("copies of each leader's entry"), one]
+            Wording { long: text!("copies of each leader's entry"), short: one }
         } else {
-            [joined(first, second), joined(one, other)]
+            Wording { long: joined(first, second), short: joined(one, other) }
         },
         verdict: if is_harm { verdict } else { Default::default() },
         is_harm,
@@ -243,14 +251,14 @@ fn own_sets(world: &World, view: &View<'_>, other: Option<&View<'_>>) -> Quorum 
     };
     if view.role == RoleName::Follower {
         rails.iter_mut().for_each(|rail| rail.need = None);
-        let basis = column.map(|_| both(basis(view, column))).unwrap_or_default();
+        let basis = column.map(|_| Wording::same(basis(view, column))).unwrap_or_default();
         return Quorum { rails, basis, column, ..Quorum::default() };
     }
     let lacking: Vec<_> = rails.iter().filter(|rail| rail.lack() > 0).collect();
     let verdict = match lacking[..] {
-        _ if column.is_some_and(|index| index <= view.commit) => both(text!("committed")),
-        _ if column.is_none() && view.role == RoleName::Leader => both(text!("elected")),
-        [] => both(text!("a majority")),
+        _ if column.is_some_and(|index| index <= view.commit) => Wording::same(text!("committed")),
+        _ if column.is_none() && view.role == RoleName::Leader => Wording::same(text!("elected")),
+        [] => Wording::same(text!("a majority")),
         [rail] => {
             let missing: Vec<_> = rail.voters.iter().filter(|id| !rail.agreeing.contains(id)).collect();
             let named = match (rail.lack(), &missing[..]) {
@@ -258,9 +266,9 @@ fn own_sets(world: &World, view: &View<'_>, other: Option<&View<'_>>) -> Quorum 
                 (n, _) if n == missing.len() => text!("needs {missing}", missing = Text::list(missing)),
                 (n, _) => text!("needs {n} of {missing}", n, missing = Text::list(missing)),
             };
-            [named, text!("needs {n} more", n = rail.lack())]
+            Wording { long: named, short: text!("needs {n} more", n = rail.lack()) }
         }
-        _ => [text!("needs both majorities"), text!("needs both")],
+        _ => Wording { long: text!("needs both majorities"), short: text!("needs both") },
     };
-    Quorum { rails, basis: both(basis(view, column)), verdict, column, ..Quorum::default() }
+    Quorum { rails, basis: Wording::same(basis(view, column)), verdict, column, ..Quorum::default() }
 }

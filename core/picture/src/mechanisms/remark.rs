@@ -5,6 +5,8 @@ use alloc::format;
 use raft_core::{Entry, Index, Payload, ServerId, Time};
 use raft_sim_scenario::text::Text;
 
+use crate::wording::{Length, Wording};
+
 /// The topic of a remark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Topic {
@@ -25,32 +27,28 @@ pub enum Topic {
 pub struct Remark {
     pub server: ServerId,
     pub topic: Topic,
-    pub head: [Text; 2],
-    pub detail: [Text; 2],
+    pub head: Wording,
+    pub detail: Wording,
     /// The finished share of the work that it is about.
     pub progress: Option<f64>,
 }
 
 impl Remark {
     pub fn new(server: ServerId, topic: Topic, head: Text, detail: Text) -> Remark {
-        Remark { server, topic, head: both(head), detail: both(detail), progress: None }
+        Remark { server, topic, head: Wording::same(head), detail: Wording::same(detail), progress: None }
     }
 
-    /// Returns both lines as one: the long words for 0, and the short ones for 1.
-    pub fn line(&self, form: usize) -> Text {
-        let (head, detail) = (self.head[form].clone(), self.detail[form].clone());
+    /// Returns both lines as one.
+    pub fn line(&self, length: Length) -> Text {
+        let head = self.head.get(length).clone();
+        let detail = self.detail.get(length).clone();
         let is_one_phrase = matches!(self.topic, Topic::Harm | Topic::Retry);
         if is_one_phrase { Text::sentences([head, detail]) } else { joined(head, detail) }
     }
 
-    pub fn in_words(&self, form: usize) -> Text {
-        about(self.server, self.line(form))
+    pub fn in_words(&self, length: Length) -> Text {
+        about(self.server, self.line(length))
     }
-}
-
-/// Returns a text as its own short form.
-pub fn both(words: Text) -> [Text; 2] {
-    [words.clone(), words]
 }
 
 pub fn about(subject: impl Into<Text>, fact: Text) -> Text {

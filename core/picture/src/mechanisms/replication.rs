@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::remark::{Remark, Topic, about, duration, entry_name};
 use super::set::{Mechanism, MechanismSet};
+use crate::wording::Wording;
 
 /// The entries that the leader has sent to a follower, and that have no acknowledgement.
 #[derive(Clone, Debug)]
@@ -72,7 +73,7 @@ fn queued_heartbeats(world: &World, leader: ServerId, follower: ServerId) -> Opt
     let n = on_link.filter(|it| it.kind() == MessageKind::Heartbeat && it.ends().since(it.sent) > late).count();
     let head = if n == 1 { text!("1 heartbeat") } else { text!("{n} heartbeats", n) };
     let mut remark = Remark::new(follower, Topic::Window, head, text!("queued"));
-    remark.detail[0] = text!("queued behind entries");
+    remark.detail.long = text!("queued behind entries");
     (n > 0).then_some(remark)
 }
 
@@ -100,13 +101,11 @@ pub fn next_index(next: Index) -> Text {
 pub fn indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Vec<(ServerId, Index)> {
     let remark = |server, topic, head, detail| Remark { server, topic, head, detail, progress: None };
     for server in world.servers().iter().filter(|server| set.has(Mechanism::CommitIndex) && server.is_up()) {
-        let commit = ["commitIndex", "commit"].map(|name| variable(name, server.commit()));
-        remarks.push(remark(
-            server.id,
-            Topic::CommitIndex,
-            commit,
-            ["lastApplied", "applied"].map(|name| variable(name, server.applied())),
-        ));
+        let commit =
+            Wording { long: variable("commitIndex", server.commit()), short: variable("commit", server.commit()) };
+        let applied =
+            Wording { long: variable("lastApplied", server.applied()), short: variable("applied", server.applied()) };
+        remarks.push(remark(server.id, Topic::CommitIndex, commit, applied));
     }
     let mut all = Vec::new();
     let Some(leader) = world.leading().filter(|_| set.has(Mechanism::NextIndex)) else { return all };
@@ -122,7 +121,8 @@ pub fn indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> V
             continue;
         }
         if is_subject {
-            let matched = ["matchIndex", "match"].map(|name| variable(name, follower.matched));
+            let matched =
+                Wording { long: variable("matchIndex", follower.matched), short: variable("match", follower.matched) };
             remarks.push(remark(follower.server, Topic::MatchIndex, matched, Default::default()));
         }
         if is_subject || world.checker().violations().is_empty() && is_under_repair(world, leader, follower) {

@@ -79,7 +79,7 @@ pub fn add_redirects(world: &World, records: &[Record], remarks: &mut Vec<Remark
             seen.push(server);
             let advice = text!("ask {leader}", leader);
             let mut remark = Remark::new(server, Topic::Request, text!("answered"), advice);
-            remark.head[0] = text!("told the client");
+            remark.head.long = text!("told the client");
             remarks.push(remark);
         }
     }
@@ -135,6 +135,13 @@ pub fn done(client: ClientId, serial: u64) -> Text {
     text!("{request} done", request = request_name(client, serial))
 }
 
+/// A client's write in a log.
+struct LoggedWrite {
+    index: Index,
+    client: ClientId,
+    request: Request,
+}
+
 pub fn retry(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Option<Retry> {
     let is_subject = set.is_about(Mechanism::Sessions);
     let has_retried = |client: &Client| {
@@ -147,21 +154,22 @@ pub fn retry(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Opt
     let last = holder.log().last_index().0;
     let write = |index| {
         let request = Request::of_entry(holder.log().entry(index)?).filter(|it| !it.operation.is_read())?;
-        Some((index, request.client?, request))
+        Some(LoggedWrite { index, client: request.client?, request })
     };
     let writes: Vec<_> = (last.saturating_sub(SEARCHED) + 1..=last).map(Index).filter_map(write).collect();
-    let copies_of = |(_, client, request): &(Index, ClientId, Request)| {
+    let copies_of = |LoggedWrite { client, request, .. }: &LoggedWrite| {
         // The first copy can be in a snapshot by now.
         let first = world.checker().first_applied(*client, request.serial);
         let same =
-            writes.iter().filter(|(index, _, other)| other == request && first.is_none_or(|first| first < *index));
-        first.into_iter().chain(same.map(|(index, ..)| *index)).collect::<Vec<_>>()
+            writes.iter().filter(|other| other.request == *request && first.is_none_or(|first| first < other.index));
+        first.into_iter().chain(same.map(|write| write.index)).collect::<Vec<_>>()
     };
-    let is_current = |(_, client, request): &&(Index, ClientId, Request)| {
+    let is_current = |LoggedWrite { client, request, .. }: &&LoggedWrite| {
         world.client(*client).and_then(Client::last_call).is_some_and(|call| call.serial == request.serial)
     };
-    let found = writes.last().filter(|write| is_subject || is_current(write) && copies_of(write).len() > 1)?;
-    let (client, request) = (found.1, &found.2);
+    let found = writes.last().filter(|write| is_subject || (is_current(write) && copies_of(write).len() > 1))?;
+    let client = found.client;
+    let request = &found.request;
     let (copies, serial) = (copies_of(found), request.serial);
     let mut retry = Retry { client, serial, holder: holder.id, copies, effects: Vec::new(), sessions: Vec::new() };
     for server in world.servers() {

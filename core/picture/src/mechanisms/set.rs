@@ -2,28 +2,11 @@
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
+use raft_sim_scenario::bugs::{self, HostMistake};
+pub use raft_sim_scenario::document::Mechanism;
 use raft_sim_scenario::document::PICTURE_MECHANISMS;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::{Action, Change, Network, Protocol, Reads, Replication, Scenario, Scope, Set};
-
-/// A mechanism, in the order of [`PICTURE_MECHANISMS`].
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum Mechanism {
-    Violations,
-    Votes,
-    NextIndex,
-    CommitIndex,
-    Voters,
-    Reads,
-    CheckQuorum,
-    Durability,
-    Snapshots,
-    Sessions,
-    Windows,
-    Waiting,
-    Leases,
-}
 
 /// The words with which a caption makes a mechanism its subject.
 const KEYWORDS: [(&str, Mechanism); 7] = [
@@ -50,9 +33,11 @@ pub struct MechanismSet {
 impl MechanismSet {
     /// Returns the mechanisms among the words of a lesson's `show`.
     pub fn named(words: &[&str]) -> MechanismSet {
-        let named = PICTURE_MECHANISMS.iter().enumerate().filter(|(_, word)| words.contains(word));
-        let shown = named.fold(0, |bits, (bit, _)| bits | 1 << bit);
-        MechanismSet { shown, subjects: shown }
+        let mut set = MechanismSet::default();
+        for (word, mechanism) in PICTURE_MECHANISMS {
+            set.add_subject(mechanism, words.contains(&word));
+        }
+        set
     }
 
     /// Returns the mechanisms that a scenario uses. Its world, at any time, has the settings of its preset.
@@ -84,9 +69,9 @@ impl MechanismSet {
         let mut set = MechanismSet::default();
         set.add(Voters, !scenario.learners.is_empty());
         scenario.settings.iter().for_each(|setting| set.add_setting(setting, scenario));
-        for name in scenario.bugs.iter().map(|bug| bug.name()) {
-            set.add(Durability, name.ends_with("-fsync") || name.ends_with("-persisted") || name.starts_with("crash-"));
-            set.add_subject(CheckQuorum, name == "no-check-quorum");
+        for bug in &scenario.bugs {
+            set.add(Durability, bug.is_about_durability());
+            set.add_subject(CheckQuorum, matches!(bug.row().change, bugs::Change::Host(HostMistake::OmitsCheckQuorum)));
         }
         for step in &scenario.steps {
             let crashes = step.actions.iter().filter(|action| matches!(action, Action::Crash(_))).count();

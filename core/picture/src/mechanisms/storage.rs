@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 use super::remark::{Remark, Topic, about, duration, entry_name, joined};
 use super::requests::request_name;
 use super::set::{Mechanism, MechanismSet};
+use crate::wording::Wording;
 
 /// The size of the largest snapshot that is decoded for each picture.
 const MAX_IMAGE: usize = 256;
@@ -66,8 +67,8 @@ fn current_write(world: &World, server: &Server) -> Option<Remark> {
     Some(Remark {
         server: server.id,
         topic: Topic::Write,
-        head: [text!("writing {what}", what), text!("writing")],
-        detail: [text!("{time} left", time = duration(left)), duration(left)],
+        head: Wording { long: text!("writing {what}", what), short: text!("writing") },
+        detail: Wording { long: text!("{time} left", time = duration(left)), short: duration(left) },
         progress: Some(1.0 - left.0 as f64 / span.end.since(span.start).0.max(1) as f64),
     })
 }
@@ -100,7 +101,7 @@ pub fn snapshots(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) ->
             let size = snapshot.image.len().max(1);
             let arrived = text!("{percent}% confirmed", percent = offset * 100 / size);
             let mut remark = Remark::new(follower.server, Topic::Snapshot, text!("gets a snapshot"), arrived);
-            remark.head[0] = text!("gets snapshot 1–{last}", last = snapshot.last.index);
+            remark.head.long = text!("gets snapshot 1–{last}", last = snapshot.last.index);
             remarks.push(Remark { progress: Some(*offset as f64 / size as f64), ..remark });
         }
     }

@@ -10,7 +10,8 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
-use super::remark::{Remark, Topic, about, both, joined};
+use super::remark::{Remark, Topic, about, joined};
+use crate::wording::Wording;
 
 /// The open elections.
 #[derive(Clone, Debug, Default)]
@@ -30,22 +31,49 @@ impl Election {
     }
 }
 
-/// Returns a key for each event that the picture looks back for. It needs only the latest event of each key.
-pub fn lasting_key(what: &What) -> Option<(Place, u8, Option<ServerId>)> {
-    let (kind, peer) = match what {
-        What::Asks { .. } | What::Decided(_, Note::Truncates { .. }) => (0, None),
-        What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }) => (1, None),
-        What::Decided(_, Note::Follows { .. }) => (2, None),
-        What::Decided(_, Note::AsksFirst { .. }) => (3, None),
-        What::Decided(_, Note::Leads { .. }) => (4, None),
-        What::Decided(_, Note::Redirects { .. }) => (5, None),
-        What::Decided(_, Note::HearsRefusal { from, .. }) => (6, Some(*from)),
-        What::Decided(_, Note::StepsDown { .. }) => (7, None),
-        What::Decided(_, Note::RefusesChange { .. }) => (8, None),
-        What::Decided(_, note) => (9, Some(answered_candidate(note)?)),
+/// Identifies events that supersede each other: the picture needs only the latest event with each key.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub struct LastingKey {
+    subject: Place,
+    kind: LastingKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LastingKind {
+    /// The request of a client, or the truncation of a server's log.
+    RequestOrTruncation,
+    /// Either of them makes the votes of an earlier campaign irrelevant.
+    CrashOrCampaign,
+    Follows,
+    AsksForPreVotes,
+    Leads,
+    Redirects,
+    HearsRefusal {
+        voter: ServerId,
+    },
+    StepsDown,
+    RefusesChange,
+    Answers {
+        candidate: ServerId,
+    },
+}
+
+/// Returns the key of an event that the picture still needs at later moments, and `None` for any other event.
+pub fn lasting_key(what: &What) -> Option<LastingKey> {
+    let kind = match what {
+        What::Asks { .. } | What::Decided(_, Note::Truncates { .. }) => LastingKind::RequestOrTruncation,
+        What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }) => LastingKind::CrashOrCampaign,
+        What::Decided(_, Note::Follows { .. }) => LastingKind::Follows,
+        What::Decided(_, Note::AsksFirst { .. }) => LastingKind::AsksForPreVotes,
+        What::Decided(_, Note::Leads { .. }) => LastingKind::Leads,
+        What::Decided(_, Note::Redirects { .. }) => LastingKind::Redirects,
+        What::Decided(_, Note::HearsRefusal { from, .. }) => LastingKind::HearsRefusal { voter: *from },
+        What::Decided(_, Note::StepsDown { .. }) => LastingKind::StepsDown,
+        What::Decided(_, Note::RefusesChange { .. }) => LastingKind::RefusesChange,
+        What::Decided(_, note) => LastingKind::Answers { candidate: answered_candidate(note)? },
         _ => return None,
     };
-    Some((what.subject()?, kind, peer))
+    Some(LastingKey { subject: what.subject()?, kind })
 }
 
 fn answered_candidate(note: &Note) -> Option<ServerId> {
@@ -109,10 +137,12 @@ pub fn read(world: &World, records: &[Record], remarks: &mut Vec<Remark>) -> Ele
         };
         let alike = current().filter(|answer| reason(&voter, answer.note).as_ref() == Some(&detail));
         let refused: Vec<_> = alike.map(|answer| answer.candidate).collect();
-        let mut head =
-            both(text!("refused {servers}", servers = refused.iter().map(Text::from).fold(Text::default(), joined)));
+        let mut head = Wording::same(text!(
+            "refused {servers}",
+            servers = refused.iter().map(Text::from).fold(Text::default(), joined)
+        ));
         if refused.len() > 1 {
-            head[1] = text!("{n} refusals", n = refused.len());
+            head.short = text!("{n} refusals", n = refused.len());
         }
         remarks.push(Remark { server: voter.id, topic: Topic::Refusal, head, detail, progress: None });
     }
@@ -184,26 +214,30 @@ fn is_about_term(note: &Note) -> bool {
 }
 
 /// Returns the reason of a refusal in long and short words, while it is still true of the voter.
-fn reason(voter: &View<'_>, note: &Note) -> Option<[Text; 2]> {
+fn reason(voter: &View<'_>, note: &Note) -> Option<Wording> {
     let refusal = match *note {
         Note::RefusesVote { reason, .. } | Note::WouldNotVote { reason, .. } => reason,
         Note::IgnoresCandidate { leader, .. } => VoteRefusal::HearsLeader { leader },
-        Note::KeepsPromise { .. } => return Some(both(text!("for a lease"))),
+        Note::KeepsPromise { .. } => return Some(Wording::same(text!("for a lease"))),
         _ => return None,
     };
-    let last_entry = |comparison: Text| [text!("last entry: {comparison}", comparison = &comparison), comparison];
+    let last_entry = |comparison: Text| Wording {
+        long: text!("last entry: {comparison}", comparison = &comparison),
+        short: comparison,
+    };
     Some(match refusal {
         VoteRefusal::StaleTerm { ours, .. } if ours == voter.term => {
-            [text!("already in term {term}", term = ours), text!("in term {term}", term = ours)]
+            Wording { long: text!("already in term {term}", term = ours), short: text!("in term {term}", term = ours) }
         }
-        VoteRefusal::AlreadyVoted { to } if voter.voted_for == Some(to) => {
-            [text!("already voted {candidate}", candidate = to), text!("voted {candidate}", candidate = to)]
-        }
-        VoteRefusal::HearsLeader { .. } if voter.role == RoleName::Leader => both(text!("still leads")),
+        VoteRefusal::AlreadyVoted { to } if voter.voted_for == Some(to) => Wording {
+            long: text!("already voted {candidate}", candidate = to),
+            short: text!("voted {candidate}", candidate = to),
+        },
+        VoteRefusal::HearsLeader { .. } if voter.role == RoleName::Leader => Wording::same(text!("still leads")),
         VoteRefusal::HearsLeader { leader } if voter.leader == Some(leader) && voter.in_touch => {
-            both(text!("still hears {leader}", leader))
+            Wording::same(text!("still hears {leader}", leader))
         }
-        VoteRefusal::Removed { .. } => both(text!("not a voter")),
+        VoteRefusal::Removed { .. } => Wording::same(text!("not a voter")),
         VoteRefusal::LogBehind { theirs, ours } if ours == voter.last && ours.term > theirs.term => {
             last_entry(text!("term {ours} > {theirs}", ours = ours.term, theirs = theirs.term))
         }
@@ -220,6 +254,6 @@ fn false_claim(world: &World, answer: &Answer<'_>) -> Option<Remark> {
     let real = world.server(to)?.log().term(theirs.index).filter(|real| *real < theirs.term)?;
     let comparison = text!("term {claimed}, not {real}", claimed = theirs.term, real);
     let mut remark = Remark::new(answer.voter, Topic::Harm, text!("{server} claimed", server = to), comparison.clone());
-    remark.detail[0] = text!("last entry: {comparison}", comparison);
+    remark.detail.long = text!("last entry: {comparison}", comparison);
     Some(remark)
 }

@@ -8,6 +8,7 @@ use raft_sim_scenario::text::Text;
 
 use super::glyphs::{ASK, NO, YES};
 use super::{Line, Sheet};
+use crate::caption::Caption;
 use crate::geometry::{Point, Rect, draw};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
@@ -109,18 +110,17 @@ fn add_centred(line: &mut Line, gap: f64, label: Label) {
 }
 
 /// Returns the pieces of a message's load. An entry has the colour of its own term.
-fn load(sheet: &Sheet<'_>, message: &MessageState<'_>, detail: Detail) -> Vec<(Text, Option<Colour>)> {
+fn load<'a>(sheet: &Sheet<'_>, message: &MessageState<'a>, detail: Detail) -> Vec<(Caption<'a>, Option<Colour>)> {
     let parts = sheet.moment.parts;
-    let one = |words| Vec::from([(words, None)]);
+    let one = |words| Vec::from([(Caption::plain(words), None)]);
     match message.load {
         Load::Nothing | Load::Entries(_, []) => Vec::new(),
         Load::Entries(first, entries) => {
             let (last, most) = (first.0 + entries.len() as u64 - 1, if detail == Detail::Brief { 1 } else { LISTED });
-            let listed = entries
-                .iter()
-                .take(most)
-                .map(|entry| (sheet.moment.caption_of(entry), Some(Colour::of(parts.term_of_entry(entry.term)))));
-            let listed: Vec<_> = listed.filter(|(caption, _)| !caption.is_empty()).collect();
+            let listed = entries.iter().take(most).map(|entry| {
+                (Caption::of_entry(sheet.moment, entry), Some(Colour::of(parts.term_of_entry(entry.term))))
+            });
+            let listed: Vec<_> = listed.filter(|(caption, _)| !caption.text.is_empty()).collect();
             match detail {
                 // The writes of a load differ only in their numbers.
                 _ if sheet.moment.has_load && sheet.view.is_moving => one(Text::verbatim(text::range(first.0, last))),
@@ -132,7 +132,7 @@ fn load(sheet: &Sheet<'_>, message: &MessageState<'_>, detail: Detail) -> Vec<(T
         }
         Load::Snapshot(last) if detail == Detail::Load => one(text::snapshot(last)),
         Load::Snapshot(last) => one(Text::verbatim(text::range(1, last.0))),
-        Load::Operation(operation) => one(Text::verbatim(operation)),
+        Load::Operation(operation) => Vec::from([(Caption::of_operation(operation), None)]),
     }
 }
 

@@ -10,6 +10,7 @@ use raft_sim_scenario::text::Text;
 
 use super::glyphs::{ASK, Glyph, NO, PAUSE, PERSON, WAIT, YES};
 use super::{Layer, Sheet, Solid};
+use crate::caption::Caption;
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
@@ -110,8 +111,9 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
         let server = server.map(|server| view.say(server));
         let with_server = server.map(|server| choices.clone().map(|words| alloc::format!("{words} → {server}")));
         let mut all = with_server.into_iter().flatten().chain(choices.clone());
-        all.find(|words| Font::regular(size).width(words) <= room)
-            .or_else(|| (!is_read_out).then(|| view.say_within(Text::verbatim(operation), Font::regular(size), room)))
+        all.find(|words| Font::regular(size).width(words) <= room).or_else(|| {
+            (!is_read_out).then(|| view.say_within(Caption::of_operation(operation), Font::regular(size), room))
+        })
     });
     let asked = Font::regular(size).fit_pair(asked.unwrap_or_default(), room);
     let after_ask = after_name + before_ask + Font::regular(size).width(&asked) + 7.0;

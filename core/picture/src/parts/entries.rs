@@ -8,6 +8,7 @@ use raft_sim_scenario::text::Text;
 
 use super::Sheet;
 use super::columns::Grid;
+use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
@@ -38,7 +39,14 @@ pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
 }
 
 /// Returns an entry at a position. `caption` is its content, if the columns show that.
-pub fn entry(sheet: &Sheet<'_>, grid: &Grid, at: Position, caption: Text, state: EntryState, is_lit: bool) -> Group {
+pub fn entry(
+    sheet: &Sheet<'_>,
+    grid: &Grid,
+    at: Position,
+    caption: Caption<'_>,
+    state: EntryState,
+    is_lit: bool,
+) -> Group {
     let (parts, shown_term) = (sheet.moment.parts, sheet.moment.parts.term_of_entry(at.term));
     let ink = match (is_lit, state) {
         (true, EntryState::Committed) => Colour::On,
@@ -53,11 +61,11 @@ pub fn entry(sheet: &Sheet<'_>, grid: &Grid, at: Position, caption: Text, state:
     let abbreviation = || (sheet.view.translate)(text::short_term(at.term));
     let short_term =
         |room| Some(abbreviation()).filter(|words| small.width(words) <= room).unwrap_or_else(|| number(room));
-    let is_bare = caption.is_empty() && grid.shows_content() && sheet.moment.caption.is_none();
+    let is_bare = caption.text.is_empty() && grid.shows_content() && sheet.moment.caption.is_none();
     // A value that the sentence names must be found, so it takes even the margins of a low entry.
     let is_squeezed_in = grid.height < 34.0
-        && sheet.mentions.iter().any(|it| matches!(it, Mention::Value(_)) && it.names_entry(at, &caption))
-        && small.width(&caption) + small.width(&abbreviation()) + 5.0 <= grid.width;
+        && sheet.mentions.iter().any(|it| matches!(it, Mention::Value(_)) && it.names_entry(at, &caption.text))
+        && small.width(&caption.text) + small.width(&abbreviation()) + 5.0 <= grid.width;
     let room = if is_squeezed_in && !grid.shows_content() { grid.width - 3.0 } else { room };
     if !parts.has(RaftPart::EntryTerms) {
         marks.push(content(sheet, caption, Point::default(), 19.0, room, ink, is_lit).into());
@@ -69,14 +77,14 @@ pub fn entry(sheet: &Sheet<'_>, grid: &Grid, at: Position, caption: Text, state:
         let font = if font.width(&digits) <= room { font } else { small };
         let ink = if sheet.view.is_slide && ink == Colour::Soft { Colour::of(shown_term) } else { ink };
         marks.push(Label::new("num", Point::default(), font.fit(digits, grid.width), font, ink).into());
-    } else if !(grid.shows_content() || is_squeezed_in) || caption.is_empty() {
+    } else if !(grid.shows_content() || is_squeezed_in) || caption.text.is_empty() {
         // Where the key has no room to explain it, a bare 1 reads as the value of x=1.
         let is_unexplained = sheet.view.has_key && sheet.seating.key.is_none();
         let prefixed = || is_unexplained.then(abbreviation).filter(|words| small.width(words) + 4.0 <= room);
         let term = term_words(sheet, at.term, room).or_else(prefixed).unwrap_or_else(|| number(grid.width));
         marks.push(Label::new("num", Point::default(), term, small, ink).into());
     } else if grid.height >= 34.0 {
-        let largest = if caption == text::NO_OP { 15.0 } else { bounded(grid.height * 0.37, 14.0, 19.0) };
+        let largest = if caption.text == text::NO_OP { 15.0 } else { bounded(grid.height * 0.37, 14.0, 19.0) };
         let apart = bounded(grid.height * 0.2, 8.2, 10.5);
         marks.push(content(sheet, caption, point(0.0, -apart), largest, room, ink, is_lit).into());
         let term = term_words(sheet, at.term, grid.width - 4.0).unwrap_or_else(|| short_term(grid.width));
@@ -103,8 +111,16 @@ pub fn term_words(sheet: &Sheet<'_>, term: Term, room: f64) -> Option<String> {
 }
 
 /// Returns the content of an entry, as large and as bold as its room allows.
-fn content(sheet: &Sheet<'_>, caption: Text, at: Point, size: f64, room: f64, ink: Colour, is_lit: bool) -> Label {
-    let is_bold = is_lit && caption != text::NO_OP;
+fn content(
+    sheet: &Sheet<'_>,
+    caption: Caption<'_>,
+    at: Point,
+    size: f64,
+    room: f64,
+    ink: Colour,
+    is_lit: bool,
+) -> Label {
+    let is_bold = is_lit && caption.text != text::NO_OP;
     let words = sheet.view.say_within(caption, Font::regular(sheet.view.smallest()), room);
     let mut font = Font { size, is_bold }.shrunk(&words, room - 4.0, sheet.view.smallest());
     font.is_bold &= font.width(&words) <= room;
@@ -123,12 +139,13 @@ pub fn replaced(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f
     let word = sheet.view.say(text::replaced(replaced.count));
     let has_word = grid.height >= 34.0 && small.width(&word) <= room;
     let y = if has_word { -bounded(grid.height * 0.2, 8.2, 10.5) } else { 0.0 };
-    let caption = replaced
-        .payload
-        .map(|payload| sheet.moment.caption_of(&Entry { term: replaced.at.term, payload: payload.clone() }))
-        .filter(|caption| !caption.is_empty() && room >= 32.0);
+    let entry = replaced.payload.map(|payload| Entry { term: replaced.at.term, payload: payload.clone() });
+    let caption = entry
+        .as_ref()
+        .map(|entry| Caption::of_entry(sheet.moment, entry))
+        .filter(|caption| !caption.text.is_empty() && room >= 32.0);
     let term = term_words(sheet, replaced.at.term, room).map_or(replaced.at.term.into(), Text::verbatim);
-    let caption = caption.unwrap_or(term);
+    let caption = caption.unwrap_or(Caption::plain(term));
     let size = if has_word { bounded(grid.height * 0.37, 14.0, 19.0) } else { small.size };
     let content = content(sheet, caption, point(0.0, y), size, room, Colour::Fault, true);
     let struck = content.area().grown(2.0);

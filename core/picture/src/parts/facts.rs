@@ -4,11 +4,11 @@
 use alloc::vec::Vec;
 
 use raft_core::{Entry, Index, Payload, Position, ServerId, Tally, Term};
-use raft_sim_scenario::text::Text;
 
 use super::columns::Grid;
 use super::glyphs::{self, MOST_PIPS};
 use super::{Layer, Line, Sheet};
+use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
@@ -51,7 +51,8 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
         let Some(members) = holder.members.or(moment.members).filter(|_| !counted.contains(&at)) else { continue };
         counted.push(at);
         let (copies, standing) = moment.standing(members, at.index, entry);
-        draw_count(sheet, grid, island, at, Count { caption: moment.name_of(at.index, entry), copies, standing });
+        let caption = Caption::of_entry_or_index(moment, at.index, entry);
+        draw_count(sheet, grid, island, at, Count { caption, copies, standing });
     }
 }
 
@@ -94,8 +95,8 @@ fn worth_counting<'s>(
 }
 
 /// The copies of an entry.
-struct Count {
-    caption: Text,
+struct Count<'a> {
+    caption: Caption<'a>,
     copies: Counted,
     standing: Standing,
 }
@@ -118,7 +119,7 @@ fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tal
     }
 }
 
-fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count) {
+fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count<'_>) {
     let (view, x, font) = (sheet.view, grid.middle(at.index.0), Font::bold(sheet.view.smallest()));
     let (mut line, colour) = (Line::default(), Colour::of(sheet.moment.parts.term_of_entry(at.term)));
     // The band under the column also names the entry.

@@ -17,6 +17,7 @@ use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{RaftPart, ServerState};
 use crate::text;
 use crate::view::Arrangement;
+use crate::wording::{Length, Wording};
 
 /// Below this width, the key uses its short words, so that it has room for a third sign.
 const NARROW: f64 = 480.0;
@@ -37,11 +38,13 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>) {
     let Some(y) = sheet.seating.key else { return };
     let font = Font::regular(sheet.view.smallest());
     let mut line = Line::default();
-    for (sign, choices) in items(sheet, grid) {
+    let lengths: &[Length] =
+        if sheet.seating.width < NARROW { &[Length::Short] } else { &[Length::Long, Length::Short] };
+    for (sign, wording) in items(sheet, grid) {
         let (gap, wide) = (if line.width > 0.0 { 16.0 } else { 0.0 }, sign.width());
         let area =
             |words: &String| Rect::new(14.0, y - 8.0, 19.0 + line.width + gap + wide + font.width(words), y + 8.0);
-        let mut choices = choices.iter().skip(usize::from(sheet.seating.width < NARROW)).map(|it| sheet.view.say(it));
+        let mut choices = lengths.iter().map(|length| sheet.view.say(wording.get(*length)));
         let Some(words) = choices.find(|it| sheet.is_free(area(it))) else {
             continue;
         };
@@ -54,9 +57,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>) {
 }
 
 /// Returns the signs that need an explanation, the most important one first, each with long and short words.
-fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, [Text; 2])> {
+fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, Wording)> {
     let (moment, mut items) = (sheet.moment, Vec::new());
-    let mut add = |sign, words: Text| items.push((sign, [words.clone(), words]));
+    let mut add = |sign, words: Text| items.push((sign, Wording::same(words)));
     match grid {
         None if sheet.view.arrangement != Arrangement::Ring => {}
         None => {
@@ -75,12 +78,15 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, [Text; 2])> {
                 let has_content = grid.shows_content() && moment.given_term == Term(0);
                 match has_content {
                     true => add(Sign::Nothing, text!("t1 means term 1")),
-                    false => items.push((Sign::Nothing, [text::NUMBER_IS_TERM.into(), text!("1 = term 1")])),
+                    false => items.push((
+                        Sign::Nothing,
+                        Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") },
+                    )),
                 }
             }
             // The signs that come and go stand last, so that they move nothing.
             items.reverse();
-            items.insert(0, (Sign::Entry(EntryState::Stored), [text::STORED.into(), text::STORED.into()]));
+            items.insert(0, (Sign::Entry(EntryState::Stored), Wording::same(text::STORED.into())));
             items.insert(1, (Sign::Entry(EntryState::Committed), text::known(moment.parts)));
         }
         Some(_) => {}
@@ -88,10 +94,10 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, [Text; 2])> {
     let blocked = network::blocked_streams(sheet).len();
     if blocked > 0 {
         let words = text!("blocked stream");
-        items.insert(0, (Sign::BlockedStream, [words.clone(), words]));
+        items.insert(0, (Sign::BlockedStream, Wording::same(words)));
     }
     if moment.streams.len() > blocked {
-        items.push((Sign::Stream, [text::STREAM.into(), text::STREAM.into()]));
+        items.push((Sign::Stream, Wording::same(text::STREAM.into())));
     }
     items
 }

@@ -67,7 +67,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     let label = |x, y, words, colour, anchor| Label::new("", point(x, y), words, font, colour).anchored(anchor);
     let mut labels = Vec::from([label(now + 4.0, bottom + 9.0, view.say(text!("now")), Colour::Soft, Anchor::End)]);
     if let Some((_, safe)) = leases.safe {
-        let words = sheet.fitting(&leases.limit(), font, seating.width - 8.0 - x(safe)).filter(|_| has_verdict);
+        let words = sheet.fitting_wording(&leases.limit(), font, seating.width - 8.0 - x(safe)).filter(|_| has_verdict);
         labels.extend(words.map(|words| label(x(safe) + 5.0, top + 12.0, words, Colour::Ink, Anchor::Start)));
         labels.push(label(x(safe), bottom + 9.0, view.say(duration(safe)), Colour::Soft, Anchor::Middle));
     }

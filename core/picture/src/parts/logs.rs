@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::columns::Grid;
 use super::glyphs::{MORE, NEXT, NO, YES};
 use super::{Layer, Sheet, entries, snapshots};
+use crate::caption::Caption;
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
@@ -133,15 +134,15 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> 
         let entry = server.entry(index)?;
         let at = Position { term: entry.term, index: Index(index) };
         let caption = match sheet.moment.caption {
-            _ if !needs_caption => Text::default(),
-            Some(foreign) => Text::verbatim(foreign(&entry.payload)),
-            None => sheet.moment.caption_of(entry),
+            _ if !needs_caption => Caption::plain(Text::default()),
+            Some(foreign) => Caption::of_logged_value(&foreign(&entry.payload)),
+            None => Caption::of_entry(sheet.moment, entry),
         };
         let is_lit = match sheet.mentions {
             // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
             [] if sheet.view.is_whiteboard => at.index > server.commit && server.condition != Condition::Down,
             [] => at.index >= server.commit && server.condition != Condition::Down,
-            mentions => mentions.iter().any(|mention| mention.names_entry(at, &caption)),
+            mentions => mentions.iter().any(|mention| mention.names_entry(at, &caption.text)),
         };
         let clash = sheet.moment.mechanisms.violation.as_ref();
         let is_lit = is_lit || clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index))));

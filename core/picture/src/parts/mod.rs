@@ -40,6 +40,7 @@ use crate::mentions::{Look, Mention};
 use crate::moment::{Moment, RaftPart};
 use crate::seating::Seating;
 use crate::view::{Arrangement, View};
+use crate::wording::Wording;
 
 pub(crate) use capsules::{Token, TokenPaths};
 pub(crate) use entries::plate;
@@ -227,6 +228,12 @@ impl<'s> Sheet<'s> {
             .filter(|words| !words.is_empty())
             .map(|words| self.view.say(words))
             .find(|words| font.width(words) <= room)
+    }
+
+    /// Returns the long words if they fit into a width, or else the short ones if those do.
+    fn fitting_wording(&self, wording: &Wording, font: Font, room: f64) -> Option<String> {
+        let fitting = |text| self.fitting(core::slice::from_ref(text), font, room);
+        fitting(&wording.long).or_else(|| fitting(&wording.short))
     }
 
     /// Returns the height of the headings above the rows.

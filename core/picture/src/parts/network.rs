@@ -94,7 +94,8 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
         let under = if seating.ring > 0.5 { 14.0 } else { first.at.x - seating.half.x };
         let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(14.0) };
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
-        let choices = text::majority(count).into_iter().flat_map(|words: Text| {
+        let wording = text::majority(count);
+        let choices = [wording.long, wording.short].into_iter().flat_map(|words: Text| {
             let words = view.say(words);
             let before_logs =
                 (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(&words)).min(under).max(10.0);

@@ -12,6 +12,7 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
 use crate::mechanisms::quorums::{Quorum, Rail};
 use crate::seating::reserved::RAIL;
+use crate::wording::Wording;
 
 /// Returns the quorum that the picture has room for.
 pub fn shown<'s>(sheet: &Sheet<'s>) -> Option<&'s Quorum> {
@@ -112,11 +113,12 @@ pub fn draw_counts(sheet: &mut Sheet<'_>) {
         }
     }
     let left = seating.logs.0 - seating.reserved.trays + 3.0;
-    let mut write = |name, choices: &[_], y, font, colour| {
-        let beside = sheet.fitting(choices, font, seating.width - 4.0 - left).map(|it| (it, left, Anchor::Start));
+    let mut write = |name, wording: &Wording, y, font, colour| {
+        let beside =
+            sheet.fitting_wording(wording, font, seating.width - 4.0 - left).map(|it| (it, left, Anchor::Start));
         // A narrow picture has more room on the other side of the counts.
         let right = left - seating.reserved.rails - 5.0;
-        let place = beside.or_else(|| Some((sheet.fitting(choices, font, right - 4.0)?, right, Anchor::End)));
+        let place = beside.or_else(|| Some((sheet.fitting_wording(wording, font, right - 4.0)?, right, Anchor::End)));
         place.is_some_and(|(words, x, anchor)| {
             sheet.offer(Layer::Facts, Label::new(name, point(x, y), words, font, colour).anchored(anchor))
         })

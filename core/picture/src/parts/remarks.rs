@@ -12,6 +12,7 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Shape, Subject};
 use crate::mechanisms::remark::{Remark, Topic};
 use crate::seating::Seat;
+use crate::wording::Length::{Long, Short};
 
 /// Returns the first remark of each server, in the order of their importance.
 fn chosen<'s>(sheet: &Sheet<'s>) -> Vec<(&'s Remark, &'s Seat)> {
@@ -68,9 +69,9 @@ pub fn draw_below(sheet: &mut Sheet<'_>, left_over: &[(&Remark, &Seat)]) {
     let font = Font::regular(sheet.view.smallest());
     for y in [island.foot - 13.0, 13.0] {
         // The tie of a violation can cross the right end of the line.
-        for (form, margin) in [(0, 0.0), (1, 0.0), (1, 50.0), (1, 100.0)] {
+        for (length, margin) in [(Long, 0.0), (Short, 0.0), (Short, 50.0), (Short, 100.0)] {
             let at = point(sheet.seating.logs.1 - margin, island.rows_bottom + y);
-            let label = Label::new("remark-below", at, sheet.view.say(remark.in_words(form)), font, ink(remark));
+            let label = Label::new("remark-below", at, sheet.view.say(remark.in_words(length)), font, ink(remark));
             if sheet.offer(Layer::Facts, label.anchored(Anchor::End)) {
                 return;
             }
@@ -114,20 +115,20 @@ fn block(sheet: &Sheet<'_>, remark: &Remark, room: Point) -> Option<(Vec<Mark>, 
     let size = sheet.view.smallest();
     let (regular, colour) = (Font::regular(size), ink(remark));
     let is_bold = remark.topic != Topic::CommitIndex
-        && sheet.fitting(&remark.head[..1], Font::bold(size), room.x - 14.0).is_some();
+        && sheet.fitting(core::slice::from_ref(&remark.head.long), Font::bold(size), room.x - 14.0).is_some();
     let strong = Font { size, is_bold };
     let indent = if remark.topic == Topic::Refusal && room.x >= 90.0 { 14.0 } else { 0.0 };
     let mut marks = Vec::new();
     let mut labels = Vec::new();
     let mut top = 0.0;
-    if room.y < 34.0 || remark.detail[0].is_empty() {
-        let words = sheet.fitting(&[remark.line(0), remark.line(1)], regular, room.x - indent)?;
+    if room.y < 34.0 || remark.detail.long.is_empty() {
+        let words = sheet.fitting(&[remark.line(Long), remark.line(Short)], regular, room.x - indent)?;
         labels.push(Label::new("remark-head", point(indent, 0.0), words, regular, colour));
     } else {
         let progress = remark.progress.filter(|_| room.y >= 44.0);
         top = -size * 0.63 - if progress.is_some() { 4.0 } else { 0.0 };
-        let head = sheet.fitting(&remark.head, strong, room.x - indent)?;
-        let detail = sheet.fitting(&remark.detail, regular, room.x)?;
+        let head = sheet.fitting_wording(&remark.head, strong, room.x - indent)?;
+        let detail = sheet.fitting_wording(&remark.detail, regular, room.x)?;
         let soft = if matches!(remark.topic, Topic::Harm | Topic::CommitIndex) { colour } else { Colour::Soft };
         labels.push(Label::new("remark-head", point(indent, top), head, strong, colour));
         labels.push(Label::new("remark-detail", point(0.0, -top), detail, regular, soft));

@@ -272,7 +272,9 @@ fn states(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static st
     [
         place.map(|place| plain("seat", view.say(place), Colour::Ink)),
         server.pace.as_deref().and_then(|pace| {
-            whole("pace", &text::clock_speed(pace)[usize::from(seating.has_one_line())..], Colour::Fault, Some(CLOCK))
+            let speed = text::clock_speed(pace);
+            let choices: &[Text] = if seating.has_one_line() { &[speed.short] } else { &[speed.long, speed.short] };
+            whole("pace", choices, Colour::Fault, Some(CLOCK))
         }),
         next.or_else(|| server.vote.map(|vote| plain("vote", view.say(text::vote(vote)), Colour::Ink))),
         disk.or(slowness),

@@ -14,18 +14,28 @@ pub fn outline(area: Rect, radius: f64) -> Mark {
 }
 
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
-    let (moment, font) = (sheet.moment, Font::regular(sheet.view.smallest()));
-    let Some(leader) = moment.leader().filter(|_| !sheet.is_busy()) else { return };
+    let moment = sheet.moment;
+    let Some(leader) = moment.leader() else { return };
+    if sheet.is_busy() {
+        return;
+    }
+    let font = Font::regular(sheet.view.smallest());
     for window in &moment.mechanisms.windows {
         let Some((server, seat)) = moment.server(window.server).zip(sheet.seating.seat(window.server)) else {
             continue;
         };
-        let (first, last) = (window.first.0.max(grid.columns.first), window.last.0.min(grid.last_shown()));
-        let (stored, y) = (server.last().index.0, seat.at.y);
-        // A falling entry, or the words for the end of a folded log, have this place.
-        if first > last || server.replaced.is_some() || stored > 0 && stored + 1 < grid.columns.first {
+        let first = window.first.0.max(grid.columns.first);
+        let last = window.last.0.min(grid.last_shown());
+        if first > last {
             continue;
         }
+        let stored = server.last().index.0;
+        let ends_before_view = stored > 0 && stored + 1 < grid.columns.first;
+        // A falling entry, or the words for the end of a folded log, already occupy this space.
+        if server.replaced.is_some() || ends_before_view {
+            continue;
+        }
+        let y = seat.at.y;
         let half = grid.height / 2.0 + 2.0;
         let area = Rect::new(grid.edge(first) - grid.step + 0.5, y - half, grid.edge(last) - 0.5, y + half);
         let mut marks = Vec::from([outline(area, (grid.step / 4.0).min(10.0))]);
@@ -39,7 +49,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
             });
         }
         let waits = window.has_backlog && stored <= last && grid.shows(last + 1) && grid.step > 20.0;
-        marks.extend(waits.then(|| WAIT.lined(point(area.right + 17.0, y), Colour::Soft, 1.4)));
+        if waits {
+            marks.push(WAIT.lined(point(area.right + 17.0, y), Colour::Soft, 1.4));
+        }
         sheet.row_ends.push((server.id, area.right + if waits { 22.0 } else { 0.0 }));
         sheet.add(Layer::Facts, Group::part("in-window", marks).into());
     }

@@ -287,7 +287,7 @@ fn point(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Resul
 fn show(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()> {
     let parts = extras.shown_parts.get_or_insert_default();
     while let Some(word) = line.take() {
-        let known = || PICTURE_PARTS.into_iter().chain(PICTURE_MECHANISMS);
+        let known = || PICTURE_PARTS.into_iter().chain(PICTURE_MECHANISMS.map(|(word, _)| word));
         let part = known().find(|part| *part == word.text);
         parts.push(part.ok_or_else(|| line.unknown(word, Problem::OneOf(known().collect()), known()))?);
     }

@@ -11,7 +11,7 @@ use raft_sim_engine::programs::lab_words::in_lab_words;
 use raft_sim_explain::export::millis;
 use raft_sim_scenario::programs::contract::Fault;
 use raft_sim_suite::failure::Answered;
-use raft_sim_suite::{Effect, Input};
+use raft_sim_suite::{Effect, Input, cause_sentence};
 
 use super::contract::{Rule, applied_indexes, requests};
 use super::message::LabMessage;
@@ -25,6 +25,9 @@ use crate::suite::story::StoryLine;
 
 /// The shortest election timeout of the paper (§5.2). An election sooner after a heartbeat shows a missing reset.
 const SHORTEST_TIMEOUT: Time = Time::millis(150);
+
+/// The [`Diagnosis::family`] of the problems with the entries of a log.
+const LOG_FAMILY: &str = "log";
 
 /// The kinds of problems that a summary keeps apart, in the order in which it lists them.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -149,7 +152,7 @@ fn classify(problem: &Problem) -> (Category, &'static str) {
         | P::NotCommitted { .. }
         | P::AppliedDifferently { .. }
         | P::RemovedApplied { .. }
-        | P::NotLinearizable(_) => (Category::Safety, "log"),
+        | P::NotLinearizable(_) => (Category::Safety, LOG_FAMILY),
         P::AppliedAgain { .. }
         | P::Skipped { .. }
         | P::NotRestored { .. }
@@ -269,7 +272,7 @@ impl Evidence<'_> {
             Problem::VoteChanged { server, .. } => (Variable::Vote, Some(server)),
             Problem::TwoLeaders { .. } => (Variable::Vote, None),
             Problem::Expected { .. } => (Variable::Log, None),
-            _ if classify(problem).1 == "log" => (Variable::Log, None),
+            _ if matches!(classify(problem), (_, LOG_FAMILY)) => (Variable::Log, None),
             _ => return None,
         };
         let mut restarts = self.steps.iter().rev().filter(|step| server.is_none_or(|server| server == step.server));
@@ -319,7 +322,7 @@ impl Evidence<'_> {
             return [Variable::Next, Variable::Commit].iter().filter_map(|of| self.change(leader?, *of)).collect();
         };
         let rejected = if rejections > 0 { format!(" and rejected {rejections} requests") } else { String::new() };
-        let cause = found.split_once(". A possible cause").map(|(_, cause)| format!(" A possible cause{cause}."));
+        let cause = cause_sentence(found).map(|sentence| format!(" {sentence}."));
         *text = format!(
             "{server} applied {index} of {highest} entries{rejected}. The scenario expects \"{condition}\".{}",
             cause.unwrap_or_default()

@@ -58,7 +58,7 @@ impl Narrator {
         }
         let is_quiet = !matters && !is_key && !matches!(step.input, Input::Start(_) | Input::Snapshot { .. });
         let shape = (!is_key).then(|| shape(&text));
-        Some(StoryLine { at: step.at, text, printed, shape, is_quiet, is_progress, is_key })
+        Some(StoryLine { at: step.at, text, printed, shape, is_action: false, is_quiet, is_progress, is_key })
     }
 
     /// Describes the input. A wake-up has no name in the student's code.
