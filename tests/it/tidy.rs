@@ -227,7 +227,8 @@ fn the_page_imports_only_from_the_layers_below() {
 
 #[test]
 fn the_state_of_the_page_has_no_views() {
-    let with_views = files("web/src/state", &[".rs"]).into_iter().filter(|(_, text)| text.contains("view! {"));
+    let has_view = |text: &str| code(text).any(|(_, line)| line.contains("view! {"));
+    let with_views = files("web/src/state", &[".rs"]).into_iter().filter(|(_, text)| has_view(text));
     nothing(with_views.map(|(path, _)| format!("{path}: a shared view belongs in web/src/components")).collect());
 }
 
