@@ -9,7 +9,7 @@ const USAGE = `Serve the Raft Playground on 127.0.0.1
 
 Usage: raft-playground [--port PORT]
 
-  --port PORT  The port on this machine. The browser keeps saved runs for each port; 0 chooses a free one [default: 7248]
+  --port PORT  The port on this machine. The browser keeps saved work for each port; 0 chooses a free one [default: 7248]
   --help       Print this help`;
 
 const PAGE = new URL("playground.htm", import.meta.url);

@@ -53,7 +53,7 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   t.after(host.close);
   const page = await openPage(t, { url: host.url, wait: null });
   const frame = page.frameLocator("iframe");
-  await frame.getByRole("button", { name: "Story and tools" }).click();
+  await frame.getByRole("button", { name: /^Tools$/ }).click();
   await clusterCard(frame, "Write or read …");
   const card = frame.getByRole("dialog", { name: "Write" });
   const field = card.getByRole("textbox", { name: "Key and value" });

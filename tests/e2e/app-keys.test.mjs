@@ -164,7 +164,7 @@ test("the key of a tool opens the side panel again after it was closed on this t
     for (let turn = 0; turn < 2; turn += 1) {
       await page.keyboard.press(key);
       await tool.waitFor();
-      await button(page, "Story and tools").click();
+      await button(page, /^Tools$/).click();
       await tool.waitFor({ state: "detached" });
     }
   }

@@ -58,7 +58,7 @@ test("without Node.js, the tab Code says what to install", async (t) => {
   await alert.getByText(command).waitFor();
   assert.equal(await button(page, "Run on the servers").count(), 0);
   command = "";
-  await page.getByRole("tab", { name: "Story" }).click();
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("tab", { name: "Code" }).click();
   await alert.getByRole("link", { name: "nodejs.org" }).waitFor();
 });

@@ -195,7 +195,7 @@ describe("the tools", { skip: DRAFT }, () => {
   const doors = {
     "a dialog": [(page) => button(page, "Share").click(), "dialog[open]"],
     "a card": [(page) => button(page, "Cluster settings").click(), ".pop"],
-    "a panel": [(page) => button(page, "Story and tools").click().then(() => page.getByRole("tab", { name: "Text" }).click()), "#pane textarea"],
+    "a panel": [(page) => button(page, /^Tools$/).click().then(() => page.getByRole("tab", { name: "Text" }).click()), "#pane textarea"],
     "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
     "the link of a dialog": [(page) => openLink(page, "#exam=2.mixed.easy.4.1"), "dialog[open]"],
   };

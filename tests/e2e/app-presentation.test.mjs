@@ -96,7 +96,7 @@ test("a presentation shows servers, logs and one text, readable from the last ro
   await button(page, "Next →").click();
   await speech.getByText("Now S1 leads.").waitFor();
   await button(page, "End the presentation").click();
-  await page.getByRole("tab", { name: "Story" }).last().waitFor();
+  await page.getByRole("tab", { name: "Events" }).last().waitFor();
 });
 
 test("Present and the whole screen are in the help, too", async (t) => {

@@ -25,8 +25,8 @@ const visibleText = (page) =>
 const OPENED = {
   "the side panel": async () => {},
   rows: (page) => button(page, /^Rows$/).click(),
-  "the calm screen": (page) => button(page, "Story and tools").click(),
-  "the story": tab("Story"),
+  "the calm screen": (page) => button(page, /^Tools$/).click(),
+  "the event list": tab("Events"),
   "details of a server": async (page) => {
     await page.keyboard.press("1");
     await tab("Details")(page);

@@ -82,10 +82,10 @@ test("play: the run pauses and continues", async () => {
 
 test("panels: each one opens and has content", async () => {
   await open(server.url("#demo=first-election&at=100ms"));
-  await click("Story and tools");
+  await click("Tools");
   await found("the tabs", () => document.querySelector("#pane") !== null);
   const names = await page.evaluate(() => {
-    const tabs = document.querySelectorAll("[role=tablist][aria-label^=Story] [role=tab]:not([hidden])");
+    const tabs = document.querySelectorAll("[role=tablist][aria-label^=Events] [role=tab]:not([hidden])");
     return [...tabs].map((tab) => tab.textContent.trim());
   });
   assert.ok(names.length >= 5, names.join());

@@ -259,7 +259,7 @@ test("a scenario opens as it was saved, pasted, dropped and typed", async (t) =>
   await text(page, (now) => now.endsWith("servers 6\n# hers\n"), "the quoted text");
 
   await press(page, "o");
-  await chooseSection(page, "Your runs");
+  await chooseSection(page, "Saved work");
   await page.locator("#paste").fill("```raft\nraft 1\nservers 7\n```");
   await page.getByRole("button", { name: "Open", exact: true }).click();
   await until(page, "seven servers", ({ servers }) => servers.length === 7);

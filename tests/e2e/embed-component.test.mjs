@@ -58,7 +58,7 @@ test("a plain page with five figures: each shows what its attributes say, and an
     <raft-playground id="a" scenario="leader-crash" title="A leader crashes"></raft-playground>
     <raft-playground id="b" src="run.raft" at="900ms" theme="dark" title="From a file"></raft-playground>
     <raft-playground id="c" link="https://elsewhere.example/#demo=figure-8&amp;at=300ms" height="300" title="From a link"></raft-playground>
-    <raft-playground id="d" view="ring,logs,story,time,title" controls="all" title="Everything"></raft-playground>
+    <raft-playground id="d" view="ring,logs,events,time,title" controls="all" title="Everything"></raft-playground>
     <raft-playground id="e" view="logs" controls="0" links="0" scenario="figure-7" title="Logs alone"></raft-playground>`;
   const page = await openCourse(t, course(figures, script()), {
     files: { "/run.raft": "raft 1\nservers 3\nseed 5\ntitle Three servers\nat 1s crash leader\n" },
@@ -316,7 +316,7 @@ describe("what a figure lets its reader do", () => {
     await figure.getByRole("button", { name: /^S1/ }).click();
     await figure.getByRole("dialog", { name: "Actions for S1" }).waitFor();
     assert.equal(await figure.getByRole("button", { name: /why/i }).count(), 0);
-    assert.equal(await figure.getByRole("tab", { name: /Why|Story/ }).count(), 0);
+    assert.equal(await figure.getByRole("tab", { name: /Why|Events/ }).count(), 0);
     assert.equal(await figure.getByRole("link").count(), 0);
   });
 

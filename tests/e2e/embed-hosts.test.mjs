@@ -83,7 +83,7 @@ test("a page that embedded version 1 goes on working", async (t) => {
   assert.equal((await ask("#link")).digest, /digest=([0-9a-f]{16})/.exec(link)[1]);
   assert.equal((await ask("#parts")).servers.length, 5);
   const parts = page.locator("#parts").locator("iframe").contentFrame();
-  for (const name of ["Step back", "Play", "Step forward", "Next in story", "Crash leader"]) {
+  for (const name of ["Step back", "Play", "Step forward", "Next event", "Crash leader"]) {
     await parts.getByRole("button", { name, exact: true }).waitFor();
   }
   assert.equal((await ask("#quiet")).servers.length, 5);

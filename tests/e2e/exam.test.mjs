@@ -144,7 +144,7 @@ test("a released link keeps the questions of edition 1, and its class is graded"
 test("a pasted link opens its dialog, and a damaged one says what to do", async (t) => {
   const page = await openPage(t, { hash: "#sheet=mixed.hard.8.1.AB" });
   await page.getByText(/copy the whole link again/).first().waitFor();
-  await openLibrary(page, "Your runs");
+  await openLibrary(page, "Saved work");
   await page.locator("#paste").fill(EXAM);
   await page.getByRole("button", { name: "Open", exact: true }).click();
   assert.match(await saved(page, "Save the key"), /#exam=2\.mixed\.hard\.8\.7/);

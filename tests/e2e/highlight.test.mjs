@@ -42,7 +42,7 @@ const pointAt = async (page, locator) => {
 const entry = (page, caption) => page.locator(".cell", { hasText: caption }).first();
 const away = (page) => page.mouse.move(3, 3);
 
-test("an entry lights up as cells, messages, arrows, lines of the story and its client", async (t) => {
+test("an entry lights up as cells, messages, arrows, lines of the event list and its client", async (t) => {
   const page = await openPage(t, { stored: ["panel", "diagram"], hash: WRITE });
   await pointAt(page, entry(page, "x=1"));
   const now = await lit(page);
@@ -85,7 +85,7 @@ test("a message lights up as its sign, its arrow, its entries and its lines, fro
   assert.ok(there.arrows === 1 || there.marks >= 1, JSON.stringify(there));
 });
 
-test("a line of the story lights up what it tells, by pointer and by keyboard", async (t) => {
+test("a line of the event list lights up what it tells, by pointer and by keyboard", async (t) => {
   const page = await openPage(t, { stored: ["panel", "diagram"], hash: WRITE });
   const line = page.getByRole("button", { name: /S1 becomes the leader of term 1/ }).first();
   await pointAt(page, line);
@@ -102,7 +102,7 @@ test("a line of the story lights up what it tells, by pointer and by keyboard", 
 test("arrow keys go from entry to entry, and what is at them is said", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: WRITE });
   const logs = page.getByRole("group", { name: "Logs, one row per server" });
-  await page.getByRole("tab", { name: "Story" }).last().focus();
+  await page.getByRole("tab", { name: "Events" }).last().focus();
   await logs.focus();
   await page.keyboard.press("ArrowLeft");
   await page.keyboard.press("ArrowRight");
@@ -145,6 +145,6 @@ test("a tap lights up, and the page still scrolls", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: WRITE, viewport: { width: 390, height: 844 }, touch: true });
   await entry(page, "x=1").tap();
   assert.equal((await lit(page)).flights, 2);
-  await page.getByRole("tab", { name: "Story" }).first().tap();
+  await page.getByRole("tab", { name: "Events" }).first().tap();
   assert.ok((await lit(page)).lines.length > 0, "it stays lit in the story");
 });

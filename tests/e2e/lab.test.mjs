@@ -100,7 +100,7 @@ describe("a lab on the page", { skip }, () => {
       "set snapshot-every 2\nat 300ms crash S3\nwrite x=1\nwrite x=2\nwrite x=3\nwhen C1 got ok within 3s restart S3\nafter 2s expect safe";
     const page = await inspect(t, "heir", "skips", steps);
     await valueIn(page.locator(".inspect"), "snapshot").filter({ hasText: "up to 2" }).waitFor();
-    await page.getByRole("tab", { name: "Story" }).click();
+    await page.getByRole("tab", { name: "Events" }).click();
     await page.getByRole("tabpanel").getByText("S3 sent index 3 on applyCh and skipped index 1").first().waitFor();
     await until(
       page,

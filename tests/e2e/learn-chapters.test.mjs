@@ -299,7 +299,7 @@ test("old addresses open their lessons, and old progress counts", async (t) => {
 });
 
 test("an unknown lesson or stop is refused in words", async (t) => {
-  for (const [hash, words] of [["#lesson=12", "No lesson has this name."], ["#lesson=copies&stop=9", "This lesson has the stops 1 to 8."], ["#lesson=copies&try=deputy", "offers no rule with this name"]]) {
+  for (const [hash, words] of [["#lesson=12", "No chapter has this name."], ["#lesson=copies&stop=9", "This chapter has the stops 1 to 8."], ["#lesson=copies&try=deputy", "offers no rule with this name"]]) {
     await (await openPage(t, { hash })).getByRole("alert").getByText(words).waitFor();
   }
 });

@@ -86,10 +86,10 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
   await axe(page);
   const { t: moment } = await until(page, "it pauses", ({ playing }) => !playing);
   await page.getByRole("link", { name: /^Sandbox/ }).click();
-  await button(page, "Story and tools").click();
+  await button(page, /^Tools$/).click();
   assert.equal((await state(page)).t, moment, "the run is the same");
   await page.reload();
-  await page.getByRole("tab", { name: "Story" }).last().waitFor();
+  await page.getByRole("tab", { name: "Events" }).last().waitFor();
   // The bare URL still opens the home page.
   await page.goto("about:blank");
   await page.goto(openPage.server.url());
@@ -161,7 +161,7 @@ describe("a notice covers neither a server nor the sentence", () => {
         const page = await openPage(t, { stored: STORED[layout], viewport, prepare: last });
         // Only the home page offers to continue.
         if (layout === "tools") await command(page, "load", { link: "#lesson=none" });
-        await page.getByText(layout === "tools" ? "No lesson has this name." : "Continue where you left off?").first().waitFor();
+        await page.getByText(layout === "tools" ? "No chapter has this name." : "Continue where you left off?").first().waitFor();
         await frames(page);
         assert.deepEqual(await hidden(page, [".says"]), []);
       });
@@ -170,7 +170,7 @@ describe("a notice covers neither a server nor the sentence", () => {
   test("in a lesson", async (t) => {
     const page = await openPage(t, { hash: "#lesson=write-and-commit" });
     await command(page, "load", { link: "#lesson=none" });
-    await page.getByRole("alert").getByText("No lesson has this name.").waitFor();
+    await page.getByRole("alert").getByText("No chapter has this name.").waitFor();
     await frames(page);
     assert.deepEqual(await hidden(page, [".talk-text", ".talk-buttons"]), []);
   });

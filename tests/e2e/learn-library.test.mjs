@@ -119,7 +119,7 @@ for (const [colorScheme, width] of [["light", 1280], ["dark", 320]]) {
       await axe(page);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
     };
-    for (const section of ["Snapshots", "Your runs"]) await chooseSection(page, section).then(check);
+    for (const section of ["Snapshots", "Saved work"]) await chooseSection(page, section).then(check);
     await chooseSection(page, "Start here");
     await page.getByText("All chapters and extras").click();
     await page.evaluate(() => scrollTo(0, 0));

@@ -116,7 +116,7 @@ test("an answer stands beside its run without all tools, and leads back to the l
   await answer.getByText(/^A term is a period with at most one leader/).waitFor();
   assert.equal(await button(page, "Partition …").count(), 0);
   await axe(page);
-  await page.getByRole("link", { name: "Back to the lesson" }).click();
+  await page.getByRole("link", { name: "Back to the chapter" }).click();
   await until(page, "the same moment", (now) => now.t === left);
   await lesson.getByText(text).waitFor();
 });

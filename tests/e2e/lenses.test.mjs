@@ -12,7 +12,7 @@ const WRITE = `#text=${encodeURIComponent(
   "raft 1\nservers 5\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n",
 )}&at=125ms`;
 
-const lens = (page) => page.getByRole("region", { name: "Lenses" });
+const lens = (page) => page.getByRole("region", { name: "Highlights" });
 const says = (page) => lens(page).getByRole("listitem").allTextContents();
 const server = (page, id) => page.getByRole("button", { name: new RegExp(`^${id} .*(leader|follower|candidate)`) });
 
@@ -85,5 +85,5 @@ test("commit: each entry is on so many, safe or not, and known by whom", async (
 test("the keys of the lenses stand in the help", async (t) => {
   const page = await openPage(t);
   await page.keyboard.press("?");
-  await page.getByRole("dialog").getByText("lens: are these servers a majority?").waitFor();
+  await page.getByRole("dialog").getByText("highlight: are these servers a majority?").waitFor();
 });

@@ -45,7 +45,7 @@ test("the menu of a server is beside it and covers no server, and the tabs stay 
     await page.keyboard.press("Escape");
     const tab = page.getByRole("tab", { name: "Rules", exact: true });
     const before = await tab.boundingBox();
-    for (const name of ["Rules", "Text", "Story"]) {
+    for (const name of ["Rules", "Text", "Events"]) {
       await page.getByRole("tab", { name, exact: true }).last().click();
       assert.deepEqual(await tab.boundingBox(), before, `${name} at ${viewport.width}`);
     }

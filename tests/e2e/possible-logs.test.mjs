@@ -94,7 +94,7 @@ test("the page answers Figure 7, Figure 8 and the questions of exams", async (t)
 
 test("the library leads to the logs, and the run to them plays", async (t) => {
   const page = await openPage(t, { paused: true });
-  await openLibrary(page, "Your runs");
+  await openLibrary(page, "Saved work");
   await page.getByRole("link", { name: "Could these logs exist?" }).click();
   await until(page, "the logs", ({ servers }) => servers.length === 3 && servers[0].log.length >= 3);
   await openLink(page, "#logs=1_2_1");

@@ -48,7 +48,7 @@ test("what the program prints stands beside its step, and a change of the code p
   await speed(page, "1×");
   await until(page, "a leader", leader, 60_000);
   await pause(page);
-  await page.getByRole("tab", { name: "Story" }).click();
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByText(/^S\d: I want to lead \{"term":0\}/).first().waitFor();
   assert.equal(await page.getByText("at least as up-to-date").count(), 0, "the story invents no reasons");
 

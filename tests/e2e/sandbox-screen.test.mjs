@@ -61,7 +61,7 @@ for (const [width, height] of [
       await axe(page);
       await page.keyboard.press("Escape");
     }
-    await button(page, "Story and tools").click();
+    await button(page, /^Tools$/).click();
     await page.getByRole("tab", { name: "Details" }).waitFor();
     for (const part of [".top", ".bar"]) await check("with the side panel", part);
   });
@@ -98,7 +98,7 @@ test("a phone shows each server once, under a header of one line", async (t) => 
   assert.ok((await pictures.boundingBox()).height > 844 / 2);
   const title = await page.locator(".chooser b").boundingBox();
   assert.ok(title.height < 20 && title.width > 90, JSON.stringify(title));
-  await button(page, "Story and tools").click();
+  await button(page, /^Tools$/).click();
   await arrange(page, "Ring");
   assert.equal(await pictures.count(), 1);
 });

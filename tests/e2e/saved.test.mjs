@@ -17,7 +17,7 @@ const openPage = pages({ before, after }, { fresh: true });
 const files = mkdtempSync(join(tmpdir(), "runs-"));
 after(() => rmSync(files, { recursive: true }));
 
-const dialog = (page) => page.getByRole("dialog", { name: "Saved runs" });
+const dialog = (page) => page.getByRole("dialog", { name: "Saved work" });
 
 async function openSaved(page) {
   await page.locator("dialog").waitFor({ state: "detached" });
@@ -70,7 +70,7 @@ test("a run is saved, renamed, deleted, brought back, and opens at its moment", 
   await openLink(page, "#demo=split-vote");
   await page.reload();
   await page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
-  await openLibrary(page, "Your runs");
+  await openLibrary(page, "Saved work");
   await button(page, /^Tuesday/).click();
   await until(page, "the saved moment", (now) => now.digest === digest && now.t === 800_000);
 });
@@ -159,8 +159,8 @@ describe("a stranger's file is refused whole, with what is wrong", () => {
   for (const [name, text, says] of [
     ["no JSON", "<script>alert(1)</script>", "the file is not valid JSON at byte 0"],
     ["deep", "[".repeat(200_000), "the file is not valid JSON"],
-    ["of something else", '{"runs": []}', "no saved runs of this playground"],
-    ["of another version", file([run], 2), "no saved runs of this playground"],
+    ["of something else", '{"runs": []}', "no saved work of this playground"],
+    ["of another version", file([run], 2), "no saved work of this playground"],
     ["too large", " ".repeat(5_000_000), "larger than 4 MiB"],
     ["too many runs", file(Array.from({ length: 201 }, () => run)), "201 runs"],
     ["a script for a link", file([run, { ...run, link: "javascript:alert(1)" }]), "the link of run 2"],
@@ -337,7 +337,7 @@ for (const [name, dialog, field, press] of [
     assert.equal(await page.evaluate(() => window.requests), 0);
     await button(page, press).click();
     await page.waitForFunction(() => window.requests === 1);
-    if (field === "Caption") await button(page, "My stories").click();
+    if (field === "Caption") await button(page, "Saved work").click();
     await page.getByText(/^A browser can clear saved work/).waitFor();
     await page.getByRole("link", { name: "Export all to a file" }).waitFor();
   });

@@ -102,7 +102,7 @@ test("where a policy refuses workers, and in a sandboxed frame, too", async (t) 
   const host = await serveHost(openPage.server.url(hash), { width: 1200, height: 760 });
   t.after(host.close);
   const outer = await openPage(t, { url: host.url, wait: null, allow: /worker/i });
-  await outer.frameLocator("iframe").getByRole("button", { name: "Story and tools" }).click();
+  await outer.frameLocator("iframe").getByRole("button", { name: /^Tools$/ }).click();
   for (const place of [page, outer.frameLocator("iframe")]) {
     await place.getByRole("tab", { name: "Rules" }).click();
     await hunt(place).getByRole("button", { name: "Start search" }).click();

@@ -104,7 +104,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
       await points(page, page.locator(".speech"), ["S5"]);
     });
 
-    test("the selected line of the story, and the answer of Why?", async (t) => {
+    test("the selected line of the event list, and the answer of Why?", async (t) => {
       const page = await openPage(t, { stored: ["panel"], query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
       // With all tools, nothing is pale in a quiet cluster.
       const all = ["S1", "S2", "S3", "S4", "S5"];

@@ -1,4 +1,4 @@
-// The story and the screen reader: a description of the ring, one polite live region, and every line of the story.
+// The story and the screen reader: a description of the ring, one polite live region, and every line of the event list.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -53,7 +53,7 @@ test("the ring is described in sentences while time stands still, and they follo
   assert.equal(await described(page), "", "while time runs it would be wrong before it is heard");
 });
 
-test("Tab reaches the current line of the story, and the arrow keys reach the others", async (t) => {
+test("Tab reaches the current line of the event list, and the arrow keys reach the others", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=585ms" });
   const stops = page.locator(".story .line[tabindex='0']");
   assert.equal(await stops.count(), 1);

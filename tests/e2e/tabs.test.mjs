@@ -164,7 +164,7 @@ test("draft: the texts of two tabs and of an earlier visit stay until they are d
 
 // ---- Saved runs and progress ----
 
-const dialog = (page) => page.getByRole("dialog", { name: "Saved runs" });
+const dialog = (page) => page.getByRole("dialog", { name: "Saved work" });
 const names = (page) => dialog(page).locator(".kept-open bdi").allTextContents();
 
 async function openSaved(page) {

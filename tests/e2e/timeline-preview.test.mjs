@@ -92,7 +92,7 @@ test("by keys the bar says it as its value, and Escape takes the card away", asy
   while ((await state(page)).t > 390_000) await page.keyboard.press("PageDown");
   await until(page, "the parted time", (now) => now.t < 400_000);
   await assert.doesNotReject(page.waitForFunction((value) => new RegExp(value).test(document.querySelector("[role=slider]").ariaValueText), value.source));
-  // Lines of the story that are yet to come are pale.
+  // Lines of the event list that are yet to come are pale.
   await axe(page, { rules: { "color-contrast": { enabled: false } } });
   await page.keyboard.press("Escape");
   await card(page).waitFor({ state: "detached" });

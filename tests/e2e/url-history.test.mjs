@@ -90,7 +90,7 @@ test("the text of a stop survives a reload after an action at this stop", async 
 test("Back and a link lead from an experiment to its stop", async (t) => {
   const page = await visit(t, "#lesson=who-may-lead&stop=3");
   const stop = await current(page);
-  const afterReload = () => page.reload().then(() => link(page, "Back to the lesson").click());
+  const afterReload = () => page.reload().then(() => link(page, "Back to the chapter").click());
   for (const goBack of [() => page.goBack(), afterReload]) {
     await button(page, "Try it with all tools").click();
     assert.equal((await current(page)).layout, "tools");
@@ -162,7 +162,7 @@ test("the name of a chapter opens the chapters, and a presentation keeps its lay
   await button(page, "Try it with all tools").click();
   await button(page, /^Play$/).waitFor();
   assert.equal((await current(page)).layout, "present");
-  await link(page, "Back to the lesson").click();
+  await link(page, "Back to the chapter").click();
   await page.locator("[data-layout=present] #lesson").waitFor();
 });
 

@@ -2,7 +2,7 @@
 // from `#home` on, on that of 0.1.4, and from `#library` on, on that of 0.1.5.
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
-// The bare link to a run with stops opens the viewer.
+// The bare link to a run with stops opens the viewer. The sandbox had the title "Free play".
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

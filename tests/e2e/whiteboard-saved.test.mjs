@@ -33,7 +33,7 @@ test("two stories survive closing the tab, with a pointer, a half-typed caption 
   await author.type("Title of the story", "Vote\n");
   await author.press("Deliver");
   await author.type("Caption", "Half a ");
-  await author.press("Deliver the reply", "My stories", "New story");
+  await author.press("Deliver the reply", "Saved work", "New story");
   await author.logs("S1", "1", "1 2", "1 2");
   await author.choose("Role: S1", "leader");
   await page.close();
@@ -45,14 +45,14 @@ test("two stories survive closing the tab, with a pointer, a half-typed caption 
   await later.page.getByText("Correct the start before you share it.").waitFor();
   await later.press("Figure 8", "Undo");
   await warns(later.page, /^S1 cannot be the leader/);
-  await later.press("My stories", /^Vote/);
+  await later.press("Saved work", /^Vote/);
   await button(later.page, /^Move 3/).waitFor();
   assert.equal(await later.control("textbox", "Caption").inputValue(), "Half a ");
   await later.press(/^Stop 1/);
   assert.match(await card(later.page), /^RequestVote S1 to S2/);
   await axe(later.page);
 
-  await later.press("Another ending", "My stories", "Make a copy: Vote", "Delete: Untitled story");
+  await later.press("Another ending", "Saved work", "Make a copy: Vote", "Delete: Untitled story");
   await later.press("Rename: Vote (another ending)");
   await later.type("New name", "Lost\n");
   await later.page.keyboard.press("Escape");
@@ -74,7 +74,7 @@ test("two tabs that edit one story lose neither version", async (t) => {
   await page.getByText("Another tab has changed this story.").waitFor();
   await first.keep("First.");
   assert.deepEqual(await savedNames(page), ["First.", "Second."]);
-  await first.press("My stories", /^Second/, "Stop 2: Second.");
+  await first.press("Saved work", /^Second/, "Stop 2: Second.");
   assert.equal((await state(page)).servers[1].role, "candidate");
 });
 
@@ -143,7 +143,7 @@ test("the saved runs and the autosave of 0.1.4 open, and only an edit adds a sto
   await author.logs("S1", "1");
   await page.goto(openPage.server.url(""));
   await button(page.locator(".offer"), "Continue").click();
-  await author.press(/^Stop 5/, "My stories", /^For the lecture/, /^Stop 2/);
+  await author.press(/^Stop 5/, "Saved work", /^For the lecture/, /^Stop 2/);
   assert.match(await scenario(page), /^title Back with a high term$/m);
   await author.press("Read from the start", "Experiment from here", "Time out: N2");
   assert.deepEqual(await savedNames(page), ["Untitled story", "For the lecture"]);
@@ -161,7 +161,7 @@ test("the stories, drafts and autosave of 0.1.5 open whole, and stay as they wer
   await author.press(/^Untitled story/);
   await warns(page, /^S1 cannot be the leader/);
   assert.equal(await author.control("textbox", "S3, entry 2").inputValue(), "2");
-  await author.press("My stories", /^Vote/);
+  await author.press("Saved work", /^Vote/);
   await button(page, /^Move 2/).waitFor();
   assert.equal(await author.control("textbox", "Caption").inputValue(), "Half a ");
   await author.press("Stop 1: What now?");
@@ -196,7 +196,7 @@ test("a story that another tab deletes is not called saved, until it is saved ag
   await new Author(page).keep("Mine.");
   await sign.waitFor();
   const other = await otherTab(page);
-  await other.press("My stories", "Delete: Mine.");
+  await other.press("Saved work", "Delete: Mine.");
   await sign.waitFor({ state: "hidden" });
   await button(other.page.getByRole("dialog"), "Undo").click();
   await sign.waitFor();

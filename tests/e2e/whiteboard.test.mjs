@@ -59,7 +59,7 @@ test("a move in a lesson leads back, and in Auto a crashed leader is replaced in
   await turn(page, false);
   await command(page, "seek", { t: start.t + 1_000_000 });
   assert.ok(leader(await state(page)).term > leader(start).term);
-  await link(page, "Back to the lesson").click();
+  await link(page, "Back to the chapter").click();
   await until(page, "the stop", ({ digest }) => digest === start.digest);
 });
 

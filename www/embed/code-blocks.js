@@ -34,17 +34,17 @@
     if (block.closest("raft-playground")) return false;
     if (block.closest(MARKED) || block.querySelector(MARKED)) return true;
     const isUnnamed = block.matches(":is(.highlight, .codehilite) > pre") && !block.closest("[class*=highlight-]");
-    return isUnnamed && !block.querySelector("[class*=language-]") && /^(# figure:|raft \d+\n)/.test(textOf(block));
+    return isUnnamed && !block.querySelector("[class*=language-]") && /^(# embed:|# figure:|raft \d+\n)/.test(textOf(block));
   }
 
   /**
-   * Returns the figure of a text. A comment such as `# figure: view=rows at=1s` sets its attributes.
+   * Returns the figure of a text. A comment such as `# embed: view=rows at=1s` (or `# figure:`) sets its attributes.
    * @param {string} text
    * @returns {HTMLElement}
    */
   function figureOf(text) {
     const figure = document.createElement("raft-playground");
-    const [, options = ""] = /^# figure:(.*)/m.exec(text) ?? [];
+    const [, options = ""] = /^# figure:(.*)/m.exec(text) ?? /^# embed:(.*)/m.exec(text) ?? [];
     for (const [, name, value] of options.matchAll(/(\w+)=(\S+)/g)) if (OPTIONS.includes(name)) figure.setAttribute(name, value);
     // The ring would hide the logs that the author has given.
     if (!figure.hasAttribute("view") && /^start .*\blog +\d/m.test(text)) figure.setAttribute("view", "rows,legend");

@@ -77,7 +77,7 @@ export async function startRelease(host, page) {
   async function preload() {
     if (isLocal(host) || (!host.embed && host.chosen("layout") === "tools")) return loadChunk("tools");
     if (/^#library/.test(location.hash)) return loadChunk("tools");
-    if (/^#(board|logs=)|&in=board/.test(location.hash)) return loadChunk("board");
+    if (/^#logs=|(^#|&in=)(white)?board/.test(location.hash)) return loadChunk("board");
     const [, original] = /&of=([\w-]+)/.exec(location.hash) ?? [];
     if (original) return loadScenario(original);
     const [, kind, name = ""] = /#(demo|lesson|level)=([\w-]+)/.exec(location.hash) ?? [];

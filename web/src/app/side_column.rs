@@ -18,7 +18,7 @@ pub fn SideColumn() -> impl IntoView {
     let has_logs = move || page.arrangement() == Arrangement::Ring && page.embed_options.shows(Part::Logs);
     view! {
         <When holds=move || has_logs() || page.is_panel_open.get()>
-            <aside class="side" aria-label=t("Logs and story")>
+            <aside class="side" aria-label=t("Logs and events")>
                 <When holds=has_logs>
                     <LogsPicture ask=EntryQuestionButton />
                 </When>

@@ -32,7 +32,7 @@ pub fn VariantNotice() -> impl IntoView {
             <div class="notice calm variant-notice" role="status">
                 <p>
                     {t("This run has another seed or size than the story, so its captions are generated.")} " "
-                    {is_cut.then(|| t("Its script ends early, before a step that is not possible here."))} " "
+                    {is_cut.then(|| t("Its scenario ends early, before a step that is not possible here."))} " "
                     {page.embed_options.links.then(|| view! { <OriginalLink name /> })}
                 </p>
                 <CloseButton name="Dismiss" close=move || dismissed_visit.set(Some(page.visit.get_untracked())) />

@@ -70,7 +70,7 @@ pub fn WhiteboardParts() -> impl IntoView {
         </When>
         // A narrow header has no room for these.
         <When holds=move || !page.is_embed && !is_exercise()>
-            <nav class="story-tools" aria-label=t("My stories")>
+            <nav class="story-tools" aria-label=t("Saved work")>
                 <StoryTitle />
                 <ReadButton />
                 <SavedWorkButton />

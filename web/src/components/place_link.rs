@@ -55,7 +55,7 @@ pub fn BackLink() -> impl IntoView {
             _ if route.saved_story.is_some() => text!("Back to the story"),
             _ if has_moment(&route.view) => text!("Back to the original run"),
             Place::Level(_) | Place::Text(_) if route.stop.is_none() => text!("Back to the level"),
-            _ => text!("Back to the lesson"),
+            _ => text!("Back to the chapter"),
         };
         Some(view! {
             <PlaceLink route class="button way-back">

@@ -35,7 +35,7 @@ struct Conversation {
     /// The last sent state: playing, time, version.
     sent: Cell<Option<(bool, u64, u64)>>,
     due: Cell<u64>,
-    /// The number of sent lines of the story.
+    /// The number of sent lines of the event list.
     events: Cell<usize>,
     height: Cell<i32>,
 }
@@ -170,7 +170,7 @@ pub fn send_changes(page: &Page, now: bool) {
     }
 }
 
-/// The maximum number of lines of the story in one update.
+/// The maximum number of lines of the event list in one update.
 const MAX_EVENTS: usize = 20;
 
 fn send_events(page: &Page, from: usize, to: usize) {

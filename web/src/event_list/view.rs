@@ -24,7 +24,7 @@ use crate::text::language::t;
 /// The panel, as `app/side_panel.rs` lists it.
 pub const PANEL: Panel = Panel {
     id: EVENT_LIST,
-    title: "Story",
+    title: "Events",
     view: || view! { <EventListPanel /> }.into_any(),
     open: |_| (),
     needs: None,

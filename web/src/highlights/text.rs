@@ -12,9 +12,9 @@ use crate::text::common::{length, letter, list, role, said};
 /// The button that opens the highlights.
 pub const HIGHLIGHT: &str = "Highlight …";
 /// The name of the panel.
-pub const HIGHLIGHTS: &str = "Lenses";
+pub const HIGHLIGHTS: &str = "Highlights";
 /// The button that closes the highlight.
-pub const CLOSE: &str = "Close lens";
+pub const CLOSE: &str = "Close highlight";
 /// The instruction before a server is selected.
 pub const CHOOSE: &str =
     "Choose servers in the picture to see whether they are a majority, and which votes and entries they have.";

@@ -12,14 +12,14 @@ pub const START_HERE: (&str, &str) = ("Start here", "Four stories show how Raft 
 pub const EXERCISES: (&str, &str) =
     ("Exercises", "Reach the goal of an exercise. The share link of your run is the solution.");
 /// The same for the saved runs.
-pub const SAVED_WORK: (&str, &str) = ("Your runs", "Open a saved run, or begin a new one.");
+pub const SAVED_WORK: (&str, &str) = ("Saved work", "Open a saved run, or begin a new one.");
 /// The way to the game, and where it leads.
 pub const PLAY: (&str, &str) = ("Play and break", "Sixteen levels in which you are the network");
 /// The way to the tools for a class.
 pub const FOR_CLASS: (&str, &str) = ("Teach a class", "Slides, embeds, homework and exams");
 /// The way to the problems of real clusters.
 pub const PROBLEMS: (&str, &str) = ("My cluster has a problem", "Slow disks, lost servers, and your own log");
-/// The way to free play.
+/// The way to the sandbox.
 pub const SANDBOX: (&str, &str) = ("Sandbox", "Five servers that have just started");
 /// The heading of the scenarios without a rule, and the line below it.
 pub const BUGS: (&str, &str) = ("Bugs to watch", "Each story breaks one rule of Raft, and shows the harm.");

@@ -29,7 +29,7 @@ const SEARCH: &str = "library-words";
 /// The library below its header.
 #[component]
 pub fn LibraryPage(
-    /// The content of "Your runs".
+    /// The content of "Saved work".
     #[prop(into)]
     saved_work: ViewFn,
     /// The button that opens the check of a log.

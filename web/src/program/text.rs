@@ -76,7 +76,7 @@ pub const FOLLOWS: &str = "Another tab has changed the code. This tab now shows 
 /// The button that takes the code before this change.
 pub const EARLIER: &str = "Restore the earlier code";
 /// Its reason for a lesson, an answer or an exercise.
-pub const EXPLAINED: &str = "Lessons, answers and exercises are written for the built-in Raft.";
+pub const EXPLAINED: &str = "Chapters, answers and exercises are written for the built-in Raft.";
 /// Its reason for a run that the program of the editor has not started.
 pub const NOT_STARTED: &str = "Your program plays this run after “Run on the servers” in the Code tab.";
 /// The notice if a link leads to the run of a program.

@@ -121,7 +121,7 @@ impl BookError {
                 raft_sim_scenario::text!("the file is larger than {n} MiB", n = MAX_FILE_BYTES / 1024 / 1024)
             }
             BookError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
-            BookError::NotOurs => "the file contains no saved runs of this playground".into(),
+            BookError::NotOurs => "the file contains no saved work of this playground".into(),
             BookError::TooMany(count) => {
                 raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
             }
@@ -409,9 +409,9 @@ mod tests {
         check_refused("", "the file is not valid JSON at byte 0");
         check_refused("{\"raftPlayground\": 1, \"runs\": [", "the file is not valid JSON at byte 31");
         check_refused(&"[".repeat(100_000), "the file is not valid JSON at byte 17");
-        check_refused("{\"runs\": []}", "the file contains no saved runs of this playground");
-        check_refused("{\"raftPlayground\": 2, \"runs\": []}", "the file contains no saved runs of this playground");
-        check_refused("{\"raftPlayground\": 1, \"runs\": {}}", "the file contains no saved runs of this playground");
+        check_refused("{\"runs\": []}", "the file contains no saved work of this playground");
+        check_refused("{\"raftPlayground\": 2, \"runs\": []}", "the file contains no saved work of this playground");
+        check_refused("{\"raftPlayground\": 1, \"runs\": {}}", "the file contains no saved work of this playground");
         check_refused(&" ".repeat(MAX_FILE_BYTES + 1), "the file is larger than 4 MiB");
         check_refused(&file(&vec![good; 201].join(",")), "the file has 201 runs, but at most 200 fit");
         let wrong = |more: &str| file(&format!("{good}, {more}"));

@@ -52,7 +52,7 @@ pub fn RecentStories() -> impl IntoView {
         <When holds=move || page.saved_story().is_none() && stories.with(|stories| !stories.is_empty())>
             <section class="recent-stories" aria-labelledby="recent-stories">
                 <h3 id="recent-stories">{t("Continue a story")}</h3>
-                <DialogButton dialog=Dialog::SavedWork words="All stories …" class="quiet" />
+                <DialogButton dialog=Dialog::SavedWork words="All saved work …" class="quiet" />
                 <ul class="kept">
                     <Each items=move || stories.get() children=item />
                 </ul>

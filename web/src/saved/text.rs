@@ -5,7 +5,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 /// The title of the dialog.
-pub const TITLE: &str = "Saved runs";
+pub const TITLE: &str = "Saved work";
 /// The explanation of saving.
 pub const ABOUT: &str = "Runs are saved only in this browser. Each run is saved as a link, together with its other branches. Nothing is sent to a server.";
 /// The same on the whiteboard.
@@ -15,7 +15,7 @@ pub const NAME: &str = "Name of this run";
 /// The button that saves the current run.
 pub const SAVE: &str = "Save this run";
 /// The label of the list.
-pub const LIST: &str = "Saved runs in this browser";
+pub const LIST: &str = "Saved work in this browser";
 /// The message for an empty list.
 pub const NONE: &str = "Nothing is saved yet.";
 /// The button that renames a run.

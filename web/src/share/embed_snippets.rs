@@ -81,7 +81,7 @@ impl Run {
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
         let options = self.view(" view=", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
-        let comment = if options.is_empty() { options } else { format!("# figure:{options}\n") };
+        let comment = if options.is_empty() { options } else { format!("# embed:{options}\n") };
         format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks"))
     }
 

@@ -52,7 +52,7 @@ pub enum Control {
     Scrub,
     /// The speed.
     Speed,
-    /// The button for the next line of the story.
+    /// The button for the next line of the event list.
     Next,
     /// The buttons that change the run: write, crash, partition and others.
     Faults,
@@ -65,7 +65,7 @@ pub const PARTS: [(&str, Part); 7] = [
     ("legend", Part::Legend),
     ("title", Part::Title),
     ("logs", Part::Logs),
-    ("story", Part::EventList),
+    ("events", Part::EventList),
     ("time", Part::Time),
 ];
 
@@ -143,11 +143,13 @@ impl EmbedOptions {
         let (readonly, exam) = (on("readonly"), on("exam"));
         let raftscope = value("like").is_some_and(|like| like == "raftscope");
         let (view, controls) = match raftscope {
-            true => ("ring,logs,story", "step,play,clock,scrub,speed"),
+            true => ("ring,logs,events", "step,play,clock,scrub,speed"),
             false => ("ring,legend", "step,play,clock,scrub"),
         };
+        // Embeds that were written for 0.1.5 or earlier call the event list `story`.
+        let asked_view = value("view").map(|names| names.replace("story", "events"));
         let mut embed = EmbedOptions {
-            parts: bits(value("view"), view, &PARTS.map(|(name, part)| (name, part as u8))),
+            parts: bits(asked_view, view, &PARTS.map(|(name, part)| (name, part as u8))),
             controls: bits(value("controls"), controls, &CONTROLS.map(|(name, control)| (name, control as u8))),
             choice: match (value("view").as_deref(), value("controls")) {
                 (None, None) => Choice::Nothing,

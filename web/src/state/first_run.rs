@@ -13,7 +13,7 @@ use crate::drawing::history::Sign;
 /// A seed with which S1 wins the first election. A client asks S1 first, so its write takes no detour.
 const SEED: u64 = 19;
 
-/// Returns free play with a value to keep: every server has applied x=1 of term 1, and no server leads.
+/// Returns the sandbox with a value to keep: every server has applied x=1 of term 1, and no server leads.
 pub fn with_value() -> Scenario {
     let scenario = scenarios::first();
     let log = vec![(Term(1), Some(Operation::Set { key: "x".into(), value: "1".into() }))];

@@ -36,7 +36,7 @@ pub const CHOOSE_AGAIN: &str = "Choose another rule";
 /// The link from a chapter to its level.
 pub const BREAK_IT: &str = "Now break it yourself";
 /// The advice after a link to an unknown detour.
-pub const NO_DETOUR: &str = "This lesson offers no rule with this name. Leave out “&try=…” to open its start.";
+pub const NO_DETOUR: &str = "This chapter offers no rule with this name. Leave out “&try=…” to open its start.";
 /// The words before the answers to a question.
 pub const PREDICT: &str = "Predict:";
 /// The heading of the rules so far.
@@ -58,7 +58,7 @@ pub const AS_PAGE: &str = "Read the course as one page";
 /// The message about a lesson with a mistake.
 pub const UNREADABLE: &str = "This lesson cannot be read.";
 /// The advice after a link to an unknown lesson.
-pub const NAMED: &str = "No lesson has this name. The course starts at #lesson=one-server.";
+pub const NAMED: &str = "No chapter has this name. The course starts at #lesson=one-server.";
 
 /// Returns the heading of a lesson, from 1. It counts the chapters up to the end of its part.
 pub fn title(course: &Course, number: usize) -> Text {
@@ -117,7 +117,7 @@ pub fn rule(number: usize, rule: &str) -> Text {
 
 /// Returns the advice after a link to an unknown stop.
 pub fn so_many_stops(count: usize) -> Text {
-    text!("This lesson has the stops 1 to {n}.", n = count)
+    text!("This chapter has the stops 1 to {n}.", n = count)
 }
 
 /// Returns a mistake with its line.

@@ -32,7 +32,7 @@ pub const POSSIBLE_LOGS: &str = "Could these logs exist?";
 /// The name of the exam questions for practice.
 pub const TEST_YOURSELF: &str = "Test yourself";
 /// The title of a run without a scenario.
-pub const UNTITLED: &str = "Free play";
+pub const UNTITLED: &str = "Sandbox";
 /// The name of a story without a title.
 pub const UNTITLED_STORY: &str = "A story about Raft";
 

@@ -149,8 +149,8 @@ fn SpeedChoice() -> impl IntoView {
 pub fn NextListedEventButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="next-event" title=t("To the next line of the story (N)") on:click=move |_| page.next_listed_event()>
-            {t("Next in story")}
+        <button class="next-event" title=t("To the next line of the event list (N)") on:click=move |_| page.next_listed_event()>
+            {t("Next event")}
         </button>
     }
 }

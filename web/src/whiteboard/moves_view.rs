@@ -81,7 +81,7 @@ pub(super) fn WhiteboardMoves(children: Children) -> impl IntoView {
         }
     };
     view! {
-        <div class="board-moves" role="group" aria-label=t("Moves for the whole board")>
+        <div class="board-moves" role="group" aria-label=t("Moves for the whole whiteboard")>
             {button(texts::DELIVER_ROUND, Action::Deliver(ALL))}
             {button(texts::DELIVER_ALL, Action::Settle(Vec::new()))}
             {button("Drop all", Action::Drop(ALL))}

@@ -89,7 +89,7 @@ impl Session {
         let Some(store) = sessions(page).store.get().filter(|_| can_save(page)) else { return };
         if self.load(page).is_some_and(|found| Some(found) != self.stored) {
             self.id = None;
-            page.inform(text!("Another tab has changed this story."), text!("Both versions are under “My stories”."));
+            page.inform(text!("Another tab has changed this story."), text!("Both versions are under “Saved work”."));
         }
         let name = name_of(&self.editor);
         let version = if is_on_whiteboard(page) { self.editor.stored() } else { self.editor.stored_for_sandbox() };
@@ -142,7 +142,7 @@ impl Session {
 fn name_of(editor: &Editor) -> String {
     let captions = editor.strip().stops.iter().rev().map(|stop| &stop.caption);
     // Every new sandbox has the same title.
-    let title = Some(&editor.story().scenario.title).filter(|title| **title != scenarios::first().title);
+    let title = Some(&editor.story().scenario.title).filter(|title| !scenarios::is_default_title(title));
     let mut names = title.into_iter().chain(captions);
     names.find(|name| name.contains(char::is_alphanumeric)).cloned().unwrap_or_else(|| t(texts::UNTITLED))
 }
@@ -418,7 +418,7 @@ pub(super) fn begin_other_ending(page: Page) {
         copy.save(page);
         saved_story = copy.id_in_url();
         if session.failure.is_none() {
-            page.inform(text!("This is a copy that ends here."), text!("Both versions are under “My stories”."));
+            page.inform(text!("This is a copy that ends here."), text!("Both versions are under “Saved work”."));
         }
         sessions(page).left.borrow_mut().push(copy);
     });

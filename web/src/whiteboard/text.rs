@@ -54,7 +54,7 @@ pub fn entry(server: ServerId, index: usize) -> Text {
 pub fn way_to_captions(is_saved: bool) -> Text {
     if is_saved {
         text!(
-            "The version with them stays saved. Open it with “Back to the story”, or in the library under “Your runs”."
+            "The version with them stays saved. Open it with “Back to the story”, or in the library under “Saved work”."
         )
     } else {
         text!("The version with them is not saved. Open it with “Back to the story”.")

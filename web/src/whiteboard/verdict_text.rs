@@ -37,7 +37,7 @@ pub const ON_SHEET: &str = "Put these logs on an exam sheet …";
 
 /// Returns the answer for logs that end after the last index that the check can follow.
 pub fn unchecked(last: usize) -> Text {
-    text!("Past index {last}, the board cannot check whether Raft can reach these logs. They still play.", last)
+    text!("Past index {last}, the whiteboard cannot check whether Raft can reach these logs. They still play.", last)
 }
 
 /// Returns the error for one question too many.

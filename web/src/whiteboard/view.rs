@@ -124,7 +124,7 @@ pub fn SavedWorkButton() -> impl IntoView {
     view! {
         <span class="my-stories">
             <small hidden=move || !is_saved()>{t("Saved")}</small>
-            <DialogButton dialog=Dialog::SavedWork words="My stories" class="quiet" />
+            <DialogButton dialog=Dialog::SavedWork words="Saved work" class="quiet" />
         </span>
     }
 }

@@ -118,7 +118,7 @@ fn show_event_list(page: Page, route: Route, run: Labelled, left: Option<&LeftRu
     Ok(())
 }
 
-/// Shows the home page or free play behind a dialog, an error or a download.
+/// Shows the home page or the sandbox behind a dialog, an error or a download.
 pub(super) fn show_paused(page: Page, place: Place) {
     let run = first(&place);
     enter(page, place.into(), Sandbox::default(), run, None);
@@ -126,7 +126,7 @@ pub(super) fn show_paused(page: Page, place: Place) {
     page.update(|model| model.is_untouched = true);
 }
 
-/// Returns the run of the home page, or that of free play.
+/// Returns the run of the home page, or that of the sandbox.
 pub(super) fn first(place: &Place) -> Labelled {
     Labelled::plain(if *place == Place::Home { first_run::with_value() } else { scenarios::first() })
 }

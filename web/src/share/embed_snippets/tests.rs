@@ -35,7 +35,7 @@ fn each_snippet_has_the_run_and_its_parts() {
     assert_eq!(ring.code_block("raft 1\n", None), format!("{script}\n\n```raft\nraft 1\n```"));
     assert_eq!(
         logs.code_block("raft 1\n", Some("1.2s".into())),
-        format!("{script}\n\n```raft\n# figure: view=rows,legend at=1.2s\nraft 1\n```"),
+        format!("{script}\n\n```raft\n# embed: view=rows,legend at=1.2s\nraft 1\n```"),
     );
 }
 

@@ -7,8 +7,8 @@ pub type Row = &'static [&'static str];
 pub const OPTIONS: &[Row] = &[
     &[
         "view",
-        "`ring`, `rows`, `legend`, `title`, `logs`, `story`, `time`, or `all`; several with commas",
-        "visible parts. `rows` replaces `ring` and `logs`, and `logs` is `rows` without messages. \"Why?\" needs `story`",
+        "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, or `all`; several with commas",
+        "visible parts. `rows` replaces `ring` and `logs`, and `logs` is `rows` without messages. \"Why?\" needs `events`",
         "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes; otherwise, and with `exam`, `ring,legend`",
     ],
     &[
@@ -34,7 +34,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "exam",
         "`1`",
-        "no title, story, answers, lenses, links or broken rules. Inspecting the page still reveals them",
+        "no title, events, answers, highlights, links or broken rules. Inspecting the page still reveals them",
         "off",
     ],
     &["like", "`raftscope`", "autoplay, with the parts, menus, keys and speed of RaftScope", "off"],

@@ -30,12 +30,18 @@ fn a_query_selects_the_visible_parts() {
     check("view=ring", "ring", default);
     check("view=logs,ring", "ring logs", default);
     check("view=ring+time", "ring time", default);
-    check("view=story,hologram", "story", default);
-    check("view=all&controls=all", "ring legend title logs story time", "step play clock scrub speed next faults");
+    check("view=events,hologram", "events", default);
+    check("view=all&controls=all", "ring legend title logs events time", "step play clock scrub speed next faults");
     check("controls=0", "ring legend", "");
     check("controls=play", "ring legend", "play");
     check("controls=all&readonly", "ring legend", "step play clock scrub speed next");
     check("view=all&exam=1", "ring legend logs time", default);
+}
+
+#[test]
+fn the_event_list_keeps_its_released_name() {
+    assert!(embed("view=story").shows(Part::EventList));
+    assert_eq!(embed("view=ring,story,time"), embed("view=ring,events,time"));
 }
 
 #[test]
@@ -61,7 +67,7 @@ fn switches_are_off_until_they_are_asked_for() {
 
 #[test]
 fn a_figure_like_raftscope_has_its_parts_and_no_poster() {
-    check("like=raftscope", "ring logs story", "step play clock scrub speed");
+    check("like=raftscope", "ring logs events", "step play clock scrub speed");
     check("like=raftscope&view=ring&controls=play", "ring", "play");
     check("like=something", "ring legend", "step play clock scrub");
     let like = embed("like=raftscope");
@@ -74,11 +80,11 @@ fn a_figure_like_raftscope_has_its_parts_and_no_poster() {
 fn keys_have_no_effect_without_their_control() {
     let allows = |query: &str, command| embed(query).allows(command);
     assert!(allows("", Command::Crash) && allows("", Command::Knowledge) && allows("", Command::Share));
-    assert!(!allows("", Command::Why) && allows("view=ring,story", Command::Why), "an answer needs a place");
+    assert!(!allows("", Command::Why) && allows("view=ring,events", Command::Why), "an answer needs a place");
     assert!(!allows("readonly", Command::Crash) && !allows("readonly", Command::Scenarios));
-    assert!(allows("readonly", Command::StepBack) && allows("readonly&view=story", Command::Why));
+    assert!(allows("readonly", Command::StepBack) && allows("readonly&view=events", Command::Why));
     assert!(
-        !allows("exam&view=story", Command::Why)
+        !allows("exam&view=events", Command::Why)
             && !allows("exam", Command::Knowledge)
             && allows("exam", Command::Crash)
     );
