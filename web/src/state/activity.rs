@@ -1,18 +1,21 @@
 //! The one thing that is open, and the transitions between such things. Plain data: `navigation.rs` applies them.
 
+mod sandbox;
+mod routes;
 #[cfg(test)]
 mod tests;
 
 use std::sync::Arc;
 
-use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Frame, Place, Route};
+use raft_sim_engine::share_link::route::{Place, Route};
 
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
 
-/// The position of the end of a story, whose number only a simulation can tell.
-pub const END: usize = usize::MAX;
+pub use routes::{
+    ABOUT, END, RunKind, asks_for_story, has_moment, is_stop_of_story, library_scenario, stop_name, stop_position,
+};
+pub use sandbox::{Sandbox, ShownAnswer};
 
 /// The thing that is open. The layout, the URL and the title of the tab follow from it.
 #[derive(Clone, PartialEq)]
@@ -43,40 +46,6 @@ pub struct OpenLibrary {
     pub behind: Activity,
     /// The story that the user has just left.
     pub last_story: Option<&'static str>,
-}
-
-/// The surroundings of a free run.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Sandbox {
-    /// True if an exercise or an answer appears without the tools.
-    pub hides_tools: bool,
-    /// True if the run is on the whiteboard.
-    pub is_by_hand: bool,
-    /// True if the viewer tells the run.
-    pub is_story: bool,
-    /// The scenario of the library from which the run began.
-    pub library_scenario: Option<&'static str>,
-    /// The answer that the run shows.
-    pub answer: Option<ShownAnswer>,
-    /// The rule that the user has typed in a step of "Write Raft".
-    pub typed_rule: Option<String>,
-    /// The id of the saved story that the run is.
-    pub saved_story: Option<String>,
-    /// The place that the user left to experiment.
-    pub back: Option<Box<Route>>,
-}
-
-/// The answer to a question of the user.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct ShownAnswer {
-    /// Its name in a URL.
-    pub name: String,
-    /// The question.
-    pub question: &'static str,
-    /// The answer.
-    pub text: &'static str,
-    /// The lesson that explains it, from 1.
-    pub lesson: Option<usize>,
 }
 
 /// A layout of the page.
@@ -121,28 +90,6 @@ impl Layout {
             Layout::Library => "library",
             Layout::Missing => "missing",
         }
-    }
-}
-
-/// The facts about a run that decide in which layouts it can appear.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RunKind {
-    /// The cluster of the home page, of which the headline is true.
-    Home,
-    /// A scenario with a goal.
-    Exercise,
-    /// A story as the whiteboard draws it, which opens there.
-    DrawnStory,
-    /// A scenario whose goal is a rule. Only the steps of "Write Raft" have a field for it outside the tools.
-    RuleTask,
-    /// Any other run.
-    Other,
-}
-
-impl RunKind {
-    /// Returns true if the run has a task.
-    pub fn has_task(self) -> bool {
-        matches!(self, RunKind::Exercise | RunKind::RuleTask)
     }
 }
 
@@ -234,116 +181,4 @@ impl Activity {
         }
         (run == RunKind::Home).then_some(Activity::Home)
     }
-
-    /// Returns the activity for the route of a run. The caller has looked up the names of the route for `sandbox`.
-    pub fn of_run(route: &Route, sandbox: Sandbox, run: RunKind, is_embed: bool) -> Activity {
-        if sandbox.is_story {
-            return Sandbox { saved_story: route.saved_story.clone(), back: route.back.clone(), ..sandbox }.into();
-        }
-        let is_by_hand = match route.frame {
-            Some(frame) => frame == Frame::Board,
-            None if matches!(route.place, Place::Board(_)) => true,
-            // A scenario of the library can pass for a drawn story, but its texts are written for the tools.
-            None => run == RunKind::DrawnStory && sandbox.library_scenario.is_none(),
-        };
-        let hides_tools = match route.frame {
-            // The URL does not say to which layout "Auto" leads from the whiteboard.
-            Some(Frame::Board) => run.has_task() && !is_embed,
-            Some(frame) => frame != Frame::Tools,
-            None if route.place == Place::Home => true,
-            None => run.has_task() && sandbox.library_scenario.is_some() && !is_embed,
-        };
-        let with_tools = Activity::from(Sandbox {
-            is_by_hand,
-            typed_rule: route.typed_rule.clone(),
-            saved_story: route.saved_story.clone(),
-            back: route.back.clone(),
-            ..sandbox
-        });
-        with_tools.without_tools(run).filter(|_| hides_tools).unwrap_or(with_tools)
-    }
-
-    /// Adds the parts to the route of a run that [`Activity::of_run`] needs to arrive here, and no others.
-    pub fn complete(&self, mut route: Route, run: RunKind) -> Route {
-        let sandbox = self.sandbox().cloned().unwrap_or_default();
-        let frame = match self.layout(false) {
-            Layout::Start => Frame::Home,
-            Layout::Exercise => Frame::Exercise,
-            Layout::Answer => Frame::Answer,
-            Layout::Whiteboard => Frame::Board,
-            _ => Frame::Tools,
-        };
-        route.frame = (!sandbox.is_story && implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);
-        if library_scenario(&route) != sandbox.library_scenario {
-            route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
-        }
-        route.saved_story = sandbox.saved_story;
-        Route { answer: sandbox.answer.map(|it| it.name), typed_rule: sandbox.typed_rule, back: sandbox.back, ..route }
-    }
-}
-
-/// Returns the frame that the URL of the screen can leave out; `None` if a URL without a frame means something else.
-fn implied_frame(route: &Route, sandbox: &Sandbox, run: RunKind) -> Option<Frame> {
-    let is_of_library = sandbox.library_scenario.is_some();
-    match route.place {
-        // It would be a share link, which runs the built-in Raft in place of the missing program.
-        _ if route.needs_program => None,
-        // It would be a share link, and the next action would offer a way back to it.
-        Place::Scenario(_) => None,
-        // The plain link to a task opens without the tools on the page, and with them in an embed.
-        _ if is_of_library && run.has_task() => None,
-        // A link to a moment shows only the run, without the library's texts around it.
-        _ if is_of_library && has_moment(&route.view) => None,
-        Place::Board(_) => Some(Frame::Board),
-        // It would open on the whiteboard or with the tools, depending on where it comes from.
-        _ if run == RunKind::DrawnStory => None,
-        Place::Home => Some(Frame::Home),
-        _ => Some(Frame::Tools),
-    }
-}
-
-/// Returns the scenario of the library that a route works on. A share link to a moment of one only shows its run.
-pub fn library_scenario(route: &Route) -> Option<&str> {
-    match (&route.library_scenario, &route.place) {
-        (Some(name), _) => Some(name.as_str()).filter(|name| !name.is_empty()),
-        (None, Place::Demo(name)) => {
-            let has_task = matches!(route.frame, Some(Frame::Tools | Frame::Exercise | Frame::Board));
-            (has_task || !has_moment(&route.view)).then_some(name)
-        }
-        _ => None,
-    }
-}
-
-/// Returns true if a link opens paused at a moment.
-pub fn has_moment(view: &View) -> bool {
-    view.at.is_some() || view.event.is_some()
-}
-
-/// The name of the answer that is the description of the open scenario.
-pub const ABOUT: &str = "about";
-
-/// Returns true if a route opens the viewer, provided that its run is a story.
-pub fn asks_for_story(route: &Route) -> bool {
-    let View { select, speed, compare, .. } = route.view;
-    let has_tool = select.is_some() || speed.is_some() || compare.is_some() || route.needs_program;
-    let is_bare = match route.answer.as_deref() {
-        Some(answer) => answer == ABOUT && route.frame.is_none_or(|frame| frame == Frame::Answer),
-        None => route.frame.is_none(),
-    };
-    is_bare && !has_tool && !has_moment(&route.view) && !matches!(route.place, Place::Board(_))
-}
-
-/// Returns true if a way back leads to the viewer.
-pub fn is_stop_of_story(route: &Route) -> bool {
-    route.stop.is_some() && matches!(route.place, Place::Demo(_) | Place::Scenario(_))
-}
-
-/// Returns the value of `&stop=` for a position in a story.
-pub fn stop_name(position: usize) -> String {
-    if position == END { "end".into() } else { position.to_string() }
-}
-
-/// Returns the position for a value of `&stop=`, in a story with this many stops.
-pub fn stop_position(name: &str, stops: usize) -> Option<usize> {
-    if name == stop_name(END) { Some(END) } else { name.parse().ok().filter(|number| *number <= stops) }
 }

@@ -1,17 +1,65 @@
 //! The selection of an object, and its menu.
 
-use super::app_state::{Page, Selection};
+use leptos::prelude::*;
+use raft_core::ServerId;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_picture::Picture;
+use raft_sim_picture::geometry::Rect;
+use raft_sim_scenario::text::Text;
+
+use super::app_state::Page;
 use super::highlight::Highlight;
 use super::quiz::Halt;
 use super::side_panel::DETAILS;
 use super::tasks::Task;
-use crate::dom::scheduler;
-use crate::drawing::emphasis::Fact;
+use crate::dom::{browser, scheduler};
+use crate::drawing::emphasis::{Fact, Focus};
 use crate::drawing::links::next_link;
-use leptos::prelude::*;
-use raft_core::ServerId;
-use raft_sim_picture::Picture;
-use raft_sim_picture::geometry::Rect;
+
+/// The selected object, shown in the inspector.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Selection {
+    /// A server.
+    Server(ServerId),
+    /// A message, by its number.
+    Message(u64),
+    /// A client.
+    Client(ClientId),
+    /// The link between two servers.
+    Link(ServerId, ServerId),
+}
+
+impl Selection {
+    /// Returns the server, if it is one.
+    pub fn server(self) -> Option<ServerId> {
+        if let Selection::Server(id) = self { Some(id) } else { None }
+    }
+
+    /// Moves the keyboard focus to a server or message.
+    pub fn focus(self) {
+        match self {
+            Selection::Server(id) => browser::focus(&format!("server-{}", id.0)),
+            Selection::Message(id) => browser::focus(&format!("flight-{id}")),
+            Selection::Client(_) | Selection::Link(..) => {}
+        }
+    }
+
+    /// Returns the message, if it is one.
+    pub fn message(self) -> Option<u64> {
+        if let Selection::Message(id) = self { Some(id) } else { None }
+    }
+}
+
+/// A message that pointer and keyboard can select.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Target {
+    /// The message.
+    pub id: u64,
+    /// The name for screen readers.
+    pub name: Text,
+    /// Its area in the picture.
+    pub area: Rect,
+}
 
 impl Page {
     /// Selects an object. `open` also opens its menu.
@@ -74,6 +122,17 @@ impl Page {
         self.leave_details();
         self.is_menu_open.set(false);
         self.refresh(true);
+    }
+
+    /// Clears the selection: the selected object may not exist in the new run.
+    pub(crate) fn reset_selections(&self) {
+        self.selection.set(None);
+        self.is_menu_open.set(false);
+        self.focus.set(Focus::default());
+        self.logs_from.set(None);
+        self.highlight.set(None);
+        self.leave_details();
+        self.dispatch(Task::ForgetRun);
     }
 
     /// Selects the next client.

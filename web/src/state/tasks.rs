@@ -80,12 +80,6 @@ pub struct Hooks {
 }
 
 impl Page {
-    /// Shows the current moment. `now` updates everything at once. While time runs, texts are updated only a few times
-    /// per second.
-    pub fn refresh(&self, now: bool) {
-        (self.hooks.render)(self, now);
-    }
-
     /// Lets another part of the page carry out a task. Returns false if that is not possible.
     pub fn dispatch(&self, task: Task) -> bool {
         (self.hooks.dispatch)(*self, task)

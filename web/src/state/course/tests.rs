@@ -12,7 +12,7 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_picture::{Arrangement, View, picture};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Predicate, Trigger, Who, parse};
+use raft_sim_scenario::{Action, Predicate, Scenario, Trigger, Who, parse};
 
 use super::*;
 use crate::state::open_lesson::OpenLesson;

@@ -1,0 +1,148 @@
+//! The conversion between an activity and its route, which is the parsed form of a URL.
+//!
+//! The place of a route names the content, such as `#demo=terms`. Its frame, such as `&in=board`, names the layout,
+//! and is left out where the place implies it. [`Activity::complete`] is the inverse of [`Activity::of_run`].
+
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Frame, Place, Route};
+
+use super::{Activity, Layout, Sandbox};
+
+/// The position of the end of a story, whose number only a simulation can tell.
+pub const END: usize = usize::MAX;
+
+/// The name of the answer that is the description of the open scenario.
+pub const ABOUT: &str = "about";
+
+/// The facts about a run that decide in which layouts it can appear.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RunKind {
+    /// The cluster of the home page, of which the headline is true.
+    Home,
+    /// A scenario with a goal.
+    Exercise,
+    /// A story as the whiteboard draws it, which opens there.
+    DrawnStory,
+    /// A scenario whose goal is a rule. Only the steps of "Write Raft" have a field for it outside the tools.
+    RuleTask,
+    /// Any other run.
+    Other,
+}
+
+impl RunKind {
+    /// Returns true if the run has a task.
+    pub fn has_task(self) -> bool {
+        matches!(self, RunKind::Exercise | RunKind::RuleTask)
+    }
+}
+
+impl Activity {
+    /// Returns the activity for the route of a run. The caller has looked up the names of the route for `sandbox`.
+    pub fn of_run(route: &Route, sandbox: Sandbox, run: RunKind, is_embed: bool) -> Activity {
+        if sandbox.is_story {
+            return Sandbox { saved_story: route.saved_story.clone(), back: route.back.clone(), ..sandbox }.into();
+        }
+        let is_by_hand = match route.frame {
+            Some(frame) => frame == Frame::Board,
+            None if matches!(route.place, Place::Board(_)) => true,
+            // A scenario of the library can pass for a drawn story, but its texts are written for the tools.
+            None => run == RunKind::DrawnStory && sandbox.library_scenario.is_none(),
+        };
+        let hides_tools = match route.frame {
+            // The URL does not say to which layout "Auto" leads from the whiteboard.
+            Some(Frame::Board) => run.has_task() && !is_embed,
+            Some(frame) => frame != Frame::Tools,
+            None if route.place == Place::Home => true,
+            None => run.has_task() && sandbox.library_scenario.is_some() && !is_embed,
+        };
+        let with_tools = Activity::from(Sandbox {
+            is_by_hand,
+            typed_rule: route.typed_rule.clone(),
+            saved_story: route.saved_story.clone(),
+            back: route.back.clone(),
+            ..sandbox
+        });
+        with_tools.without_tools(run).filter(|_| hides_tools).unwrap_or(with_tools)
+    }
+
+    /// Adds the parts to the route of a run that [`Activity::of_run`] needs to arrive here, and no others.
+    pub fn complete(&self, mut route: Route, run: RunKind) -> Route {
+        let sandbox = self.sandbox().cloned().unwrap_or_default();
+        let frame = match self.layout(false) {
+            Layout::Start => Frame::Home,
+            Layout::Exercise => Frame::Exercise,
+            Layout::Answer => Frame::Answer,
+            Layout::Whiteboard => Frame::Board,
+            _ => Frame::Tools,
+        };
+        route.frame = (!sandbox.is_story && implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);
+        if library_scenario(&route) != sandbox.library_scenario {
+            route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
+        }
+        route.saved_story = sandbox.saved_story;
+        Route { answer: sandbox.answer.map(|it| it.name), typed_rule: sandbox.typed_rule, back: sandbox.back, ..route }
+    }
+}
+
+/// Returns the frame that the URL of the screen can leave out; `None` if a URL without a frame means something else.
+fn implied_frame(route: &Route, sandbox: &Sandbox, run: RunKind) -> Option<Frame> {
+    let is_of_library = sandbox.library_scenario.is_some();
+    match route.place {
+        // It would be a share link, which runs the built-in Raft in place of the missing program.
+        _ if route.needs_program => None,
+        // It would be a share link, and the next action would offer a way back to it.
+        Place::Scenario(_) => None,
+        // The plain link to a task opens without the tools on the page, and with them in an embed.
+        _ if is_of_library && run.has_task() => None,
+        // A link to a moment shows only the run, without the library's texts around it.
+        _ if is_of_library && has_moment(&route.view) => None,
+        Place::Board(_) => Some(Frame::Board),
+        // It would open on the whiteboard or with the tools, depending on where it comes from.
+        _ if run == RunKind::DrawnStory => None,
+        Place::Home => Some(Frame::Home),
+        _ => Some(Frame::Tools),
+    }
+}
+
+/// Returns the scenario of the library that a route works on. A share link to a moment of one only shows its run.
+pub fn library_scenario(route: &Route) -> Option<&str> {
+    match (&route.library_scenario, &route.place) {
+        (Some(name), _) => Some(name.as_str()).filter(|name| !name.is_empty()),
+        (None, Place::Demo(name)) => {
+            let has_task = matches!(route.frame, Some(Frame::Tools | Frame::Exercise | Frame::Board));
+            (has_task || !has_moment(&route.view)).then_some(name)
+        }
+        _ => None,
+    }
+}
+
+/// Returns true if a link opens paused at a moment.
+pub fn has_moment(view: &View) -> bool {
+    view.at.is_some() || view.event.is_some()
+}
+
+/// Returns true if a route opens the viewer, provided that its run is a story.
+pub fn asks_for_story(route: &Route) -> bool {
+    let View { select, speed, compare, .. } = route.view;
+    let has_tool = select.is_some() || speed.is_some() || compare.is_some() || route.needs_program;
+    let is_bare = match route.answer.as_deref() {
+        Some(answer) => answer == ABOUT && route.frame.is_none_or(|frame| frame == Frame::Answer),
+        None => route.frame.is_none(),
+    };
+    is_bare && !has_tool && !has_moment(&route.view) && !matches!(route.place, Place::Board(_))
+}
+
+/// Returns true if a way back leads to the viewer.
+pub fn is_stop_of_story(route: &Route) -> bool {
+    route.stop.is_some() && matches!(route.place, Place::Demo(_) | Place::Scenario(_))
+}
+
+/// Returns the value of `&stop=` for a position in a story.
+pub fn stop_name(position: usize) -> String {
+    if position == END { "end".into() } else { position.to_string() }
+}
+
+/// Returns the position for a value of `&stop=`, in a story with this many stops.
+pub fn stop_position(name: &str, stops: usize) -> Option<usize> {
+    if name == stop_name(END) { Some(END) } else { name.parse().ok().filter(|number| *number <= stops) }
+}

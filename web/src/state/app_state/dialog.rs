@@ -1,0 +1,48 @@
+//! The modal dialogs, of which at most one is open.
+
+use leptos::prelude::*;
+
+use super::Page;
+use crate::dom::scheduler;
+
+/// The dialogs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Dialog {
+    /// The dialog for sharing.
+    Share,
+    /// The map of the game.
+    Levels,
+    /// The tasks of an instructor.
+    Teach,
+    /// The legend and the keys.
+    Help,
+    /// The comparison of two runs.
+    Compare,
+    /// The check of another implementation's log.
+    Trace,
+    /// The check of the solutions of a class.
+    Grade,
+    /// The text about the simulation and its limits.
+    Model,
+    /// The saved runs.
+    SavedWork,
+    /// Exam questions with their key.
+    Exam,
+    /// The exam questions of a student.
+    Sheet,
+    /// The check of a class, with the exam in place of an exercise.
+    GradeExam,
+    /// Exam questions for practice, each with its verdict.
+    Practice,
+}
+
+impl Page {
+    /// Closes the open dialog, then calls a function. The click must leave the dialog first.
+    pub fn leave_dialog(&self, then: impl FnOnce() + 'static) {
+        let page = *self;
+        scheduler::soon(move || {
+            page.dialog.set(None);
+            then();
+        });
+    }
+}

@@ -1,0 +1,35 @@
+//! Errors and other messages for the user. A new one replaces the previous one.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+
+use super::Page;
+use crate::state::tasks::Task;
+
+/// A message for the reader that stays until it is closed.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Notice {
+    /// The subject.
+    pub head: Text,
+    /// The details.
+    pub text: Text,
+    /// The text to which it refers.
+    pub quote: String,
+    /// True if it is not an error.
+    pub calm: bool,
+}
+
+impl Page {
+    /// Shows a notice that is not an error.
+    pub fn inform(&self, head: impl Into<Text>, text: impl Into<Text>) {
+        self.notice.set(Some(Notice { head: head.into(), text: text.into(), calm: true, ..Notice::default() }));
+    }
+
+    /// Shows an error to the reader.
+    pub fn show_error(&self, head: impl Into<Text>, text: impl Into<Text>, quote: impl Into<String>) {
+        let notice = Notice { head: head.into(), text: text.into(), quote: quote.into(), ..Notice::default() };
+        self.announcement.set(Text::sentences([notice.head.clone(), notice.text.clone()]));
+        self.dispatch(Task::ReportError(notice.clone()));
+        self.notice.set(Some(notice));
+    }
+}

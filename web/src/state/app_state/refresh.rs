@@ -1,0 +1,34 @@
+//! The requests to draw the page. `app/render.rs` does the drawing, and is reached by a hook because it is in a
+//! higher layer.
+
+use leptos::prelude::*;
+
+use super::Page;
+use crate::dom::scheduler;
+
+impl Page {
+    /// Shows the current moment. `now` updates everything at once. While time runs, texts are updated only a few times
+    /// per second.
+    pub fn refresh(&self, now: bool) {
+        (self.hooks.render)(self, now);
+    }
+
+    /// Paints the moving parts again, because there are new elements.
+    pub fn repaint(&self) {
+        self.try_update(|model| model.painter.forget());
+        self.refresh(true);
+    }
+
+    /// Draws the pictures again with the next frame.
+    pub fn redraw_soon(&self) {
+        self.try_update(|model| model.is_stale = true);
+        scheduler::wake();
+    }
+
+    /// Scrolls the logs to an index. At the end they follow the latest entries again.
+    pub fn show_logs_from(&self, first: u64) {
+        let tail = self.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
+        self.logs_from.set(Some(first.max(1)).filter(|first| *first < tail));
+        self.refresh(true);
+    }
+}

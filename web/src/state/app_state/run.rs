@@ -1,0 +1,150 @@
+//! Reading, changing and replacing the open run.
+//!
+//! A run is the execution of a scenario. Its labels only affect how it is shown: the names of the servers, the first
+//! column of the logs, and whether it looks like a story that was drawn on the whiteboard.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::{Labelled, Labels};
+
+use super::Page;
+use crate::dom::signal::SetIfNew as _;
+use crate::dom::{browser, js};
+use crate::state::activity::Layout;
+use crate::state::embed_options::{is_about_logs, rows_fit};
+use crate::state::fixed_times::is_arranged;
+use crate::state::playback::Playback;
+use crate::text::language;
+
+impl Page {
+    /// Reads the run.
+    pub fn read<T>(&self, read: impl FnOnce(&Playback) -> T) -> T {
+        self.with(|model| read(&model.playback))
+    }
+
+    /// Reads the run, and subscribes to the present moment.
+    pub fn watch<T>(&self, read: impl FnOnce(&Playback) -> T) -> T {
+        self.moment.track();
+        self.read(read)
+    }
+
+    /// Reads the world of the present moment.
+    pub fn world<T>(&self, read: impl FnOnce(&World) -> T) -> T {
+        self.read(|playback| read(playback.world()))
+    }
+
+    /// Returns the scenario of the run with its names and its look.
+    pub fn labelled(&self) -> Labelled {
+        self.read(Playback::labelled)
+    }
+
+    /// Returns the scenario of the run.
+    pub fn scenario(&self) -> Arc<Scenario> {
+        self.read(|playback| playback.scenario().clone())
+    }
+
+    /// Returns the canonical text of the run.
+    pub fn text(&self) -> String {
+        self.labelled().format()
+    }
+
+    /// Returns the title of the scenario, or another text if it has none. An exam hides the title.
+    pub fn title_or(&self, other: &str) -> String {
+        self.title.with(|title| if title.is_empty() || self.embed_options.exam { other } else { title }.to_owned())
+    }
+
+    /// Returns the names of the servers, the first column and the look.
+    pub fn labels(&self) -> Arc<Labels> {
+        self.read(|playback| playback.labels.clone())
+    }
+
+    /// Returns the labels for another run of the same servers, which nobody has drawn.
+    pub fn labels_without_look(&self) -> Labels {
+        let mut labels = Arc::unwrap_or_clone(self.labels());
+        labels.says_drawn = false;
+        labels
+    }
+
+    /// Applies the user's edit of the labels. The run stays at its moment, because they change no event.
+    pub fn edit_labels(&self, labels: Arc<Labels>) {
+        if self.labels() != labels {
+            self.update(|model| (model.playback.labels, model.origin) = (labels, None));
+            self.version.update(|_| ());
+            self.repaint();
+        }
+    }
+
+    /// Changes the run and shows the result.
+    pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
+        let result = self.update(|model| {
+            if model.is_seeking() {
+                model.cancel_seek();
+            }
+            model.is_untouched = false;
+            model.announce_due = 0;
+            change(&mut model.playback)
+        });
+        self.refresh(true);
+        result
+    }
+
+    /// Shows a run at a time, in the same activity.
+    pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
+        self.reset_selections();
+        if self.is_embed {
+            // The viewer shrinks its picture until the rows fit.
+            let has_room = self.layout.get_untracked() == Layout::Viewer
+                || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
+            self.needs_rows.set_if_new(has_room && (run.is_drawn() || is_about_logs(&run.scenario)));
+        }
+        self.update(|model| {
+            model.is_untouched = false;
+            model.cancel_seek();
+            model.origin = None;
+            model.playback = Playback::new(run);
+            model.unedited = Some(model.playback.labelled());
+            model.painter.forget();
+            model.cluster_screen.settle();
+            model.log_screen.settle();
+            model.event_list_pages = 0;
+            model.announced = usize::MAX;
+        });
+        self.choose_pace();
+        self.pace.set(self.read(|playback| playback.pace));
+        if at > Time::ZERO {
+            self.seek(at);
+        } else {
+            // If the scenario starts with a text for the reader, the run waits from the start.
+            self.refresh(true);
+        }
+        // Readers who ask for less motion start the run themselves.
+        if playing && self.with(|model| model.playback.waits.is_none() && !model.reduced_motion) {
+            self.play();
+        }
+    }
+
+    /// Updates everything that depends on the run as a whole, if the run has changed. Each picture starts with this, so
+    /// an action cannot forget it.
+    pub(crate) fn follow_run(&self, playback: &Playback) {
+        language::use_names(&playback.labels);
+        let world = playback.world();
+        // A step can start a server.
+        let has_same_servers = self.roster.with_untracked(|(servers, _)| servers.len() == world.servers().len());
+        if self.version.get_untracked() == playback.version() && has_same_servers {
+            return;
+        }
+        self.roster.set_if_new((world.ids().collect(), world.clients().iter().map(|client| client.id).collect()));
+        self.version.set_if_new(playback.version());
+        // Another run can have the same numbers of events and marks at the same time.
+        self.moment.update(|_| ());
+        self.scrub_bar.update(|_| ());
+        let scenario = playback.scenario();
+        self.title.set_if_new(scenario.title.clone());
+        self.about.set_if_new(scenario.about.clone());
+        self.fixed_times.set_if_new(is_arranged(scenario));
+    }
+}
