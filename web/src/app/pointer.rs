@@ -100,7 +100,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         if page.answer_by(&id.to_string()) {
             return;
         }
-        page.select(Selection::Server(id), false);
+        page.select(Selection::Server(id));
     }
     if let Some(Fact::Entry(at)) = found
         && page.answer_by(&at.to_string())
@@ -108,11 +108,11 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         return;
     }
     if let Some((a, b)) = link_under(page, target, event).filter(|_| found.is_none()) {
-        page.select(Selection::Link(a, b), false);
+        page.select(Selection::Link(a, b));
     }
     // All clients share one listener.
     if let Some(Fact::Client(id)) = carried(target) {
-        page.select(Selection::Client(id), false);
+        page.select(Selection::Client(id));
     }
     page.pin(found);
 }
@@ -122,7 +122,7 @@ fn choose_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
         && matches!(event.key().as_str(), "Enter" | " ")
     {
         event.prevent_default();
-        page.select(Selection::Client(id), false);
+        page.select(Selection::Client(id));
     }
 }
 

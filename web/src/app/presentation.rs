@@ -55,11 +55,14 @@ pub fn toggle(page: Page) {
     let starts = page.layout.get_untracked() != Layout::Present;
     let activity = untrack(|| page.activity());
     let afterwards = &page.state::<SandboxAfterwards>().0;
-    if starts && activity.sandbox().is_some_and(|it| !it.is_story && it.back.is_none()) && page.can_open_in_viewer() {
+    if starts
+        && activity.sandbox().is_some_and(|it| !it.is_in_viewer() && it.back.is_none())
+        && page.can_open_in_viewer()
+    {
         page.open_in_viewer(page.read(|playback| playback.stops_passed()));
         afterwards.replace(Some((activity, page.visit.get_untracked())));
     } else if let Some((sandbox, _)) = afterwards.take().filter(|(_, visit)| *visit == page.visit.get_untracked()) {
-        page.leave_viewer_for(sandbox, false);
+        page.leave_viewer_for(sandbox);
     }
     page.present(starts);
 }

@@ -145,8 +145,10 @@ pub fn title(page: Page) -> String {
         (None, Activity::Lesson(lesson)) => lesson.title,
         (None, Activity::Level(game)) => game.title.clone(),
         (None, Activity::Missing(route)) => missing::words(&route).0,
-        (None, Activity::Sandbox(sandbox)) if sandbox.is_by_hand => page.title_or(whiteboard::text::NAME).into(),
-        (None, Activity::Sandbox(sandbox)) if sandbox.is_story => page.title_or(common::UNTITLED_STORY).into(),
+        (None, Activity::Sandbox(sandbox)) if sandbox.is_on_whiteboard() => {
+            page.title_or(whiteboard::text::NAME).into()
+        }
+        (None, Activity::Sandbox(sandbox)) if sandbox.is_in_viewer() => page.title_or(common::UNTITLED_STORY).into(),
         (None, Activity::Sandbox(sandbox)) => {
             sandbox.answer.map_or_else(|| page.title_or(common::UNTITLED).into(), |answer| answer.question.into())
         }

@@ -17,7 +17,7 @@ use crate::text::language::t;
 pub fn LinkItems(id: ServerId) -> impl IntoView {
     let page = use_page();
     let row = |(n, other): (usize, ServerId)| {
-        let choose = move |_| page.select(Selection::Link(id.min(other), id.max(other)), false);
+        let choose = move |_| page.select(Selection::Link(id.min(other), id.max(other)));
         view! {
             <tr>
                 <th scope="row">
@@ -104,5 +104,5 @@ fn cut(from: ServerId, to: ServerId) -> Action {
 }
 
 fn others(page: Page, id: ServerId) -> impl Iterator<Item = ServerId> {
-    page.roster.get_untracked().0.into_iter().filter(move |other| *other != id)
+    page.roster.get_untracked().servers.into_iter().filter(move |other| *other != id)
 }

@@ -46,7 +46,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         page.redraw_soon();
     });
     let label = move || {
-        t(page.roster.with(|(servers, _)| text!("Cluster of {servers}", servers = common::servers(servers.len()))))
+        t(page.roster.with(|roster| text!("Cluster of {servers}", servers = common::servers(roster.servers.len()))))
     };
     let is_level = page.layout.get_untracked() == Layout::Level;
     let menu =
@@ -96,7 +96,7 @@ pub fn LogsPicture(#[prop(into)] ask: ViewFn) -> impl IntoView {
 
 /// Returns the number of servers, from which the stylesheet computes the height that they need.
 fn server_count(page: Page) -> String {
-    page.roster.with(|(servers, _)| servers.len().to_string())
+    page.roster.with(|roster| roster.servers.len().to_string())
 }
 
 /// Makes a group the canvas of a screen, which has the size of the frame.
@@ -150,7 +150,7 @@ fn is_on_logs(event: &Event) -> bool {
 fn open_menu(page: Page, chosen: Selection, event: &Event) {
     event.stop_propagation();
     event.prevent_default();
-    page.select(chosen, true);
+    page.select_with_menu(chosen);
     browser::enter(".menu");
 }
 
@@ -159,7 +159,7 @@ fn key(page: Page, event: &Event) {
         walk(
             page,
             server,
-            &page.roster.get_untracked().0.into_iter().map(Selection::Server).collect::<Vec<_>>(),
+            &page.roster.get_untracked().servers.into_iter().map(Selection::Server).collect::<Vec<_>>(),
             event,
         );
     }
@@ -177,7 +177,7 @@ fn walk(page: Page, here: Selection, all: &[Selection], event: &Event) {
     event.stop_propagation();
     let place = all.iter().position(|other| *other == here).unwrap_or(0);
     if let Some(next) = all.get((place + turn) % all.len().max(1)) {
-        page.select(*next, false);
+        page.select(*next);
         next.focus();
     }
 }

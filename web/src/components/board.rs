@@ -122,7 +122,7 @@ pub fn BoardRows(actions: PileActions, buttons: fn(ServerId) -> AnyView) -> impl
         }
     };
     sent.get_untracked();
-    view! { <Each items=move || page.roster.get().0 children=server_row /> }
+    view! { <Each items=move || page.roster.get().servers children=server_row /> }
 }
 
 /// A box over an area of the picture.

@@ -134,7 +134,7 @@ pub fn VotersCard() -> impl IntoView {
     view! {
         <PopoverCard popover=Popover::Voters title="Change voters">
             <div class="groups voters" role="group" aria-label=t("Voters")>
-                {page.roster.get_untracked().0.into_iter().map(|id| button(id, false)).collect_view()}
+                {page.roster.get_untracked().servers.into_iter().map(|id| button(id, false)).collect_view()}
                 {unused.into_iter().take(OFFERED_NEWCOMERS).map(|id| button(id, true)).collect_view()}
             </div>
             <p role="status">{move || t(effect())}</p>

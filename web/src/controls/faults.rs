@@ -91,7 +91,7 @@ pub fn WriteCard() -> impl IntoView {
             <label>
                 {t("To ")} <select on:change=move |event| to.set(event_target_value(&event))>
                     <Choice value="" name="leader" is_chosen=false />
-                    {page.roster.get_untracked().0.into_iter().map(choice).collect_view()}
+                    {page.roster.get_untracked().servers.into_iter().map(choice).collect_view()}
                 </select>
             </label>
             <div class="row">
@@ -120,7 +120,7 @@ pub fn WriteCard() -> impl IntoView {
 #[component]
 pub fn PartitionCard() -> impl IntoView {
     let page = use_page();
-    let servers = page.roster.get_untracked().0;
+    let servers = page.roster.get_untracked().servers;
     // The servers of group B.
     let group_b = RwSignal::new(minority(page.cluster.with_untracked(|cluster| cluster.leader), &servers));
     let all = StoredValue::new(servers.clone());

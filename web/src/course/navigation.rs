@@ -166,7 +166,7 @@ fn watch_scenario(page: Page, name: &'static str) {
     let Some(Ok(parsed)) = page.shipped(name).map(|shipped| scenario::parse(shipped.text)) else { return };
     let (mut watch, mut is_done) = (Watch::of(parsed.scenario), false);
     react(move || {
-        if !is_done && page.watch(|playback| watch.looks(playback.run())) {
+        if !is_done && page.watch(|playback| watch.check(playback.run())) {
             is_done = true;
             add(name);
         }

@@ -28,7 +28,7 @@ pub fn command(page: Page, command: Command) -> bool {
         Command::OneElection => elections(page, 1),
         Command::TwoElections => elections(page, 2),
         Command::RestartAll => {
-            let servers = page.roster.get_untracked().0;
+            let servers = page.roster.get_untracked().servers;
             let stopped: Vec<_> = servers.into_iter().filter(|id| page.condition(*id) != Some(Condition::Up)).collect();
             stopped.iter().for_each(|id| _ = page.restart(*id));
             !stopped.is_empty()

@@ -1,5 +1,7 @@
 //! The announcements for screen readers: the state of the picture, and the effect of a step.
 
+use std::cell::Cell;
+
 use leptos::prelude::*;
 use raft_sim_explain::narration::line_at;
 use raft_sim_picture::description::{in_words, mechanisms_in_words};
@@ -58,22 +60,48 @@ fn of_step(playback: &Playback) -> Text {
     common::and_more(most.text.clone(), here.len() - 1)
 }
 
-/// Announces new lines of the event list: the effect of the reader's own action at once, and other events at intervals.
-pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
+/// The shortest real time between two announcements during play, in microseconds.
+const ANNOUNCEMENT_INTERVAL: u64 = 1_500_000;
+
+/// The state between two announcements.
+#[derive(Default)]
+struct Announcer {
+    /// The number of past lines of the event list at the last announcement.
+    announced_lines: Cell<usize>,
+    /// The value of [`Model::opened_runs`] at that time.
+    opened_runs: Cell<u64>,
+    /// The value of [`Model::changes`] at that time.
+    changes: Cell<u64>,
+    /// The earliest real time of the next announcement during play, in microseconds.
+    due: Cell<u64>,
+}
+
+/// Announces new lines of the event list: the effect of the user's action at once, and other events at intervals.
+pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
+    let announcer = page.state::<Announcer>();
     let playback = &model.playback;
-    let current = playback.history.current(playback.record_count());
-    if model.announced != current && (real >= model.announce_due || now && !playback.playing) {
-        model.announce_due = real + 1_500_000;
-        let since = std::mem::replace(&mut model.announced, current);
-        // In an exam, a lesson, a level and the viewer, the description of the picture has to do.
-        if since != usize::MAX
-            && !page.embed_options.exam
-            && !playback.is_staged()
-            && playback.reader().is_none()
-            && let Some(news) = news(playback, since)
-        {
-            page.announcement.set_if_new(news);
-        }
+    let past_lines = playback.history.current(playback.record_count());
+    let is_new_run = announcer.opened_runs.get() != model.opened_runs;
+    let has_moved = is_new_run || announcer.announced_lines.get() != past_lines;
+    let follows_action = announcer.changes.get() != model.changes;
+    let is_due = follows_action || real >= announcer.due.get() || (at_once && !playback.playing);
+    if !has_moved || !is_due {
+        return;
+    }
+    let since = announcer.announced_lines.replace(past_lines);
+    announcer.opened_runs.set(model.opened_runs);
+    announcer.changes.set(model.changes);
+    announcer.due.set(real + ANNOUNCEMENT_INTERVAL);
+    // The lines with which a run opens are no news.
+    if is_new_run {
+        return;
+    }
+    // In an exam, a lesson, a level and the viewer, the description of the picture has to do.
+    if page.embed_options.exam || playback.is_staged() || playback.reader().is_some() {
+        return;
+    }
+    if let Some(news) = news(playback, since) {
+        page.announcement.set_if_new(news);
     }
 }
 

@@ -37,32 +37,61 @@ impl Default for EventListRoom {
 /// The shortest real time between two updates of the event list, in microseconds.
 const UPDATE_INTERVAL: u64 = 120_000;
 
-/// Updates the lines if they have changed. Without `now`, this happens only at intervals.
-pub fn follow(model: &mut Model, page: Page, now: bool, real: u64) {
-    let (playback, shows_routine) = (&model.playback, page.shows_routine_events.get_untracked());
-    let place = if shows_routine { playback.record_count() } else { playback.history.current(playback.record_count()) };
-    // Small steps have lines only as far as their records are stored.
-    let stored = shows_routine.then(|| (playback.first_record(), playback.all_records().len()));
-    let key = Some((playback.version(), place, playback.history.listed.len(), stored));
-    if key == model.event_list_shown || !now && real < model.event_list_due {
+/// The inputs of the event list. While they stay equal, so do its lines.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct ListInputs {
+    version: u64,
+    current_line: usize,
+    known_lines: usize,
+    /// The start and the length of the stored records, if routine events are shown. Only stored ones have lines.
+    stored_records: Option<(usize, usize)>,
+}
+
+/// The state of the event list between two updates.
+#[derive(Default)]
+struct ListUpdates {
+    shown: Cell<Option<ListInputs>>,
+    /// The earliest real time of the next throttled update, in microseconds.
+    due: Cell<u64>,
+    /// True while the list has only the lines that fit into the panel.
+    is_brief: Cell<bool>,
+    /// The number of additional pages that the user has opened.
+    pages: Cell<usize>,
+    /// The last seen value of [`Model::opened_runs`].
+    opened_runs: Cell<u64>,
+}
+
+/// Updates the lines if they have changed. Without `at_once`, this happens only at intervals.
+pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
+    let updates = page.state::<ListUpdates>();
+    let is_new_run = updates.opened_runs.replace(model.opened_runs) != model.opened_runs;
+    if is_new_run {
+        updates.pages.set(0);
+    }
+    let playback = &model.playback;
+    let shows_routine = page.shows_routine_events.get_untracked();
+    let records = playback.record_count();
+    let inputs = ListInputs {
+        version: playback.version(),
+        current_line: if shows_routine { records } else { playback.history.current(records) },
+        known_lines: playback.history.listed.len(),
+        stored_records: shows_routine.then(|| (playback.first_record(), playback.all_records().len())),
+    };
+    let is_due = at_once || real >= updates.due.get();
+    if !is_due || updates.shown.get() == Some(inputs) {
         return;
     }
-    model.event_list_shown = key;
+    updates.shown.set(Some(inputs));
     // During a drag along the bar only the visible lines are updated, and the others after it.
-    model.event_list_brief = !page.playing.get_untracked() && real < model.event_list_due + UPDATE_INTERVAL / 2;
-    model.event_list_due = real + UPDATE_INTERVAL;
+    let is_brief = !page.playing.get_untracked() && real < updates.due.get() + UPDATE_INTERVAL / 2;
+    updates.is_brief.set(is_brief);
+    updates.due.set(real + UPDATE_INTERVAL);
     if playback.playing {
-        model.event_list_pages = 0;
+        updates.pages.set(0);
     }
-    page.event_list.set_if_new(visible_part(
-        page,
-        playback,
-        shows_routine,
-        model.event_list_pages,
-        model.event_list_brief,
-    ));
-    if model.event_list_brief {
-        scheduler::later(2 * UPDATE_INTERVAL / 1_000, move || add_remaining_lines(page));
+    page.event_list.set_if_new(visible_part(page, playback, shows_routine, updates.pages.get(), is_brief));
+    if is_brief {
+        scheduler::later(2 * UPDATE_INTERVAL / 1_000, move || add_remaining_lines(page, updates));
     }
 }
 
@@ -153,29 +182,22 @@ fn line_of_record(scenario: &Scenario, records: &[impl Borrow<Record>], n: usize
 }
 
 /// Adds the remaining lines if the reader has stayed at this moment.
-fn add_remaining_lines(page: Page) {
-    let owed = page.try_update(|model| {
-        let owed = model.event_list_brief && scheduler::clock() >= model.event_list_due;
-        if owed {
-            request_all_lines(model);
-        }
-        owed
-    });
-    if owed == Some(true) {
-        page.refresh(true);
+fn add_remaining_lines(page: Page, updates: &ListUpdates) {
+    if updates.is_brief.get() && scheduler::clock() >= updates.due.get() {
+        show_all_lines(page, updates);
     }
 }
 
 /// Shows more lines on both sides, until time runs again.
 pub fn more_lines(page: Page) {
-    page.update(|model| {
-        model.event_list_pages += 1;
-        request_all_lines(model);
-    });
-    page.refresh(true);
+    let updates = page.state::<ListUpdates>();
+    updates.pages.set(updates.pages.get() + 1);
+    show_all_lines(page, updates);
 }
 
-/// Requests all lines with the next picture.
-fn request_all_lines(model: &mut Model) {
-    (model.event_list_shown, model.event_list_due) = (None, 0);
+/// Forces an update that is not brief.
+fn show_all_lines(page: Page, updates: &ListUpdates) {
+    updates.shown.set(None);
+    updates.due.set(0);
+    page.refresh();
 }

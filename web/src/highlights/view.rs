@@ -79,7 +79,7 @@ pub fn look(page: Page, highlight: Option<Highlight>) {
     }
     page.highlight.set(highlight);
     say(page);
-    page.refresh(true);
+    page.refresh();
 }
 
 /// Opens the highlight of a key. The same key closes it.
@@ -94,7 +94,7 @@ pub fn command(page: Page, command: Command) {
         (Command::Quorum, _) => Some(Highlight::Quorum(Vec::new())),
         (Command::Knowledge, _) => {
             let leader = || page.cluster.with_untracked(|cluster| cluster.leader);
-            let first = || page.roster.with_untracked(|(servers, _)| servers.first().copied());
+            let first = || page.roster.with_untracked(|roster| roster.servers.first().copied());
             chosen.or_else(leader).or_else(first).map(Highlight::Knowledge)
         }
         _ => Some(Highlight::Commit),

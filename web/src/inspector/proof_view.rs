@@ -54,7 +54,7 @@ pub fn LinearizabilityCheck() -> impl IntoView {
         if state.with_untracked(|state| state.as_ref().is_some_and(is_outdated)) {
             forget();
             state.set(None);
-            page.refresh(true);
+            page.refresh();
         }
         version
     });
@@ -108,7 +108,7 @@ fn begin(page: Page, state: RwSignal<Option<State>>) {
         page.state::<EffectTimes>().0.borrow_mut().clone_from(&proof.points);
         state.set(Some(State::Found(proof)));
         browser::reveal(".verdict");
-        page.refresh(true);
+        page.refresh();
         true
     };
     if !slice() {

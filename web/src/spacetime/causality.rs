@@ -76,7 +76,7 @@ pub fn CausesButton() -> impl IntoView {
     let press = move |_| {
         let event = pinned(page);
         led(page).update(|led| *led = if *led == event { None } else { event });
-        page.refresh(true);
+        page.refresh();
         if is_shown(page) {
             page.announcement.set(said(page));
         }

@@ -25,7 +25,7 @@ use crate::drawing::geometry::{Point, draw, scrub, tenths};
 use crate::drawing::painter::{Painter, point_in};
 use crate::drawing::spacetime;
 use crate::drawing::spacetime::{Caption, Drawing, ENDS, Frame, WORDS};
-use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::app_state::{Page, Roster, Selection, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::t;
@@ -128,7 +128,8 @@ fn DiagramDrawing() -> impl IntoView {
     let tinted = empty.tinted().enumerate();
     let tinted = tinted.map(|(n, (class, tint, _))| path(format!("{class} hue{tint}"), format!("st-path-{n}")));
     let names = move || {
-        let (room, (servers, clients)) = (page.state::<DiagramState>().room.get(), page.roster.get());
+        let room = page.state::<DiagramState>().room.get();
+        let Roster { servers, clients } = page.roster.get();
         let left_out = choose_lines(page, &servers, &clients, room);
         view! { <LineNames servers clients left_out /> }
     };
@@ -195,7 +196,7 @@ fn LineNames(servers: Vec<ServerId>, clients: Vec<ClientId>, left_out: usize) ->
         };
         let choose = move |_| {
             if let Place::Server(id) = line {
-                page.select(Selection::Server(id), false);
+                page.select(Selection::Server(id));
             }
         };
         view! {

@@ -109,7 +109,7 @@ pub fn zoom(page: Page, steps: i64, at: Option<Time>) {
     let (now, span) = page.read(|playback| (playback.now(), scrub::span(playback.end())));
     let DiagramState { zoom, .. } = page.state();
     zoom.set(zoom.get().by(steps, at.unwrap_or(now), now, span));
-    page.refresh(true);
+    page.refresh();
 }
 
 /// Scrolls by a share of the window in thousandths.
@@ -117,5 +117,5 @@ pub fn turn(page: Page, thousandths: i64) {
     let (now, span) = page.read(|playback| (playback.now(), scrub::span(playback.end())));
     let DiagramState { zoom, .. } = page.state();
     zoom.set(zoom.get().turn(thousandths, now, span));
-    page.refresh(true);
+    page.refresh();
 }

@@ -1,4 +1,7 @@
-//! The reader's actions on the run: faults, requests, messages.
+//! The user's actions on the run: faults, requests, messages, and changes of the rules.
+//!
+//! [`Page::act`] adds an action to the scenario as a step, so a share link replays it. A change of the rules or of the
+//! text instead simulates the run again from its start. `page.tried` records the actions for the home page's tour.
 
 use std::ops::Range;
 
@@ -32,25 +35,22 @@ impl Page {
             return false;
         }
         self.experiment_here();
-        let is_wall = matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. });
-        match self.make_move(&|playback| playback.act(action.clone())) {
-            Ok(()) => {
-                self.tried.update(|tried| tried.wall |= is_wall);
-                self.keep_way_to_origin();
-                if self.layout.get_untracked() == Layout::Start && first_run::kind_of(&self.labelled()) != RunKind::Home
-                {
-                    self.show_tools();
-                }
-                true
-            }
-            Err(why) => {
-                self.refuse(why);
-                false
-            }
+        if let Err(reason) = self.make_move(&|playback| playback.act(action.clone())) {
+            self.refuse(reason);
+            return false;
         }
+        let cuts_links = matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. });
+        self.tried.update(|tried| tried.wall |= cuts_links);
+        self.keep_way_to_origin();
+        // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.
+        let is_on_home_page = self.layout.get_untracked() == Layout::Start;
+        if is_on_home_page && first_run::kind_of(&self.labelled()) != RunKind::Home {
+            self.show_tools();
+        }
+        true
     }
 
-    /// Tells the reader why an action is not possible.
+    /// Tells the user why an action is not possible.
     pub fn refuse(&self, why: Text) {
         self.inform(self.refusal(), common::error(why));
     }
@@ -91,8 +91,8 @@ impl Page {
         if condition == Condition::Down {
             self.act(Action::Restart(Who::Server(id)));
         } else {
-            let led = self.cluster.with_untracked(|cluster| cluster.leader == Some(id));
-            if self.act(Action::Crash(Who::Server(id))) && led {
+            let was_leader = self.cluster.with_untracked(|cluster| cluster.leader == Some(id));
+            if self.act(Action::Crash(Who::Server(id))) && was_leader {
                 self.tried.update(|tried| tried.crash = true);
             }
         }
@@ -127,21 +127,9 @@ impl Page {
     /// Returns the value that the write button writes next. It differs from the present value of x, and from a write
     /// that is under way.
     pub fn next_value(&self) -> u32 {
-        let present = self.world(|world| world.leading()?.store()?.value("x")?.parse::<u16>().ok());
-        let latest = self.read(|playback| {
-            let scenario = playback.scenario();
-            let at_start = scenario.starts.iter().flat_map(|start| &start.log).filter_map(|(_, it)| it.as_ref());
-            let done = scenario.steps.iter().take(playback.run().steps_done()).flat_map(|step| &step.actions);
-            let requested = done.filter_map(|action| match action {
-                Action::Request { operation, .. } => Some(operation),
-                _ => None,
-            });
-            requested.rev().chain(at_start.rev()).find_map(|operation| match operation {
-                Operation::Set { key, value } if &**key == "x" => value.parse().ok(),
-                _ => None,
-            })
-        });
-        u32::from(present.max(latest).unwrap_or(0)) + 1
+        let applied = self.world(|world| world.leading()?.store()?.value("x")?.parse::<u16>().ok());
+        let requested = self.read(last_written_value);
+        u32::from(applied.max(requested).unwrap_or(0)) + 1
     }
 
     /// Returns the label of the write button, and subscribes to it.
@@ -152,9 +140,12 @@ impl Page {
 
     /// Writes the next value, to one server or to the current leader.
     pub fn write_next(&self, to: Option<ServerId>) {
-        let operation = match self.layout.get_untracked() == Layout::Whiteboard && has_bare_terms(&self.labelled()) {
-            true => Operation::filler(),
-            false => Operation::Set { key: "x".into(), value: self.next_value().to_string().as_str().into() },
+        // Where the drawn entries show only their terms, the new entry gets no visible command either.
+        let shows_only_terms = self.layout.get_untracked() == Layout::Whiteboard && has_bare_terms(&self.labelled());
+        let operation = if shows_only_terms {
+            Operation::filler()
+        } else {
+            Operation::Set { key: "x".into(), value: self.next_value().to_string().as_str().into() }
         };
         self.request(operation, to);
     }
@@ -182,16 +173,18 @@ impl Page {
     /// Asks the leader for a membership change. Returns false if that is impossible or the leader rejects it.
     pub fn reconfigure(&self, change: Reconfiguration) -> bool {
         let action = Action::Reconfigure { change, via: None };
-        let rejection = self.world(|world| membership::rejection(world, &action));
-        rejection.iter().for_each(|why| self.inform(self.refusal(), why.clone()));
-        rejection.is_none() && self.act(action)
+        if let Some(reason) = self.world(|world| membership::rejection(world, &action)) {
+            self.inform(self.refusal(), reason);
+            return false;
+        }
+        self.act(action)
     }
 
     /// Runs the same scenario without these rules, up to the present moment or to the first violation.
     pub fn switch_rules(&self, off: Vec<Bug>) {
         let now = self.now();
-        let there = self.change(|playback| playback.switch_rules(off));
-        self.begin_again(now, there);
+        let has_arrived = self.change(|playback| playback.switch_rules(off));
+        self.show_restarted_run(now, has_arrived);
     }
 
     /// Runs the same scenario with these edited rules, up to the present moment or to the first violation.
@@ -201,14 +194,15 @@ impl Page {
         if before.rules == rules {
             return;
         }
-        let there = self.change(|playback| {
-            let there = playback.edit_rules(rules);
+        let has_arrived = self.change(|playback| {
+            let has_arrived = playback.edit_rules(rules);
+            // The run with the earlier rules stays as a branch, so that the user can compare the two.
             let branch =
                 Branch { scenario: before.clone(), from: Time::ZERO, end: now, name: common::EARLIER_RULES.said() };
             playback.put_branch(0, branch);
-            there
+            has_arrived
         });
-        self.begin_again(now, there);
+        self.show_restarted_run(now, has_arrived);
         self.dispatch(Task::ShowRuleChange(before));
     }
 
@@ -217,33 +211,31 @@ impl Page {
         if self.embed_options.readonly {
             return;
         }
-        let was = self.scenario();
-        let who =
-            |of: &Scenario| (of.servers.clone(), of.learners.clone(), of.spares.clone(), of.newcomers(), of.clients);
-        if who(&was) != who(&scenario) {
+        if !has_same_participants(&self.scenario(), &scenario) {
             self.reset_selections();
         }
         let now = self.now();
-        let there = self.change(|playback| {
+        let has_arrived = self.change(|playback| {
             let pace = |playback: &Playback| Pace::of_scenario(playback.scenario());
             let before = pace(playback);
-            let there = playback.replace(scenario);
+            let has_arrived = playback.replace(scenario);
+            // The user's choice of speed stays, unless the edit changes the scenario's own speed.
             if pace(playback) != before {
                 playback.pace = pace(playback);
             }
-            there
+            has_arrived
         });
         self.pace.set(self.read(|playback| playback.pace));
-        self.begin_again(now, there);
+        self.show_restarted_run(now, has_arrived);
     }
 
-    /// Shows a run that was restarted. `there` is false while it has not reached the present moment.
-    fn begin_again(&self, now: Time, there: bool) {
+    /// Shows a run that was restarted. `has_arrived` is false while it has not reached the present moment.
+    fn show_restarted_run(&self, now: Time, has_arrived: bool) {
         self.update(|model| {
-            model.seek_target = Some(now).filter(|_| !there);
+            model.seek_target = if has_arrived { None } else { Some(now) };
             model.painter.forget();
         });
-        self.refresh(true);
+        self.refresh();
     }
 
     /// Makes a manual network automatic, and plays.
@@ -273,6 +265,34 @@ impl Page {
     }
 }
 
+/// Returns the number in the latest write of x so far: that of a step, or else one in the initial logs.
+fn last_written_value(playback: &Playback) -> Option<u16> {
+    let value_of = |operation: &Operation| match operation {
+        Operation::Set { key, value } if &**key == "x" => value.parse::<u16>().ok(),
+        _ => None,
+    };
+    let scenario = playback.scenario();
+    let past_steps = scenario.steps.iter().take(playback.run().steps_done());
+    for action in past_steps.flat_map(|step| &step.actions).rev() {
+        if let Action::Request { operation, .. } = action
+            && let Some(value) = value_of(operation)
+        {
+            return Some(value);
+        }
+    }
+    let initial_entries = scenario.starts.iter().flat_map(|start| &start.log);
+    initial_entries.rev().find_map(|(_, operation)| value_of(operation.as_ref()?))
+}
+
+/// Returns true if two scenarios have the same servers and clients.
+fn has_same_participants(a: &Scenario, b: &Scenario) -> bool {
+    a.servers == b.servers
+        && a.learners == b.learners
+        && a.spares == b.spares
+        && a.newcomers() == b.newcomers()
+        && a.clients == b.clients
+}
+
 /// Returns the action for the key of a message.
 pub fn message_action(command: Command, held: bool) -> fn(Select) -> Action {
     match command {
@@ -284,7 +304,7 @@ pub fn message_action(command: Command, held: bool) -> fn(Select) -> Action {
     }
 }
 
-/// Returns a range of times that contains both limits in whole milliseconds. Ranges of settings are half-open.
+/// Returns the half-open range between two times in milliseconds. Equal limits give a range with exactly that time.
 pub fn whole_milliseconds(low: u64, high: u64) -> Range<Time> {
     if low == high { Time::millis(low)..Time(low * 1_000 + 1) } else { Time::millis(low)..Time::millis(high) }
 }

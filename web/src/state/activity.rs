@@ -1,4 +1,6 @@
-//! The one thing that is open, and the transitions between such things. Plain data: `navigation.rs` applies them.
+//! The activity: the one thing that is open, such as the sandbox, a lesson or the library.
+//!
+//! This is plain data, and `navigation.rs` applies its transitions to the page. A route is the parsed form of a URL.
 
 mod sandbox;
 mod routes;
@@ -15,12 +17,12 @@ use super::open_lesson::OpenLesson;
 pub use routes::{
     ABOUT, END, RunKind, asks_for_story, has_moment, is_stop_of_story, library_scenario, stop_name, stop_position,
 };
-pub use sandbox::{Sandbox, ShownAnswer};
+pub use sandbox::{Mode, Sandbox, ShownAnswer, Tools};
 
 /// The thing that is open. The layout, the URL and the title of the tab follow from it.
 #[derive(Clone, PartialEq)]
 pub enum Activity {
-    /// The home page with its own run, about which its headline makes a claim.
+    /// The home page with its own run: see `first_run.rs`.
     Home,
     /// A run that the user can change freely.
     Sandbox(Box<Sandbox>),
@@ -100,21 +102,46 @@ impl From<Sandbox> for Activity {
 }
 
 impl Activity {
-    /// Returns the layout.
+    /// Returns the layout, during a presentation or outside one.
     pub fn layout(&self, is_presenting: bool) -> Layout {
+        if is_presenting && self.can_be_presented() {
+            return Layout::Present;
+        }
         match self {
+            Activity::Home => Layout::Start,
+            Activity::Lesson(_) => Layout::Lesson,
             Activity::Level(_) => Layout::Level,
             Activity::Library(_) => Layout::Library,
             Activity::Missing(_) => Layout::Missing,
-            Activity::Sandbox(sandbox) if sandbox.is_by_hand => Layout::Whiteboard,
-            _ if is_presenting => Layout::Present,
-            Activity::Home => Layout::Start,
-            Activity::Lesson(_) => Layout::Lesson,
-            Activity::Sandbox(sandbox) if sandbox.is_story => Layout::Viewer,
-            Activity::Sandbox(sandbox) if !sandbox.hides_tools => Layout::Tools,
-            Activity::Sandbox(sandbox) if sandbox.answer.is_some() => Layout::Answer,
-            Activity::Sandbox(_) => Layout::Exercise,
+            Activity::Sandbox(sandbox) => match sandbox.mode {
+                Mode::Auto(Tools::Shown) => Layout::Tools,
+                Mode::Auto(Tools::Hidden) if sandbox.answer.is_some() => Layout::Answer,
+                Mode::Auto(Tools::Hidden) => Layout::Exercise,
+                Mode::Whiteboard { .. } => Layout::Whiteboard,
+                Mode::Viewer => Layout::Viewer,
+            },
         }
+    }
+
+    /// Returns true if the activity has a presentation mode.
+    pub fn can_be_presented(&self) -> bool {
+        match self {
+            Activity::Home | Activity::Lesson(_) => true,
+            Activity::Sandbox(sandbox) => !sandbox.is_on_whiteboard(),
+            Activity::Level(_) | Activity::Library(_) | Activity::Missing(_) => false,
+        }
+    }
+
+    /// Returns the sandbox in which the open run can continue: the open one, or a new one that links back to here.
+    pub fn to_sandbox(&self) -> Sandbox {
+        match self.sandbox() {
+            Some(sandbox) => sandbox.clone(),
+            None => self.new_sandbox(),
+        }
+    }
+
+    fn new_sandbox(&self) -> Sandbox {
+        Sandbox { back: self.way_back(), ..Sandbox::default() }
     }
 
     /// Returns the sandbox, if it is one.
@@ -127,7 +154,7 @@ impl Activity {
         if let Activity::Library(library) = self { Some(library) } else { None }
     }
 
-    /// Returns the route of an activity that determines its run, or has none.
+    /// Returns the route of the activity; `None` where it also depends on the run, which the user can change.
     pub fn fixed_route(&self) -> Option<Route> {
         match self {
             Activity::Home | Activity::Sandbox(_) => None,
@@ -156,19 +183,13 @@ impl Activity {
     /// Returns the activity after another run has been opened.
     #[must_use]
     pub fn with_new_run(&self) -> Activity {
-        Sandbox { back: self.way_back(), ..Sandbox::default() }.into()
+        self.new_sandbox().into()
     }
 
     /// Returns the activity that shows the same run with all tools.
     #[must_use]
     pub fn with_tools(&self) -> Activity {
-        self.sandbox().map_or_else(
-            || self.with_new_run(),
-            |it| {
-                Sandbox { hides_tools: false, is_by_hand: false, is_story: false, saved_story: None, ..it.clone() }
-                    .into()
-            },
-        )
+        self.to_sandbox().with_tools().into()
     }
 
     /// Returns the activity that shows the same run without the tools, if there is one.
@@ -177,7 +198,7 @@ impl Activity {
         // Without the tools, only the library's steps of "Write Raft" have a field for a rule.
         let is_rule_step = run == RunKind::RuleTask && sandbox.library_scenario.is_some();
         if sandbox.answer.is_some() || run == RunKind::Exercise || is_rule_step {
-            return Some(Sandbox { hides_tools: true, ..sandbox.clone() }.into());
+            return Some(sandbox.clone().without_tools().into());
         }
         (run == RunKind::Home).then_some(Activity::Home)
     }

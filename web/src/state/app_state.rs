@@ -1,7 +1,11 @@
-//! The state of the page.
+//! [`Page`], the handle by which every component reaches the shared state. This state has three parts:
 //!
-//! Values that change with every frame are not signals: `refresh` computes a new scene, paints the moving parts, and
-//! updates only the signals that differ. The other modules of this folder contain the methods of [`Page`].
+//! - [`PageState`] has the signals, to which views subscribe.
+//! - [`Model`] has the run and everything else that changes with each frame, which is too often for signals.
+//!   [`Page::refresh`] draws it, and copies the values that views need into the signals.
+//! - [`Page::state`] returns the state of a single feature.
+//!
+//! The other modules of `state` add the methods of [`Page`], one topic each.
 
 mod model;
 mod run;
@@ -29,7 +33,7 @@ use raft_sim_scenario::text::Text;
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
 use super::embed_options::{EmbedOptions, Part};
 use super::highlight::Highlight;
-use super::layout::{diagram_is_kept, kept_arrangement, panel_is_kept};
+use super::layout::{stored_arrangement, was_diagram_open, was_panel_open};
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
 use super::playback::{Bookmark, Pace};
@@ -54,7 +58,13 @@ pub use notice::Notice;
 pub const PICTURE_SUMMARY: &str = "picture-summary";
 
 /// The servers and clients of the run.
-pub type Roster = (Vec<ServerId>, Vec<ClientId>);
+#[derive(Clone, PartialEq, Eq, Default)]
+pub struct Roster {
+    /// The servers, including those that are down.
+    pub servers: Vec<ServerId>,
+    /// The clients, including idle ones.
+    pub clients: Vec<ClientId>,
+}
 
 /// The page: all signals, and access to the model. A component gets it from [`use_page`].
 #[derive(Clone, Copy)]
@@ -83,7 +93,7 @@ pub struct PageState {
     pub(crate) model: StoredValue<Model, LocalStorage>,
     /// The thing that is open. Only `navigation.rs` writes it.
     pub(super) activity: RwSignal<Activity>,
-    /// The number of places that the user has entered.
+    /// The number of activities entered so far. State that is valid for only one visit stores this number.
     pub visit: RwSignal<u32>,
     /// True during a presentation.
     pub(super) is_presenting: RwSignal<bool>,
@@ -101,15 +111,15 @@ pub struct PageState {
     pub cluster: RwSignal<ClusterState>,
     /// The indexes that the logs show.
     pub columns: RwSignal<Columns>,
-    /// The places of the servers while a menu or a lesson is open; none while they slide.
+    /// The areas of the servers while a menu or a lesson is open; none while they slide.
     pub seats: RwSignal<Vec<Rect>>,
     /// The servers and clients of the present moment.
     pub roster: RwSignal<Roster>,
-    /// The arrangement that the reader has chosen for the layout with all tools.
+    /// The arrangement that the user has chosen for the layout with all tools.
     pub chosen_arrangement: RwSignal<Arrangement>,
-    /// The sentences that lead the picture, each with a number and with the things that it names.
+    /// The visible sentences that emphasize parts of the picture: the id of each, and the things that it names.
     pub sentences: RwSignal<Vec<(u32, Vec<Mention>)>>,
-    /// True if the reader has asked to draw a wall. A finger then draws, and does not scroll.
+    /// True if the user has asked to draw a partition. A finger then draws, and does not scroll.
     pub is_drawing: RwSignal<bool>,
     /// The first visible index of the logs; `None` if they follow the latest entries.
     pub logs_from: RwSignal<Option<u64>>,
@@ -117,9 +127,9 @@ pub struct PageState {
     pub playing: RwSignal<bool>,
     /// The speed of simulated time; `None` for the automatic pace.
     pub pace: RwSignal<Option<Pace>>,
-    /// The reason why the run waits for the reader.
+    /// The reason why the run waits for the user.
     pub waits: RwSignal<Option<Halt>>,
-    /// The position in the story, while the viewer tells the run.
+    /// The position in the story, while the run is in the viewer.
     pub bookmark: RwSignal<Option<Bookmark>>,
     /// The scenario's title.
     pub title: RwSignal<String>,
@@ -169,15 +179,15 @@ pub struct PageState {
     pub diagram: RwSignal<bool>,
     /// A counter that changes with the language. All texts are then written again.
     pub language: RwSignal<u32>,
-    /// The actions that the reader has tried.
+    /// The actions that the user has tried.
     pub tried: RwSignal<Tried>,
     /// True for an embed.
     pub is_embed: bool,
     /// Its visible parts and allowed actions.
     pub embed_options: EmbedOptions,
-    /// True if the run was drawn or about logs when it opened. The reader's actions do not rearrange an embed.
+    /// True if the run was drawn or about logs when it opened. The user's actions do not rearrange an embed.
     pub(super) needs_rows: RwSignal<bool>,
-    /// True while the embed waits behind its poster.
+    /// True while the embed waits behind its poster: a title and a play button.
     pub poster: RwSignal<bool>,
 }
 
@@ -205,7 +215,7 @@ impl Page {
             cluster: RwSignal::default(),
             columns: RwSignal::default(),
             roster: RwSignal::default(),
-            chosen_arrangement: RwSignal::new(kept_arrangement()),
+            chosen_arrangement: RwSignal::new(stored_arrangement()),
             sentences: RwSignal::default(),
             seats: RwSignal::default(),
             is_drawing: RwSignal::new(false),
@@ -234,9 +244,9 @@ impl Page {
             fixed_times: RwSignal::new(false),
             notice: RwSignal::new(None),
             announcement: RwSignal::default(),
-            is_panel_open: RwSignal::new(is_embed || panel_is_kept()),
+            is_panel_open: RwSignal::new(is_embed || was_panel_open()),
             panel: RwSignal::new(side_panel::EVENT_LIST),
-            diagram: RwSignal::new(embed_options.shows(Part::Time) && (is_embed || diagram_is_kept())),
+            diagram: RwSignal::new(embed_options.shows(Part::Time) && (is_embed || was_diagram_open())),
             language: RwSignal::new(0),
             tried: RwSignal::default(),
             is_embed,
@@ -244,26 +254,32 @@ impl Page {
             needs_rows: RwSignal::new(false),
             poster: RwSignal::new(embed_options.poster),
         };
+        // The state lives as long as the tab. Leaking it makes `Page` a `Copy` value for every closure.
         Page(Box::leak(Box::new(state)))
     }
 
     /// Returns the state of a feature, which outlives its views. The first call creates it, and its signals belong to
     /// the page.
     pub fn state<T: Default + 'static>(self) -> &'static T {
-        let state = self.feature(|state| state.is::<T>(), || Box::new(T::default()));
+        let state = self.find_or_create(|state| state.is::<T>(), || Box::new(T::default()));
         state.downcast_ref().expect("the state was found by its type")
     }
 
-    fn feature(self, is_it: fn(&dyn Any) -> bool, create: fn() -> Box<dyn Any>) -> &'static dyn Any {
-        self.features.with_value(|all| all.iter().copied().find(|state| is_it(*state))).unwrap_or_else(|| {
-            let state: &'static dyn Any = Box::leak(self.owner.with(|| untrack(create)));
-            self.features.update_value(|all| all.push(state));
-            state
-        })
+    /// Does the work of [`Page::state`]. It is not generic, so the download contains its code only once.
+    fn find_or_create(self, has_type: fn(&dyn Any) -> bool, create: fn() -> Box<dyn Any>) -> &'static dyn Any {
+        let existing = self.features.with_value(|all| all.iter().copied().find(|state| has_type(*state)));
+        if let Some(state) = existing {
+            return state;
+        }
+        // The view that happens to ask first must neither own the new signals nor subscribe to anything.
+        let state: &'static dyn Any = Box::leak(self.owner.with(|| untrack(create)));
+        self.features.update_value(|all| all.push(state));
+        state
     }
 
     /// Reads the model.
     pub fn with<T>(&self, read: impl FnOnce(&Model) -> T) -> T {
+        // An item of `<Each>` is reused in other runs, so it must not copy anything from this one.
         assert_unsealed();
         self.model.with_value(read)
     }

@@ -14,7 +14,10 @@ pub fn go(page: Page, number: usize) {
 
 /// Returns the route that starts the course, or continues it. After the last chapter, the library offers what is left.
 pub fn next_chapter() -> Route {
-    Course::first().next(&done()).map_or_else(|| Place::Library(String::new()).into(), |index| route_to(index + 1))
+    match Course::first().next(&done()) {
+        Some(index) => route_to(index + 1),
+        None => Place::Library(String::new()).into(),
+    }
 }
 
 fn route_to(number: usize) -> Route {

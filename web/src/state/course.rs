@@ -1,5 +1,6 @@
-//! A course: lessons in order, and the reader's progress. Its source is a text file (docs/authoring.md), so that teachers can
-//! edit it.
+//! The table of contents of a course: its parts, their chapters, and the optional extras after them.
+//!
+//! Its source is a text file (docs/authoring.md), so that teachers can edit it. That file calls a chapter `lesson`.
 
 mod completion;
 
@@ -18,7 +19,7 @@ pub use completion::Watch;
 /// The source of the page's course.
 pub const FIRST: &str = include_str!("../../../www/course/first.txt");
 
-/// The source of the course in which the reader writes rules.
+/// The source of the course in which the user writes rules.
 pub const RULES: &str = include_str!("../../../www/course/rules.txt");
 
 /// A list of lessons.
@@ -43,26 +44,26 @@ pub struct Part {
     pub about: String,
     /// The text of its summary, which says what is still missing.
     pub end: String,
-    /// The indexes of its chapters in [`Course::lessons`].
+    /// The indexes of its chapters in [`Course::chapters`].
     pub chapters: Range<usize>,
 }
 
-/// A lesson.
+/// A chapter or an extra.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Chapter {
     /// Its name.
     pub title: String,
     /// True if it follows the chapters as an extra.
     pub is_extra: bool,
-    /// The name of its scenario, which is also its address.
+    /// The name of its scenario, which is also its name in a URL.
     pub scenario: String,
     /// The scenarios that follow the first one.
     pub further: Vec<String>,
-    /// The earlier lessons whose addresses and progress it takes over.
+    /// The earlier lessons whose URLs and progress it takes over.
     pub was: Vec<String>,
     /// The words that it introduces.
     pub words: Vec<String>,
-    /// The rule that the reader finds in it.
+    /// The rule that the user finds in it.
     pub rule: String,
     /// The place and the words of this rule in the paper.
     pub paper: String,
@@ -77,7 +78,7 @@ pub struct Chapter {
 }
 
 impl Chapter {
-    /// Returns true if the reader has completed it, or a lesson that it replaces.
+    /// Returns true if the user has completed it, or a lesson that it replaces.
     pub fn is_done(&self, done: &Done) -> bool {
         done.has(&self.scenario) || self.was.iter().any(|name| done.has(name))
     }
@@ -109,24 +110,25 @@ impl Course {
     pub fn read(text: &str) -> Result<Course, String> {
         let mut course = Course::default();
         let mut part = Part::default();
-        let mut begun = false;
+        let mut has_header = false;
         for (line, number) in text.lines().map(str::trim).zip(1..) {
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
             let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
             let rest = rest.trim();
-            let wrong = |why: &str| Err(format!("line {number}: {why}: {line}"));
+            let error = |why: &str| Err(format!("line {number}: {why}: {line}"));
             if rest.is_empty() {
-                return wrong("nothing is said after the first word");
+                return error("nothing is said after the first word");
             }
+            // A line describes the latest chapter, or the current part while that has no chapter yet.
             match (word, course.chapters.last_mut()) {
-                ("course", _) if !begun && rest == "1" => begun = true,
-                _ if !begun => return wrong("a course begins with `course 1`"),
+                ("course", _) if !has_header && rest == "1" => has_header = true,
+                _ if !has_header => return error("a course begins with `course 1`"),
                 ("title", None) => part.title = rest.into(),
                 ("about", _) if part.chapters.is_empty() => part.about = rest.into(),
                 ("end", _) if part.chapters.is_empty() => part.end = rest.into(),
-                ("lesson" | "part", Some(last)) if last.is_extra => return wrong("the extras follow all lessons"),
+                ("lesson" | "part", Some(last)) if last.is_extra => return error("the extras follow all lessons"),
                 ("part", _) if !part.chapters.is_empty() => {
                     let chapters = part.chapters.end..part.chapters.end;
                     course
@@ -134,7 +136,9 @@ impl Course {
                         .push(std::mem::replace(&mut part, Part { title: rest.into(), chapters, ..Part::default() }));
                 }
                 ("lesson" | "extra", _) => {
-                    part.chapters.end += usize::from(word == "lesson");
+                    if word == "lesson" {
+                        part.chapters.end += 1;
+                    }
                     course.chapters.push(Chapter {
                         title: rest.into(),
                         is_extra: word == "extra",
@@ -142,32 +146,32 @@ impl Course {
                     });
                 }
                 ("scenario", _) if !lesson_files::exists(rest) && scenarios::name(rest).is_none() => {
-                    return wrong("no scenario has this name");
+                    return error("no scenario has this name");
                 }
-                ("scenario", Some(lesson)) if lesson.scenario.is_empty() => lesson.scenario = rest.into(),
-                ("scenario", Some(lesson)) => lesson.further.push(rest.into()),
-                ("was", Some(lesson)) => lesson.was.push(rest.into()),
-                ("words", Some(lesson)) => lesson.words.extend(rest.split(',').map(|word| word.trim().to_owned())),
-                ("rule", Some(lesson)) => lesson.rule = rest.into(),
-                ("paper", Some(lesson)) => lesson.paper = rest.into(),
-                ("level", _) if !levels::NAMES.contains(&rest) => return wrong("no level has this name"),
-                ("level", Some(lesson)) => lesson.level = rest.into(),
-                ("compare", Some(lesson)) if rest == "large-entries" => {
-                    lesson.comparison = Some(Workload::LargeEntries)
+                ("scenario", Some(chapter)) if chapter.scenario.is_empty() => chapter.scenario = rest.into(),
+                ("scenario", Some(chapter)) => chapter.further.push(rest.into()),
+                ("was", Some(chapter)) => chapter.was.push(rest.into()),
+                ("words", Some(chapter)) => chapter.words.extend(rest.split(',').map(|word| word.trim().to_owned())),
+                ("rule", Some(chapter)) => chapter.rule = rest.into(),
+                ("paper", Some(chapter)) => chapter.paper = rest.into(),
+                ("level", _) if !levels::NAMES.contains(&rest) => return error("no level has this name"),
+                ("level", Some(chapter)) => chapter.level = rest.into(),
+                ("compare", Some(chapter)) if rest == "large-entries" => {
+                    chapter.comparison = Some(Workload::LargeEntries)
                 }
-                ("compare", _) => return wrong("write `compare large-entries`"),
-                ("hint", Some(lesson)) => lesson.hints.push(rest.into()),
-                ("nearly", Some(lesson)) => lesson.nearly.rule = rest.into(),
-                ("run", Some(lesson)) => lesson.nearly.runs.push(rest.into()),
-                ("because", Some(lesson)) => lesson.nearly.because = rest.into(),
-                _ => return wrong("no such word here"),
+                ("compare", _) => return error("write `compare large-entries`"),
+                ("hint", Some(chapter)) => chapter.hints.push(rest.into()),
+                ("nearly", Some(chapter)) => chapter.nearly.rule = rest.into(),
+                ("run", Some(chapter)) => chapter.nearly.runs.push(rest.into()),
+                ("because", Some(chapter)) => chapter.nearly.because = rest.into(),
+                _ => return error("no such word here"),
             }
         }
         course.parts.push(part);
         course.title.clone_from(&course.parts[0].title);
         course.about.clone_from(&course.parts[0].about);
-        match course.chapters.iter().find(|lesson| lesson.scenario.is_empty()) {
-            Some(lesson) => Err(format!("lesson `{}` has no scenario", lesson.title)),
+        match course.chapters.iter().find(|chapter| chapter.scenario.is_empty()) {
+            Some(chapter) => Err(format!("lesson `{}` has no scenario", chapter.title)),
             None if course.parts.iter().any(|part| part.chapters.is_empty()) => {
                 Err("each part of a course has lessons".into())
             }
@@ -177,7 +181,7 @@ impl Course {
 
     /// Returns the number of lessons that are no extras.
     pub fn chapter_count(&self) -> usize {
-        self.chapters.iter().filter(|lesson| !lesson.is_extra).count()
+        self.chapters.iter().filter(|chapter| !chapter.is_extra).count()
     }
 
     /// Returns the part of a chapter, from 1; `None` for an extra.
@@ -190,7 +194,7 @@ impl Course {
         self.parts.iter().any(|part| part.chapters.end == number)
     }
 
-    /// Returns the chapter with which the reader continues, from 0; `None` if all are completed. A reader who has begun a
+    /// Returns the chapter with which the user continues, from 0; `None` if all are completed. A user who has begun a
     /// later part finishes it before the gaps of an earlier one.
     pub fn next(&self, done: &Done) -> Option<usize> {
         let is_done = |index: usize| self.chapters[index].is_done(done);
@@ -201,7 +205,7 @@ impl Course {
 
     /// Returns the number of completed chapters.
     pub fn chapters_done(&self, done: &Done) -> usize {
-        self.chapters.iter().filter(|lesson| !lesson.is_extra && lesson.is_done(done)).count()
+        self.chapters.iter().filter(|chapter| !chapter.is_extra && chapter.is_done(done)).count()
     }
 
     /// Returns the course of the page.
@@ -209,7 +213,7 @@ impl Course {
         Course::read(FIRST).unwrap_or_default()
     }
 
-    /// Returns the course in which the reader writes rules.
+    /// Returns the course in which the user writes rules.
     pub fn rules() -> Course {
         Course::read(RULES).unwrap_or_default()
     }
@@ -221,8 +225,9 @@ impl Course {
 
     /// Returns the number of the lesson that has or replaces this scenario, from 1.
     pub fn number(&self, scenario: &str) -> Option<usize> {
-        let is_its = |lesson: &Chapter| lesson.scenario == scenario || lesson.was.iter().any(|name| name == scenario);
-        self.chapters.iter().position(is_its).map(|place| place + 1)
+        let is_its =
+            |chapter: &Chapter| chapter.scenario == scenario || chapter.was.iter().any(|name| name == scenario);
+        self.chapters.iter().position(is_its).map(|index| index + 1)
     }
 }
 

@@ -1,7 +1,8 @@
 //! The page as an embed: its visible parts, and its allowed actions.
 //!
 //! The options are in the query of an iframe, or in the attributes of `<raft-playground>` (`www/embed/v1.js`).
-//! [`table`] describes both, also for `docs/embed.md`.
+//! [`table`] describes both, also for `docs/embed.md`. With `like=raftscope`, an embed imitates RaftScope, another
+//! visualization of Raft.
 
 use raft_sim_engine::share_link::route::Frame;
 use raft_sim_picture::mechanisms::{Mechanism, MechanismSet};
@@ -23,7 +24,7 @@ pub fn story_height(width: i32) -> i32 {
 /// A visible part of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// The ring.
+    /// The picture of the cluster, with the servers in a ring unless [`Part::Rows`] is shown too.
     Ring,
     /// The whole picture in rows, in place of the ring and the logs.
     Rows,
@@ -57,6 +58,21 @@ pub enum Control {
     /// The buttons that change the run: write, crash, partition and others.
     Faults,
 }
+
+impl Part {
+    fn bit(self) -> u8 {
+        1 << self as u8
+    }
+}
+
+impl Control {
+    fn bit(self) -> u8 {
+        1 << self as u8
+    }
+}
+
+/// The bit set with every part, or with every control.
+const ALL: u8 = u8::MAX;
 
 /// The names of the parts in the query.
 pub const PARTS: [(&str, Part); 7] = [
@@ -103,7 +119,7 @@ pub struct EmbedOptions {
     follows_run: bool,
     /// True if the embed links to the full page.
     pub links: bool,
-    /// True if the reader can move in time and change nothing.
+    /// True if the user can move in time and change nothing.
     pub readonly: bool,
     /// True if every text about the run is hidden, so that a question can be asked about it.
     pub exam: bool,
@@ -122,8 +138,8 @@ pub struct EmbedOptions {
 impl EmbedOptions {
     /// The page itself, with all parts.
     pub const WHOLE: EmbedOptions = EmbedOptions {
-        parts: u8::MAX,
-        controls: u8::MAX,
+        parts: ALL,
+        controls: ALL,
         choice: Choice::Nothing,
         follows_run: false,
         links: true,
@@ -140,17 +156,18 @@ impl EmbedOptions {
     pub fn read(value: impl Fn(&str) -> Option<String>) -> EmbedOptions {
         let on = |name| value(name).is_some_and(|value| value != "0");
         let off = |name| value(name).is_some_and(|value| value == "0");
-        let (readonly, exam) = (on("readonly"), on("exam"));
+        let readonly = on("readonly");
+        let exam = on("exam");
         let raftscope = value("like").is_some_and(|like| like == "raftscope");
-        let (view, controls) = match raftscope {
-            true => ("ring,logs,events", "step,play,clock,scrub,speed"),
-            false => ("ring,legend", "step,play,clock,scrub"),
-        };
+        let default_parts = if raftscope { "ring,logs,events" } else { "ring,legend" };
+        let default_controls = if raftscope { "step,play,clock,scrub,speed" } else { "step,play,clock,scrub" };
+        // The caption and the poster are on by default, except in an embed like RaftScope.
+        let has_extra = |name| if raftscope { on(name) } else { !off(name) };
         // Embeds that were written for 0.1.5 or earlier call the event list `story`.
         let asked_view = value("view").map(|names| names.replace("story", "events"));
         let mut embed = EmbedOptions {
-            parts: bits(asked_view, view, &PARTS.map(|(name, part)| (name, part as u8))),
-            controls: bits(value("controls"), controls, &CONTROLS.map(|(name, control)| (name, control as u8))),
+            parts: bits(asked_view, default_parts, &PARTS.map(|(name, part)| (name, part.bit()))),
+            controls: bits(value("controls"), default_controls, &CONTROLS.map(|(name, control)| (name, control.bit()))),
             choice: match (value("view").as_deref(), value("controls")) {
                 (None, None) => Choice::Nothing,
                 (Some("rows,legend"), None) => Choice::Rows,
@@ -160,35 +177,46 @@ impl EmbedOptions {
             links: !exam && !off("links"),
             readonly,
             exam,
-            has_caption: !exam && if raftscope { on("caption") } else { !off("caption") },
-            poster: if raftscope { on("poster") } else { !off("poster") },
+            has_caption: !exam && has_extra("caption"),
+            poster: has_extra("poster"),
             raftscope,
             uses_viewer: !raftscope && value("controls").is_none(),
             has_story_title: value("view").is_none(),
         };
-        if embed.parts == u8::MAX {
-            // `all` is the ring with the logs beside it.
-            embed.parts &= !(1 << Part::Rows as u8);
-        } else if embed.shows(Part::Rows) {
-            // The rows stand in the place of the ring, and have the logs.
-            embed.parts = (embed.parts | 1 << Part::Ring as u8) & !(1 << Part::Logs as u8);
-        }
-        if exam {
-            embed.parts &= !(1 << Part::Title as u8 | 1 << Part::EventList as u8);
-        }
-        if readonly {
-            embed.controls &= !(1 << Control::Faults as u8);
-        }
-        // The poster is part of the picture.
-        embed.poster &= embed.shows(Part::Ring);
-        embed.has_caption &= embed.shows(Part::Ring);
-        embed.uses_viewer &=
-            embed.has_caption && ![Part::Logs, Part::EventList, Part::Time].into_iter().any(|part| embed.shows(part));
+        embed.resolve_conflicts();
         embed.has_story_title |= embed.shows(Part::Title);
         embed
     }
 
-    /// Returns the frame of a run in the embed, given that of its link. `None` leaves it to the run.
+    /// Switches off everything that another option rules out.
+    fn resolve_conflicts(&mut self) {
+        if self.parts == ALL {
+            // `all` is the ring with the logs beside it.
+            self.parts &= !Part::Rows.bit();
+        } else if self.shows(Part::Rows) {
+            // The rows are drawn in the area of the ring, and include the logs.
+            self.parts |= Part::Ring.bit();
+            self.parts &= !Part::Logs.bit();
+        }
+        if self.exam {
+            self.parts &= !(Part::Title.bit() | Part::EventList.bit());
+        }
+        if self.readonly {
+            self.controls &= !Control::Faults.bit();
+        }
+        if !self.shows(Part::Ring) {
+            // Both are part of the picture.
+            self.poster = false;
+            self.has_caption = false;
+        }
+        let needs_tools = self.shows(Part::Logs) || self.shows(Part::EventList) || self.shows(Part::Time);
+        if needs_tools || !self.has_caption {
+            self.uses_viewer = false;
+        }
+    }
+
+    /// Returns the layout of a run in the embed, given the one that its link names with `&in=`. `None` leaves it to
+    /// the run. `is_drawn` is true for a story that was drawn on the whiteboard.
     pub fn frame(self, linked: Option<Frame>, is_drawn: bool) -> Option<Frame> {
         match (self.choice, linked) {
             (Choice::Nothing | Choice::Rows, Some(Frame::Board)) => linked,
@@ -200,20 +228,23 @@ impl EmbedOptions {
 
     /// Returns true if the embed shows this part.
     pub fn shows(self, part: Part) -> bool {
-        self.parts & 1 << part as u8 != 0
+        self.parts & part.bit() != 0
     }
 
     /// Returns the embed with the parts that its run needs, unless its options have chosen them.
-    pub fn for_run(self, needs_rows: bool) -> EmbedOptions {
-        EmbedOptions { parts: self.parts | u8::from(self.follows_run && needs_rows) << Part::Rows as u8, ..self }
+    pub fn for_run(mut self, needs_rows: bool) -> EmbedOptions {
+        if self.follows_run && needs_rows {
+            self.parts |= Part::Rows.bit();
+        }
+        self
     }
 
     /// Returns true if the bar has this control.
     pub fn has(self, control: Control) -> bool {
-        self.controls & 1 << control as u8 != 0
+        self.controls & control.bit() != 0
     }
 
-    /// Returns true if the reader can put the run on the whiteboard.
+    /// Returns true if the user can put the run on the whiteboard.
     pub fn has_switch(self) -> bool {
         self.has(Control::Play) && !self.readonly && !self.raftscope
     }
@@ -251,17 +282,19 @@ impl EmbedOptions {
         shown.map(|(name, _)| *name).collect::<Vec<_>>().join(" ")
     }
 
-    /// Returns the best height at this width.
+    /// Returns the best height at this width, both in pixels.
     pub fn height(self, width: i32) -> i32 {
-        let shows = |part, height| if self.shows(part) { height } else { 0 };
-        let side = shows(Part::Logs, 290) + shows(Part::EventList, 260);
-        let beside = width >= WIDE && side > 0 && self.shows(Part::Ring);
-        let ring = shows(Part::Ring, (if beside { width / 2 } else { width }) * 62 / 100) + shows(Part::Legend, 30);
+        let if_shown = |part, height| if self.shows(part) { height } else { 0 };
+        let side = if_shown(Part::Logs, 290) + if_shown(Part::EventList, 260);
+        let has_two_columns = width >= WIDE && side > 0 && self.shows(Part::Ring);
+        let ring_width = if has_two_columns { width / 2 } else { width };
+        let ring = if_shown(Part::Ring, ring_width * 62 / 100) + if_shown(Part::Legend, 30);
         // Without `view`, the rows fit the iframes of 640×475 that other pages have for a ring.
-        let ring = ring.max(shows(Part::Rows, if self.follows_run { 426 } else { 440 }));
-        let middle = if beside { ring.max(side) } else { ring + side };
+        let rows = if_shown(Part::Rows, if self.follows_run { 426 } else { 440 });
+        let picture = ring.max(rows);
+        let middle = if has_two_columns { picture.max(side) } else { picture + side };
         let bar = if self.has_bar() { 48 } else { 0 };
-        shows(Part::Title, 40) + middle + shows(Part::Time, 220) + bar
+        if_shown(Part::Title, 40) + middle + if_shown(Part::Time, 220) + bar
     }
 }
 
@@ -289,14 +322,19 @@ pub fn rows_fit(servers: usize, height: f64) -> bool {
 /// The width from which the logs are beside the ring. `styles/embed.css` has the same value.
 const WIDE: i32 = 700;
 
-fn bits(asked: Option<String>, default: &str, names: &[(&str, u8)]) -> u8 {
-    let asked = asked.unwrap_or_else(|| default.to_owned());
-    if asked == "all" {
-        return u8::MAX;
+/// Returns the bit set for a list such as `ring,logs`. `names` has the bit of each known name.
+fn bits(list: Option<String>, default: &str, names: &[(&str, u8)]) -> u8 {
+    let list = list.as_deref().unwrap_or(default);
+    if list == "all" {
+        return ALL;
     }
-    asked
-        .split([',', ' ', '+'])
-        .fold(0, |bits, word| names.iter().find(|(name, _)| *name == word).map_or(bits, |(_, place)| bits | 1 << place))
+    let mut bits = 0;
+    for word in list.split([',', ' ', '+']) {
+        if let Some((_, bit)) = names.iter().find(|(name, _)| *name == word) {
+            bits |= bit;
+        }
+    }
+    bits
 }
 
 #[cfg(test)]

@@ -19,11 +19,17 @@ impl Default for ChosenExam {
     fn default() -> Self {
         let stored = Versions::new("exam");
         let link = stored.latest().unwrap_or_default();
-        let latest = ExamPlan::read(&link).ok().filter(|exam| exam.edition != Edition::First);
-        let exam = latest.inspect(|_| stored.edit(&link)).unwrap_or_else(|| {
-            let seed = 1 + getrandom::u32().unwrap_or_default() % 999_999;
-            ExamPlan::new(QuestionKind::Mixed, Level::Medium, 10, seed)
-        });
+        let exam = match ExamPlan::read(&link) {
+            Ok(exam) if exam.edition != Edition::First => {
+                // Later changes replace this stored version instead of adding one.
+                stored.edit(&link);
+                exam
+            }
+            _ => {
+                let seed = 1 + getrandom::u32().unwrap_or_default() % 999_999;
+                ExamPlan::new(QuestionKind::Mixed, Level::Medium, 10, seed)
+            }
+        };
         ChosenExam { exam: RwSignal::new(exam), stored }
     }
 }

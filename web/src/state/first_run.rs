@@ -1,4 +1,4 @@
-//! The run of the calm start.
+//! The run of the home page, and the test of whether a run still belongs there.
 
 use raft_core::{Index, Term, Time};
 use raft_sim_engine::world::kv_store::Operation;
@@ -13,7 +13,7 @@ use crate::drawing::history::Sign;
 /// A seed with which S1 wins the first election. A client asks S1 first, so its write takes no detour.
 const SEED: u64 = 19;
 
-/// Returns the sandbox with a value to keep: every server has applied x=1 of term 1, and no server leads.
+/// Returns the sandbox's cluster with a value to keep: every server has applied x=1 of term 1, and no server leads.
 pub fn with_value() -> Scenario {
     let scenario = scenarios::first();
     let log = vec![(Term(1), Some(Operation::Set { key: "x".into(), value: "1".into() }))];
@@ -24,27 +24,34 @@ pub fn with_value() -> Scenario {
     Scenario { starts, settings, seed: SEED, ..scenario }
 }
 
-/// Returns the kind of a run. The home page promises that five servers keep x safe, so its run has only faults
-/// that Raft survives.
+/// Returns the kind of a run, which decides in which layouts it can appear.
 pub fn kind_of(run: &Labelled) -> RunKind {
     let scenario = &*run.scenario;
-    let breaks_promise = |action: &Action| {
-        use Action::{ForceNewCluster, ForgetVote, Lose, Reconfigure, Wipe};
-        matches!(action, Wipe(_) | Lose { .. } | ForceNewCluster(_) | ForgetVote(_) | Reconfigure { .. })
-    };
     if !scenario.goals.is_empty() {
         RunKind::Exercise
     } else if run.is_drawn() {
         RunKind::DrawnStory
     } else if !scenario.rules_to_write.is_empty() {
         RunKind::RuleTask
-    } else if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(breaks_promise) {
-        RunKind::Other
-    } else if *scenario == (Scenario { steps: scenario.steps.clone(), clients: scenario.clients, ..with_value() }) {
+    } else if fits_home_page(scenario) {
         RunKind::Home
     } else {
         RunKind::Other
     }
+}
+
+/// Returns true for the home page's cluster with only faults that Raft survives, because that page promises that five
+/// servers keep x safe.
+fn fits_home_page(scenario: &Scenario) -> bool {
+    let breaks_promise = |action: &Action| {
+        use Action::{ForceNewCluster, ForgetVote, Lose, Reconfigure, Wipe};
+        matches!(action, Wipe(_) | Lose { .. } | ForceNewCluster(_) | ForgetVote(_) | Reconfigure { .. })
+    };
+    if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(breaks_promise) {
+        return false;
+    }
+    // The user's actions add steps and clients. Everything else must be unchanged.
+    *scenario == Scenario { steps: scenario.steps.clone(), clients: scenario.clients, ..with_value() }
 }
 
 /// Returns the time at which a first visit begins: shortly before the first election, if it starts within 200 events.

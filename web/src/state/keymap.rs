@@ -219,17 +219,24 @@ pub const RAFTSCOPE_KEYS: [Key; 9] = [
 
 /// Returns the keys of the page, or those of an embed like RaftScope.
 pub fn keys(raftscope: bool) -> impl Iterator<Item = &'static Key> {
-    let (own, page): (&'static [Key], &'static [Key]) = (if raftscope { &RAFTSCOPE_KEYS } else { &[] }, &KEYS);
-    own.iter().chain(page.iter().filter(move |key| !raftscope || !is_character(key.keys[0])))
+    let raftscope_keys: &'static [Key] = if raftscope { &RAFTSCOPE_KEYS } else { &[] };
+    // RaftScope's shortcuts replace all character keys. Named keys, such as the arrows, stay.
+    let page_keys = KEYS.iter().filter(move |key| !raftscope || !is_character(key.keys[0]));
+    raftscope_keys.iter().chain(page_keys)
 }
 
 /// Returns the command of a key, by its `KeyboardEvent.key`.
 pub fn command(pressed: &str, raftscope: bool) -> Option<Command> {
     let lower = pressed.to_ascii_lowercase();
-    keys(raftscope).find_map(|key| {
-        let place = key.keys.iter().position(|name| *name == pressed || **name == *lower)?;
-        Some(if let Command::Server(first) = key.command { Command::Server(first + place) } else { key.command })
-    })
+    for key in keys(raftscope) {
+        let Some(index) = key.keys.iter().position(|name| *name == pressed || **name == *lower) else { continue };
+        return match key.command {
+            // All digits share one row of the table.
+            Command::Server(first) => Some(Command::Server(first + index)),
+            command => Some(command),
+        };
+    }
+    None
 }
 
 /// Returns true for letters, digits, signs and the space bar. Speech input can produce them by accident.

@@ -8,46 +8,48 @@ use super::app_state::Page;
 use super::embed_options::{EmbedOptions, Part};
 use crate::dom::browser;
 
-/// The name under which the browser stores that the reader uses the tools; `loader/chunks.js` reads it.
-const STORED: &str = "layout";
+/// The name under which the browser stores that the user uses the tools; `loader/chunks.js` reads it.
+const LAYOUT_KEY: &str = "layout";
 
-/// The name under which the browser stores that the reader has opened the space-time diagram.
-const DIAGRAM: &str = "diagram";
+/// The name under which the browser stores that the user has opened the space-time diagram.
+const DIAGRAM_KEY: &str = "diagram";
 
-/// Returns true if the reader had opened the space-time diagram.
-pub fn diagram_is_kept() -> bool {
-    browser::stored(DIAGRAM).as_deref() == Some("open")
+/// Returns true if the user had opened the space-time diagram.
+pub fn was_diagram_open() -> bool {
+    browser::stored(DIAGRAM_KEY).as_deref() == Some("open")
 }
 
-/// The name under which the browser stores the arrangement that the reader has chosen.
-const ARRANGEMENT: &str = "arrangement";
+/// The name under which the browser stores the arrangement that the user has chosen.
+const ARRANGEMENT_KEY: &str = "arrangement";
 
-/// Returns the arrangement that the reader had chosen, or else the rows.
-pub fn kept_arrangement() -> Arrangement {
-    let is_ring = browser::stored(ARRANGEMENT).as_deref() == Some("ring");
+/// Returns the arrangement that the user had chosen, or else the rows.
+pub fn stored_arrangement() -> Arrangement {
+    let is_ring = browser::stored(ARRANGEMENT_KEY).as_deref() == Some("ring");
     if is_ring { Arrangement::Ring } else { Arrangement::Rows }
 }
 
-/// The name under which the browser stores that the reader has opened the side panel.
-const PANEL: &str = "panel";
+/// The name under which the browser stores that the user has opened the side panel.
+const PANEL_KEY: &str = "panel";
 
-/// Returns true if the reader had opened the side panel.
-pub fn panel_is_kept() -> bool {
-    browser::stored(PANEL).as_deref() == Some("open")
+/// Returns true if the user had opened the side panel.
+pub fn was_panel_open() -> bool {
+    browser::stored(PANEL_KEY).as_deref() == Some("open")
 }
 
 /// Stores that the user works with the tools, so that later visits load them at the start.
 pub fn remember_tools() {
-    browser::store(STORED, Layout::Tools.name());
+    browser::store(LAYOUT_KEY, Layout::Tools.name());
 }
 
 impl Page {
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
-        let has_rows = match self.layout.get() {
-            Layout::Tools | Layout::Viewer if self.is_embed => return self.embed_arrangement(),
-            Layout::Tools => return self.chosen_arrangement.get(),
-            Layout::Start => self.tried.get().write,
+        match self.layout.get() {
+            Layout::Tools | Layout::Viewer if self.is_embed => self.embed_arrangement(),
+            Layout::Tools => self.chosen_arrangement.get(),
+            // The home page has no logs to show until the user writes.
+            Layout::Start if self.tried.get().write => Arrangement::Rows,
+            Layout::Start => Arrangement::Ring,
             Layout::Whiteboard
             | Layout::Lesson
             | Layout::Level
@@ -56,9 +58,8 @@ impl Page {
             | Layout::Answer
             | Layout::Present
             | Layout::Library
-            | Layout::Missing => true,
-        };
-        if has_rows { Arrangement::Rows } else { Arrangement::Ring }
+            | Layout::Missing => Arrangement::Rows,
+        }
     }
 
     /// Returns the embed with the parts for its run, and subscribes to them.
@@ -73,7 +74,7 @@ impl Page {
 
     /// Arranges the servers in the layout with all tools, now and at the next visit.
     pub fn choose_arrangement(&self, arrangement: Arrangement) {
-        browser::store(ARRANGEMENT, if arrangement == Arrangement::Ring { "ring" } else { "rows" });
+        browser::store(ARRANGEMENT_KEY, if arrangement == Arrangement::Ring { "ring" } else { "rows" });
         self.is_menu_open.set(false);
         self.chosen_arrangement.set(arrangement);
     }
@@ -81,14 +82,14 @@ impl Page {
     /// Opens or closes the side panel, now and at the next visit.
     pub fn toggle_side_panel(&self) {
         let opens = !self.is_panel_open.get_untracked();
-        browser::store(PANEL, if opens { "open" } else { "" });
+        browser::store(PANEL_KEY, if opens { "open" } else { "" });
         if opens { self.open_side_panel() } else { self.is_panel_open.set(false) }
     }
 
     /// Shows or hides the space-time diagram, now and at the next visit.
     pub fn show_diagram(&self, shows: bool) {
         if !self.is_embed {
-            browser::store(DIAGRAM, if shows { "open" } else { "" });
+            browser::store(DIAGRAM_KEY, if shows { "open" } else { "" });
         }
         self.diagram.set(shows);
     }

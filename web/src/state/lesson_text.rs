@@ -51,7 +51,7 @@ pub const IN_THESIS: &str = "In the Raft paper and Ongaro's thesis";
 pub const COMPARE: &str = "Compare the three modes";
 /// The name of the ways on after the summary.
 pub const WHAT_NEXT: &str = "What next";
-/// The way to the course in which the reader writes rules.
+/// The way to the course in which the user writes rules.
 pub const WRITE: &str = "Write your own Raft";
 /// The link to the course as one page.
 pub const AS_PAGE: &str = "Read the course as one page";
@@ -89,7 +89,7 @@ pub fn verdict(answer: &Answer, right: &Answer) -> Text {
     }
 }
 
-/// Returns the button of a rule that the reader has tried.
+/// Returns the button of a rule that the user has tried.
 pub fn tried(detour: &Detour) -> Text {
     let rule = detour.words.clone();
     match detour.price {

@@ -1,4 +1,4 @@
-//! The state of the page: the run, its speed, the reader's selection, and the actions on them.
+//! The state of the page: the run, its speed, the user's selection, and the actions on them.
 //!
 //! State that only one feature uses is in the folder of the feature, and shared views are in `components`.
 

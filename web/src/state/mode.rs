@@ -1,4 +1,12 @@
-//! The modes Auto and By hand. By hand, the run is on the whiteboard: its clock stands still, and messages wait.
+//! The switch between Auto and By hand. By hand, the run is on the whiteboard: its clock is stopped, and messages wait.
+//!
+//! A move is an action that changes the cluster, unlike a caption. The switch loses no work:
+//!
+//! - Without a move on the whiteboard, Auto resumes the run as it was.
+//! - Otherwise Auto plays a copy, because starting the clock adds a step and removes the later ones.
+//! - If the copy of a story is still unchanged, By hand returns to the original.
+//!
+//! The state for these returns holds the value of `page.visit`, so it expires when the user goes anywhere else.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -17,9 +25,21 @@ use super::app_state::Page;
 use super::playback::Playback;
 use crate::dom::browser;
 
-/// The automatic run as the user left it: its scenario, whether it played, and the visit of the whiteboard.
-#[derive(Default)]
-struct LeftAuto(RefCell<Option<(Arc<Scenario>, bool, u32)>>);
+/// The run in Auto, as the user left it for the whiteboard.
+struct LeftAuto {
+    scenario: Arc<Scenario>,
+    was_playing: bool,
+    /// The visit of the whiteboard.
+    visit: u32,
+}
+
+/// The moment that a copy had reached when the author returned to the story. The whiteboard offers to open it.
+#[derive(Clone, PartialEq)]
+pub struct ReachedMoment {
+    pub route: Route,
+    /// The visit of the whiteboard.
+    pub visit: u32,
+}
 
 /// A story as its author left it for Auto, which plays a copy.
 struct LeftStory {
@@ -39,52 +59,69 @@ type Warning = fn(Page) -> Option<Text>;
 /// A function that makes a move in a story.
 type MakeMove = fn(Page, Move<'_>) -> Result<(), Text>;
 
-/// The things that the switch and the whiteboard tell each other.
+/// The state of the switch. The whiteboard's code loads on demand, and then registers its functions here.
 #[derive(Default)]
 pub struct ByHand {
-    /// The whiteboard's own way to make a move, once its code has run.
+    /// The whiteboard's own way to make a move.
     pub make_move: Cell<Option<MakeMove>>,
-    /// The moment that Auto had reached when the author returned to the story, and the visit of this return.
-    pub reached: RwSignal<Option<(Route, u32)>>,
-    /// The whiteboard's warning about captions that may be outdated, once its code has run.
+    pub reached: RwSignal<Option<ReachedMoment>>,
+    /// The whiteboard's warning about captions that may be outdated.
     pub caption_warning: Cell<Option<Warning>>,
-    left: RefCell<Option<LeftStory>>,
+    left_auto: RefCell<Option<LeftAuto>>,
+    left_story: RefCell<Option<LeftStory>>,
 }
 
 impl Page {
     /// Makes a move. The whiteboard keeps the later steps of its story, and elsewhere the move replaces them.
     pub fn make_move(&self, change: Move<'_>) -> Result<(), Text> {
-        match self.state::<ByHand>().make_move.get().filter(|_| self.layout.get_untracked() == Layout::Whiteboard) {
-            Some(make_move) => make_move(*self, change),
-            None => self.change(change),
+        match self.state::<ByHand>().make_move.get() {
+            Some(make_move) if self.layout.get_untracked() == Layout::Whiteboard => make_move(*self, change),
+            _ => self.change(change),
         }
     }
 
     /// Stops the clock, and puts the run on the whiteboard.
     pub fn go_by_hand(&self) {
-        let left = self.state::<ByHand>().left.take();
-        let left = left.filter(|it| it.visit == self.visit.get_untracked() && it.copy == self.labelled());
-        if let Some(left) = left.or_else(|| self.story_of_way_back()) {
-            return self.return_to(left);
+        if let Some(original) = self.take_original_story() {
+            self.return_to(original);
+            return;
         }
-        let (activity, was_playing) = (untrack(|| self.activity()), self.playing.get_untracked());
-        let sandbox = activity.sandbox().or(activity.with_new_run().sandbox()).cloned().unwrap_or_default();
+        let was_playing = self.playing.get_untracked();
+        let sandbox = self.activity.with_untracked(Activity::to_sandbox);
         self.poster.set(false);
-        self.enter(Sandbox { is_by_hand: true, is_story: false, ..sandbox }.into());
-        self.state::<LeftAuto>().0.replace(Some((self.scenario(), was_playing, self.visit.get_untracked())));
+        self.enter(sandbox.on_whiteboard().into());
+        let left = LeftAuto { scenario: self.scenario(), was_playing, visit: self.visit.get_untracked() };
+        self.state::<ByHand>().left_auto.replace(Some(left));
         self.reset_selections();
+        // The switch counts as a change of the run: it cancels a seek, and draws the page.
         self.change(|_| ());
     }
 
-    /// Returns the story to which the URL leads back, if the run is its unchanged copy. A reload leaves nothing else.
-    fn story_of_way_back(&self) -> Option<LeftStory> {
-        let mut sandbox = untrack(|| self.activity()).sandbox()?.clone();
-        let back = sandbox.back.take().filter(|back| back.frame == Some(Frame::Board))?;
-        let story = match back.place {
-            Place::Scenario(story) => story,
-            Place::Text(text) => Document::parse(&text).ok()?.first_run().labelled(),
+    /// Returns the story of which the run is an unchanged copy.
+    fn take_original_story(&self) -> Option<LeftStory> {
+        if let Some(left) = self.state::<ByHand>().left_story.take()
+            && left.visit == self.visit.get_untracked()
+            && left.copy == self.labelled()
+        {
+            return Some(left);
+        }
+        // After a reload, only the URL still knows the story.
+        self.story_of_back_link()
+    }
+
+    /// Returns the story to which the back link leads, if the run is its unchanged copy.
+    fn story_of_back_link(&self) -> Option<LeftStory> {
+        let sandbox = self.activity.get_untracked().sandbox()?.clone();
+        let back = sandbox.back.as_deref()?;
+        if back.frame != Some(Frame::Board) {
+            return None;
+        }
+        let story = match &back.place {
+            Place::Scenario(story) => story.clone(),
+            Place::Text(text) => Document::parse(text).ok()?.first_run().labelled(),
             _ => return None,
         };
+        // Repeat the switch to Auto, and compare its result with the open run.
         let mut replay = Playback::new(story.clone());
         replay.show_moment(Scenario::clone(&story.scenario), back.view.at?, back.view.event?.min(MAX_LINKED_EVENT));
         let cursor = Cursor::of(replay.run());
@@ -92,10 +129,11 @@ impl Page {
         if replay.labelled().format() != self.text() {
             return None;
         }
-        let sandbox = Sandbox { is_by_hand: true, is_story: false, saved_story: back.saved_story, ..sandbox };
+        let sandbox = sandbox.back_on_whiteboard();
         Some(LeftStory { sandbox, story, cursor, copy: self.labelled(), visit: self.visit.get_untracked() })
     }
 
+    /// Replaces a copy with its story, at the moment at which the author left it.
     fn return_to(&self, left: LeftStory) {
         let reached = (self.now() > left.cursor.now).then(|| self.route_to_whiteboard());
         self.enter(left.sandbox.into());
@@ -103,34 +141,53 @@ impl Page {
         self.change(|playback| playback.show_cursor(&left.story.scenario, left.cursor));
         self.edit_labels(left.story.labels);
         self.mark_unedited();
-        self.state::<ByHand>().reached.set(reached.map(|route| (route, self.visit.get_untracked())));
+        let visit = self.visit.get_untracked();
+        self.state::<ByHand>().reached.set(reached.map(|route| ReachedMoment { route, visit }));
     }
 
     /// Lets the run move by itself. A run without a move since [`Page::go_by_hand`] stays as it was.
     pub fn go_auto(&self) {
-        let Activity::Sandbox(sandbox) = untrack(|| self.activity()) else { return };
-        let left = self.state::<LeftAuto>().0.take().filter(|(.., visit)| *visit == self.visit.get_untracked());
+        let Activity::Sandbox(sandbox) = self.activity.get_untracked() else { return };
+        let plays = match self.state::<ByHand>().left_auto.take() {
+            Some(left) if self.can_resume(&left) => {
+                self.enter(sandbox.off_whiteboard().into());
+                self.reset_selections();
+                left.was_playing
+            }
+            _ => {
+                self.open_copy_in_auto(*sandbox);
+                !browser::reduced_motion()
+            }
+        };
+        if plays { self.play() } else { self.refresh() }
+    }
+
+    /// Returns true if the user has neither made a move nor gone elsewhere since leaving Auto.
+    fn can_resume(&self, left: &LeftAuto) -> bool {
+        let scenario = self.scenario();
+        left.visit == self.visit.get_untracked() && moves(&left.scenario).eq(moves(&scenario))
+    }
+
+    /// Replaces the run of the whiteboard with a copy in which messages flow and timers run.
+    fn open_copy_in_auto(&self, whiteboard: Sandbox) {
         let story = self.labelled();
-        let is_story = story.is_drawn() && sandbox.library_scenario.is_none() || sandbox.saved_story.is_some();
-        let unchanged = left.filter(|(scenario, ..)| moves(scenario).eq(moves(&story.scenario)));
         let cursor = self.read(|playback| Cursor::of(playback.run()));
-        let way_back = Route { saved_story: sandbox.saved_story.clone(), ..self.route_to_whiteboard() };
-        let back = if is_story && unchanged.is_none() { Some(Box::new(way_back)) } else { sandbox.back.clone() };
-        // Without a move, Auto needs no copy, and the sandbox goes on saving the story itself.
-        let saved_story = if unchanged.is_some() { sandbox.saved_story.clone() } else { None };
-        self.enter(Sandbox { is_by_hand: false, saved_story, back, ..Sandbox::clone(&sandbox) }.into());
+        let is_own_drawing = story.is_drawn() && whiteboard.library_scenario.is_none();
+        let is_story = is_own_drawing || whiteboard.saved_story.is_some();
+        let route_to_story = is_story.then(|| self.route_to_whiteboard());
+
+        self.enter(whiteboard.clone().playing_copy(route_to_story).into());
         self.reset_selections();
-        if unchanged.is_none() {
-            self.keep_way_to_later_steps();
-            self.change(Playback::let_flow);
-            self.mark_unedited();
-            let has_lost_steps = !self.scenario().steps.starts_with(&story.scenario.steps);
-            let visit = self.visit.get_untracked();
-            let left = LeftStory { sandbox: *sandbox, story, cursor, copy: self.labelled(), visit };
-            self.state::<ByHand>().left.replace((is_story || has_lost_steps).then_some(left));
-        }
-        let plays = unchanged.map_or_else(|| !browser::reduced_motion(), |(_, was_playing, _)| was_playing);
-        if plays { self.play() } else { self.refresh(true) }
+        self.keep_way_to_later_steps();
+        self.change(Playback::let_flow);
+        self.mark_unedited();
+
+        // Any other run has lost nothing, so By hand simply continues its copy.
+        let has_lost_steps = !self.scenario().steps.starts_with(&story.scenario.steps);
+        let returns_to_original = is_story || has_lost_steps;
+        let visit = self.visit.get_untracked();
+        let left = LeftStory { sandbox: whiteboard, story, cursor, copy: self.labelled(), visit };
+        self.state::<ByHand>().left_story.replace(returns_to_original.then_some(left));
     }
 
     /// Returns the route that shares the whiteboard: it opens at the first stop. A solution, and a story without
@@ -144,16 +201,18 @@ impl Page {
 
     /// Returns the route to the present moment on the whiteboard.
     pub fn route_to_whiteboard(&self) -> Route {
-        let (scenario, event) = (self.scenario(), self.world(|world| world.events()));
+        let scenario = self.scenario();
+        let event = self.world(|world| world.events());
         let view = View { at: Some(self.now()), event: Some(event), ..View::default() };
         let needs_program = scenario.programs.are_needed();
         Route { view, needs_program, frame: Some(Frame::Board), ..Place::Scenario(self.labelled()).into() }
     }
 
-    /// Leads back to the story on the whiteboard, if the next move removes some of its steps.
+    /// Adds a back link to the whole story, if the next move removes its later steps. An existing back link stays.
     pub fn keep_way_to_later_steps(&self) {
         let has_later_steps = self.read(|playback| playback.run().steps_done() < playback.scenario().steps.len());
-        if has_later_steps && self.scenario().goals.is_empty() {
+        let is_exercise = !self.scenario().goals.is_empty();
+        if has_later_steps && !is_exercise {
             let route = Box::new(self.route_to_whiteboard());
             self.change_sandbox(|sandbox| _ = sandbox.back.get_or_insert(route));
         }

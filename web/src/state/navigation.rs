@@ -1,4 +1,8 @@
 //! Going from one [`Activity`] to another. Nothing else changes what is open.
+//!
+//! A place is an activity with its own entry in the browser's history: [`Page::enter`] adds an entry, and
+//! [`Page::advance`] replaces it. To experiment is to take the run of a lesson, a level or a story into the sandbox,
+//! where the user can change it.
 
 use std::sync::Arc;
 
@@ -8,10 +12,10 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 
-use super::activity::{Activity, Layout, OpenLibrary, Sandbox, has_moment};
+use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
 use super::app_state::Page;
 use super::layout::remember_tools;
-use super::playback::Playback;
+use super::playback::{OpenStep, Playback};
 use super::side_panel::EVENT_LIST;
 use super::tasks::Task;
 use crate::dom::signal::SetIfNew as _;
@@ -23,7 +27,7 @@ pub(crate) struct Origin {
 }
 
 impl Page {
-    /// Goes to a route, as soon as its code has arrived. Returns false if it is refused at once.
+    /// Opens a route, once the code for it has been downloaded. Returns false if it is refused at once.
     pub fn go(&self, route: impl Into<Route>) -> bool {
         self.dispatch(Task::Open(Box::new(route.into())))
     }
@@ -33,11 +37,12 @@ impl Page {
         self.enter_with(activity, &Playback::end_staging);
     }
 
-    /// Does the same. `release` makes the run an ordinary one, after the history has noted the place that it leaves.
+    /// Goes to another place. `release` ends the control of a lesson, a level or the viewer over the run. It runs after
+    /// the old place is written to the history, because the URL of that place depends on this control.
     pub(super) fn enter_with(&self, activity: Activity, release: &dyn Fn(&mut Playback)) {
         self.dispatch(Task::LeavePlace);
         self.visit.update(|visit| *visit += 1);
-        if activity.layout(true) != Layout::Present {
+        if !activity.can_be_presented() {
             self.is_presenting.set_if_new(false);
         }
         if activity.layout(false) != Layout::Tools {
@@ -48,7 +53,7 @@ impl Page {
         self.update(|model| release(&mut model.playback));
         self.mark_unedited();
         self.advance(activity);
-        self.choose_pace();
+        self.adapt_playback();
     }
 
     /// Returns true if the user has changed the run in this place. Moving through time or a lesson is no change.
@@ -61,7 +66,7 @@ impl Page {
         self.update(|model| model.unedited = None);
     }
 
-    /// Notes that the page, and not the user, has made the run what it is.
+    /// Makes the present run the baseline of [`Page::is_edited`], after a change that the user did not make.
     pub fn mark_unedited(&self) {
         self.update(|model| model.unedited = Some(model.playback.labelled()));
     }
@@ -101,13 +106,13 @@ impl Page {
     /// Shows the same run with all tools, because the user has asked for one of them.
     pub fn show_tools(&self) {
         self.present(false);
-        self.leave_viewer(false, true);
+        self.leave_viewer(Mode::Auto(Tools::Shown), OpenStep::Cut);
         if self.layout.get_untracked() != Layout::Tools {
             self.enter_tools();
         }
     }
 
-    /// Makes the run of a lesson, a level or a story a free one. A presentation goes on.
+    /// Takes the run of a lesson, a level or a story into the sandbox. A presentation continues.
     pub fn experiment(&self) {
         if self.is_in_viewer() {
             self.experiment_with_story();
@@ -116,17 +121,17 @@ impl Page {
         }
     }
 
-    /// Does the same for the run of an answer, too, whose frame has no controls for time.
+    /// Acts like [`Page::experiment`], and also leaves the layout of an answer, which has no controls for time.
     pub fn experiment_here(&self) {
         if self.layout.get_untracked() == Layout::Answer { self.enter_tools() } else { self.experiment() }
     }
 
     fn enter_tools(&self) {
         self.enter(self.activity.with_untracked(Activity::with_tools));
-        self.refresh(true);
+        self.refresh();
     }
 
-    /// Shows the same run in the sandbox, because the user has asked for all of it.
+    /// Shows the same run with all tools, and lets later visits load the tools from the start.
     pub fn choose_all_tools(&self) {
         remember_tools();
         self.show_tools();
@@ -139,6 +144,7 @@ impl Page {
             other => other,
         };
         if self.read(|playback| playback.playing) {
+            // Pausing counts as an action of the user, but this pause is none.
             let was_untouched = self.with(|model| model.is_untouched);
             self.pause();
             self.update(|model| model.is_untouched = was_untouched);
@@ -152,7 +158,7 @@ impl Page {
     pub fn close_library(&self) {
         if let Activity::Library(library) = self.activity.get_untracked() {
             self.enter_with(library.behind, &|_| ());
-            self.refresh(true);
+            self.refresh();
         }
     }
 
@@ -160,26 +166,31 @@ impl Page {
     pub fn present(&self, starts: bool) {
         if self.activity.with_untracked(|activity| activity.layout(starts)) != self.layout.get_untracked() {
             self.is_presenting.set(starts);
-            self.choose_pace();
+            self.adapt_playback();
         }
     }
 
-    /// Leads back to the moment of a link, such as that of a slide, because an action replaces its URL.
+    /// Adds a back link to the moment that a link has opened, such as that of a slide. An action replaces this URL.
     pub(super) fn keep_way_to_origin(&self) {
         let Some(Origin { mut route, scenario }) = self.update(|model| model.origin.take()) else { return };
         match route.place {
             Place::Home | Place::FreePlay | Place::Board(_) => return,
+            // The back link contains the scenario itself, so the file is not fetched again.
             Place::Src(_) => route.place = Place::Scenario(self.labelled().with_scenario(scenario)),
             _ => {}
         }
-        // The link of a saved story opens its latest version, so it leads nowhere else.
-        if has_moment(&route.view) && route.frame.is_none() && route.back.is_none() && route.saved_story.is_none() {
+        // The link of a saved story opens its latest version, so it would lead to the changed run.
+        if route.saved_story.is_some() {
+            return;
+        }
+        let is_share_link = route.frame.is_none() && route.back.is_none();
+        if is_share_link && has_moment(&route.view) {
             self.change_sandbox(|sandbox| sandbox.back = Some(Box::new(Route { overlay: None, ..route })));
         }
     }
 
-    /// Tells the playback what the layout has.
-    pub(super) fn choose_pace(&self) {
+    /// Adapts the playback to the layout: its speed, the time to read captions, and the pause after the last step.
+    pub(super) fn adapt_playback(&self) {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
         self.update(|model| model.playback.adapt_to(layout, !has_own_texts && self.embed_options.has_caption));

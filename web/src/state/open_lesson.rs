@@ -1,4 +1,7 @@
-//! The lesson that the reader has open, and the place in it.
+//! The open lesson, and the user's position in it.
+//!
+//! A lesson is a list of stops: moments of a run with a caption, and sometimes a question. A stop can offer detours,
+//! each of which tries a wrong rule in stops of its own and then returns.
 
 use std::sync::Arc;
 
@@ -9,7 +12,7 @@ use raft_sim_scenario::text::Text;
 /// An open lesson.
 #[derive(Clone, Debug, Default)]
 pub struct OpenLesson {
-    /// Its number in the course, from 1; `None` for a file of the reader.
+    /// Its number in the course, from 1; `None` for a file of the user.
     pub number: Option<usize>,
     /// Its name in the course, or the text of its file.
     pub source: Place,
@@ -17,21 +20,21 @@ pub struct OpenLesson {
     pub title: Text,
     /// Its stops.
     pub script: Arc<LessonScript>,
-    /// The wrong rule that the reader is trying, with the place of the stop that offers it.
+    /// The wrong rule that the user is trying, with the index of the stop that offers it.
     pub detour: Option<Box<(usize, Detour)>>,
     /// The stop at which the run waits, or to which it moves, from 0. In a detour, it is one of the detour's stops. The
     /// summary of the course follows the last stop.
     pub place: usize,
     /// The answer to the question of the stop before.
     pub answer: Option<usize>,
-    /// The names of the detours that the reader has followed to their end.
+    /// The names of the detours that the user has followed to their end.
     pub tried: Vec<String>,
 }
 
 impl OpenLesson {
     /// Returns the route to its stop.
     pub fn route(&self) -> Route {
-        // The stop also tells the text of a lesson from that of a level.
+        // The URL of a user's file always names a stop, because that distinguishes a lesson from a level.
         let names_stop = self.place > 0 || self.number.is_none();
         Route {
             detour: self.detour.as_deref().map(|(_, detour)| detour.name.clone()),
@@ -91,13 +94,16 @@ impl OpenLesson {
     pub fn at_choice(&self) -> Option<OpenLesson> {
         let (choice, detour) = self.detour.as_deref()?;
         let mut lesson = OpenLesson { detour: None, ..self.at(*choice, None) };
-        lesson.tried.extend(self.ends_detour().then(|| detour.name.clone()));
+        if self.ends_detour() {
+            lesson.tried.push(detour.name.clone());
+        }
         Some(lesson)
     }
 }
 
 impl PartialEq for OpenLesson {
     fn eq(&self, other: &OpenLesson) -> bool {
+        // Stops are shared and never change, so comparing their address is enough.
         std::ptr::eq(self.stops(), other.stops())
             && (self.place, self.answer, &self.tried) == (other.place, other.answer, &other.tried)
     }

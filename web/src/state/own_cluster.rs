@@ -6,7 +6,7 @@ use raft_library::forecast::Cluster;
 
 use super::app_state::Page;
 
-/// The numbers that the reader has typed, or that were in the reader's log. They stay when another scenario opens.
+/// The numbers that the user has typed, or that were in the user's log. They stay when another scenario opens.
 #[derive(Default)]
 pub struct OwnNumbers(pub Cell<Option<Cluster>>);
 

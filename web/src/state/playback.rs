@@ -45,7 +45,7 @@ pub use reader::{Bookmark, Reader};
 use reading::{Limit, Reading};
 use script_end::AtScriptEnd;
 use story::ViewerState;
-pub use story::{Autoplay, StoryCommand, is_story};
+pub use story::{Autoplay, OpenStep, StoryCommand, is_story};
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
 /// scenario.

@@ -61,6 +61,8 @@ impl Popover {
 /// Closes a card, and returns the focus to its button.
 pub fn close(page: Page, popover: Popover) {
     page.popover.set(None);
-    let entrance = Some(popover.entrance().button()).filter(|id| browser::by_id(id).is_some());
-    browser::focus(entrance.unwrap_or(Popover::Cluster.button()));
+    let button = popover.entrance().button();
+    // Not every layout has a button for each card.
+    let is_on_page = browser::by_id(button).is_some();
+    browser::focus(if is_on_page { button } else { Popover::Cluster.button() });
 }

@@ -1,4 +1,4 @@
-//! The reader's progress in the scenarios of the library. The browser stores it. If the browser refuses, it lasts as
+//! The user's progress in the scenarios of the library. The browser stores it. If the browser refuses, it lasts as
 //! long as the page.
 
 use raft_core::compact::SortedSet;
@@ -8,7 +8,7 @@ use super::{lesson_files, scenarios};
 #[cfg(target_arch = "wasm32")]
 use crate::dom::storage;
 
-/// The actions that the reader has tried.
+/// The actions that the user has tried.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Tried {
     /// Crashed a leader.

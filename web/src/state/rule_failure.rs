@@ -12,8 +12,8 @@ use raft_sim_scenario::{Scenario, Trigger};
 use super::app_state::Page;
 use crate::dom::scheduler;
 
-/// The events of one piece of work.
-const EVENTS: u64 = 500;
+/// The number of events between two checks of the clock.
+const EVENTS_PER_SLICE: u64 = 500;
 
 /// The number of started searches. Only the last one continues.
 #[derive(Default)]
@@ -35,22 +35,47 @@ pub fn find(page: Page, rules: Vec<EditedRule>, then: impl FnOnce(Failure) + 'st
     let Rounds(rounds) = page.state();
     let round = rounds.get().wrapping_add(1);
     rounds.set(round);
-    let trials = [known_runs(&rules), worse_runs(&rules)];
+    // Rules that are known to be safe can only stall.
     let is_safe = rules.iter().all(|edited| edited.compare().is_safe());
-    advance(page, round, trials, usize::from(is_safe), Box::new(then));
+    let phase = if is_safe { Phase::Progress } else { Phase::Safety };
+    let search =
+        Search { round, safety_runs: known_runs(&rules), progress_runs: worse_runs(&rules), then: Box::new(then) };
+    advance(page, search, phase);
 }
 
-/// Continues with the known runs (0) or with the runs that need progress (1).
-fn advance(page: Page, round: u32, mut trials: [Trials; 2], at: usize, then: Box<dyn FnOnce(Failure)>) {
-    if page.state::<Rounds>().0.get() != round {
+/// A search that is under way.
+struct Search {
+    /// The value of [`Rounds`] at its start.
+    round: u32,
+    safety_runs: Trials,
+    progress_runs: Trials,
+    then: Box<dyn FnOnce(Failure)>,
+}
+
+/// The phases of a search, in order.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    Safety,
+    Progress,
+    Done,
+}
+
+/// Does one slice of the work, and schedules the next one.
+fn advance(page: Page, mut search: Search, phase: Phase) {
+    let is_superseded = page.state::<Rounds>().0.get() != search.round;
+    if is_superseded {
         return;
     }
-    let Some(current) = trials.get_mut(at) else { return then(Failure::None) };
-    match scheduler::work(|| current.run(EVENTS), |trial| *trial == Trial::Open) {
-        Trial::Fails(run) if at == 0 => then(Failure::Violates(Scenario::clone(&run))),
-        Trial::Fails(run) => then(Failure::Stalls(Scenario::clone(&run), end_of(&run))),
-        Trial::Passed => scheduler::later(0, move || advance(page, round, trials, at + 1, then)),
-        Trial::Open => scheduler::later(0, move || advance(page, round, trials, at, then)),
+    let (runs, next_phase) = match phase {
+        Phase::Safety => (&mut search.safety_runs, Phase::Progress),
+        Phase::Progress => (&mut search.progress_runs, Phase::Done),
+        Phase::Done => return (search.then)(Failure::None),
+    };
+    match scheduler::work(|| runs.run(EVENTS_PER_SLICE), |trial| *trial == Trial::Open) {
+        Trial::Fails(run) if phase == Phase::Safety => (search.then)(Failure::Violates(Scenario::clone(&run))),
+        Trial::Fails(run) => (search.then)(Failure::Stalls(Scenario::clone(&run), end_of(&run))),
+        Trial::Passed => scheduler::later(0, move || advance(page, search, next_phase)),
+        Trial::Open => scheduler::later(0, move || advance(page, search, phase)),
     }
 }
 

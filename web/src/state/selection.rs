@@ -1,4 +1,7 @@
-//! The selection of an object, and its menu.
+//! The effects of clicking and pointing in the picture.
+//!
+//! A click selects an object for the inspector, unless an open highlight or question takes it as input. Pointing
+//! emphasizes a fact, such as a log entry, in every picture that shows it.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -61,46 +64,69 @@ pub struct Target {
     pub area: Rect,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Menu {
+    Open,
+    Closed,
+}
+
 impl Page {
-    /// Selects an object. `open` also opens its menu.
-    pub fn select(&self, chosen: Selection, open: bool) {
-        if let Selection::Server(id) = chosen
-            && self.highlight.with_untracked(|highlight| {
-                matches!(highlight, Some(Highlight::Quorum(_)) if open)
-                    || matches!(highlight, Some(Highlight::Knowledge(_)))
-            })
-            && self.pick(id)
-        {
-            return;
-        }
-        if let Selection::Server(id) = chosen
-            && open
-            && self.answer_by(&id.to_string())
-        {
-            return;
-        }
-        if let Selection::Message(_) = chosen {
+    /// Selects an object without opening its menu.
+    pub fn select(&self, selection: Selection) {
+        self.change_selection(selection, Menu::Closed);
+    }
+
+    /// Selects an object and opens its menu, as a click on it does.
+    pub fn select_with_menu(&self, selection: Selection) {
+        self.change_selection(selection, Menu::Open);
+    }
+
+    fn change_selection(&self, selection: Selection, menu: Menu) {
+        match selection {
+            Selection::Server(id) if self.use_as_input(id, menu) => return,
+            Selection::Server(_) => {}
             // A moving message is hard to select, so the run pauses.
-            self.pause();
+            Selection::Message(_) => self.pause(),
+            // These have no menu, so only the side panel shows them.
+            Selection::Client(_) | Selection::Link(..) => self.open_side_panel(),
         }
-        if let Selection::Client(_) | Selection::Link(..) = chosen {
-            // The object has no menu.
-            self.open_side_panel();
-        }
-        self.selection.set(Some(chosen));
+        self.selection.set(Some(selection));
         self.panel.set(DETAILS);
-        let menu = open && !self.poster.get_untracked() && !self.embed_options.readonly;
+        self.is_menu_open.set(menu == Menu::Open && self.has_menu(selection));
+        self.refresh();
+    }
+
+    /// Gives a server to the open highlight or question. Returns false if neither takes it.
+    fn use_as_input(&self, id: ServerId, menu: Menu) -> bool {
+        // The arrow keys select each server on their way, which must neither toggle it nor answer with it.
+        let is_pressed = menu == Menu::Open;
+        let is_for_highlight = self.highlight.with_untracked(|highlight| match highlight {
+            Some(Highlight::Quorum(_)) => is_pressed,
+            Some(Highlight::Knowledge(_)) => true,
+            Some(Highlight::Commit) | None => false,
+        });
+        if is_for_highlight {
+            return self.pick(id);
+        }
+        is_pressed && self.answer_by(&id.to_string())
+    }
+
+    fn has_menu(&self, selection: Selection) -> bool {
+        if self.poster.get_untracked() || self.embed_options.readonly {
+            return false;
+        }
         // The viewer shows the checks of a message instead.
-        let menu = menu && !(self.is_in_viewer() && chosen.message().is_some());
-        self.is_menu_open.set(menu && self.area_of(chosen).is_some());
-        self.refresh(true);
+        if self.is_in_viewer() && selection.message().is_some() {
+            return false;
+        }
+        self.area_of(selection).is_some()
     }
 
     /// Returns the area of a server or message in the picture.
-    pub fn area_of(&self, chosen: Selection) -> Option<Rect> {
+    pub fn area_of(&self, selected: Selection) -> Option<Rect> {
         self.with(|model| {
             let Picture { seating, messages, .. } = &model.cluster_screen.picture;
-            match chosen {
+            match selected {
                 Selection::Server(id) => seating.seat(id).map(|seat| seating.body(seat)),
                 Selection::Message(id) => messages.iter().find(|(other, _)| *other == id).map(|(_, area)| *area),
                 Selection::Client(_) | Selection::Link(..) => None,
@@ -112,7 +138,9 @@ impl Page {
     pub fn close_menu(&self) {
         if self.is_menu_open.get_untracked() {
             self.is_menu_open.set(false);
-            self.selection.get_untracked().into_iter().for_each(Selection::focus);
+            if let Some(selection) = self.selection.get_untracked() {
+                selection.focus();
+            }
         }
     }
 
@@ -121,10 +149,10 @@ impl Page {
         self.selection.set(None);
         self.leave_details();
         self.is_menu_open.set(false);
-        self.refresh(true);
+        self.refresh();
     }
 
-    /// Clears the selection: the selected object may not exist in the new run.
+    /// Clears everything that points into the run, because its target may not exist in the next one.
     pub(crate) fn reset_selections(&self) {
         self.selection.set(None);
         self.is_menu_open.set(false);
@@ -137,54 +165,55 @@ impl Page {
 
     /// Selects the next client.
     pub(crate) fn select_next_client(&self) {
-        let next = self.roster.with_untracked(|(_, clients)| {
-            let here = clients.iter().position(|id| self.selection.get_untracked() == Some(Selection::Client(*id)));
-            clients.get(here.map_or(0, |here| (here + 1) % clients.len())).copied()
+        let next = self.roster.with_untracked(|roster| {
+            let clients = &roster.clients;
+            let current = clients.iter().position(|id| self.selection.get_untracked() == Some(Selection::Client(*id)));
+            clients.get(current.map_or(0, |current| (current + 1) % clients.len())).copied()
         });
         if let Some(id) = next {
-            self.select(Selection::Client(id), false);
+            self.select(Selection::Client(id));
         }
     }
 
     /// Selects the next link, or the first link of a selected server.
     pub(crate) fn select_next_link(&self) {
-        let (after, of) = match self.selection.get_untracked() {
+        let (link, server) = match self.selection.get_untracked() {
             Some(Selection::Link(a, b)) => (Some((a, b)), None),
             Some(Selection::Server(id)) => (None, Some(id)),
             _ => (None, None),
         };
-        if let Some((a, b)) = self.roster.with_untracked(|(servers, _)| next_link(servers, after, of)) {
-            self.select(Selection::Link(a, b), false);
+        if let Some((a, b)) = self.roster.with_untracked(|roster| next_link(&roster.servers, link, server)) {
+            self.select(Selection::Link(a, b));
         }
     }
 
-    /// Selects the next message.
+    /// Selects the next message in flight, or the first one after the last.
     pub(crate) fn select_next_message(&self) {
         self.pause();
-        let chosen = self.selection.get_untracked().and_then(Selection::message).unwrap_or(0);
+        let selected = self.selection.get_untracked().and_then(Selection::message).unwrap_or(0);
         let next = self.world(|world| {
             let flights = world.flights();
             let mut ids = flights.iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.id);
-            ids.clone().find(|id| *id > chosen).or_else(|| ids.next())
+            ids.clone().find(|id| *id > selected).or_else(|| ids.next())
         });
         if let Some(id) = next {
-            self.select(Selection::Message(id), false);
+            self.select(Selection::Message(id));
             scheduler::soon(move || Selection::Message(id).focus());
         }
     }
 
     /// Emphasizes the fact at the pointer or the keyboard focus.
-    pub fn point(&self, at: Option<Fact>) {
-        if self.focus.with_untracked(|focus| focus.pointed != at) {
-            self.focus.update(|focus| focus.pointed = at);
-            self.refresh(true);
+    pub fn point(&self, fact: Option<Fact>) {
+        if self.focus.with_untracked(|focus| focus.pointed != fact) {
+            self.focus.update(|focus| focus.pointed = fact);
+            self.refresh();
         }
     }
 
     /// Keeps a fact emphasized. The same fact again ends the emphasis.
-    pub fn pin(&self, at: Option<Fact>) {
-        self.focus.update(|focus| focus.pinned = at.filter(|_| focus.pinned != at));
-        self.refresh(true);
+    pub fn pin(&self, fact: Option<Fact>) {
+        self.focus.update(|focus| focus.pinned = if focus.pinned == fact { None } else { fact });
+        self.refresh();
     }
 
     /// Adds a server to what the open highlight shows, or removes it. Returns false if the highlight takes no servers.
@@ -194,23 +223,24 @@ impl Page {
         if wanted {
             self.highlight.set(Some(highlight));
             self.dispatch(Task::AnnounceHighlight);
-            self.refresh(true);
+            self.refresh();
         }
         wanted
     }
 
     /// Selects an answer to the current question.
-    pub fn answer(&self, place: usize) {
-        self.change(|playback| playback.answer(place));
+    pub fn answer(&self, index: usize) {
+        self.change(|playback| playback.answer(index));
     }
 
     /// Answers the current question with a selected server or entry. Returns false if it is not an answer.
     pub fn answer_by(&self, name: &str) -> bool {
-        let place = self.waits.with_untracked(|waits| match waits {
+        let index = self.waits.with_untracked(|waits| match waits {
             Some(Halt::Asked(asked)) => asked.named(name),
             _ => None,
         });
-        place.into_iter().for_each(|place| self.answer(place));
-        place.is_some()
+        let Some(index) = index else { return false };
+        self.answer(index);
+        true
     }
 }

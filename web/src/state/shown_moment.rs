@@ -1,4 +1,6 @@
 //! The moment as this page shows it, for the picture and for its description.
+//!
+//! A mechanism is an optional part of the picture that explains one feature, such as snapshots or disk writes.
 
 use leptos::prelude::*;
 use raft_sim_picture::Moment;
@@ -12,14 +14,14 @@ use super::quiz::Halt;
 impl Page {
     /// Returns true during a question, whose answer the picture must not give away.
     pub(crate) fn has_open_question(self, playback: &Playback) -> bool {
-        let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|it| it.stop().question.is_some());
-        match playback.reader() {
-            Some(reader) => reader.has_open_question(),
-            None => {
-                matches!(playback.waits, Some(Halt::Asked(_)))
-                    || playback.is_lesson() && self.lesson.with_untracked(asks)
-            }
+        if let Some(reader) = playback.reader() {
+            return reader.has_open_question();
         }
+        if matches!(playback.waits, Some(Halt::Asked(_))) {
+            return true;
+        }
+        let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|it| it.stop().question.is_some());
+        playback.is_lesson() && self.lesson.with_untracked(asks)
     }
 
     /// Returns the present moment with the mechanisms that this place shows.
@@ -28,6 +30,7 @@ impl Page {
         if self.layout.get_untracked() == Layout::Start || self.embed_options.exam {
             moment.hide_mechanisms();
         } else if let Some(question) = self.answer.with_untracked(|answer| answer.as_ref().map(|it| it.question)) {
+            // An answer also shows the mechanisms that its question names.
             let wanted = moment.mechanism_set().with_subjects_of(question);
             if wanted != moment.mechanism_set() {
                 moment.show_mechanisms(playback.world(), playback.records(), wanted);

@@ -17,7 +17,7 @@ pub struct PanelId(pub &'static str);
 pub const EVENT_LIST: PanelId = PanelId("story");
 /// The panel with the details of the selected object.
 pub const DETAILS: PanelId = PanelId("details");
-/// The editor for the reader's program.
+/// The editor for the user's program.
 pub const PROGRAM: PanelId = PanelId("program");
 
 /// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
@@ -45,7 +45,7 @@ pub struct Panel {
 }
 
 impl PanelId {
-    /// Returns true if the panel is one of the tools, which load later. Readers have the event list and the details.
+    /// Returns true if the panel is one of the tools, which load later. The event list and the details are not.
     pub fn is_tool(self) -> bool {
         self != EVENT_LIST && self != DETAILS
     }

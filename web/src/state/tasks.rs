@@ -24,7 +24,7 @@ pub enum Task {
     LeavePlace,
     /// Opens a link.
     OpenLink(String),
-    /// Opens what a reader gives: a link, or the text of a scenario.
+    /// Opens what a user gives: a link, or the text of a scenario.
     OpenGiven(String),
     /// Checks the text of a log.
     OpenLog(String),
@@ -32,7 +32,7 @@ pub enum Task {
     OpenText(String, View),
     /// Answers a question about the current moment. The position is that of the selected entry.
     AnswerWhy(Question, Option<Position>),
-    /// Compares the run with another branch, or lets the reader choose.
+    /// Compares the run with another branch, or lets the user choose.
     CompareBranch(Option<usize>),
     /// Compares two protocol settings.
     CompareProtocols,
@@ -40,7 +40,7 @@ pub enum Task {
     CompareModes,
     /// Compares Raft with Multi-Paxos.
     CompareWithPaxos,
-    /// Asks the reader's program how the run goes on.
+    /// Asks the user's program how the run goes on.
     AskProgram,
     /// Lets the servers run the program in the editor, from the start.
     RunProgram,
@@ -73,8 +73,8 @@ pub enum Task {
 /// The functions of higher layers that the state calls.
 #[derive(Clone, Copy)]
 pub struct Hooks {
-    /// Shows the current moment; `true` updates everything at once.
-    pub render: fn(&Page, bool),
+    /// Shows the current moment, for [`Page::refresh`] and [`Page::refresh_throttled`].
+    pub render: fn(page: &Page, at_once: bool),
     /// Carries out a task. Returns false if that is not possible.
     pub dispatch: fn(Page, Task) -> bool,
 }

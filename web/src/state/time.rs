@@ -120,7 +120,11 @@ impl Page {
         });
         if moved == Some(true) {
             // No frame may follow the end of a jump or a search, so the texts cannot wait for their turn.
-            self.refresh(has_arrived);
+            if has_arrived {
+                self.refresh();
+            } else {
+                self.refresh_throttled();
+            }
         }
         if let Some(found) = found {
             self.dispatch(Task::SearchEnded(found));
@@ -193,7 +197,7 @@ impl Page {
     /// Names another branch, or the current one for `None`.
     pub fn rename(&self, place: Option<usize>, name: &str) {
         self.update(|model| model.playback.rename(place, name));
-        self.refresh(true);
+        self.refresh();
     }
 
     /// Goes to the moment after an event.

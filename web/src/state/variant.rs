@@ -1,4 +1,7 @@
-//! The open run with another seed. A story of the library then becomes a plain run: see [`Variant`].
+//! Opens the run with another seed.
+//!
+//! The captions of a library story describe the run with its own seed. With another one, the story becomes a plain
+//! run, which is called a [`Variant`].
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -37,7 +40,8 @@ impl Page {
 
     /// Opens a scenario with another seed: paused at a time, or else playing from its start.
     pub fn load_with_seed(self, scenario: Scenario, seed: u64, at: Option<Time>) {
-        // No link contains a program.
+        // Opening a link turns a story of the library into its variant. Other scenarios load directly, and so does one
+        // with the user's program, which no link contains.
         if name_by_title(&scenario).is_none() || scenario.programs.are_needed() {
             return self.load_variant(Scenario { seed, ..scenario }, at.unwrap_or_default(), at.is_none());
         }

@@ -145,7 +145,7 @@ pub fn ScrubBar() -> impl IntoView {
     let read = move |event: FocusEvent| {
         state.has_focus.set(event.type_() == "focus");
         previewed.set_if_new(None);
-        scheduler::soon(move || page.refresh(true));
+        scheduler::soon(move || page.refresh());
     };
     view! {
         <div

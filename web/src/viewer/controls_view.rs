@@ -101,7 +101,7 @@ fn experiment(page: Page) {
     if page.is_embed {
         let server = page.world(|world| world.servers().iter().min_by_key(|it| !it.leads()).map(|it| it.id));
         // The menu needs the server's place in the new picture.
-        scheduler::soon(move || server.into_iter().for_each(|id| page.select(Selection::Server(id), true)));
+        scheduler::soon(move || server.into_iter().for_each(|id| page.select_with_menu(Selection::Server(id))));
     }
 }
 

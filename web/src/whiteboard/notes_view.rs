@@ -82,7 +82,7 @@ pub(super) fn StoryNotes() -> impl IntoView {
         })
     };
     let reached = move || {
-        let (route, _) = page.state::<ByHand>().reached.get().filter(|(_, visit)| *visit == page.visit.get())?;
+        let route = page.state::<ByHand>().reached.get().filter(|reached| reached.visit == page.visit.get())?.route;
         (!page.is_embed).then(|| {
             view! {
                 <p class="board-note" role="status">

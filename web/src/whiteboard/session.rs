@@ -422,5 +422,5 @@ pub(super) fn begin_other_ending(page: Page) {
         }
         sessions(page).left.borrow_mut().push(copy);
     });
-    page.enter(Sandbox { is_by_hand: true, saved_story, ..Sandbox::default() }.into());
+    page.enter(Sandbox::editing(saved_story).into());
 }

@@ -20,7 +20,7 @@ use crate::app::history::LeftRun;
 use crate::dom::browser;
 use crate::program;
 use crate::state::activity::{
-    Activity, Layout, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
+    Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
 };
 use crate::state::app_state::{Model, Page, Selection};
 use crate::state::navigation::Origin;
@@ -100,7 +100,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
 /// Shows a story in the viewer, at the stop of its route.
 fn show_event_list(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
-    let sandbox = Sandbox { is_story: true, ..sandbox_of(page, &route)? };
+    let sandbox = Sandbox { mode: Mode::Viewer, ..sandbox_of(page, &route)? };
     let stops = stops_in(&run).len();
     let stop = route.stop.as_deref().unwrap_or("0");
     let position =
@@ -163,7 +163,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
         page.set_pace(Some(Pace::of_speed(speed)));
     }
     if let Some(id) = view.select.filter(|id| page.condition(*id).is_some()) {
-        page.select(Selection::Server(id), false);
+        page.select(Selection::Server(id));
     }
     page.update(|model| {
         model.seek_target = jump;

@@ -8,7 +8,7 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 
 use super::{Activity, Layout, Sandbox};
 
-/// The position of the end of a story, whose number only a simulation can tell.
+/// The position after the last stop of a story. It is a marker, because counting the stops needs a simulation.
 pub const END: usize = usize::MAX;
 
 /// The name of the answer that is the description of the open scenario.
@@ -17,7 +17,7 @@ pub const ABOUT: &str = "about";
 /// The facts about a run that decide in which layouts it can appear.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RunKind {
-    /// The cluster of the home page, of which the headline is true.
+    /// The cluster of the home page, with only faults that Raft survives.
     Home,
     /// A scenario with a goal.
     Exercise,
@@ -37,11 +37,15 @@ impl RunKind {
 }
 
 impl Activity {
-    /// Returns the activity for the route of a run. The caller has looked up the names of the route for `sandbox`.
-    pub fn of_run(route: &Route, sandbox: Sandbox, run: RunKind, is_embed: bool) -> Activity {
-        if sandbox.is_story {
-            return Sandbox { saved_story: route.saved_story.clone(), back: route.back.clone(), ..sandbox }.into();
+    /// Returns the activity for the route of a run. `sandbox` has the library scenario and the answer that the route
+    /// names, and is in the viewer if the run opens there.
+    pub fn of_run(route: &Route, mut sandbox: Sandbox, run: RunKind, is_embed: bool) -> Activity {
+        sandbox.saved_story = route.saved_story.clone();
+        sandbox.back = route.back.clone();
+        if sandbox.is_in_viewer() {
+            return sandbox.into();
         }
+        sandbox.typed_rule = route.typed_rule.clone();
         let is_by_hand = match route.frame {
             Some(frame) => frame == Frame::Board,
             None if matches!(route.place, Place::Board(_)) => true,
@@ -55,14 +59,15 @@ impl Activity {
             None if route.place == Place::Home => true,
             None => run.has_task() && sandbox.library_scenario.is_some() && !is_embed,
         };
-        let with_tools = Activity::from(Sandbox {
-            is_by_hand,
-            typed_rule: route.typed_rule.clone(),
-            saved_story: route.saved_story.clone(),
-            back: route.back.clone(),
-            ..sandbox
-        });
-        with_tools.without_tools(run).filter(|_| hides_tools).unwrap_or(with_tools)
+        if is_by_hand {
+            sandbox = sandbox.on_whiteboard();
+        }
+        let activity = Activity::from(sandbox);
+        if hides_tools {
+            // Not every run has a layout without the tools.
+            return activity.without_tools(run).unwrap_or(activity);
+        }
+        activity
     }
 
     /// Adds the parts to the route of a run that [`Activity::of_run`] needs to arrive here, and no others.
@@ -75,8 +80,11 @@ impl Activity {
             Layout::Whiteboard => Frame::Board,
             _ => Frame::Tools,
         };
-        route.frame = (!sandbox.is_story && implied_frame(&route, &sandbox, run) != Some(frame)).then_some(frame);
+        // The viewer has no frame: a story opens there unless its URL asks for something else.
+        let is_implied = sandbox.is_in_viewer() || implied_frame(&route, &sandbox, run) == Some(frame);
+        route.frame = if is_implied { None } else { Some(frame) };
         if library_scenario(&route) != sandbox.library_scenario {
+            // An empty name says that there is none, although the place would imply one.
             route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
         }
         route.saved_story = sandbox.saved_story;
@@ -84,7 +92,8 @@ impl Activity {
     }
 }
 
-/// Returns the frame that the URL of the screen can leave out; `None` if a URL without a frame means something else.
+/// Returns the frame that a URL can leave out; `None` if it must name its frame. The comments say how the URL would
+/// be misread without one.
 fn implied_frame(route: &Route, sandbox: &Sandbox, run: RunKind) -> Option<Frame> {
     let is_of_library = sandbox.library_scenario.is_some();
     match route.place {

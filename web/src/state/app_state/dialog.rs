@@ -37,7 +37,8 @@ pub enum Dialog {
 }
 
 impl Page {
-    /// Closes the open dialog, then calls a function. The click must leave the dialog first.
+    /// Closes the open dialog, then calls a function. Both wait until the current click has been handled, because
+    /// closing removes the elements through which it bubbles.
     pub fn leave_dialog(&self, then: impl FnOnce() + 'static) {
         let page = *self;
         scheduler::soon(move || {

@@ -39,7 +39,7 @@ pub struct EventList {
     pub earlier: bool,
     /// True if there are later lines.
     pub later: bool,
-    /// The number of additional pages that the reader has opened.
+    /// The number of additional pages that the user has opened.
     pub pages: usize,
 }
 

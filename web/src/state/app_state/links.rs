@@ -35,7 +35,7 @@ impl Page {
         browser::published() + &Route { frame, ..route_to(&self.labelled(), at, digest) }.to_string()
     }
 
-    /// Returns the link to the open exercise of the library, without the steps of the reader.
+    /// Returns the link to the open exercise of the library, without the steps of the user.
     pub fn exercise_link(&self) -> Option<String> {
         let name = self.library_scenario.get_untracked()?;
         let is_exercise = !self.scenario().goals.is_empty();
@@ -50,6 +50,8 @@ pub fn link_to(run: &Labelled, now: Time, digest: Option<u64>) -> String {
 
 fn route_to(run: &Labelled, now: Time, digest: Option<u64>) -> Route {
     let needs_program = run.scenario.programs.are_needed();
-    let view = View { at: Some(now), digest: digest.filter(|_| !needs_program), ..View::default() };
+    // No link contains the user's program, so its replay could not match the digest.
+    let digest = if needs_program { None } else { digest };
+    let view = View { at: Some(now), digest, ..View::default() };
     Route { view, needs_program, ..Place::of_run(run).into() }
 }

@@ -11,18 +11,18 @@ use crate::state::playback::Playback;
 use crate::state::time::Rush;
 use crate::state::turns::RenderTurns;
 
-/// The state that determines the lines of the event list: the version of the run, the present line, the number of known
-/// lines, and for all events the start and the length of the stored records.
-pub(crate) type EventListBasis = (u64, usize, usize, Option<(usize, usize)>);
-
 /// The part of the state that no component listens to.
 #[derive(Default)]
 pub struct Model {
     /// The run.
     pub playback: Playback,
+    /// The number of calls of `Page::replace_run`, by which a feature notices another run.
+    pub(crate) opened_runs: u64,
+    /// The number of calls of `Page::change`, by which a feature tells an action from the passing of time.
+    pub(crate) changes: u64,
     /// The link that opened the run.
     pub(crate) origin: Option<Origin>,
-    /// The run as the user found it in this place; `None` if it counts as edited anyway.
+    /// The run as the user found it in this activity; `None` after an edit that the run does not show.
     pub(crate) unedited: Option<Labelled>,
     /// The picture of the cluster.
     pub(crate) cluster_screen: Screen,
@@ -34,32 +34,33 @@ pub struct Model {
     pub(crate) is_stale: bool,
     /// The link under the pointer.
     pub(crate) pointed_link: Option<(ServerId, ServerId)>,
+    /// Writes the moving parts directly to their elements.
     pub(crate) painter: Painter,
     /// The places where the fact under the pointer appears.
     pub(crate) emphasis: Emphasis,
     /// True if a highlight has marked the pictures.
     pub(crate) has_highlight_marks: bool,
+    /// The part of the page that the next frame draws, if a busy run leaves no time for all of them.
     pub(crate) render_turns: RenderTurns,
-    pub(crate) event_list_shown: Option<EventListBasis>,
-    pub(crate) event_list_due: u64,
-    pub(crate) event_list_brief: bool,
-    pub(crate) event_list_pages: usize,
     /// The real time for which the run still has to advance. It collects frames that were skipped because of reduced
     /// motion or too many events.
     pub(crate) pending_micros: u64,
+    /// The phase of very fast play, which simulates in one frame and draws in the next.
     pub(crate) rush: Rush,
+    /// The browser's `prefers-reduced-motion`.
     pub(crate) reduced_motion: bool,
+    /// The earliest real time of the next throttled update of `page.moment`, in microseconds.
     pub(crate) moment_due: u64,
+    /// The same for the description of the space-time diagram.
     pub(crate) diagram_due: u64,
+    /// The same for the logs.
     pub(crate) logs_due: u64,
-    /// A jump that takes more than one frame.
+    /// The target of a seek that takes more than one frame.
     pub(crate) seek_target: Option<Time>,
-    /// The time of the next jump.
+    /// The target of a second seek, which starts when the first one has arrived.
     pub(crate) next_seek: Option<Time>,
-    /// True for the first scenario before any action of the reader.
+    /// True for the first scenario before any action of the user.
     pub(crate) is_untouched: bool,
     /// True while an embed is not visible. It is then paused.
     pub(crate) is_away: bool,
-    pub(crate) announced: usize,
-    pub(crate) announce_due: u64,
 }

@@ -7,16 +7,20 @@ use super::Page;
 use crate::dom::scheduler;
 
 impl Page {
-    /// Shows the current moment. `now` updates everything at once. While time runs, texts are updated only a few times
-    /// per second.
-    pub fn refresh(&self, now: bool) {
-        (self.hooks.render)(self, now);
+    /// Shows the current moment, and updates everything at once.
+    pub fn refresh(&self) {
+        (self.hooks.render)(self, true);
+    }
+
+    /// Shows the current moment during play, and updates the texts only a few times per second.
+    pub fn refresh_throttled(&self) {
+        (self.hooks.render)(self, false);
     }
 
     /// Paints the moving parts again, because there are new elements.
     pub fn repaint(&self) {
         self.try_update(|model| model.painter.forget());
-        self.refresh(true);
+        self.refresh();
     }
 
     /// Draws the pictures again with the next frame.
@@ -28,7 +32,9 @@ impl Page {
     /// Scrolls the logs to an index. At the end they follow the latest entries again.
     pub fn show_logs_from(&self, first: u64) {
         let tail = self.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
-        self.logs_from.set(Some(first.max(1)).filter(|first| *first < tail));
-        self.refresh(true);
+        let first = first.max(1);
+        let shows_latest = first >= tail;
+        self.logs_from.set(if shows_latest { None } else { Some(first) });
+        self.refresh();
     }
 }

@@ -11,7 +11,7 @@ use raft_sim_engine::world::World;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
-use super::Page;
+use super::{Page, Roster};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js};
 use crate::state::activity::Layout;
@@ -37,7 +37,7 @@ impl Page {
         self.read(|playback| read(playback.world()))
     }
 
-    /// Returns the scenario of the run with its names and its look.
+    /// Returns the scenario of the run with its labels.
     pub fn labelled(&self) -> Labelled {
         self.read(Playback::labelled)
     }
@@ -53,11 +53,12 @@ impl Page {
     }
 
     /// Returns the title of the scenario, or another text if it has none. An exam hides the title.
-    pub fn title_or(&self, other: &str) -> String {
-        self.title.with(|title| if title.is_empty() || self.embed_options.exam { other } else { title }.to_owned())
+    pub fn title_or(&self, fallback: &str) -> String {
+        let title = self.title.get();
+        if title.is_empty() || self.embed_options.exam { fallback.to_owned() } else { title }
     }
 
-    /// Returns the names of the servers, the first column and the look.
+    /// Returns the labels of the run.
     pub fn labels(&self) -> Arc<Labels> {
         self.read(|playback| playback.labels.clone())
     }
@@ -72,7 +73,12 @@ impl Page {
     /// Applies the user's edit of the labels. The run stays at its moment, because they change no event.
     pub fn edit_labels(&self, labels: Arc<Labels>) {
         if self.labels() != labels {
-            self.update(|model| (model.playback.labels, model.origin) = (labels, None));
+            self.update(|model| {
+                model.playback.labels = labels;
+                // The link that opened the run has the old labels.
+                model.origin = None;
+            });
+            // The version stays, but its subscribers show the names.
             self.version.update(|_| ());
             self.repaint();
         }
@@ -81,14 +87,15 @@ impl Page {
     /// Changes the run and shows the result.
     pub(crate) fn change<T>(&self, change: impl FnOnce(&mut Playback) -> T) -> T {
         let result = self.update(|model| {
+            // An unfinished seek would move the run away from the result of this change.
             if model.is_seeking() {
                 model.cancel_seek();
             }
             model.is_untouched = false;
-            model.announce_due = 0;
+            model.changes += 1;
             change(&mut model.playback)
         });
-        self.refresh(true);
+        self.refresh();
         result
     }
 
@@ -110,18 +117,17 @@ impl Page {
             model.painter.forget();
             model.cluster_screen.settle();
             model.log_screen.settle();
-            model.event_list_pages = 0;
-            model.announced = usize::MAX;
+            model.opened_runs += 1;
         });
-        self.choose_pace();
+        self.adapt_playback();
         self.pace.set(self.read(|playback| playback.pace));
         if at > Time::ZERO {
             self.seek(at);
         } else {
-            // If the scenario starts with a text for the reader, the run waits from the start.
-            self.refresh(true);
+            // If the scenario starts with a text for the user, the run waits from the start.
+            self.refresh();
         }
-        // Readers who ask for less motion start the run themselves.
+        // Users who ask for less motion start the run themselves.
         if playing && self.with(|model| model.playback.waits.is_none() && !model.reduced_motion) {
             self.play();
         }
@@ -133,13 +139,14 @@ impl Page {
         language::use_names(&playback.labels);
         let world = playback.world();
         // A step can start a server.
-        let has_same_servers = self.roster.with_untracked(|(servers, _)| servers.len() == world.servers().len());
+        let has_same_servers = self.roster.with_untracked(|roster| roster.servers.len() == world.servers().len());
         if self.version.get_untracked() == playback.version() && has_same_servers {
             return;
         }
-        self.roster.set_if_new((world.ids().collect(), world.clients().iter().map(|client| client.id).collect()));
+        let clients = world.clients().iter().map(|client| client.id).collect();
+        self.roster.set_if_new(Roster { servers: world.ids().collect(), clients });
         self.version.set_if_new(playback.version());
-        // Another run can have the same numbers of events and marks at the same time.
+        // Notify the subscribers: these values can be equal in another run, and still mean something else.
         self.moment.update(|_| ());
         self.scrub_bar.update(|_| ());
         let scenario = playback.scenario();

@@ -4,26 +4,29 @@ use raft_sim_classroom::exercise::Exercise;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{self as scenario, Scenario};
 
-/// Decides when a scenario of the library is completed: the run has ended without an action of the reader, or, in an
+/// Decides when a scenario of the library is completed: the run has ended without an action of the user, or, in an
 /// exercise, the goal is reached.
 #[derive(Clone, Debug)]
 pub struct Watch {
     scenario: Scenario,
     exercise: Option<Exercise>,
+    /// The number of goals that the run has reached, in their order.
     reached: usize,
-    /// The number of steps in the last graded run, and its rules.
-    judged: (usize, Vec<EditedRule>),
+    /// The number of steps in the last graded run.
+    graded_steps: usize,
+    /// The rules of that run.
+    graded_rules: Vec<EditedRule>,
 }
 
 impl Watch {
     /// Starts with a scenario of the library.
     pub fn of(scenario: Scenario) -> Watch {
         let exercise = Exercise::new(scenario.clone());
-        Watch { scenario, exercise, reached: 0, judged: Default::default() }
+        Watch { scenario, exercise, reached: 0, graded_steps: 0, graded_rules: Vec::new() }
     }
 
     /// Checks the current run. Returns true if the scenario is now completed.
-    pub fn looks(&mut self, run: &raft_sim_engine::world::run::Run) -> bool {
+    pub fn check(&mut self, run: &raft_sim_engine::world::run::Run) -> bool {
         let Some(exercise) = &self.exercise else { return run.is_over() && **run.scenario() == self.scenario };
         while let Some(goal) = exercise.scenario().goals.get(self.reached) {
             if !run.world().holds(&goal.predicate) {
@@ -32,11 +35,14 @@ impl Watch {
             self.reached += 1;
         }
         // The whole solution is graded, like by a teacher, and only after each action.
-        let (steps, rules) = (run.scenario().steps.len(), &run.scenario().rules);
-        if self.judged.0 == steps && self.judged.1 == *rules {
+        let steps = run.scenario().steps.len();
+        let rules = &run.scenario().rules;
+        if self.graded_steps == steps && self.graded_rules == *rules {
             return false;
         }
-        self.judged = (steps, rules.clone());
+        self.graded_steps = steps;
+        self.graded_rules = rules.clone();
+        // Grading needs the line numbers, which only the parser provides.
         let text = scenario::format(run.scenario());
         scenario::parse(&text).is_ok_and(|parsed| exercise.judge(&parsed.scenario, &parsed.lines).is_solved())
     }

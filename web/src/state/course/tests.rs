@@ -145,7 +145,7 @@ fn the_check_of_the_standards_finds_each_kind_of_flaw() {
 fn each_chapter_has_a_deed_a_prediction_and_a_rule_and_each_part_at_most_3500_words() {
     let course = Course::first();
     course.parts.iter().for_each(|part| check_chapters(&course.chapters[part.chapters.clone()]));
-    // Only part one hides what the reader has not invented yet.
+    // Only part one hides what the user has not invented yet.
     for script in scripts_of_part(0) {
         assert!(script.stops().iter().any(|stop| stop.run.parts() != ShownParts::default()));
     }
@@ -339,12 +339,12 @@ fn shipped(name: &str) -> Scenario {
 fn a_scenario_is_done_when_its_end_is_reached_without_an_action_of_the_reader() {
     let mut watch = Watch::of(shipped("figure-8"));
     let mut playback = Playback::plain(shipped("figure-8"));
-    assert!(!watch.looks(playback.run()));
+    assert!(!watch.check(playback.run()));
     playback.seek(Time::seconds(2));
-    assert!(watch.looks(playback.run()));
+    assert!(watch.check(playback.run()));
     playback.seek(Time::millis(1));
     playback.act(Action::Crash(Who::Server(ServerId(1)))).expect("an action");
-    assert!(playback.run().is_over() && !watch.looks(playback.run()), "the rest of the scenario never came");
+    assert!(playback.run().is_over() && !watch.check(playback.run()), "the rest of the scenario never came");
 }
 
 #[test]
@@ -353,7 +353,7 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
         let mut watch = Watch::of(shipped("one-term-two-leaders"));
         let mut playback = Playback::plain(shipped("one-term-two-leaders"));
         playback.seek(Time::millis(2));
-        assert!(!watch.looks(playback.run()));
+        assert!(!watch.check(playback.run()));
         if crash {
             playback.act(Action::Crash(Who::Server(ServerId(3)))).expect("an action");
             playback.act(Action::Restart(Who::Server(ServerId(3)))).expect("an action");
@@ -362,7 +362,7 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
             playback.act(Action::Timeout(Who::Server(ServerId(id)))).expect("an action");
         }
         playback.seek(Time::millis(100));
-        watch.looks(playback.run())
+        watch.check(playback.run())
     };
     assert!(play(false));
     assert!(!play(true), "no crash is allowed there");

@@ -53,6 +53,15 @@ pub(super) struct ViewerState {
     is_ahead: bool,
 }
 
+/// The treatment of a step that the viewer has shown only in part when the user leaves it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum OpenStep {
+    /// Removes the lines after the present moment.
+    Cut,
+    /// Executes the rest of the step.
+    Finish,
+}
+
 impl Playback {
     /// Makes the run a story, at a position.
     pub fn open_in_viewer(&mut self, position: usize, animates: bool) {
@@ -122,13 +131,12 @@ impl Playback {
         true
     }
 
-    /// Makes the story an ordinary run at the same moment. Inside a step, `cuts` removes the lines after this moment,
-    /// and otherwise the step is finished.
-    pub fn leave_viewer(&mut self, cuts: bool) {
+    /// Makes the story an ordinary run at the same moment.
+    pub fn leave_viewer(&mut self, open_step: OpenStep) {
         let Some(walk) = self.reader().map(|reader| reader.walk().clone()) else { return };
         self.drive = Drive::FREE;
         let (now, events) = (walk.world().now(), walk.world().events());
-        if cuts && walk.event().is_none() {
+        if open_step == OpenStep::Cut && walk.event().is_none() {
             let copy = walk.scenario_until_here();
             // Amid the deliveries of its first line, the step has no finished line.
             let has_step = copy.steps.len() > walk.steps_done();

@@ -133,7 +133,7 @@ fn an_experiment_starts_in_the_world_of_its_stop() {
             rest(&mut playback);
             let shown = |it: &Playback| (state_of(it.world()), it.now(), it.world().flights().len());
             let before = shown(&playback);
-            playback.leave_viewer(true);
+            playback.leave_viewer(OpenStep::Cut);
             assert!(playback.reader().is_none());
             assert_eq!(shown(&playback), before, "position {position} of {text}");
         }
