@@ -115,7 +115,7 @@ fn halt_at_failure(page: Page) {
     let is_at_failure = !is_jumping && page.read(|playback| playback.has_live_program && has_failed(playback));
     let was_at_failure = own(page).was_at_failure.replace(is_at_failure);
     if is_at_failure && !was_at_failure && format(&page.scenario()) == *failed_run {
-        page.change(|playback| (playback.playing, playback.waits) = (false, Some(Halt::Said(diagnosis.clone()))));
+        page.change(|playback| playback.halt_with(Halt::Said(diagnosis.clone())));
     }
 }
 

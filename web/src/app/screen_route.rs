@@ -76,11 +76,11 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
             (route.view.at, route.view.event) = moment(model);
         }
         route.view.compare = page.contrast.get().filter(|_| overlay == Some(Overlay::CompareSettings));
-        if let Some(Pace { of, in_ }) = playback.pace
+        if let Some(Pace { simulated, real }) = playback.pace
             && activity.layout(false) == Layout::Tools
             && playback.pace != Pace::of_scenario(&run.scenario)
         {
-            route.view.speed = Speed::parse(&format!("{of}/{in_}"));
+            route.view.speed = Speed::parse(&format!("{simulated}/{real}"));
         }
         activity.complete(route, first_run::kind_of(&run))
     });
@@ -111,7 +111,7 @@ fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
         if now == Time::ZERO { events > 0 } else { playback.run().next_due().is_some_and(|due| due <= now) };
     (
         Some(now),
-        ((is_between || playback.waits.is_some() || playback.is_by_hand()) && events <= MAX_LINKED_EVENT)
+        ((is_between || playback.halt().is_some() || playback.is_by_hand()) && events <= MAX_LINKED_EVENT)
             .then_some(events),
     )
 }

@@ -32,7 +32,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     keep_forms(&mut moment, replies_with_news, playback.playing);
     let (chosen, focus) = (page.selection.get_untracked(), page.focus.get_untracked().shown());
     // In the viewer, the caption of a stop and its question lead together.
-    let leading = if playback.reader().is_some() && playback.waits.is_some() { 2 } else { 1 };
+    let leading = if playback.reader().is_some() && playback.halt().is_some() { 2 } else { 1 };
     let mut mentions: Vec<Mention> = page.sentences.with_untracked(|all| {
         let naming = all.iter().rev().map(|(_, mentions)| mentions).filter(|it| !it.is_empty());
         naming.take(leading).flatten().cloned().collect()

@@ -169,9 +169,9 @@ impl Compared {
         if !self.catch_up() {
             return;
         }
-        self.carry += real.min(LONGEST_FRAME) * pace.of;
-        self.at = self.at + Time(self.carry / pace.in_);
-        self.carry %= pace.in_;
+        self.carry += real.min(LONGEST_FRAME) * pace.simulated;
+        self.at = self.at + Time(self.carry / pace.real);
+        self.carry %= pace.real;
         self.end = self.end.max(self.at);
     }
 

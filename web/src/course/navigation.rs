@@ -95,7 +95,8 @@ fn show(page: Page, lesson: OpenLesson, plays: bool) {
     if !is_same_run {
         page.replace_run(Labelled::plain(stop.run.scenario().clone()), Time::ZERO, false);
     }
-    page.change(|playback| playback.go_to_stop(stop, plays && is_same_run && !browser::reduced_motion()));
+    let animates = plays && is_same_run && !browser::reduced_motion();
+    page.change(|playback| if animates { playback.play_to_stop(stop) } else { playback.jump_to_stop(stop) });
     if let Place::Lesson(name) = &lesson.source
         && lesson.is_at_end()
         && !page.is_embed

@@ -125,7 +125,7 @@ pub fn QuizAnswers(asked: Memo<Option<Asked>>) -> impl IntoView {
     view! {
         <span class="answers" role="group" aria-labelledby="stop-says" aria-describedby="stop-how">
             <span class="how" id="stop-how">
-                {move || t(asked.with_some(Asked::way))}
+                {move || t(asked.with_some(Asked::instruction))}
             </span>
             <Repeat count let:place>
                 <AnswerButton asked place />
@@ -144,7 +144,7 @@ fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
         let text = asked.with_some(|asked| asked.answers().into_iter().nth(place));
         authored(text.unwrap_or_default()) + texts::sign(mark())
     };
-    let turn = move || asked.with_some(|asked| asked.turn(place));
+    let rank = move || asked.with_some(|asked| asked.rank(place));
     view! {
         <button
             data-right=move || (mark() == Mark::Right).to_string()
@@ -154,7 +154,7 @@ fn AnswerButton(asked: Memo<Option<Asked>>, place: usize) -> impl IntoView {
             class=move || if mark() == Mark::Open { "" } else { "spent" }
             on:click=move |_| page.answer(place)
         >
-            {move || verbatim(turn().map(texts::turn).unwrap_or_default())}
+            {move || verbatim(rank().map(texts::rank).unwrap_or_default())}
             {move || directed(verbatim(text()))}
         </button>
     }

@@ -117,7 +117,7 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
     let link = page.exercise_link().filter(|_| !page.is_embed);
     let is_at_start = move |playback: &Playback| {
         let CurrentAttempt(attempt) = page.state();
-        playback.waits.is_some() && attempt.borrow().as_ref().is_none_or(|it| it.is_untouched(playback.scenario()))
+        playback.halt().is_some() && attempt.borrow().as_ref().is_none_or(|it| it.is_untouched(playback.scenario()))
     };
     view! {
         <div class="goal task">

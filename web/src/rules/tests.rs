@@ -148,10 +148,10 @@ fn a_run_with_other_rules_stops_at_the_same_time_or_at_the_first_violation() {
     assert_eq!(playback.world().bugs(), off);
     let violations = playback.world().checker().violations();
     assert_eq!(violations.first().map(|violation| violation.at), Some(playback.now()));
-    assert!(playback.now() < end && !playback.playing && playback.waits.is_some());
+    assert!(playback.now() < end && !playback.playing && playback.halt().is_some());
 
     playback.seek(end);
     assert!(playback.switch_rules(Vec::new()));
     assert_eq!((playback.now(), playback.world().digest()), (end, right));
-    assert!(playback.waits.is_none());
+    assert!(playback.halt().is_none());
 }

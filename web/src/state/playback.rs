@@ -72,9 +72,9 @@ static LAST_VERSION: AtomicU64 = AtomicU64::new(0);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pace {
     /// Simulated microseconds …
-    pub of: u64,
+    pub simulated: u64,
     /// … per this many real microseconds.
-    pub in_: u64,
+    pub real: u64,
 }
 
 impl Pace {
@@ -102,16 +102,16 @@ impl Pace {
 
     /// Returns the speed that is this many times slower than real time.
     pub const fn slow(times: u64) -> Pace {
-        Pace { of: 1, in_: times }
+        Pace { simulated: 1, real: times }
     }
 
     const fn fast(times: u64) -> Pace {
-        Pace { of: times, in_: 1 }
+        Pace { simulated: times, real: 1 }
     }
 
     /// Returns the speed as text: `1/20`, `5×`.
     pub fn name(self) -> String {
-        if self.in_ == 1 { format!("{}×", self.of) } else { format!("{}/{}", self.of, self.in_) }
+        if self.real == 1 { format!("{}×", self.simulated) } else { format!("{}/{}", self.simulated, self.real) }
     }
 
     /// Returns the speed that a scenario names; `None` leaves it to the automatic pace.
@@ -134,29 +134,28 @@ impl Pace {
             return None;
         }
         let thousandths = (value.clamp(0.001, 100.0) * 1_000.0).round() as u64;
-        let near = Pace::ALL.iter().find(|pace| pace.of * 1_000 == thousandths * pace.in_);
-        Some(near.copied().unwrap_or(Pace { of: thousandths, in_: 1_000 }))
+        let near = Pace::ALL.iter().find(|pace| pace.simulated * 1_000 == thousandths * pace.real);
+        Some(near.copied().unwrap_or(Pace { simulated: thousandths, real: 1_000 }))
     }
 
     /// Returns true if a message is in flight for only a few frames.
     pub fn is_fast(self) -> bool {
-        self.of >= 5 * self.in_
+        self.simulated >= 5 * self.real
     }
 
     /// Returns the speed as a number.
     pub fn number(self) -> f64 {
-        self.of as f64 / self.in_ as f64
+        self.simulated as f64 / self.real as f64
     }
 
-    /// Returns the next faster or slower speed of the list.
-    pub fn next(self, faster: bool) -> Pace {
-        let mut all = Pace::ALL.into_iter();
-        let found = if faster {
-            all.find(|pace| pace.number() > self.number())
-        } else {
-            all.rfind(|pace| pace.number() < self.number())
-        };
-        found.unwrap_or(self)
+    /// Returns the next faster speed of the list, or this one if there is none.
+    pub fn faster(self) -> Pace {
+        Pace::ALL.into_iter().find(|pace| pace.number() > self.number()).unwrap_or(self)
+    }
+
+    /// Returns the next slower speed of the list, or this one if there is none.
+    pub fn slower(self) -> Pace {
+        Pace::ALL.into_iter().rfind(|pace| pace.number() < self.number()).unwrap_or(self)
     }
 }
 
@@ -203,7 +202,7 @@ pub struct Playback {
     at_script_end: AtScriptEnd,
     reading: Option<Reading>,
     /// The reason why the run waits for the reader.
-    pub waits: Option<Halt>,
+    waits: Option<Halt>,
     /// The question whose answer the run determines.
     answered: Option<Asked>,
     /// The other texts and questions of the same event.
@@ -229,7 +228,7 @@ impl Playback {
     /// Returns the first action of another branch that this branch does not have.
     pub fn first_difference(&self, branch: &Branch) -> String {
         let (here, there) = (&self.scenario().steps, &branch.scenario.steps);
-        match there.get(shared(here, there)).and_then(|step| step.actions.first()) {
+        match there.get(shared_steps(here, there)).and_then(|step| step.actions.first()) {
             Some(action) => format_action(action).to_string(),
             None => "no action".into(),
         }
@@ -361,9 +360,9 @@ impl Playback {
     /// Returns how far a frame of this real time goes.
     fn limit_of_frame(&mut self, real: u64) -> Limit {
         if let Some(pace) = self.fixed_pace() {
-            self.carry += real * pace.of;
-            let step = Time(self.carry / pace.in_);
-            self.carry %= pace.in_;
+            self.carry += real * pace.simulated;
+            let step = Time(self.carry / pace.real);
+            self.carry %= pace.real;
             return Limit { step, ..Limit::NONE };
         }
         let has_caption = matches!(self.drive, Drive::Clock { has_caption: true, .. });
@@ -515,6 +514,17 @@ impl Playback {
     /// Returns true for the first violation of the run. Only this one pauses play.
     fn is_first_violation(&self, violation: &Violation) -> bool {
         self.world().checker().violations().first() == Some(violation)
+    }
+
+    /// Returns the reason why the run waits for the user.
+    pub fn halt(&self) -> Option<&Halt> {
+        self.waits.as_ref()
+    }
+
+    /// Pauses, and shows this halt.
+    pub fn halt_with(&mut self, halt: Halt) {
+        self.playing = false;
+        self.waits = Some(halt);
     }
 
     /// Starts to play.
@@ -780,7 +790,7 @@ impl Playback {
 }
 
 /// Returns the number of steps that both runs have in common.
-pub fn shared(a: &[Step], b: &[Step]) -> usize {
+pub fn shared_steps(a: &[Step], b: &[Step]) -> usize {
     a.iter().zip(b).take_while(|(a, b)| a == b).count()
 }
 
@@ -847,7 +857,7 @@ mod tests {
             playback.pace = Pace::from_number(10.0);
             playback.play();
             while playback.tick(frame, || true) {}
-            assert!(playback.waits.is_some());
+            assert!(playback.halt().is_some());
             playback.now()
         };
         for frame in [700, 1_000, 16_667, 33_333] {

@@ -102,7 +102,7 @@ impl Asked {
     }
 
     /// Returns the instruction for answering.
-    pub fn way(&self) -> &'static str {
+    pub fn instruction(&self) -> &'static str {
         match self.quiz.answers {
             _ if self.given => "",
             Answers::All(_) => texts::ALL,
@@ -146,7 +146,7 @@ impl Asked {
     }
 
     /// Returns the position of an answer in the selected order, from 1.
-    pub fn turn(&self, place: usize) -> Option<usize> {
+    pub fn rank(&self, place: usize) -> Option<usize> {
         let at = self.picked.iter().position(|picked| *picked == place)?;
         matches!(self.quiz.answers, Answers::Order(_)).then_some(at + 1)
     }
@@ -155,7 +155,7 @@ impl Asked {
     fn is_right(&self, place: usize) -> Option<bool> {
         match &self.quiz.answers {
             Answers::Choice(answers) | Answers::All(answers) => answers.get(place).map(|answer| answer.right),
-            Answers::Order(_) => Some(self.shown().get(place).copied() == self.turn(place).map(|turn| turn - 1)),
+            Answers::Order(_) => Some(self.shown().get(place).copied() == self.rank(place).map(|rank| rank - 1)),
             Answers::Run(_) => self.prediction.map(|prediction| prediction.yes == (place == 0)),
             Answers::Text(_) => None,
         }
@@ -349,7 +349,7 @@ mod tests {
             assert_eq!(asked.answers(), shown);
             let mut wrong = asked.clone();
             right.iter().for_each(|place| asked.pick(*place));
-            assert_eq!((asked.verdict().as_deref(), asked.turn(right[0])), (Some("Right."), Some(1)));
+            assert_eq!((asked.verdict().as_deref(), asked.rank(right[0])), (Some("Right."), Some(1)));
             right.iter().rev().for_each(|place| wrong.pick(*place));
             assert_eq!(wrong.verdict().as_deref(), Some("Wrong. The right order is: S2, S3, S1."));
             assert_eq!([0, 1, 2].map(|n| wrong.mark(n)).iter().filter(|mark| **mark == Mark::Right).count(), 1);
@@ -360,7 +360,7 @@ mod tests {
         asked.pick(1);
         asked.pick(1);
         asked.pick(0);
-        assert_eq!((asked.given, asked.turn(0), asked.turn(1)), (false, Some(1), None));
+        assert_eq!((asked.given, asked.rank(0), asked.rank(1)), (false, Some(1), None));
         asked.pick(1);
         assert_eq!(asked.verdict().as_deref(), Some("Wrong. The right order is: S1, S2."));
     }
@@ -375,7 +375,7 @@ mod tests {
 
     fn until_it_waits(playback: &mut Playback) {
         for _ in 0..10_000 {
-            if playback.waits.is_some() {
+            if playback.halt().is_some() {
                 return;
             }
             playback.tick(10_000, || true);
@@ -387,18 +387,18 @@ mod tests {
     fn play_continues_to_the_answer_and_then_to_the_next_text() {
         let text = "raft 1\nset speed 1\nat 0ms ask \"Is there a leader by then?\" = leader\nat 20ms stop So.\n";
         let mut playback = played(text);
-        assert!(matches!(&playback.waits, Some(Halt::Asked(asked)) if !asked.given));
+        assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if !asked.given));
         playback.answer(5);
         playback.answer(0);
-        assert!(playback.playing && playback.waits.is_none());
+        assert!(playback.playing && playback.halt().is_none());
         until_it_waits(&mut playback);
-        let Some(Halt::Asked(asked)) = &playback.waits else { panic!("{:?}", playback.waits) };
+        let Some(Halt::Asked(asked)) = playback.halt() else { panic!("{:?}", playback.halt()) };
         assert_eq!(asked.verdict().as_deref(), Some("Wrong. It had not happened by 20.0 ms."));
         assert_eq!((playback.now(), playback.playing), (Time::millis(20), false));
         playback.play();
-        assert_eq!(playback.waits, Some(Halt::Said("So.".into())));
+        assert_eq!(playback.halt(), Some(&Halt::Said("So.".into())));
         playback.play();
-        assert!(playback.playing && playback.waits.is_none());
+        assert!(playback.playing && playback.halt().is_none());
     }
 
     #[test]
@@ -409,7 +409,7 @@ mod tests {
             if playback.playing {
                 until_it_waits(&mut playback);
             }
-            match &playback.waits {
+            match playback.halt() {
                 Some(Halt::Asked(asked)) => [asked.verdict(), asked.reason()].map(Option::unwrap_or_default),
                 waits => panic!("{waits:?}"),
             }
@@ -422,7 +422,7 @@ mod tests {
         // Without a reason, the run goes on.
         let mut playback = played("raft 1\nset speed 1\nat 0ms ask \"Who leads?\" S1 (S2)\n");
         playback.skip();
-        assert!(playback.playing && playback.waits.is_none());
+        assert!(playback.playing && playback.halt().is_none());
     }
 
     #[test]
@@ -435,6 +435,6 @@ mod tests {
         for _ in 0..200 {
             playback.tick(10_000, || true);
         }
-        assert!(playback.now() > Time::seconds(1) && playback.waits.is_none());
+        assert!(playback.now() > Time::seconds(1) && playback.halt().is_none());
     }
 }

@@ -60,7 +60,7 @@ pub fn branch(predicate: &Predicate, never: bool) -> Text {
 }
 
 /// Returns the position of an answer in an order.
-pub fn turn(n: usize) -> String {
+pub fn rank(n: usize) -> String {
     format!("{n}. ")
 }
 

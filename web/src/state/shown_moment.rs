@@ -17,7 +17,7 @@ impl Page {
         if let Some(reader) = playback.reader() {
             return reader.has_open_question();
         }
-        if matches!(playback.waits, Some(Halt::Asked(_))) {
+        if matches!(playback.halt(), Some(Halt::Asked(_))) {
             return true;
         }
         let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|it| it.stop().question.is_some());

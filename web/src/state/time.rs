@@ -219,10 +219,19 @@ impl Page {
         done
     }
 
-    /// Goes to the next change, or to the previous one.
-    pub fn step_to_change(&self, forward: bool) {
+    /// Goes to the next event that changes the state of the cluster.
+    pub fn next_change(&self) {
+        self.step_with(Playback::next_change);
+    }
+
+    /// Goes to the previous event that changed the state of the cluster.
+    pub fn previous_change(&self) {
+        self.step_with(Playback::previous_change);
+    }
+
+    fn step_with(&self, step: fn(&mut Playback)) {
         self.poster.set(false);
-        self.change(if forward { Playback::next_change } else { Playback::previous_change });
+        self.change(step);
         self.dispatch(Task::SayStep);
     }
 

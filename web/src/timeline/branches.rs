@@ -6,7 +6,7 @@
 use raft_core::Time;
 use raft_sim_scenario::{Scenario, Step, Trigger};
 
-use crate::state::playback::shared;
+use crate::state::playback::shared_steps;
 
 /// A branch in the tree.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,9 +25,9 @@ pub fn tree(here: &Scenario, others: &[&Scenario]) -> Node {
     let mut on: Vec<(Option<usize>, Option<Time>)> = Vec::new();
     for n in 0..others.len() {
         // If two branches are equally close, the current one is the parent.
-        let mut best = (None, shared(steps(Some(n)), steps(None)));
+        let mut best = (None, shared_steps(steps(Some(n)), steps(None)));
         for older in 0..n {
-            let alike = shared(steps(Some(n)), steps(Some(older)));
+            let alike = shared_steps(steps(Some(n)), steps(Some(older)));
             if alike > best.1 {
                 best = (Some(older), alike);
             }

@@ -80,7 +80,7 @@ pub fn BackButton() -> impl IntoView {
             class="icon"
             aria-label=t("Step back")
             title=t("To the previous change (← is one event)")
-            on:click=move |_| page.step_to_change(false)
+            on:click=move |_| page.previous_change()
         >
             <BackIcon />
         </button>
@@ -96,7 +96,7 @@ pub fn ForwardButton() -> impl IntoView {
             class="icon"
             aria-label=t("Step forward")
             title=t("To the next change (→ is one event)")
-            on:click=move |_| page.step_to_change(true)
+            on:click=move |_| page.next_change()
         >
             <ForwardIcon />
         </button>

@@ -92,7 +92,7 @@ fn texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
             let question = padded(quiz.question.clone().into());
             let mut buttons: Vec<String> = asked.answers().into_iter().map(authored).collect();
             buttons.extend(asked.wants_all().then(|| t(quiz_text::GIVE)));
-            text.extend([caption, t(asked.way())].into_iter().filter(|it| !it.is_empty()).map(|it| plain("", it)));
+            text.extend([caption, t(asked.instruction())].into_iter().filter(|it| !it.is_empty()).map(|it| plain("", it)));
             text.push(Paragraph("room-question", question.clone(), buttons));
             text.extend(asked.written().map(|_| plain("room-field", String::new())));
             has_guess = stop.is_some_and(|stop| stop.condition().is_some());

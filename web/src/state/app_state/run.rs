@@ -128,7 +128,7 @@ impl Page {
             self.refresh();
         }
         // Users who ask for less motion start the run themselves.
-        if playing && self.with(|model| model.playback.waits.is_none() && !model.reduced_motion) {
+        if playing && self.with(|model| model.playback.halt().is_none() && !model.reduced_motion) {
             self.play();
         }
     }

@@ -46,7 +46,7 @@ fn scripts_of_part(index: usize) -> Vec<LessonScript> {
 
 fn at(stop: &LessonStop) -> Playback {
     let mut playback = Playback::plain(stop.run.scenario().clone());
-    playback.go_to_stop(stop, false);
+    playback.jump_to_stop(stop);
     playback
 }
 
@@ -176,14 +176,14 @@ fn a_lesson_waits_exactly_at_its_stops_at_every_frame_rate() {
             if !playback.is_run_of(&pair[1]) {
                 continue;
             }
-            playback.go_to_stop(&pair[1], true);
+            playback.play_to_stop(&pair[1]);
             while playback.tick(frame, || true) {
                 real += frame;
                 assert!(real < 20_000_000, "{}: the way to line {} is long", lesson.title, pair[1].line);
             }
             let there = at(&pair[1]);
             assert_eq!(
-                (playback.now(), playback.world().digest(), playback.waits.clone()),
+                (playback.now(), playback.world().digest(), playback.halt().cloned()),
                 (there.now(), there.world().digest(), None)
             );
         }

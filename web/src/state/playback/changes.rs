@@ -110,7 +110,7 @@ mod tests {
         while all.world().servers().iter().all(|server| server.is_up()) {
             let before = state_of(all.world());
             all.step(1);
-            if state_of(all.world()) != before || all.waits.is_some() {
+            if state_of(all.world()) != before || all.halt().is_some() {
                 changes.push(all.world().events());
             }
         }
@@ -120,7 +120,7 @@ mod tests {
             playback.next_change();
             assert_eq!(playback.world().events(), *event);
             assert_eq!(playback.end(), playback.now(), "the later part stays unknown");
-            assert_eq!(playback.waits == Some(Halt::Said("Look.".into())), playback.now() == Time::seconds(3));
+            assert_eq!(playback.halt() == Some(&Halt::Said("Look.".into())), playback.now() == Time::seconds(3));
         }
         for event in changes.iter().rev().skip(1) {
             playback.previous_change();

@@ -17,15 +17,26 @@ pub(super) struct NextStop {
 }
 
 impl Playback {
-    /// Goes to a stop of this run. With `plays`, the reader sees the way to a later stop.
-    pub fn go_to_stop(&mut self, stop: &LessonStop, plays: bool) {
+    /// Plays up to a stop of this run. Time cannot run backwards, so an earlier stop is shown at once.
+    pub fn play_to_stop(&mut self, stop: &LessonStop) {
+        self.head_for(stop);
+        if self.is_at_stop() {
+            self.pause();
+        }
+    }
+
+    /// Shows a stop of this run at once.
+    pub fn jump_to_stop(&mut self, stop: &LessonStop) {
+        self.head_for(stop);
+        // A lesson pauses by skipping to its stop.
+        self.pause();
+    }
+
+    fn head_for(&mut self, stop: &LessonStop) {
         self.forget_stop();
         let next = NextStop { run: stop.run.clone(), event: stop.event };
         self.drive = Drive::Lesson { stop: next, obeys_speed: self.obeys_speed() };
         self.playing = true;
-        if !plays || stop.event <= self.timeline.events() {
-            self.pause();
-        }
     }
 
     /// Goes to the stop at once, if the run is a lesson that moves.

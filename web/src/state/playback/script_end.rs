@@ -88,7 +88,7 @@ mod tests {
     fn the_choice_follows_a_last_stop() {
         let mut playback = playback("set network manual\nat 7ms timeout S1\nstop Look.");
         for has_text in [true, false] {
-            assert_eq!((play(&mut playback), playback.waits.is_some()), (Some(Time::millis(7)), has_text));
+            assert_eq!((play(&mut playback), playback.halt().is_some()), (Some(Time::millis(7)), has_text));
         }
         assert!(playback.let_flow());
         assert_eq!(play(&mut playback), None);

@@ -115,20 +115,20 @@ mod tests {
         let mut playback = playback();
         let (now, events) = (playback.now(), playback.timeline.events());
         playback.write_answer("  Its timer\nwas \u{202E}first.\t");
-        let Some(Halt::Asked(asked)) = &playback.waits else { panic!("{:?}", playback.waits) };
+        let Some(Halt::Asked(asked)) = playback.halt() else { panic!("{:?}", playback.halt()) };
         assert!(asked.given && asked.quiz.answers == Answers::Text("Its timer was  first.".into()), "{asked:?}");
         assert_eq!((playback.now(), playback.timeline.events(), playback.branches().len()), (now, events, 0));
         let text = format(playback.scenario());
         assert!(text.contains("when leader ask text \"Why S1?\" = Its timer was  first.\n"), "{text}");
         playback.play();
-        assert!(playback.playing && playback.waits.is_none());
+        assert!(playback.playing && playback.halt().is_none());
         playback.seek(Time::seconds(1));
         assert_eq!(playback.run().steps_done(), 3, "the crash still happens");
         // The question has the answer when the reader comes to it again.
         playback.seek(Time::ZERO);
         playback.play();
         while playback.tick(10_000, || true) {}
-        assert!(matches!(&playback.waits, Some(Halt::Asked(asked)) if asked.given));
+        assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if asked.given));
     }
 
     #[test]

@@ -169,7 +169,7 @@ fn a_written_answer_stays_in_the_story() {
     playback.write_answer("Terms.");
     playback.turn(StoryCommand::To(2));
     playback.turn(StoryCommand::Back);
-    assert!(matches!(&playback.waits, Some(Halt::Asked(asked)) if asked.written() == Some("Terms.")));
+    assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if asked.written() == Some("Terms.")));
 }
 
 #[test]
