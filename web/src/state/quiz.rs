@@ -80,7 +80,7 @@ impl Asked {
         let listed = self.quiz.answers.listed();
         let mut shown: Vec<usize> = (0..listed.len()).collect();
         if let Answers::Order(_) = &self.quiz.answers {
-            compact::sort_by_key(&mut shown, |place| &listed[*place].text);
+            compact::sort_by_key(&mut shown, |index| &listed[*index].text);
             if shown.is_sorted() {
                 shown.reverse();
             }
@@ -92,7 +92,7 @@ impl Asked {
     pub fn answers(&self) -> Vec<String> {
         match &self.quiz.answers {
             Answers::Run(_) => vec![texts::YES.to_owned(), texts::NO.to_owned()],
-            answers => self.shown().into_iter().map(|place| answers.listed()[place].text.clone()).collect(),
+            answers => self.shown().into_iter().map(|index| answers.listed()[index].text.clone()).collect(),
         }
     }
 
@@ -112,12 +112,12 @@ impl Asked {
     }
 
     /// Selects an answer. If several are possible, a second click removes it.
-    pub fn pick(&mut self, place: usize) {
+    pub fn pick(&mut self, index: usize) {
         let count = self.answers().len();
-        if self.given || place >= count {
+        if self.given || index >= count {
             return;
         }
-        super::toggle(&mut self.picked, place);
+        super::toggle(&mut self.picked, index);
         self.given = match self.quiz.answers {
             Answers::Choice(_) | Answers::Run(_) => true,
             Answers::All(_) | Answers::Text(_) => false,
@@ -132,12 +132,12 @@ impl Asked {
 
     /// Gives up, to see the right answer and its reason. Returns false if the scenario has no reason.
     pub fn skip(&mut self) -> bool {
-        let tells = !self.given && self.written().is_none() && self.because.is_some();
-        if tells {
+        let reveals = !self.given && self.written().is_none() && self.because.is_some();
+        if reveals {
             self.picked.clear();
             self.given = true;
         }
-        tells
+        reveals
     }
 
     /// Returns the position of the answer that names the selected server or entry.
@@ -146,27 +146,27 @@ impl Asked {
     }
 
     /// Returns the position of an answer in the selected order, from 1.
-    pub fn rank(&self, place: usize) -> Option<usize> {
-        let at = self.picked.iter().position(|picked| *picked == place)?;
+    pub fn rank(&self, index: usize) -> Option<usize> {
+        let at = self.picked.iter().position(|picked| *picked == index)?;
         matches!(self.quiz.answers, Answers::Order(_)).then_some(at + 1)
     }
 
     /// Returns true if the answer at this position is right, if that is known.
-    fn is_right(&self, place: usize) -> Option<bool> {
+    fn is_right(&self, index: usize) -> Option<bool> {
         match &self.quiz.answers {
-            Answers::Choice(answers) | Answers::All(answers) => answers.get(place).map(|answer| answer.right),
-            Answers::Order(_) => Some(self.shown().get(place).copied() == self.rank(place).map(|rank| rank - 1)),
-            Answers::Run(_) => self.prediction.map(|prediction| prediction.yes == (place == 0)),
+            Answers::Choice(answers) | Answers::All(answers) => answers.get(index).map(|answer| answer.right),
+            Answers::Order(_) => Some(self.shown().get(index).copied() == self.rank(index).map(|rank| rank - 1)),
+            Answers::Run(_) => self.prediction.map(|prediction| prediction.yes == (index == 0)),
             Answers::Text(_) => None,
         }
     }
 
     /// Returns the state of the answer at this position.
-    pub fn mark(&self, place: usize) -> Mark {
-        match self.is_right(place) {
+    pub fn mark(&self, index: usize) -> Mark {
+        match self.is_right(index) {
             _ if !self.given => Mark::Open,
             Some(true) => Mark::Right,
-            Some(false) if self.picked.contains(&place) => Mark::Wrong,
+            Some(false) if self.picked.contains(&index) => Mark::Wrong,
             _ => Mark::Other,
         }
     }
@@ -175,8 +175,8 @@ impl Asked {
     fn is_all_right(&self) -> Option<bool> {
         let listed = self.quiz.answers.listed();
         let mut right = true;
-        for place in &self.picked {
-            right &= self.is_right(*place)?;
+        for index in &self.picked {
+            right &= self.is_right(*index)?;
         }
         let wanted = if self.wants_all() { listed.iter().filter(|answer| answer.right).count() } else { 1 };
         Some(right && self.picked.len() >= wanted)
@@ -198,7 +198,7 @@ impl Asked {
         let mut right_ones = right_ones.map(|answer| answer.text.as_str());
         Some(match (&self.quiz.answers, self.prediction) {
             (Answers::Run(_), Some(prediction)) => {
-                Text::sentences([verdict, texts::foretold(prediction.yes, prediction.at)])
+                Text::sentences([verdict, texts::outcome(prediction.yes, prediction.at)])
             }
             _ if right => verdict,
             (Answers::Order(_), _) => Text::sentences([verdict, texts::order_is(&mut right_ones)]),
@@ -214,15 +214,15 @@ impl Asked {
     }
 
     /// Returns the selected wrong answer, if the scenario lists it.
-    fn missed(&self) -> Option<&Answer> {
+    fn picked_wrong_answer(&self) -> Option<&Answer> {
         let (Answers::Choice(answers) | Answers::All(answers)) = &self.quiz.answers else { return None };
-        let wrong = self.picked.iter().filter_map(|place| answers.get(*place)).find(|answer| !answer.right);
+        let wrong = self.picked.iter().filter_map(|index| answers.get(*index)).find(|answer| !answer.right);
         wrong.filter(|_| self.given)
     }
 
     /// Returns the server of a wrong answer to the question for the leader.
     pub fn not_leader(&self) -> Option<ServerId> {
-        match self.missed()?.so.as_deref()? {
+        match self.picked_wrong_answer()?.so.as_deref()? {
             Predicate::Is(Who::Server(id), State::Leader) | Predicate::LeaderIs(Who::Server(id)) => Some(*id),
             _ => None,
         }
@@ -240,7 +240,7 @@ impl Asked {
                 Counterfactual::Holds(predicate)
             });
         }
-        self.missed()?.so.as_deref().cloned().map(Counterfactual::Holds)
+        self.picked_wrong_answer()?.so.as_deref().cloned().map(Counterfactual::Holds)
     }
 }
 
@@ -324,11 +324,11 @@ mod tests {
     #[test]
     fn a_question_can_require_all_correct_answers() {
         let asked = asked("ask all \"Which are committed?\" 1@1 (2@1 3@1) 4@2");
-        let said = |places: &[usize]| {
+        let said = |indexes: &[usize]| {
             let mut asked = asked.clone();
             asked.submit_answer();
             assert!(!asked.given);
-            places.iter().for_each(|place| asked.pick(*place));
+            indexes.iter().for_each(|index| asked.pick(*index));
             assert_eq!(asked.verdict(), None);
             asked.submit_answer();
             asked.pick(3);
@@ -348,9 +348,9 @@ mod tests {
             let mut asked = asked(ask);
             assert_eq!(asked.answers(), shown);
             let mut wrong = asked.clone();
-            right.iter().for_each(|place| asked.pick(*place));
+            right.iter().for_each(|index| asked.pick(*index));
             assert_eq!((asked.verdict().as_deref(), asked.rank(right[0])), (Some("Right."), Some(1)));
-            right.iter().rev().for_each(|place| wrong.pick(*place));
+            right.iter().rev().for_each(|index| wrong.pick(*index));
             assert_eq!(wrong.verdict().as_deref(), Some("Wrong. The right order is: S2, S3, S1."));
             assert_eq!([0, 1, 2].map(|n| wrong.mark(n)).iter().filter(|mark| **mark == Mark::Right).count(), 1);
         };

@@ -79,7 +79,7 @@ fn all(answers: &mut dyn Iterator<Item = &str>) -> Text {
 }
 
 /// Returns the result of a prediction in the run.
-pub fn foretold(yes: bool, at: Time) -> Text {
+pub fn outcome(yes: bool, at: Time) -> Text {
     let moment = moment(at);
     if yes { text!("It happened at {moment}.", moment) } else { text!("It had not happened by {moment}.", moment) }
 }

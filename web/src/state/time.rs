@@ -12,16 +12,16 @@ use super::tasks::Task;
 use crate::dom::scheduler;
 
 /// The real microseconds of a frame for events. The rest of the frame draws.
-const PLAY: u64 = 1_800;
+const FRAME_BUDGET: u64 = 1_800;
 
 /// The same for a frame that draws nothing.
-const PLAY_IN_A_RUSH: u64 = 4_000;
+const RUSH_FRAME_BUDGET: u64 = 4_000;
 
 /// The same in the viewer, which draws only one picture, and simulates ahead of its reader.
-const PLAY_A_STORY: u64 = 8_000;
+const VIEWER_FRAME_BUDGET: u64 = 8_000;
 
 /// The number of events in a frame above which fast play is a rush: messages arrive before an eye can follow them.
-const RUSH: u64 = 160;
+const RUSH_EVENTS: u64 = 160;
 
 /// The state of fast play in a rush, which simulates in one frame and draws in the next.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
@@ -72,13 +72,13 @@ impl Model {
             return true;
         }
         let real = std::mem::take(&mut self.pending_micros);
-        let mut has_time = scheduler::time(if self.rush == Rush::None { PLAY } else { PLAY_IN_A_RUSH });
+        let mut has_time = scheduler::time(if self.rush == Rush::None { FRAME_BUDGET } else { RUSH_FRAME_BUDGET });
         let events = self.playback.world().events();
         let mut tick = |real| self.playback.tick(real, &mut has_time);
         let moved = if self.reduced_motion { (0..5).filter(|_| tick(real / 5)).count() > 0 } else { tick(real) };
         let fast =
             self.playback.playing && self.playback.fixed_pace().is_some_and(Pace::is_fast) && !self.reduced_motion;
-        let rush = fast && (self.playback.world().events() > events + RUSH || !has_time());
+        let rush = fast && (self.playback.world().events() > events + RUSH_EVENTS || !has_time());
         self.rush = if rush { Rush::Undrawn } else { Rush::None };
         moved && !rush
     }
@@ -112,7 +112,7 @@ impl Page {
                 return true;
             }
             if model.playback.reader().is_some() {
-                let moved = model.playback.tick_story(real, &mut scheduler::time(PLAY_A_STORY));
+                let moved = model.playback.tick_story(real, &mut scheduler::time(VIEWER_FRAME_BUDGET));
                 has_arrived = moved && !model.playback.playing;
                 return moved || model.is_stale || model.cluster_screen.is_sliding();
             }
@@ -174,8 +174,8 @@ impl Page {
     }
 
     /// Switches to another branch: first to the time at which it separates, then along it.
-    pub fn take_branch(&self, place: usize) {
-        let ways = self.change(|playback| playback.take_branch(place));
+    pub fn take_branch(&self, index: usize) {
+        let ways = self.change(|playback| playback.take_branch(index));
         self.go_along(ways);
     }
 
@@ -190,13 +190,13 @@ impl Page {
     pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
         self.change(|playback| {
             playback.rename(None, name);
-            branches.enumerate().for_each(|(place, branch)| playback.put_branch(place, branch));
+            branches.enumerate().for_each(|(index, branch)| playback.put_branch(index, branch));
         });
     }
 
     /// Names another branch, or the current one for `None`.
-    pub fn rename(&self, place: Option<usize>, name: &str) {
-        self.update(|model| model.playback.rename(place, name));
+    pub fn rename(&self, index: Option<usize>, name: &str) {
+        self.update(|model| model.playback.rename(index, name));
         self.refresh();
     }
 

@@ -33,12 +33,12 @@ pub struct RenderTurns {
 }
 
 /// The number of events since the previous frame above which the parts take turns.
-const MUCH: u64 = 40;
+const BUSY_EVENTS: u64 = 40;
 
 impl RenderTurns {
     /// Returns the part that the next frame draws.
     pub fn next(&mut self, crowd: bool, events: u64) -> RenderPart {
-        let much = crowd || events > self.events + MUCH;
+        let much = crowd || events > self.events + BUSY_EVENTS;
         self.events = events;
         self.last = match self.last {
             _ if !much => RenderPart::All,

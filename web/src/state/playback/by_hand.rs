@@ -72,7 +72,7 @@ impl Playback {
 
     /// Replaces the scenario, and goes to the moment after a number of its steps, or before the first impossible one.
     pub fn show_steps(&mut self, scenario: Scenario, steps: usize) {
-        self.begin_story(scenario);
+        self.restart_with(scenario);
         let timeline = &mut self.timeline;
         while timeline.run().steps_done() < steps && timeline.events() < MAX_LINKED_EVENT && timeline.step() {
             if timeline.run().is_halted() {
@@ -85,7 +85,7 @@ impl Playback {
 
     /// Replaces the scenario, and goes to a moment at which it has been.
     pub fn show_moment(&mut self, scenario: Scenario, now: Time, event: u64) {
-        self.begin_story(scenario);
+        self.restart_with(scenario);
         self.timeline.seek_event(event);
         self.pass_time(now);
     }
@@ -109,7 +109,7 @@ impl Playback {
         self.sync_history();
     }
 
-    fn begin_story(&mut self, scenario: Scenario) {
+    fn restart_with(&mut self, scenario: Scenario) {
         self.timeline.begin_anew(scenario);
         self.history = History::default();
         self.forget_stop();

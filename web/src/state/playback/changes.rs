@@ -11,21 +11,21 @@ use raft_sim_scenario::hasher::Digest;
 use super::{MAX_EVENTS_PER_FRAME, Playback};
 
 /// The number of events in which a step looks for a change, in a first attempt and in a second one.
-const NEAR_AND_FAR: [u64; 2] = [200, MAX_EVENTS_PER_FRAME as u64];
+const LOOKBACK_EVENTS: [u64; 2] = [200, MAX_EVENTS_PER_FRAME as u64];
 
 /// The number of uncommitted entries of a log that are compared. Multi-Paxos fills holes before the end of a log.
-const OPEN_ENTRIES: u64 = 32;
+const MAX_UNCOMMITTED_ENTRIES: u64 = 32;
 
 impl Playback {
     /// Goes to the next change and pauses. If no change is in sight, it goes to the next event.
     pub fn next_change(&mut self) {
         // The search runs on a copy, so that the story does not show a future that the reader has not reached.
         let (mut run, mut trace) = (self.run().clone(), Trace::new());
-        let before = state_of(run.world());
+        let before = state_digest(run.world());
         let mut events = (1..=MAX_EVENTS_PER_FRAME as i64).map_while(|events| {
             let has_moved = run.step(&mut trace);
-            let is_told = trace.drain().filter(waits_for_reader).count() > 0;
-            has_moved.then(|| (events, is_told || state_of(run.world()) != before))
+            let is_told = trace.drain().filter(needs_attention).count() > 0;
+            has_moved.then(|| (events, is_told || state_digest(run.world()) != before))
         });
         let found = events.find(|(_, is_change)| *is_change);
         self.step(found.map_or(1, |(events, _)| events));
@@ -39,7 +39,7 @@ impl Playback {
             return;
         }
         let (mut from, mut changes) = (present, Vec::new());
-        for reach in NEAR_AND_FAR {
+        for reach in LOOKBACK_EVENTS {
             if changes.len() < 2 && from > 0 {
                 from = present.saturating_sub(reach);
                 changes = self.changes_between(from, present);
@@ -57,10 +57,10 @@ impl Playback {
     fn changes_between(&mut self, from: u64, to: u64) -> Vec<u64> {
         let timeline = &mut self.timeline;
         timeline.seek_event(from);
-        let (mut changes, mut before, mut place) = (Vec::new(), state_of(timeline.run().world()), timeline.place());
+        let (mut changes, mut before, mut place) = (Vec::new(), state_digest(timeline.run().world()), timeline.place());
         while timeline.events() < to && timeline.step() {
-            let state = state_of(timeline.run().world());
-            if state != before || timeline.records_from(place).iter().any(waits_for_reader) {
+            let state = state_digest(timeline.run().world());
+            if state != before || timeline.records_from(place).iter().any(needs_attention) {
                 changes.push(timeline.events());
             }
             (before, place) = (state, timeline.place());
@@ -69,18 +69,18 @@ impl Playback {
     }
 }
 
-fn waits_for_reader(record: &Record) -> bool {
+fn needs_attention(record: &Record) -> bool {
     record.what.is_text() || matches!(record.what, What::Violates(_) | What::Fails(_))
 }
 
 /// Returns a digest of everything whose change a step shows.
-pub(super) fn state_of(world: &World) -> u64 {
+pub(super) fn state_digest(world: &World) -> u64 {
     let mut numbers = Vec::new();
     for server in world.servers() {
         let (log, commit) = (server.log(), server.commit().0);
         numbers.extend([server.condition() as u64, server.view().map_or(0, |view| view.role as u64), server.term().0]);
         numbers.extend([log.base().index.0, log.last_index().0, log.last().term.0, commit, server.applied().0]);
-        numbers.extend((1..=OPEN_ENTRIES).map_while(|n| log.term(Index(commit + n))).map(|term| term.0));
+        numbers.extend((1..=MAX_UNCOMMITTED_ENTRIES).map_while(|n| log.term(Index(commit + n))).map(|term| term.0));
         numbers.extend(world.ids().map(|other| u64::from(world.is_cut(server.id, other))));
     }
     for call in world.clients().iter().filter_map(|client| client.last_call()) {
@@ -108,9 +108,9 @@ mod tests {
         let mut all = playback(WRITE);
         let mut changes = vec![0];
         while all.world().servers().iter().all(|server| server.is_up()) {
-            let before = state_of(all.world());
+            let before = state_digest(all.world());
             all.step(1);
-            if state_of(all.world()) != before || all.halt().is_some() {
+            if state_digest(all.world()) != before || all.halt().is_some() {
                 changes.push(all.world().events());
             }
         }

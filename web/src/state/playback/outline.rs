@@ -142,5 +142,5 @@ impl Outline {
 /// Returns what can change although only heartbeats travel.
 fn facts(station: &Station) -> (u64, usize) {
     let world = station.walk.world();
-    (super::changes::state_of(world), world.checker().violations().len())
+    (super::changes::state_digest(world), world.checker().violations().len())
 }

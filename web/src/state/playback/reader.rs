@@ -23,7 +23,7 @@ const FIRST_SLICE: usize = 1_500;
 const SLICE: usize = 25;
 
 /// The number of sentences about the latest events.
-const NEWS: usize = 3;
+const MAX_NEWS: usize = 3;
 
 /// The number of waiting messages that all have room for their names.
 const FEW_MESSAGES: usize = 2;
@@ -160,7 +160,7 @@ impl Reader {
     /// Returns the most important events between the last stop and the end.
     pub fn epilogue(&self) -> Text {
         let protocol = self.walk.world().protocol();
-        let records = headlines(&self.outline.last_records, NEWS);
+        let records = headlines(&self.outline.last_records, MAX_NEWS);
         Text::sentences(records.into_iter().filter_map(|record| brief(record, ShownParts::default(), protocol)))
     }
 
@@ -278,7 +278,7 @@ impl Reader {
             self.news.retain(|earlier| *earlier != sentence);
             self.news.push(sentence);
         }
-        self.news.drain(..self.news.len().saturating_sub(NEWS));
+        self.news.drain(..self.news.len().saturating_sub(MAX_NEWS));
     }
 
     /// Leaves for the position, as soon as the outline has it.

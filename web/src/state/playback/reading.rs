@@ -12,13 +12,13 @@ use raft_sim_scenario::{MessageKind, Scenario};
 use super::Playback;
 
 /// The shortest real time of a caption, in microseconds. It has a margin, because texts are drawn ten times a second.
-pub(super) const SHORTEST: u64 = 1_600_000;
+pub(super) const MIN_READING_MICROS: u64 = 1_600_000;
 
 /// The real time for each letter of an author's note: about 220 words a minute.
-pub(super) const PER_LETTER_OF_A_NOTE: u64 = 48_000;
+pub(super) const NOTE_MICROS_PER_LETTER: u64 = 48_000;
 
 /// The same for the other captions, which come again and again, and say what the picture shows.
-const PER_LETTER: u64 = 28_000;
+const MICROS_PER_LETTER: u64 = 28_000;
 
 /// The maximum number of events that are simulated in advance in one frame.
 const EVENTS_AHEAD: usize = 400;
@@ -85,7 +85,7 @@ impl Playback {
     /// Shortens the time of a note that the reader has seen above a question or a stop.
     pub(super) fn count_note_as_read(&mut self) {
         if self.has_note_at_halt() {
-            self.reading = Some(Reading { left: SHORTEST, ..self.current_reading() });
+            self.reading = Some(Reading { left: MIN_READING_MICROS, ..self.current_reading() });
         }
     }
 
@@ -144,9 +144,9 @@ fn changes_no_caption(record: &Record) -> bool {
 }
 
 fn reading_time(caption: &Caption) -> u64 {
-    let per_letter = if caption.situation == Situation::Note { PER_LETTER_OF_A_NOTE } else { PER_LETTER };
+    let per_letter = if caption.situation == Situation::Note { NOTE_MICROS_PER_LETTER } else { MICROS_PER_LETTER };
     // A Chinese character has three bytes, and takes about as long to read as three letters.
-    (caption.text.len() as u64 * per_letter).max(SHORTEST)
+    (caption.text.len() as u64 * per_letter).max(MIN_READING_MICROS)
 }
 
 #[cfg(test)]

@@ -12,13 +12,13 @@ use raft_sim_engine::world::network::Loss;
 use raft_sim_explain::storyboard::{Line, Move};
 use raft_sim_picture::Moment;
 
-use super::guide::news;
+use super::auto_pace::news;
 
 /// The flight of a message with news.
 const FLIGHT: f64 = 1.1;
 
 /// The pause after an action. A message of a manual network needs it for each half of its way.
-const BEAT: f64 = FLIGHT / 2.0;
+const PAUSE: f64 = FLIGHT / 2.0;
 
 /// The time between two deliveries whose messages travel together.
 const STAGGER: f64 = 0.14;
@@ -33,7 +33,7 @@ const MAX_NEWS: f64 = 6.5;
 const MAX_QUIET: (f64, f64) = (1.0, 3.0);
 
 /// The share of its time that an opening election keeps if the first stop is about something later.
-const HASTE: f64 = 0.4;
+const OPENING_SHARE: f64 = 0.4;
 
 /// The number of legs before and after the present one that can be under way.
 const NEAR_LEGS: usize = 64;
@@ -100,7 +100,7 @@ impl Schedule {
         let first = self.legs.partition_point(|leg| leg.cue < index).saturating_sub(NEAR_LEGS);
         for leg in self.legs[first..].iter().take(2 * NEAR_LEGS) {
             let cue = self.cues[leg.cue];
-            let distance = (cue.ends - clock).abs() / (BEAT * self.scales[cue.tempo as usize]);
+            let distance = (cue.ends - clock).abs() / (PAUSE * self.scales[cue.tempo as usize]);
             // A message that goes on in a moment does not look held in between.
             let is_near = distance < if leg.is_arrival { 2.0 } else { 1.0 };
             let distance = distance.min(1.0);
@@ -122,7 +122,7 @@ pub(super) struct Draft {
     /// The shortest flight of the messages with news, before the next move.
     flight: Option<Time>,
     /// True if the last move has yet to get its pause.
-    owes_beat: bool,
+    needs_pause: bool,
     /// The line of the latest deliveries, and the first message that they have caused. Older ones travel with them.
     wave: Option<(Option<Line>, u64)>,
 }
@@ -140,7 +140,7 @@ impl Draft {
         let delivered = delivery(step);
         let joins_wave = self.wave.zip(delivered).is_some_and(|((line, caused), id)| line == step.line && id < caused);
         if !joins_wave {
-            self.pay_beat();
+            self.add_pending_pause();
             self.wave = delivered.map(|_| (step.line, step.sent.start));
         }
         let passed = step.at.since(self.now()).0 as f64;
@@ -150,12 +150,12 @@ impl Draft {
         }
         let is_visible = |what: &What| !matches!(what, What::Changed(_) | What::HoldRule(_));
         if step.line.is_some() && !step.is_remark && step.records.iter().any(|record| is_visible(&record.what)) {
-            self.push(self.news(), delivered.map_or(0.0, |_| if joins_wave { STAGGER } else { BEAT }), step.at);
+            self.push(self.news(), delivered.map_or(0.0, |_| if joins_wave { STAGGER } else { PAUSE }), step.at);
             let cue = self.schedule.cues.len() - 1;
             self.schedule.legs.extend(delivered.map(|id| Leg { messages: id..id + 1, cue, is_arrival: true }));
             self.schedule.legs.push(Leg { messages: step.sent.clone(), cue, is_arrival: false });
             // The flight of its messages shows an action well enough.
-            self.owes_beat = !news(world).any(|flight| step.sent.contains(&flight.id) && flight.due > step.at);
+            self.needs_pause = !news(world).any(|flight| step.sent.contains(&flight.id) && flight.due > step.at);
         }
         self.schedule.cues.last_mut().expect("each move adds a cue").has_move = true;
         self.observe(world);
@@ -163,10 +163,10 @@ impl Draft {
 
     /// Fits the stretch into its time.
     pub fn finish(mut self) -> Schedule {
-        self.pay_beat();
+        self.add_pending_pause();
         let mut schedule = self.schedule;
         let total = |tempo| schedule.cues.iter().filter(|cue| cue.tempo == tempo).map(|cue| cue.length).sum::<f64>();
-        let haste = if total(Tempo::News) > 2.0 * FLIGHT { HASTE } else { 1.0 };
+        let haste = if total(Tempo::News) > 2.0 * FLIGHT { OPENING_SHARE } else { 1.0 };
         let news = total(Tempo::Opening) * haste + total(Tempo::News);
         let fit = |length: f64, most: f64| if length > most { most / length } else { 1.0 };
         let quiet = fit(total(Tempo::Quiet), (MAX_QUIET.1 - news).max(MAX_QUIET.0));
@@ -185,9 +185,9 @@ impl Draft {
         self.flight = news(world).map(|flight| flight.due.since(flight.sent)).min();
     }
 
-    fn pay_beat(&mut self) {
-        if std::mem::take(&mut self.owes_beat) {
-            self.push(self.news(), BEAT, self.now());
+    fn add_pending_pause(&mut self) {
+        if std::mem::take(&mut self.needs_pause) {
+            self.push(self.news(), PAUSE, self.now());
         }
     }
 

@@ -11,12 +11,12 @@ use raft_sim_explain::storyboard::stops_in;
 use raft_sim_scenario::{Action, Answers};
 
 use super::reader::Reader;
-use super::reading::{PER_LETTER_OF_A_NOTE, SHORTEST};
+use super::reading::{MIN_READING_MICROS, NOTE_MICROS_PER_LETTER};
 use super::{Drive, EVENTS_PER_CLOCK_CHECK, Playback};
 use crate::state::quiz::Halt;
 
 /// The longest frame that counts, in microseconds. A slow device then still reaches each stop in time.
-const LONGEST_FRAME: u64 = 250_000;
+const MAX_FRAME_MICROS: u64 = 250_000;
 
 /// A wish of the reader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -167,7 +167,7 @@ impl Playback {
     pub fn tick_story(&mut self, real: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
         let ViewerState { reader, reading_time, is_ahead, .. } = &mut **viewer;
-        let real = real.min(LONGEST_FRAME);
+        let real = real.min(MAX_FRAME_MICROS);
         let (had_arrived, was_outlined) = (reader.has_arrived(), reader.is_outlined());
         if self.playing {
             reader.animate(real as f64 / 1e6, has_time);
@@ -188,7 +188,7 @@ impl Playback {
     }
 
     /// Goes on after the reader's answer. If the run decides, it plays to the next stop.
-    pub(super) fn answered_in_story(&mut self) {
+    pub(super) fn continue_story_after_answer(&mut self) {
         let (Drive::Viewer(viewer), Some(Halt::Asked(asked))) = (&mut self.drive, &self.waits) else { return };
         if matches!(asked.quiz.answers, Answers::Run(_)) {
             viewer.reader.pass(asked.picked.first().copied());
@@ -204,7 +204,7 @@ impl Playback {
     pub(super) fn reload_story(&mut self) {
         if let Some(viewer) = self.viewer() {
             self.open_in_viewer(viewer.reader.position(), viewer.animates);
-            self.answered_in_story();
+            self.continue_story_after_answer();
         }
     }
 
@@ -248,5 +248,5 @@ impl Playback {
 }
 
 fn reading_time(letters: usize) -> u64 {
-    SHORTEST + letters as u64 * PER_LETTER_OF_A_NOTE
+    MIN_READING_MICROS + letters as u64 * NOTE_MICROS_PER_LETTER
 }

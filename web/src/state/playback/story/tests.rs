@@ -6,7 +6,7 @@ use raft_sim_scenario::{Action, Scenario, parse};
 
 use super::*;
 use crate::state::activity::END;
-use crate::state::playback::changes::state_of;
+use crate::state::playback::changes::state_digest;
 use crate::state::playback::reader::Bookmark;
 
 const FRAME: u64 = 50_000;
@@ -131,7 +131,7 @@ fn an_experiment_starts_in_the_world_of_its_stop() {
             let mut playback = told(text);
             playback.turn(StoryCommand::To(position));
             rest(&mut playback);
-            let shown = |it: &Playback| (state_of(it.world()), it.now(), it.world().flights().len());
+            let shown = |it: &Playback| (state_digest(it.world()), it.now(), it.world().flights().len());
             let before = shown(&playback);
             playback.leave_viewer(OpenStep::Cut);
             assert!(playback.reader().is_none());
@@ -144,7 +144,7 @@ fn an_experiment_starts_in_the_world_of_its_stop() {
 fn play_all_waits_only_for_an_answer_and_later_headings_wait_too() {
     let mut playback = told("raft 1\nat 1ms note A.\nat 2ms ask \"Who?\" (S1) S2\nat 3ms stop B.\nat 4ms note C.\n");
     playback.autoplay(Autoplay::All);
-    assert!(rest(&mut playback) > SHORTEST);
+    assert!(rest(&mut playback) > MIN_READING_MICROS);
     assert_eq!((bookmark(&playback).position, bookmark(&playback).revealed), (2, 2));
     playback.answer(1);
     assert_eq!(bookmark(&playback).revealed, 4);

@@ -17,35 +17,35 @@ use raft_sim_explain::narration::{Weight, line};
 use raft_sim_scenario::{MessageKind, Scenario};
 
 /// The real time for which a message with news flies, in microseconds.
-const FLIGHT: f64 = 1_200_000.0;
+const FLIGHT_MICROS: f64 = 1_200_000.0;
 
 /// The real time for which a message on a slow link flies at most, while no other message has news.
-const LONGEST_FLIGHT: f64 = 3_000_000.0;
+const MAX_FLIGHT_MICROS: f64 = 3_000_000.0;
 
 /// The factor by which the messages of clients are faster. They only frame the work of the servers.
-const CLIENT_HASTE: f64 = 1.5;
+const CLIENT_SPEEDUP: f64 = 1.5;
 
 /// The real time between two steps of a scenario under load.
-const LOADED_WAIT: f64 = 5_000_000.0;
+const LOADED_WAIT_MICROS: f64 = 5_000_000.0;
 
 /// The change of the pace in one real microsecond, per simulated microsecond since the last news or until the next.
-const GROWTH: f64 = 8.0 / 1_000_000.0;
+const ACCELERATION: f64 = 8.0 / 1_000_000.0;
 
 /// The highest pace of a short wait: an eye can still follow the election timers.
-const FAST: f64 = 0.25;
+const FAST_PACE: f64 = 0.25;
 
 /// The longest real time of a wait at the highest pace, in microseconds. A longer wait is faster.
-const WAIT: f64 = 1_200_000.0;
+const MAX_WAIT_MICROS: f64 = 1_200_000.0;
 
 /// The pace if no news is in sight: heartbeats can be followed.
-const IDLE: f64 = 0.05;
+const IDLE_PACE: f64 = 0.05;
 
 /// The maximum number of events that are simulated in advance to find the next news.
 const EVENTS_AHEAD: usize = 2_000;
 
 /// The automatic pace of a run.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Guide {
+pub struct AutoPace {
     wait: Option<Wait>,
     /// The remainder of the last frame in fractions of a microsecond.
     carry: f64,
@@ -63,7 +63,7 @@ struct Wait {
     has_news: bool,
 }
 
-impl Guide {
+impl AutoPace {
     /// Returns the simulated time of a frame with this many real microseconds.
     pub fn step(&mut self, run: &Run, real: u64) -> Time {
         let pace = self.pace(run);
@@ -76,15 +76,17 @@ impl Guide {
     fn pace(&mut self, run: &Run) -> f64 {
         let (world, now) = (run.world(), run.world().now());
         let latency = &world.settings().all().latency;
-        let slow = ((latency.start.0 + latency.end.0) as f64 / 2.0 / FLIGHT).clamp(0.001, IDLE);
+        let slow = ((latency.start.0 + latency.end.0) as f64 / 2.0 / FLIGHT_MICROS).clamp(0.001, IDLE_PACE);
         if let Some(shortest) = news(world).map(|flight| flight.due.since(flight.sent)).min() {
             self.wait = None;
             let is_of_clients = news(world).all(|flight| flight.from.server().and(flight.to.server()).is_none());
-            return (slow * if is_of_clients { CLIENT_HASTE } else { 1.0 }).max(shortest.0 as f64 / LONGEST_FLIGHT);
+            return (slow * if is_of_clients { CLIENT_SPEEDUP } else { 1.0 })
+                .max(shortest.0 as f64 / MAX_FLIGHT_MICROS);
         }
         if has_load(world) && world.leader().is_some() {
-            let until_next_step = run.between_steps().map_or(0.0, |(from, to)| to.since(from).0 as f64 / LOADED_WAIT);
-            return until_next_step.max(if run.is_over() { 2.0 * slow } else { IDLE });
+            let until_next_step =
+                run.between_steps().map_or(0.0, |(from, to)| to.since(from).0 as f64 / LOADED_WAIT_MICROS);
+            return until_next_step.max(if run.is_over() { 2.0 * slow } else { IDLE_PACE });
         }
         let known = self
             .wait
@@ -93,11 +95,11 @@ impl Guide {
         let wait = self.wait.insert(known.unwrap_or_else(|| Wait::ahead(run)));
         let passed = now.since(wait.from).0 as f64;
         if !wait.has_news {
-            return (slow + passed * GROWTH).min(IDLE);
+            return (slow + passed * ACCELERATION).min(IDLE_PACE);
         }
-        let fast = FAST.max(wait.to.since(wait.from).0 as f64 / WAIT);
+        let fast = FAST_PACE.max(wait.to.since(wait.from).0 as f64 / MAX_WAIT_MICROS);
         let left = wait.to.since(now).0 as f64;
-        (slow + passed.min(left) * GROWTH).min(fast)
+        (slow + passed.min(left) * ACCELERATION).min(fast)
     }
 }
 

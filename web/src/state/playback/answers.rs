@@ -1,0 +1,63 @@
+//! The user's answer to the question at which the run has halted.
+//!
+//! Most questions list their right answers. A *prediction* (`Answers::Run`) asks whether something will happen, so the
+//! run plays on until that is decided, and then shows the question again with its outcome.
+
+use raft_sim_classroom::prediction::predict;
+use raft_sim_scenario::Answers;
+
+use super::{Drive, Playback};
+use crate::state::quiz::Halt;
+
+/// The maximum number of events that are simulated in advance to answer a question.
+const MAX_EVENTS_AHEAD: usize = 100_000;
+
+impl Playback {
+    /// Selects an answer. If the run determines the correct answer, it continues up to there.
+    pub fn answer(&mut self, index: usize) {
+        let Some(Halt::Asked(asked)) = &mut self.waits else { return };
+        if !asked.given {
+            asked.pick(index);
+            self.continue_after_answer();
+        }
+    }
+
+    /// Submits the selected answers.
+    pub fn submit_answer(&mut self) {
+        let Some(Halt::Asked(asked)) = &mut self.waits else { return };
+        if !asked.given {
+            asked.submit_answer();
+            self.continue_after_answer();
+        }
+    }
+
+    /// Continues without an answer. The reader first sees the reason for the right one, if the scenario has it.
+    pub fn skip(&mut self) {
+        if let Some(Halt::Asked(asked)) = &mut self.waits
+            && asked.skip()
+        {
+            return self.continue_after_answer();
+        }
+        self.play();
+    }
+
+    fn continue_after_answer(&mut self) {
+        let events = self.timeline.events();
+        let Some(Halt::Asked(asked)) = &mut self.waits else { return };
+        if !asked.given {
+            return;
+        }
+        asked.event = events;
+        if matches!(self.drive, Drive::Viewer(_)) {
+            return self.continue_story_after_answer();
+        }
+        if let Answers::Run(predicate) = &asked.quiz.answers {
+            asked.prediction = predict(self.timeline.run(), predicate, MAX_EVENTS_AHEAD);
+            if asked.prediction.is_some_and(|prediction| prediction.event > events) {
+                let asked = asked.clone();
+                self.play();
+                self.answered = Some(asked);
+            }
+        }
+    }
+}

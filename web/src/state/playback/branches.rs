@@ -1,0 +1,61 @@
+//! The branches of a run. An action in the past starts a new branch, and the timeline keeps the old one. An `index`
+//! refers to [`Playback::branches`], which does not contain the current branch.
+
+use raft_core::Time;
+use raft_sim_engine::timeline::Branch;
+use raft_sim_scenario::{Step, format_action};
+
+use super::Playback;
+use crate::drawing::history::History;
+
+impl Playback {
+    /// Returns the other branches, oldest first.
+    pub fn branches(&self) -> &[Branch] {
+        self.timeline.branches()
+    }
+
+    /// Switches to another branch at its start. The current branch is kept. Returns the latest time that was shown of
+    /// the branch, and the time at which it separates. The caller goes to both, one after the other.
+    pub fn take_branch(&mut self, index: usize) -> Option<(Time, Time)> {
+        let times = self.timeline.switch(index)?;
+        self.history = History::default();
+        self.playing = false;
+        self.forget_stop();
+        self.sync_history();
+        Some(times)
+    }
+
+    /// Returns the name of this branch.
+    pub fn name(&self) -> &str {
+        self.timeline.name()
+    }
+
+    /// Names another branch, or the current one for `None`.
+    pub fn rename(&mut self, index: Option<usize>, name: &str) {
+        self.timeline.rename(index, name);
+    }
+
+    /// Removes another branch and returns it, so that the reader can undo this.
+    pub fn drop_branch(&mut self, index: usize) -> Option<Branch> {
+        self.timeline.drop_branch(index)
+    }
+
+    /// Restores a deleted branch.
+    pub fn put_branch(&mut self, index: usize, branch: Branch) {
+        self.timeline.put_branch(index, branch);
+    }
+
+    /// Returns the first action of another branch that this branch does not have.
+    pub fn first_difference(&self, branch: &Branch) -> String {
+        let (here, there) = (&self.scenario().steps, &branch.scenario.steps);
+        match there.get(shared_steps(here, there)).and_then(|step| step.actions.first()) {
+            Some(action) => format_action(action).to_string(),
+            None => "no action".into(),
+        }
+    }
+}
+
+/// Returns the number of steps that both runs have in common.
+pub fn shared_steps(a: &[Step], b: &[Step]) -> usize {
+    a.iter().zip(b).take_while(|(a, b)| a == b).count()
+}
