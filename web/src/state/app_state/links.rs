@@ -1,6 +1,6 @@
 //! The share links to the open run.
 //!
-//! A link can contain a digest, which is a hash of the run up to the linked moment. With it, the page that opens the
+//! A link can contain a digest, which is a hash of the state at the linked moment. With it, the page that opens the
 //! link can detect that its replay differs.
 
 use leptos::prelude::*;
