@@ -1,4 +1,11 @@
-//! The playback of a run: the current moment, the speed, and the pauses for the reader.
+//! The playback of a run: the current moment, the speed, and the pauses for the user.
+//!
+//! A *scenario* is a list of steps, and a *run* is its simulation. The run advances by *events*, such as a timeout or
+//! the arrival of a message, and each event leaves *records* of what happened. The *world* is the state of all servers,
+//! clients and messages at one moment.
+//!
+//! The engine's [`Timeline`] can go to any moment of a run. [`Playback`] adds what a media player has: play, pause and
+//! speed. This file has its state, and each submodule adds the methods for one job. None of them needs a browser.
 
 // Moving through time.
 mod drive;
@@ -9,6 +16,9 @@ mod reading;
 mod seeking;
 mod changes;
 
+// The input of the picture.
+mod moment;
+
 // Waiting for the user.
 mod halts;
 mod answers;
@@ -17,6 +27,7 @@ mod script_end;
 // Changing the run.
 mod editing;
 mod branches;
+mod version;
 mod texts;
 mod captions;
 
@@ -29,9 +40,7 @@ mod reader;
 mod outline;
 mod schedule;
 
-use std::collections::VecDeque;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_core::Time;
 use raft_sim_engine::timeline::Timeline;
@@ -42,60 +51,56 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
-use super::quiz::{Asked, Halt};
 use crate::drawing::history::History;
 
 use auto_pace::AutoPace;
 pub use branches::shared_steps;
 use drive::Drive;
+use halts::Halts;
+use pace::FixedClock;
 pub use pace::Pace;
 pub use reader::{Bookmark, Reader};
 use reading::Reading;
 use script_end::AtScriptEnd;
 pub use story::{Autoplay, OpenStep, StoryCommand, is_story};
+use version::Version;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
 /// scenario.
 pub const MAX_EVENTS_PER_FRAME: usize = 4_000;
 
-/// The number of events between two looks at the clock. A run with too many events for a frame plays slower, and its
+/// The number of events between two checks of the clock. A run with too many events for a frame plays slower, and its
 /// picture still moves smoothly.
 const EVENTS_PER_CLOCK_CHECK: usize = 50;
 
-/// The maximum number of events in one frame of a jump.
+/// The maximum number of events in one frame of a seek.
 pub const MAX_EVENTS_PER_SEEK: usize = 8_000;
-
-/// The latest version that a run has got.
-static LAST_VERSION: AtomicU64 = AtomicU64::new(0);
 
 /// A run with its playback state.
 pub struct Playback {
     timeline: Timeline,
-    /// The history of the run, the future after the present moment included.
+    version: Version,
+    /// The summary of the records that the views draw. After a rewind, it includes the future.
     pub history: History,
-    /// The names and the look, which all branches share.
+    /// The author's names and display options, which all branches share.
     pub(super) labels: Arc<Labels>,
+
     drive: Drive,
     /// True while time runs.
     pub playing: bool,
     /// The chosen speed; `None` for the automatic pace.
     pub pace: Option<Pace>,
-    /// The remainder of the last frame in fractions of a microsecond.
-    carry: u64,
+    fixed_clock: FixedClock,
     auto_pace: AutoPace,
-    at_script_end: AtScriptEnd,
+    /// The caption for which the automatic pace leaves reading time.
     reading: Option<Reading>,
-    /// The reason why the run waits for the reader.
-    waits: Option<Halt>,
-    /// The question whose answer the run determines.
-    answered: Option<Asked>,
-    /// The other texts and questions of the same event.
-    next: VecDeque<Halt>,
-    /// The running search.
+    /// A search for a moment of the run, which continues in the next frame.
     search: Option<Search>,
-    /// The version of the run, and the scenario that it stands for.
-    version: (u64, Option<Arc<Scenario>>),
-    /// True if the reader's program runs behind the page, and answers when the run needs it.
+
+    halts: Halts,
+    at_script_end: AtScriptEnd,
+
+    /// True if the servers are the user's own program, which runs in the background and answers their inputs.
     pub has_live_program: bool,
     /// True if the run was opened from a file with the answers of a program.
     pub is_recording: bool,
@@ -116,34 +121,37 @@ impl Playback {
 
     /// Creates the playback of a run, paused at its start.
     pub fn new(Labelled { scenario, labels, .. }: Labelled) -> Playback {
+        let pace = Pace::of_scenario(&scenario);
+        let timeline = Timeline::new(Arc::unwrap_or_clone(scenario));
         let mut playback = Playback {
-            pace: Pace::of_scenario(&scenario),
-            timeline: Timeline::new(Arc::unwrap_or_clone(scenario)),
+            version: Version::new(timeline.scenario()),
+            timeline,
             history: History::default(),
             labels,
             drive: Drive::FREE,
             playing: false,
-            carry: 0,
+            pace,
+            fixed_clock: FixedClock::default(),
             auto_pace: AutoPace::default(),
             at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
-            waits: None,
-            answered: None,
-            next: VecDeque::new(),
             search: None,
-            version: (0, None),
+            halts: Halts::default(),
             has_live_program: false,
             is_recording: false,
         };
         playback.sync_history();
-        // The scenario can start with a text or a question.
-        playback.halt_if_due(0);
+        playback.halt_at_start();
         playback
     }
 
     /// Returns the current world.
     pub fn world(&self) -> &World {
-        self.reader().map_or(self.timeline.run().world(), |reader| reader.walk().world())
+        match self.reader() {
+            // The viewer can show a moment inside a step, which the timeline cannot reach.
+            Some(reader) => reader.walk().world(),
+            None => self.timeline.run().world(),
+        }
     }
 
     /// Returns the current run with the remaining steps of its scenario.
@@ -151,12 +159,12 @@ impl Playback {
         self.timeline.run()
     }
 
-    /// Returns the scenario with its names and its look, which a share link contains.
+    /// Returns the scenario with its labels, which is what a share link contains.
     pub fn labelled(&self) -> Labelled {
         Labelled::new(self.scenario().clone(), self.labels.clone())
     }
 
-    /// Returns the names and the look.
+    /// Returns the author's names and display options.
     pub fn labels(&self) -> &Labels {
         &self.labels
     }
@@ -166,10 +174,10 @@ impl Playback {
         self.timeline.scenario()
     }
 
-    /// Returns a number that no other run has. It changes with the scenario, so with each action of the reader. The
+    /// Returns a number that no other run has. It changes with the scenario, so with each action of the user. The
     /// number of an event, a record or a message identifies something only together with this version.
     pub fn version(&self) -> u64 {
-        self.version.0
+        self.version.number()
     }
 
     /// Returns the current time.
@@ -197,7 +205,7 @@ impl Playback {
         self.timeline.all_records()
     }
 
-    /// Returns the number of records before [`Self::records`].
+    /// Returns the number of records before [`Self::records`], which a long run no longer stores.
     pub fn first_record(&self) -> usize {
         self.timeline.first_record()
     }
@@ -214,41 +222,49 @@ impl Playback {
         self.timeline.glance(time, budget)
     }
 
-    /// Starts to play.
+    /// Starts to play, or shows the next halt if the current event has another one.
     pub fn play(&mut self) {
         if self.reader().is_some() {
-            return self.autoplay(Autoplay::Notes);
+            self.autoplay(Autoplay::Notes);
+            return;
         }
+        // These two depend on the halt that the user is leaving, so they come first.
         self.count_note_as_read();
         self.decline_choice();
-        self.waits = self.next.pop_front();
-        self.playing = self.waits.is_none() && !self.is_by_hand();
-        self.carry = 0;
+        self.halts.show_next();
+        self.playing = self.halt().is_none() && !self.is_by_hand();
+        self.fixed_clock = FixedClock::default();
     }
 
-    /// Pauses. A lesson does that only at a stop.
+    /// Pauses. A lesson only waits at its stops, so it skips to the next one.
     pub fn pause(&mut self) {
         self.skip_to_stop();
         self.autoplay(Autoplay::Off);
         self.playing = false;
     }
 
-    /// Returns true if the run waits for the reader's program.
+    /// Returns true if the run waits for the user's program.
     pub fn needs_program(&self) -> bool {
         self.has_live_program && self.world().question().is_some()
     }
 
-    /// Reads the new records, and gives a changed run a new version.
+    /// Updates the history and the version, after the timeline has moved or its scenario has changed.
     fn sync_history(&mut self) {
         let scenario = self.timeline.scenario();
-        if !self.version.1.as_ref().is_some_and(|known| Arc::ptr_eq(known, scenario)) {
-            // No move on the whiteboard may change the look of a story.
-            if let (Drive::ByHand, Some(before)) = (&self.drive, self.version.1.take()) {
-                self.labels = Labelled::new(before, self.labels.clone()).with_scenario(scenario.clone()).labels;
-            }
-            self.version = (LAST_VERSION.fetch_add(1, Ordering::Relaxed) + 1, Some(scenario.clone()));
+        let replaced = self.version.update(scenario);
+        if let Some(previous) = replaced
+            && self.is_by_hand()
+        {
+            // No move on the whiteboard may change the look of a story, so the labels are adapted to the new steps.
+            self.labels = Labelled::new(previous, self.labels.clone()).with_scenario(scenario.clone()).labels;
         }
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
+    }
+
+    /// Removes the history from this time on, because a changed scenario has other records there.
+    fn cut_history(&mut self, from: Time) {
+        let kept = self.records().partition_point(|record| record.at < from);
+        self.history.cut(self.first_record() + kept, from);
     }
 }
 

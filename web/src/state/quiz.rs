@@ -1,4 +1,8 @@
-//! The reasons why the run waits for the reader: a text of the scenario, a question, or a violation.
+//! The questions of a scenario (`ask`), with the user's answer and its grading, and the other reasons why a run halts.
+//!
+//! A question asks for one answer (`Answers::Choice`), all right ones (`All`), their order (`Order`), free text
+//! (`Text`), or a *prediction* (`Run`): whether something will happen, which the run itself decides. An `index` counts
+//! the answers in the order in which the page shows them.
 
 use raft_core::compact;
 use raft_core::{ServerId, Time};
@@ -8,7 +12,12 @@ use raft_sim_scenario::{Answer, Answers, Predicate, Quiz, Scenario, State, Who};
 
 use super::quiz_text as texts;
 
-/// The reason why the run waits for the reader.
+/// The index of "Yes" among the answers to a prediction.
+const YES_INDEX: usize = 0;
+/// The index of "No".
+const NO_INDEX: usize = 1;
+
+/// The reason why the run waits for the user.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Halt {
     /// A text of the scenario.
@@ -22,7 +31,7 @@ pub enum Halt {
 /// A question with the state of its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Asked {
-    /// The question.
+    /// The question and its possible answers, as the scenario states them.
     pub quiz: Box<Quiz>,
     /// The reason for the right answer, if the scenario has one.
     because: Option<String>,
@@ -59,14 +68,14 @@ pub enum Counterfactual {
 }
 
 impl Asked {
-    /// Creates a question of a scenario. Only the scenario can contain its answer.
+    /// Creates a question of a scenario. It is unanswered, unless the scenario contains a written answer.
     pub fn new(quiz: Box<Quiz>, scenario: &Scenario) -> Asked {
         let given = matches!(&quiz.answers, Answers::Text(answer) if !answer.is_empty());
         let because = scenario.reason(&quiz).map(str::to_owned);
         Asked { quiz, because, picked: Vec::new(), given, prediction: None, event: 0 }
     }
 
-    /// Returns the answer that the reader has written; `None` if the question has answers to choose from.
+    /// Returns the answer that the user has written; `None` if the question has answers to choose from.
     pub fn written(&self) -> Option<&str> {
         match &self.quiz.answers {
             Answers::Text(answer) => Some(answer),
@@ -74,12 +83,12 @@ impl Asked {
         }
     }
 
-    /// Returns the positions of the listed answers on the page. Answers that must be ordered are in alphabetical order,
-    /// or in reverse order if that is the solution.
-    fn shown(&self) -> Vec<usize> {
+    /// Returns the scenario's index of each answer on the page.
+    fn display_order(&self) -> Vec<usize> {
         let listed = self.quiz.answers.listed();
         let mut shown: Vec<usize> = (0..listed.len()).collect();
         if let Answers::Order(_) = &self.quiz.answers {
+            // The scenario lists these answers in the right order, which the page must not give away.
             compact::sort_by_key(&mut shown, |index| &listed[*index].text);
             if shown.is_sorted() {
                 shown.reverse();
@@ -92,11 +101,11 @@ impl Asked {
     pub fn answers(&self) -> Vec<String> {
         match &self.quiz.answers {
             Answers::Run(_) => vec![texts::YES.to_owned(), texts::NO.to_owned()],
-            answers => self.shown().into_iter().map(|index| answers.listed()[index].text.clone()).collect(),
+            answers => self.display_order().into_iter().map(|index| answers.listed()[index].text.clone()).collect(),
         }
     }
 
-    /// Returns true if the reader must confirm that the answer is complete.
+    /// Returns true if the user must confirm that the answer is complete.
     pub fn wants_all(&self) -> bool {
         matches!(self.quiz.answers, Answers::All(_))
     }
@@ -125,24 +134,34 @@ impl Asked {
         };
     }
 
-    /// Submits the answer.
+    /// Makes the selection final, for a question that wants all right answers. Other choices are final once picked.
     pub fn submit_answer(&mut self) {
-        self.given |= self.wants_all() && !self.picked.is_empty();
+        if self.wants_all() && !self.picked.is_empty() {
+            self.given = true;
+        }
+    }
+
+    /// Returns true if the user can give up and learn something: the scenario explains the right answer.
+    pub fn can_reveal(&self) -> bool {
+        !self.given && self.written().is_none() && self.because.is_some()
     }
 
     /// Gives up, to see the right answer and its reason. Returns false if the scenario has no reason.
     pub fn skip(&mut self) -> bool {
-        let reveals = !self.given && self.written().is_none() && self.because.is_some();
-        if reveals {
-            self.picked.clear();
-            self.given = true;
+        if !self.can_reveal() {
+            return false;
         }
-        reveals
+        self.picked.clear();
+        self.given = true;
+        true
     }
 
     /// Returns the position of the answer that names the selected server or entry.
     pub fn named(&self, name: &str) -> Option<usize> {
-        self.answers().iter().position(|answer| answer == name).filter(|_| !self.given)
+        if self.given {
+            return None;
+        }
+        self.answers().iter().position(|answer| answer == name)
     }
 
     /// Returns the position of an answer in the selected order, from 1.
@@ -155,16 +174,20 @@ impl Asked {
     fn is_right(&self, index: usize) -> Option<bool> {
         match &self.quiz.answers {
             Answers::Choice(answers) | Answers::All(answers) => answers.get(index).map(|answer| answer.right),
-            Answers::Order(_) => Some(self.shown().get(index).copied() == self.rank(index).map(|rank| rank - 1)),
-            Answers::Run(_) => self.prediction.map(|prediction| prediction.yes == (index == 0)),
+            Answers::Order(_) => {
+                Some(self.display_order().get(index).copied() == self.rank(index).map(|rank| rank - 1))
+            }
+            Answers::Run(_) => self.prediction.map(|prediction| prediction.yes == (index == YES_INDEX)),
             Answers::Text(_) => None,
         }
     }
 
     /// Returns the state of the answer at this position.
     pub fn mark(&self, index: usize) -> Mark {
+        if !self.given {
+            return Mark::Open;
+        }
         match self.is_right(index) {
-            _ if !self.given => Mark::Open,
             Some(true) => Mark::Right,
             Some(false) if self.picked.contains(&index) => Mark::Wrong,
             _ => Mark::Other,
@@ -184,31 +207,36 @@ impl Asked {
 
     /// Returns the text about the answer, when the result is known.
     pub fn verdict(&self) -> Option<Text> {
-        if self.written().is_some() {
-            return self.given.then(|| texts::SAVED.into());
+        if !self.given {
+            return None;
         }
-        let right = self.is_all_right().filter(|_| self.given)?;
-        let verdict = match right {
-            // A reader who has not answered is not wrong.
-            _ if self.picked.is_empty() => Text::default(),
-            true => texts::RIGHT.into(),
-            false => texts::WRONG.into(),
+        if self.written().is_some() {
+            return Some(texts::SAVED.into());
+        }
+        let is_right = self.is_all_right()?;
+        let verdict = if self.picked.is_empty() {
+            // A user who has not answered is not wrong.
+            Text::default()
+        } else if is_right {
+            texts::RIGHT.into()
+        } else {
+            texts::WRONG.into()
         };
-        let right_ones = self.quiz.answers.listed().iter().filter(|answer| answer.right);
-        let mut right_ones = right_ones.map(|answer| answer.text.as_str());
-        Some(match (&self.quiz.answers, self.prediction) {
-            (Answers::Run(_), Some(prediction)) => {
-                Text::sentences([verdict, texts::outcome(prediction.yes, prediction.at)])
-            }
-            _ if right => verdict,
-            (Answers::Order(_), _) => Text::sentences([verdict, texts::order_is(&mut right_ones)]),
-            (Answers::Run(_), None) => verdict,
-            _ => Text::sentences([verdict, texts::right_is(&mut right_ones)]),
-        })
+        let listed = self.quiz.answers.listed();
+        let mut right_answers = listed.iter().filter(|answer| answer.right).map(|answer| answer.text.as_str());
+        let solution = match (&self.quiz.answers, self.prediction) {
+            (Answers::Run(_), Some(prediction)) => texts::outcome(prediction.yes, prediction.at),
+            (Answers::Run(_), None) => return Some(verdict),
+            _ if is_right => return Some(verdict),
+            (Answers::Order(_), _) => texts::order_is(&mut right_answers),
+            _ => texts::right_is(&mut right_answers),
+        };
+        Some(Text::sentences([verdict, solution]))
     }
 
     /// Returns the reason for the right answer, when the result is known.
     pub fn reason(&self) -> Option<Text> {
+        // Before the verdict, the reason would give the answer away.
         self.verdict()?;
         self.because.clone().map(Text::from)
     }
@@ -216,12 +244,15 @@ impl Asked {
     /// Returns the selected wrong answer, if the scenario lists it.
     fn picked_wrong_answer(&self) -> Option<&Answer> {
         let (Answers::Choice(answers) | Answers::All(answers)) = &self.quiz.answers else { return None };
-        let wrong = self.picked.iter().filter_map(|index| answers.get(*index)).find(|answer| !answer.right);
-        wrong.filter(|_| self.given)
+        if !self.given {
+            return None;
+        }
+        self.picked.iter().filter_map(|index| answers.get(*index)).find(|answer| !answer.right)
     }
 
     /// Returns the server of a wrong answer to the question for the leader.
     pub fn not_leader(&self) -> Option<ServerId> {
+        // `so` is the condition under which an answer would be right.
         match self.picked_wrong_answer()?.so.as_deref()? {
             Predicate::Is(Who::Server(id), State::Leader) | Predicate::LeaderIs(Who::Server(id)) => Some(*id),
             _ => None,
@@ -231,8 +262,11 @@ impl Asked {
     /// Returns the condition under which the wrong answer would be right, if the page can search for it.
     pub fn counterfactual(&self) -> Option<Counterfactual> {
         if let Answers::Run(predicate) = &self.quiz.answers {
-            let prediction =
-                self.prediction.filter(|prediction| self.picked.first() == Some(&usize::from(prediction.yes)))?;
+            let prediction = self.prediction?;
+            let wrong_index = if prediction.yes { NO_INDEX } else { YES_INDEX };
+            if self.picked.first() != Some(&wrong_index) {
+                return None;
+            }
             let predicate = Predicate::clone(predicate);
             return Some(if prediction.yes {
                 Counterfactual::Never(predicate, prediction.at)

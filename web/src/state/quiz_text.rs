@@ -1,4 +1,4 @@
-//! The texts of questions to the reader.
+//! The texts of questions to the user.
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
@@ -36,12 +36,14 @@ pub const HOW: &str = "Show how this could happen";
 pub const UNSCRIPTED: &str =
     "This happens only because of the next steps of the scenario. Without these steps, it does not happen.";
 
-/// Returns the mistake of a program, with the behaviour of Raft in its place.
+/// Returns the mistake of a program, and what Raft does instead.
 pub fn mistake(failure: &Failure, problem: Option<&Problem>) -> Text {
-    let raft = problem.and_then(expected);
-    let raft = raft.map(|raft| text!("Raft does this instead: {what}", what = raft));
     let mistake = problem.map_or_else(|| failure.text.clone(), Text::verbatim);
-    Text::sentences([mistake].into_iter().chain(raft))
+    let mut sentences = vec![mistake];
+    if let Some(what) = problem.and_then(expected) {
+        sentences.push(text!("Raft does this instead: {what}", what));
+    }
+    Text::sentences(sentences)
 }
 
 /// Returns the sentence about an input that only the program could answer.

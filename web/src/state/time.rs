@@ -1,4 +1,7 @@
-//! Time on the page: frames, playback, jumps, steps and branches.
+//! Connects the [`Playback`] to the page: the work of each animation frame, and the commands that move through time.
+//!
+//! A frame does one of three things: it continues a long seek or search, animates the story in the viewer, or lets
+//! simulated time pass. Playing has a budget of CPU time, so a busy run slows down instead of dropping frames.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -11,17 +14,23 @@ use super::playback::{Pace, Playback};
 use super::tasks::Task;
 use crate::dom::scheduler;
 
-/// The real microseconds of a frame for events. The rest of the frame draws.
+/// The CPU time in microseconds for which a frame may simulate. It needs the rest for drawing.
 const FRAME_BUDGET: u64 = 1_800;
 
-/// The same for a frame that draws nothing.
+/// The budget of a frame that draws nothing.
 const RUSH_FRAME_BUDGET: u64 = 4_000;
 
-/// The same in the viewer, which draws only one picture, and simulates ahead of its reader.
+/// The budget in the viewer, which draws only one picture, and simulates ahead of it.
 const VIEWER_FRAME_BUDGET: u64 = 8_000;
 
 /// The number of events in a frame above which fast play is a rush: messages arrive before an eye can follow them.
 const RUSH_EVENTS: u64 = 160;
+
+/// The real microseconds between two pictures with reduced motion.
+const REDUCED_MOTION_INTERVAL: u64 = 500_000;
+
+/// The number of ticks for such an interval, because one [`Playback::tick`] counts at most 100 ms.
+const REDUCED_MOTION_TICKS: u64 = 5;
 
 /// The state of fast play in a rush, which simulates in one frame and draws in the next.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
@@ -36,7 +45,7 @@ pub(crate) enum Rush {
 }
 
 impl Model {
-    /// Returns true if a jump or a search continues in the next frame.
+    /// Returns true if a seek or a search continues in the next frame.
     pub(crate) fn is_seeking(&self) -> bool {
         self.seek_target.is_some() || self.playback.is_searching()
     }
@@ -49,7 +58,7 @@ impl Model {
             || self.playback.is_preparing()
     }
 
-    /// Continues a jump or a search. Returns the result of a search that has ended.
+    /// Continues a seek or a search. Returns the result of a search that has ended.
     fn continue_seek(&mut self) -> Option<Progress> {
         if let Some(to) = self.seek_target {
             if self.playback.seek(to) {
@@ -61,31 +70,35 @@ impl Model {
     }
 
     /// Lets time run for this many real microseconds. Returns true if there is something new to draw.
-    fn advance_time(&mut self, real: u64) -> bool {
-        self.pending_micros += real;
+    fn advance_time(&mut self, real_micros: u64) -> bool {
+        self.pending_micros += real_micros;
         // With reduced motion, the picture changes in larger steps with pauses between them.
-        if self.reduced_motion && self.pending_micros < 500_000 {
+        if self.reduced_motion && self.pending_micros < REDUCED_MOTION_INTERVAL {
             return false;
         }
         if self.rush == Rush::Undrawn {
             self.rush = Rush::Drawn;
             return true;
         }
-        let real = std::mem::take(&mut self.pending_micros);
+        let real_micros = std::mem::take(&mut self.pending_micros);
         let mut has_time = scheduler::time(if self.rush == Rush::None { FRAME_BUDGET } else { RUSH_FRAME_BUDGET });
-        let events = self.playback.world().events();
-        let mut tick = |real| self.playback.tick(real, &mut has_time);
-        let moved = if self.reduced_motion { (0..5).filter(|_| tick(real / 5)).count() > 0 } else { tick(real) };
-        let fast =
-            self.playback.playing && self.playback.fixed_pace().is_some_and(Pace::is_fast) && !self.reduced_motion;
-        let rush = fast && (self.playback.world().events() > events + RUSH_EVENTS || !has_time());
-        self.rush = if rush { Rush::Undrawn } else { Rush::None };
-        moved && !rush
+        let events_before = self.playback.world().events();
+        let ticks = if self.reduced_motion { REDUCED_MOTION_TICKS } else { 1 };
+        let mut has_moved = false;
+        for _ in 0..ticks {
+            has_moved |= self.playback.tick(real_micros / ticks, &mut has_time);
+        }
+        let plays_fast = self.playback.playing && self.playback.fixed_pace().is_some_and(Pace::is_fast);
+        let has_many_events = self.playback.world().events() > events_before + RUSH_EVENTS;
+        let is_rush = plays_fast && !self.reduced_motion && (has_many_events || !has_time());
+        self.rush = if is_rush { Rush::Undrawn } else { Rush::None };
+        has_moved && !is_rush
     }
 
-    /// Cancels a jump and a search.
+    /// Cancels a seek and a search.
     pub(crate) fn cancel_seek(&mut self) {
-        (self.seek_target, self.next_seek) = (None, None);
+        self.seek_target = None;
+        self.next_seek = None;
         self.playback.cancel_search();
     }
 }
@@ -100,34 +113,36 @@ impl Page {
     }
 
     /// Handles a frame. Returns true if another frame is needed, because something moves and is visible.
-    pub fn frame(&self, real: u64) -> bool {
+    pub fn frame(&self, real_micros: u64) -> bool {
         if self.is_embed && self.with(|model| model.is_away) {
             return false;
         }
-        let (mut found, mut has_arrived) = (None, false);
-        let moved = self.try_update(|model| {
+        let mut search_result = None;
+        let mut has_arrived = false;
+        let needs_drawing = self.try_update(|model| {
             if model.is_seeking() {
-                found = model.continue_seek();
+                search_result = model.continue_seek();
                 has_arrived = !model.is_seeking();
                 return true;
             }
             if model.playback.reader().is_some() {
-                let moved = model.playback.tick_story(real, &mut scheduler::time(VIEWER_FRAME_BUDGET));
+                let moved = model.playback.tick_story(real_micros, &mut scheduler::time(VIEWER_FRAME_BUDGET));
                 has_arrived = moved && !model.playback.playing;
                 return moved || model.is_stale || model.cluster_screen.is_sliding();
             }
-            model.advance_time(real) | model.is_unsettled()
+            let moved = model.advance_time(real_micros);
+            moved || model.is_unsettled()
         });
-        if moved == Some(true) {
-            // No frame may follow the end of a jump or a search, so the texts cannot wait for their turn.
+        if needs_drawing == Some(true) {
+            // No frame may follow the end of a seek or a search, so the texts cannot wait for their turn.
             if has_arrived {
                 self.refresh();
             } else {
                 self.refresh_throttled();
             }
         }
-        if let Some(found) = found {
-            self.dispatch(Task::SearchEnded(found));
+        if let Some(search_result) = search_result {
+            self.dispatch(Task::SearchEnded(search_result));
         }
         if self.read(Playback::needs_program) {
             self.dispatch(Task::AskProgram);
@@ -139,6 +154,7 @@ impl Page {
 
     /// Starts to play.
     pub fn play(&self) {
+        // A lesson and a level decide for themselves what Play does.
         if self.read(Playback::is_staged) {
             self.dispatch(Task::Command(Command::Play));
             return;
@@ -166,31 +182,31 @@ impl Page {
     pub fn seek(&self, to: Time) {
         self.unfold_story();
         self.experiment();
-        let there = self.change(|playback| playback.seek(to));
-        if !there {
+        let has_arrived = self.change(|playback| playback.seek(to));
+        if !has_arrived {
+            // The next frames continue the seek.
             self.update(|model| model.seek_target = Some(to));
             scheduler::wake();
         }
     }
 
-    /// Switches to another branch: first to the time at which it separates, then along it.
+    /// Switches to another branch, and goes to the time at which it separates.
     pub fn take_branch(&self, index: usize) {
-        let ways = self.change(|playback| playback.take_branch(index));
-        self.go_along(ways);
-    }
-
-    /// Goes to the latest time of a branch that was shown, and then to its start.
-    fn go_along(&self, ways: Option<(Time, Time)>) {
-        if let Some((end, from)) = ways {
-            self.update(|model| (model.seek_target, model.next_seek) = (Some(end), Some(from)));
-        }
+        let Some((end, fork)) = self.change(|playback| playback.take_branch(index)) else { return };
+        // Going to the end first rebuilds the history of the whole branch, which the views show as its future.
+        self.update(|model| {
+            model.seek_target = Some(end);
+            model.next_seek = Some(fork);
+        });
     }
 
     /// Adds the other branches of a saved run, and names the current one.
     pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
         self.change(|playback| {
             playback.rename(None, name);
-            branches.enumerate().for_each(|(index, branch)| playback.put_branch(index, branch));
+            for (index, branch) in branches.enumerate() {
+                playback.put_branch(index, branch);
+            }
         });
     }
 

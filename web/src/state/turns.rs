@@ -1,4 +1,4 @@
-//! The distribution of drawing work over several frames.
+//! Spreads the drawing of a busy run over three frames, in which the parts of the page take turns.
 
 /// The part of the page that a frame draws besides the messages. With many events per frame, the parts take turns: no
 /// eye sees the difference between two frames, and each frame has a third of the work.
@@ -20,7 +20,11 @@ pub enum RenderPart {
 impl RenderPart {
     /// Returns true if this frame draws the part.
     pub fn of(self, part: RenderPart) -> bool {
-        self == RenderPart::All || self == part || (self == RenderPart::Picture && part != RenderPart::Diagram)
+        match self {
+            RenderPart::All => true,
+            RenderPart::Picture => part != RenderPart::Diagram,
+            _ => self == part,
+        }
     }
 }
 
@@ -36,15 +40,16 @@ pub struct RenderTurns {
 const BUSY_EVENTS: u64 = 40;
 
 impl RenderTurns {
-    /// Returns the part that the next frame draws.
-    pub fn next(&mut self, crowd: bool, events: u64) -> RenderPart {
-        let much = crowd || events > self.events + BUSY_EVENTS;
+    /// Returns the part that the next frame draws. `events` is the run's total so far. The parts of a crowded picture
+    /// take turns however few events are new.
+    pub fn next(&mut self, is_crowded: bool, events: u64) -> RenderPart {
+        let is_busy = is_crowded || events > self.events + BUSY_EVENTS;
         self.events = events;
         self.last = match self.last {
-            _ if !much => RenderPart::All,
+            _ if !is_busy => RenderPart::All,
             RenderPart::Logs => RenderPart::Diagram,
             RenderPart::Diagram => RenderPart::Rest,
-            _ => RenderPart::Logs,
+            RenderPart::Rest | RenderPart::All | RenderPart::Picture => RenderPart::Logs,
         };
         self.last
     }

@@ -15,7 +15,7 @@ const MAX_EVENTS_AHEAD: usize = 100_000;
 impl Playback {
     /// Selects an answer. If the run determines the correct answer, it continues up to there.
     pub fn answer(&mut self, index: usize) {
-        let Some(Halt::Asked(asked)) = &mut self.waits else { return };
+        let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
         if !asked.given {
             asked.pick(index);
             self.continue_after_answer();
@@ -24,39 +24,43 @@ impl Playback {
 
     /// Submits the selected answers.
     pub fn submit_answer(&mut self) {
-        let Some(Halt::Asked(asked)) = &mut self.waits else { return };
+        let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
         if !asked.given {
             asked.submit_answer();
             self.continue_after_answer();
         }
     }
 
-    /// Continues without an answer. The reader first sees the reason for the right one, if the scenario has it.
+    /// Continues without an answer. The user first sees the reason for the right one, if the scenario has it.
     pub fn skip(&mut self) {
-        if let Some(Halt::Asked(asked)) = &mut self.waits
+        if let Some(Halt::Asked(asked)) = &mut self.halts.shown
             && asked.skip()
         {
-            return self.continue_after_answer();
+            self.continue_after_answer();
+        } else {
+            self.play();
         }
-        self.play();
     }
 
     fn continue_after_answer(&mut self) {
         let events = self.timeline.events();
-        let Some(Halt::Asked(asked)) = &mut self.waits else { return };
+        let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
+        // A question with several answers stays open after a pick.
         if !asked.given {
             return;
         }
         asked.event = events;
         if matches!(self.drive, Drive::Viewer(_)) {
-            return self.continue_story_after_answer();
+            self.continue_story_after_answer();
+            return;
         }
         if let Answers::Run(predicate) = &asked.quiz.answers {
             asked.prediction = predict(self.timeline.run(), predicate, MAX_EVENTS_AHEAD);
+            // A prediction that is already decided stays on the screen, and shows its outcome at once.
             if asked.prediction.is_some_and(|prediction| prediction.event > events) {
                 let asked = asked.clone();
                 self.play();
-                self.answered = Some(asked);
+                self.halts.await_outcome(asked);
             }
         }
     }

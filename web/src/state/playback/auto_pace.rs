@@ -1,20 +1,24 @@
 //! The automatic pace: slow where something new happens, and fast where nothing does.
 //!
-//! While a message with news is in flight, a message takes about a second. Otherwise, the run speeds up until shortly
-//! before the next news. A load of writes is no news, and plays at a constant speed. The pace only decides how far a frame
-//! goes, so the run is the same at every frame rate. `reading.rs` slows it down further for captions.
+//! A *pace* is simulated time per real time. *News* is what is worth watching: a message that changes its receiver, a
+//! line of the event list, or a text of the scenario. Heartbeats are not news, and neither is a constant load of
+//! writes.
+//!
+//! A message with news takes about a second on the screen. Between news, the run speeds up, and slows down again
+//! shortly before the next. The pace only decides how far a frame goes, so the run is the same at every frame rate.
+//! `reading.rs` slows it down further for captions.
 
 use std::sync::Arc;
 
 use raft_core::{Envelope, Message, Time};
-use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_engine::world::run::Run;
-use raft_sim_explain::narration::{Weight, line};
 use raft_sim_scenario::{MessageKind, Scenario};
+
+use super::seeking::is_listed;
 
 /// The real time for which a message with news flies, in microseconds.
 const FLIGHT_MICROS: f64 = 1_200_000.0;
@@ -22,7 +26,7 @@ const FLIGHT_MICROS: f64 = 1_200_000.0;
 /// The real time for which a message on a slow link flies at most, while no other message has news.
 const MAX_FLIGHT_MICROS: f64 = 3_000_000.0;
 
-/// The factor by which the messages of clients are faster. They only frame the work of the servers.
+/// The factor by which the messages of clients are faster. They matter less than those between servers.
 const CLIENT_SPEEDUP: f64 = 1.5;
 
 /// The real time between two steps of a scenario under load.
@@ -36,6 +40,9 @@ const FAST_PACE: f64 = 0.25;
 
 /// The longest real time of a wait at the highest pace, in microseconds. A longer wait is faster.
 const MAX_WAIT_MICROS: f64 = 1_200_000.0;
+
+/// The lowest pace, which keeps a run moving even if its network has no latency.
+const MIN_PACE: f64 = 0.001;
 
 /// The pace if no news is in sight: heartbeats can be followed.
 const IDLE_PACE: f64 = 0.05;
@@ -54,7 +61,7 @@ pub struct AutoPace {
 /// A time in which nothing new happens.
 #[derive(Clone, PartialEq, Debug)]
 struct Wait {
-    /// The scenario, which an action of the reader changes.
+    /// The scenario, which an action of the user changes.
     scenario: Arc<Scenario>,
     from: Time,
     /// The end of the simulation in advance.
@@ -74,64 +81,80 @@ impl AutoPace {
 
     /// Returns the simulated time per real time.
     fn pace(&mut self, run: &Run) -> f64 {
-        let (world, now) = (run.world(), run.world().now());
+        let world = run.world();
         let latency = &world.settings().all().latency;
-        let slow = ((latency.start.0 + latency.end.0) as f64 / 2.0 / FLIGHT_MICROS).clamp(0.001, IDLE_PACE);
-        if let Some(shortest) = news(world).map(|flight| flight.due.since(flight.sent)).min() {
+        let mean_latency = (latency.start.0 + latency.end.0) as f64 / 2.0;
+        let slow = (mean_latency / FLIGHT_MICROS).clamp(MIN_PACE, IDLE_PACE);
+        if let Some(shortest_flight) = news(world).map(|flight| flight.due.since(flight.sent)).min() {
             self.wait = None;
-            let is_of_clients = news(world).all(|flight| flight.from.server().and(flight.to.server()).is_none());
-            return (slow * if is_of_clients { CLIENT_SPEEDUP } else { 1.0 })
-                .max(shortest.0 as f64 / MAX_FLIGHT_MICROS);
+            let is_between_servers = |flight: &Flight| flight.from.server().is_some() && flight.to.server().is_some();
+            let pace = if news(world).any(is_between_servers) { slow } else { slow * CLIENT_SPEEDUP };
+            return pace.max(shortest_flight.0 as f64 / MAX_FLIGHT_MICROS);
         }
+        // Under load there is no quiet time to skip, so the pace is constant from one step to the next.
         if has_load(world) && world.leader().is_some() {
-            let until_next_step =
-                run.between_steps().map_or(0.0, |(from, to)| to.since(from).0 as f64 / LOADED_WAIT_MICROS);
-            return until_next_step.max(if run.is_over() { 2.0 * slow } else { IDLE_PACE });
+            let step_interval = run.between_steps().map_or(Time::ZERO, |(from, to)| to.since(from));
+            let min_pace = if run.is_over() { 2.0 * slow } else { IDLE_PACE };
+            return (step_interval.0 as f64 / LOADED_WAIT_MICROS).max(min_pace);
         }
-        let known = self
-            .wait
-            .take()
-            .filter(|wait| Arc::ptr_eq(&wait.scenario, run.scenario()) && wait.from <= now && now < wait.to);
-        let wait = self.wait.insert(known.unwrap_or_else(|| Wait::ahead(run)));
-        let passed = now.since(wait.from).0 as f64;
-        if !wait.has_news {
-            return (slow + passed * ACCELERATION).min(IDLE_PACE);
-        }
-        let fast = FAST_PACE.max(wait.to.since(wait.from).0 as f64 / MAX_WAIT_MICROS);
-        let left = wait.to.since(now).0 as f64;
-        (slow + passed.min(left) * ACCELERATION).min(fast)
+        // Looking ahead is expensive, so its result serves all frames of the wait.
+        let wait = match self.wait.take() {
+            Some(wait) if wait.covers(run) => wait,
+            _ => Wait::ahead(run),
+        };
+        let pace = wait.pace_at(world.now(), slow);
+        self.wait = Some(wait);
+        pace
     }
 }
 
 impl Wait {
     /// Looks for the next news after the present moment.
     fn ahead(run: &Run) -> Wait {
-        let (mut run, mut trace) = (run.clone(), Trace::new());
-        let (scenario, from) = (run.scenario().clone(), run.world().now());
+        let scenario = run.scenario().clone();
+        let from = run.world().now();
+        let mut run = run.clone();
+        let mut trace = Trace::new();
         for _ in 0..EVENTS_AHEAD {
             let was_over = run.is_over();
             if !run.step(&mut trace) {
                 break;
             }
-            // Every record is read, so that the next event starts with an empty list.
-            let tells = trace.drain().filter(is_news).count() > 0;
-            if tells || news(run.world()).next().is_some() || run.is_over() && !was_over {
+            let has_news_record = trace.drain().any(|record| is_news(&record));
+            let has_just_ended = run.is_over() && !was_over;
+            if has_news_record || has_just_ended || news(run.world()).next().is_some() {
                 return Wait { scenario, from, to: run.world().now(), has_news: true };
             }
         }
-        // Far from its next step, a scenario has only heartbeats.
-        let next_step = run.between_steps().map(|(_, due)| due).filter(|_| run.world().question().is_none());
-        let to = next_step.unwrap_or(run.world().now());
-        Wait { scenario, from, to, has_news: !run.is_over() && run.world().question().is_none() }
+        // The future is unknown until the user's program answers.
+        if run.world().question().is_some() {
+            return Wait { scenario, from, to: run.world().now(), has_news: false };
+        }
+        // After so many events without news, assume only heartbeats until the next step of the scenario.
+        let to = run.between_steps().map_or(run.world().now(), |(_, next_step)| next_step);
+        Wait { scenario, from, to, has_news: !run.is_over() }
+    }
+
+    /// Returns true if the run is still in this wait.
+    fn covers(&self, run: &Run) -> bool {
+        Arc::ptr_eq(&self.scenario, run.scenario()) && (self.from..self.to).contains(&run.world().now())
+    }
+
+    /// Returns a pace that rises from `slow` at the start of the wait, and falls back to it before the next news.
+    fn pace_at(&self, now: Time, slow: f64) -> f64 {
+        let passed = now.since(self.from).0 as f64;
+        if !self.has_news {
+            return (slow + passed * ACCELERATION).min(IDLE_PACE);
+        }
+        let max_pace = FAST_PACE.max(self.to.since(self.from).0 as f64 / MAX_WAIT_MICROS);
+        let left = self.to.since(now).0 as f64;
+        (slow + passed.min(left) * ACCELERATION).min(max_pace)
     }
 }
 
-/// Returns true for a record that the story tells, or that waits for the reader.
+/// Returns true for a text of the scenario, and for a main line of the event list.
 fn is_news(record: &Record) -> bool {
-    match &record.what {
-        What::Says(_) | What::Stops(_) | What::Poses(_) => true,
-        what => !is_routine(what) && line(record).weight == Weight::Story,
-    }
+    matches!(record.what, What::Says(_) | What::Stops(_) | What::Poses(_)) || is_listed(record)
 }
 
 /// Returns the messages in flight whose arrival changes something.
@@ -144,11 +167,11 @@ fn has_load(world: &World) -> bool {
 }
 
 fn carries_news(flight: &Flight, world: &World) -> bool {
-    let reaches = match flight.to {
+    let is_receiver_up = match flight.to {
         Place::Server(id) => world.server(id).is_some_and(|server| server.condition() == Condition::Up),
         Place::Client(_) => true,
     };
-    if flight.lost.is_some() || flight.held.is_some() || flight.waited || !reaches {
+    if flight.lost.is_some() || flight.held.is_some() || flight.waited || !is_receiver_up {
         return false;
     }
     use MessageKind::{Heartbeat, HeartbeatReply, PreVote, PreVoteReply, TimeoutNow, Vote, VoteReply};
@@ -160,7 +183,7 @@ fn carries_news(flight: &Flight, world: &World) -> bool {
     }
     let Parcel::Raft(Envelope { from, to, message, .. }) = &flight.parcel else { return true };
     let (Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. }) = message else { return true };
-    // The reply to a heartbeat tells the leader what it knows already.
+    // An acknowledgement is news only if it raises the leader's match index for this follower.
     let leader = world.server(*to).and_then(|server| server.view());
     let known = leader.and_then(|view| view.followers.iter().find(|known| known.server == *from));
     known.is_some_and(|known| known.matched < *matched)

@@ -20,7 +20,7 @@ impl Playback {
         let times = self.timeline.switch(index)?;
         self.history = History::default();
         self.playing = false;
-        self.forget_stop();
+        self.halts.clear();
         self.sync_history();
         Some(times)
     }
@@ -35,7 +35,7 @@ impl Playback {
         self.timeline.rename(index, name);
     }
 
-    /// Removes another branch and returns it, so that the reader can undo this.
+    /// Removes another branch and returns it, so that the user can undo this.
     pub fn drop_branch(&mut self, index: usize) -> Option<Branch> {
         self.timeline.drop_branch(index)
     }
@@ -47,15 +47,15 @@ impl Playback {
 
     /// Returns the first action of another branch that this branch does not have.
     pub fn first_difference(&self, branch: &Branch) -> String {
-        let (here, there) = (&self.scenario().steps, &branch.scenario.steps);
-        match there.get(shared_steps(here, there)).and_then(|step| step.actions.first()) {
+        let shared = shared_steps(&self.scenario().steps, &branch.scenario.steps);
+        match branch.scenario.steps.get(shared).and_then(|step| step.actions.first()) {
             Some(action) => format_action(action).to_string(),
             None => "no action".into(),
         }
     }
 }
 
-/// Returns the number of steps that both runs have in common.
+/// Returns the number of steps before the first one that differs.
 pub fn shared_steps(a: &[Step], b: &[Step]) -> usize {
     a.iter().zip(b).take_while(|(a, b)| a == b).count()
 }

@@ -1,4 +1,8 @@
-//! The run on the whiteboard: its clock stands still, and each move is a step of its scenario.
+//! A run that the user moves by hand, as on the whiteboard: the clock is paused, and each move is a step of the
+//! scenario.
+//!
+//! Such a run has a *manual* network, which delivers a message only when a step says so. A *drawn* story is one that
+//! was made on the whiteboard, and a *stop* is a moment with a caption.
 
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, caption_of};
@@ -11,7 +15,6 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set, Step};
 
 use super::{Drive, MAX_EVENTS_PER_SEEK, Playback};
-use crate::drawing::history::History;
 
 impl Playback {
     /// Returns true on the whiteboard.
@@ -44,21 +47,30 @@ impl Playback {
                 | Action::Release(_)
                 | Action::Set(_)
         );
-        let mut actions = match (self.is_by_hand(), is_manual) {
-            (true, false) => vec![Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All })],
-            // Nothing would come of the action.
-            (false, true) if !handles_messages => self.world().way_to_auto(self.scenario()),
-            (false, _) if self.caption_here().is_none() => return self.timeline.act(action),
-            _ => Vec::new(),
-        };
+        let mut actions = Vec::new();
+        if self.is_by_hand() {
+            // Only the first move makes the network manual, so that switching the mode alone changes nothing.
+            if !is_manual {
+                actions.push(Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All }));
+            }
+        } else if is_manual && !handles_messages {
+            // Nobody would deliver the messages that the action causes, so the network becomes automatic first.
+            actions = self.world().way_to_auto(self.scenario());
+        } else if self.caption_here().is_none() {
+            return self.timeline.act(action);
+        }
+        // Unlike `act`, `act_here` also drops the later steps of the same time, such as the next stops of a story.
         actions.push(action);
         self.timeline.act_here(actions)
     }
 
-    /// Lets messages flow and timers run. Returns false if they already do.
+    /// Lets messages flow and timers run. Returns false if they already do, or if the run does not allow it.
     pub fn let_flow(&mut self) -> bool {
         let actions = self.world().way_to_auto(self.scenario());
-        !actions.is_empty() && !self.is_solution() && self.change_run(|it| it.timeline.act_here(actions)).is_ok()
+        if actions.is_empty() || self.is_solution() {
+            return false;
+        }
+        self.change_run(|playback| playback.timeline.act_here(actions)).is_ok()
     }
 
     /// Lets time pass without the later steps. An empty step records this.
@@ -93,6 +105,7 @@ impl Playback {
     /// Replaces the scenario, and goes to a moment of an earlier version, or as near to it as the steps allow.
     pub fn show_cursor(&mut self, scenario: &Scenario, cursor: Cursor) {
         self.show_moment(scenario.clone(), cursor.now, cursor.event);
+        // After an edit, the same event number can belong to another step.
         if self.run().is_halted() || self.run().steps_done() != cursor.steps {
             self.show_steps(scenario.clone(), cursor.steps.min(scenario.steps.len()));
         }
@@ -100,7 +113,9 @@ impl Playback {
 
     /// Returns the thing that the stop at the present moment points at.
     pub fn pointed(&self) -> Option<Pointed> {
-        Pointed::of(self.world(), self.labels.pointers.get(self.scenario(), self.caption_here()?.0)?)
+        let (step, _) = self.caption_here()?;
+        let pointer = self.labels.pointers.get(self.scenario(), step)?;
+        Pointed::of(self.world(), pointer)
     }
 
     /// Moves the clock to a time before the next event.
@@ -109,13 +124,7 @@ impl Playback {
         self.sync_history();
     }
 
-    fn restart_with(&mut self, scenario: Scenario) {
-        self.timeline.begin_anew(scenario);
-        self.history = History::default();
-        self.forget_stop();
-    }
-
-    /// Goes to the first stop, or without one to the end of the start.
+    /// Goes to the first stop, or to the moment after the first step if there is no stop.
     pub fn show_first_stop(&mut self) {
         let scenario = Scenario::clone(self.scenario());
         let first = scenario.steps.iter().position(|step| caption_of(step).is_some());
@@ -126,22 +135,27 @@ impl Playback {
     /// Returns the step and the caption of the stop at the present moment.
     pub fn caption_here(&self) -> Option<(usize, &str)> {
         let step = self.run().steps_done().checked_sub(1)?;
-        let is_now = self
-            .records()
-            .last()
-            .is_some_and(|record| record.at == self.now() && record.event == self.timeline.events());
-        let events = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
-        let is_stop = is_now && events.clone().any(|record| record.what.is_text());
-        Some((step, caption_of(self.scenario().steps.get(step)?)?)).filter(|_| is_stop)
+        // The stop is over as soon as the clock moves on, or another event happens.
+        if self.records().last()?.at != self.now() {
+            return None;
+        }
+        let mut of_this_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
+        if !of_this_event.any(|record| record.what.is_text()) {
+            return None;
+        }
+        let caption = caption_of(self.scenario().steps.get(step)?)?;
+        Some((step, caption))
     }
 
     /// Returns the card of the message that the last move has delivered, unless something else has happened since.
     pub fn last_delivery(&self) -> Option<MessageFacts> {
         let done = self.scenario().steps.get(..self.run().steps_done())?;
+        // Remarks, such as captions, change nothing, so the last move is the step before them. Each step is an event.
         let is_remark = |step: &&Step| step.actions.iter().all(Action::is_remark);
         let remarks = done.iter().rev().take_while(is_remark).count();
         let before = self.timeline.run_at(self.timeline.events().checked_sub(remarks as u64 + 1)?);
-        next_delivery(&before).filter(|_| before.steps_done() + remarks + 1 == done.len())
+        let only_steps_followed = before.steps_done() + remarks + 1 == done.len();
+        if only_steps_followed { next_delivery(&before) } else { None }
     }
 }
 

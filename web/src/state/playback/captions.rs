@@ -14,7 +14,10 @@ impl Playback {
         let mut captions = Vec::new();
         for (step, Step { actions, .. }) in self.scenario().steps.iter().enumerate() {
             for (index, action) in actions.iter().enumerate() {
-                if let (Action::Note(text) | Action::Stop(text), None) = (action, action.reason()) {
+                // The `because` of a question is stored like a caption, but is none.
+                if let Action::Note(text) | Action::Stop(text) = action
+                    && action.reason().is_none()
+                {
                     captions.push((Line::new(step, index), text.clone()));
                 }
             }
@@ -26,7 +29,7 @@ impl Playback {
     /// the way to the present moment, and the caller seeks the rest.
     pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
         let edited = with_text(self.scenario(), line, whole_clean_text(typed, MAX_TEXT)?);
-        // Each step is an event.
+        // Each step is an event, so removing a past step lowers the number of the current event.
         let loses_event = edited.steps.len() < self.scenario().steps.len() && line.step < self.run().steps_done();
         let event = self.timeline.events() - u64::from(loses_event);
         self.labels = self.labelled().reworded(edited.clone()).labels;
@@ -38,12 +41,12 @@ impl Playback {
     pub fn show_version(&mut self, scenario: Scenario, now: Time, event: u64) {
         let end = self.end().max(now);
         let name = self.name().to_owned();
-        let was_waiting = self.waits.is_some();
+        let was_waiting = self.halt().is_some();
         self.playing = false;
         self.show_moment(scenario, now, event.min(MAX_LINKED_EVENT));
         self.rename(None, &name);
         self.simulate_again(end);
-        // The text of an earlier event would take the clock back.
+        // Show the halt again with its new text, unless it is in the past: halting there would rewind the clock.
         if was_waiting && self.records().last().is_some_and(|record| record.at == self.now()) {
             self.halt_at_event();
         }
@@ -60,9 +63,12 @@ fn with_text(scenario: &Scenario, line: Line, text: String) -> Scenario {
         _ => {}
     }
     // An empty step stays if its wait can decide when the next one happens.
-    let delays_next = scenario.steps.get(line.step + 1).is_some_and(
-        |next| !matches!((&*trigger, &next.trigger), (Trigger::At(own), Trigger::At(later)) if own <= later),
-    );
+    let next_trigger = scenario.steps.get(line.step + 1).map(|next| &next.trigger);
+    let delays_next = match (&*trigger, next_trigger) {
+        (_, None) => false,
+        (Trigger::At(own), Some(Trigger::At(next))) => own > next,
+        _ => true,
+    };
     if actions.is_empty() && !delays_next {
         edited.steps.remove(line.step);
     }

@@ -19,26 +19,36 @@ const MAX_UNCOMMITTED_ENTRIES: u64 = 32;
 impl Playback {
     /// Goes to the next change and pauses. If no change is in sight, it goes to the next event.
     pub fn next_change(&mut self) {
-        // The search runs on a copy, so that the story does not show a future that the reader has not reached.
-        let (mut run, mut trace) = (self.run().clone(), Trace::new());
+        self.step(self.events_until_change().unwrap_or(1));
+    }
+
+    fn events_until_change(&self) -> Option<i64> {
+        // The search runs on a copy, so that the event list does not show a future that the user has not reached.
+        let mut run = self.run().clone();
+        let mut trace = Trace::new();
         let before = state_digest(run.world());
-        let mut events = (1..=MAX_EVENTS_PER_FRAME as i64).map_while(|events| {
-            let has_moved = run.step(&mut trace);
-            let is_told = trace.drain().filter(needs_attention).count() > 0;
-            has_moved.then(|| (events, is_told || state_digest(run.world()) != before))
-        });
-        let found = events.find(|(_, is_change)| *is_change);
-        self.step(found.map_or(1, |(events, _)| events));
+        for events in 1..=MAX_EVENTS_PER_FRAME as i64 {
+            if !run.step(&mut trace) {
+                break;
+            }
+            if trace.drain().any(|record| needs_attention(&record)) || state_digest(run.world()) != before {
+                return Some(events);
+            }
+        }
+        None
     }
 
     /// Undoes the latest change, goes back to the change before it, and pauses.
     pub fn previous_change(&mut self) {
         let present = self.timeline.events();
         if present == 0 {
+            // There is no event to undo, but the clock may have advanced.
             self.step(-1);
             return;
         }
-        let (mut from, mut changes) = (present, Vec::new());
+        // A run cannot go backwards, so replay its recent events: a few first, and more if they lack two changes.
+        let mut from = present;
+        let mut changes = Vec::new();
         for reach in LOOKBACK_EVENTS {
             if changes.len() < 2 && from > 0 {
                 from = present.saturating_sub(reach);
@@ -47,7 +57,7 @@ impl Playback {
         }
         self.seek_event(match changes[..] {
             [.., before, _] => before,
-            // A long quiet time lies before the latest change.
+            // The change before it is too far back, so only undo the latest one.
             [latest] if from > 0 => latest - 1,
             _ => from,
         });
@@ -57,13 +67,16 @@ impl Playback {
     fn changes_between(&mut self, from: u64, to: u64) -> Vec<u64> {
         let timeline = &mut self.timeline;
         timeline.seek_event(from);
-        let (mut changes, mut before, mut place) = (Vec::new(), state_digest(timeline.run().world()), timeline.place());
+        let mut changes = Vec::new();
+        let mut before = state_digest(timeline.run().world());
+        let mut first_new_record = timeline.place();
         while timeline.events() < to && timeline.step() {
             let state = state_digest(timeline.run().world());
-            if state != before || timeline.records_from(place).iter().any(needs_attention) {
+            if state != before || timeline.records_from(first_new_record).iter().any(needs_attention) {
                 changes.push(timeline.events());
             }
-            (before, place) = (state, timeline.place());
+            before = state;
+            first_new_record = timeline.place();
         }
         changes
     }
@@ -77,7 +90,8 @@ fn needs_attention(record: &Record) -> bool {
 pub(super) fn state_digest(world: &World) -> u64 {
     let mut numbers = Vec::new();
     for server in world.servers() {
-        let (log, commit) = (server.log(), server.commit().0);
+        let log = server.log();
+        let commit = server.commit().0;
         numbers.extend([server.condition() as u64, server.view().map_or(0, |view| view.role as u64), server.term().0]);
         numbers.extend([log.base().index.0, log.last_index().0, log.last().term.0, commit, server.applied().0]);
         numbers.extend((1..=MAX_UNCOMMITTED_ENTRIES).map_while(|n| log.term(Index(commit + n))).map(|term| term.0));

@@ -21,7 +21,7 @@ pub(super) enum Drive {
     ByHand,
     /// A lesson moves to its next stop. Only an embedding page or a key can choose its speed.
     Lesson { stop: NextStop, obeys_speed: bool },
-    /// A level stands at the end of the player's moves.
+    /// A level is paused at the end of the player's moves.
     Level(ShownLevel),
     /// The viewer moves from stop to stop.
     Viewer(Box<ViewerState>),
@@ -35,7 +35,7 @@ impl Drive {
 impl Playback {
     /// Returns the speed at which the run plays; `None` for the automatic pace.
     pub fn fixed_pace(&self) -> Option<Pace> {
-        self.pace.filter(|_| self.obeys_speed())
+        if self.obeys_speed() { self.pace } else { None }
     }
 
     pub(super) fn obeys_speed(&self) -> bool {
@@ -50,16 +50,18 @@ impl Playback {
         }
     }
 
-    /// Lets the run move as a layout needs it. A lesson, a level and a story stay what they are.
+    /// Chooses the drive for a layout of the page. A lesson, a level and the viewer keep theirs.
     pub fn adapt_to(&mut self, layout: Layout, has_caption: bool) {
         match &mut self.drive {
             Drive::Lesson { obeys_speed, .. } => *obeys_speed = false,
             Drive::Level(_) | Drive::Viewer(_) => {}
-            drive if layout == Layout::Whiteboard => {
-                *drive = Drive::ByHand;
+            Drive::Clock { .. } | Drive::ByHand if layout == Layout::Whiteboard => {
+                self.drive = Drive::ByHand;
                 self.playing = false;
             }
-            drive => *drive = Drive::Clock { obeys_speed: layout == Layout::Tools, has_caption },
+            Drive::Clock { .. } | Drive::ByHand => {
+                self.drive = Drive::Clock { obeys_speed: layout == Layout::Tools, has_caption }
+            }
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use raft_sim_engine::timeline::Refused;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::event_log::What;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
@@ -21,22 +21,21 @@ impl Playback {
     /// Adds to the scenario at the present moment, and forgets what the old run had after it.
     pub(super) fn change_run(&mut self, add: impl FnOnce(&mut Playback) -> Result<(), Refused>) -> Result<(), Text> {
         let now = self.now();
-        let branches = self.branches().len();
-        let was_halted = self.run().is_halted();
+        let next_branch_index = self.branches().len();
+        let had_failed_step = self.run().is_halted();
         if let Err(error) = add(self) {
-            self.timeline.drop_branch(branches);
-            // The remaining events of this time have happened.
+            // Even a refused action can have stored a branch, and processed the remaining events of this time.
+            self.timeline.drop_branch(next_branch_index);
             self.sync_history();
             return Err(error.text());
         }
-        // The pending question belongs to the old run.
-        self.answered = None;
-        self.next.clear();
-        if was_halted {
+        // The upcoming halts belong to the old run. The shown one stays while the user acts on it.
+        self.halts.clear_upcoming();
+        if had_failed_step {
+            // The new scenario no longer has the step that failed.
             self.history.cut_at_failure();
         }
-        let before = self.records().partition_point(|record| record.at < now);
-        self.history.cut(self.timeline.first_record() + before, now);
+        self.cut_history(now);
         self.sync_history();
         Ok(())
     }
@@ -44,16 +43,14 @@ impl Playback {
     /// Replaces the run and goes to the same time. Returns false if this needs more frames.
     pub fn replace(&mut self, scenario: Scenario) -> bool {
         let now = self.now();
-        self.timeline.begin_anew(scenario);
-        self.history = History::default();
-        self.forget_stop();
-        let there = self.timeline.approach(now, MAX_EVENTS_PER_SEEK);
+        self.restart_with(scenario);
+        let has_arrived = self.timeline.approach(now, MAX_EVENTS_PER_SEEK);
         self.sync_history();
-        there
+        has_arrived
     }
 
-    /// Runs the same scenario without these rules, and with all others, up to the present moment or to the first
-    /// violation. Returns false if this needs more frames.
+    /// Replays the scenario with exactly these bugs, each of which switches a rule of the protocol off. It goes to the
+    /// present time, or to the first violation before it. Returns false if this needs more frames.
     pub fn switch_rules(&mut self, bugs: Vec<Bug>) -> bool {
         let mut scenario = Scenario { bugs, ..Scenario::clone(self.scenario()) };
         // Multi-Paxos has some actions only with a bug.
@@ -63,25 +60,30 @@ impl Playback {
         self.replace_to_violation(scenario)
     }
 
-    /// The same with these edited rules.
+    /// Like [`Playback::switch_rules`], for rules whose conditions the user has edited.
     pub fn edit_rules(&mut self, rules: Vec<EditedRule>) -> bool {
         self.replace_to_violation(Scenario { rules, ..Scenario::clone(self.scenario()) })
     }
 
     fn replace_to_violation(&mut self, scenario: Scenario) -> bool {
+        // On the whiteboard, many steps have the same time, so their number identifies the moment.
         if self.is_by_hand() {
             self.show_steps(scenario, self.run().steps_done());
             return true;
         }
-        let there = self.replace(scenario);
-        let is_violation = |record: &&Record| matches!(record.what, What::Violates(_));
-        let violation = self.records().iter().find(is_violation).map(|record| record.event);
-        if let Some(event) = violation {
-            self.timeline.seek_event(event);
-            self.playing = false;
-            self.waits = Some(Halt::Violated);
-            return true;
-        }
-        there
+        let has_arrived = self.replace(scenario);
+        let Some(violation) = self.records().iter().find(|record| matches!(record.what, What::Violates(_))) else {
+            return has_arrived;
+        };
+        self.timeline.seek_event(violation.event);
+        self.halt_with(Halt::Violated);
+        true
+    }
+
+    /// Replaces the scenario, and goes to its start. The other branches stay.
+    pub(super) fn restart_with(&mut self, scenario: Scenario) {
+        self.timeline.begin_anew(scenario);
+        self.history = History::default();
+        self.halts.clear();
     }
 }

@@ -9,47 +9,65 @@ use super::{Drive, EVENTS_PER_CLOCK_CHECK, MAX_EVENTS_PER_FRAME, Playback};
 /// catch up.
 const MAX_FRAME_MICROS: u64 = 100_000;
 
+/// The moment at which a frame ends.
+struct Target {
+    time: Time,
+    /// The last event that may happen, even if more are due by `time`. It keeps a caption on the screen.
+    last_event: Option<u64>,
+}
+
 impl Playback {
-    /// Lets time run for this many real microseconds, or less if the frame has no time left. Returns true if anything
-    /// changed.
-    pub fn tick(&mut self, real: u64, mut has_time: impl FnMut() -> bool) -> bool {
+    /// Plays a frame, or a part of it if `has_time` reports that its CPU time is used up. Returns false if paused.
+    pub fn tick(&mut self, real_micros: u64, has_time: impl FnMut() -> bool) -> bool {
         if !self.playing {
             return false;
         }
-        let Limit { step, last_event } = self.limit_of_frame(real.min(MAX_FRAME_MICROS));
-        let (before, to) = (self.record_count(), self.now() + step);
-        let awaits_end = self.awaits_script_end();
-        // A lesson waits at an event, whatever the frame rate.
-        let look = if self.is_lesson() || awaits_end { 1 } else { EVENTS_PER_CLOCK_CHECK };
-        // The number of iterations is limited, in case the clock does not advance.
-        for _ in 0..MAX_EVENTS_PER_FRAME / EVENTS_PER_CLOCK_CHECK {
-            if awaits_end && self.is_stranded() {
-                self.playing = false;
-                break;
-            }
-            let allowed = last_event.saturating_sub(self.timeline.events());
-            if allowed == 0 && self.run().next_due().is_some_and(|due| due <= to) {
-                break;
-            }
-            if self.timeline.approach(to, allowed.clamp(1, look as u64) as usize) || self.is_at_stop() || !has_time() {
-                break;
-            }
-        }
+        let target = self.frame_target(real_micros.min(MAX_FRAME_MICROS));
+        let first_new_record = self.record_count();
+        self.simulate_until(target, has_time);
         self.sync_history();
-        self.halt_if_due(before);
+        self.halt_if_due(first_new_record);
         true
     }
 
-    /// Returns how far a frame of this real time goes.
-    fn limit_of_frame(&mut self, real: u64) -> Limit {
+    fn simulate_until(&mut self, target: Target, mut has_time: impl FnMut() -> bool) {
+        let awaits_end = self.awaits_script_end();
+        // A lesson and the end of a script pause at an exact event, which a larger batch could pass.
+        let batch_size = if self.is_lesson() || awaits_end { 1 } else { EVENTS_PER_CLOCK_CHECK };
+        // The number of batches is limited, in case the browser's clock does not advance.
+        for _ in 0..MAX_EVENTS_PER_FRAME / EVENTS_PER_CLOCK_CHECK {
+            if awaits_end && self.is_stranded() {
+                self.playing = false;
+                return;
+            }
+            let mut budget = batch_size;
+            if let Some(last_event) = target.last_event {
+                let events_left = last_event.saturating_sub(self.timeline.events());
+                if events_left == 0 && self.run().next_due().is_some_and(|due| due <= target.time) {
+                    return;
+                }
+                // With no events left, none is due either, so a budget of one only moves the clock.
+                budget = events_left.clamp(1, batch_size as u64) as usize;
+            }
+            let has_arrived = self.timeline.approach(target.time, budget);
+            if has_arrived || self.is_at_stop() || !has_time() {
+                return;
+            }
+        }
+    }
+
+    /// Advances the fixed or the automatic pace by a frame, and returns how far that frame goes.
+    fn frame_target(&mut self, real_micros: u64) -> Target {
         if let Some(pace) = self.fixed_pace() {
-            self.carry += real * pace.simulated;
-            let step = Time(self.carry / pace.real);
-            self.carry %= pace.real;
-            return Limit { step, ..Limit::NONE };
+            let step = self.fixed_clock.advance(pace, real_micros);
+            return Target { time: self.now() + step, last_event: None };
         }
         let has_caption = matches!(self.drive, Drive::Clock { has_caption: true, .. });
-        let limit = if has_caption { self.read_for(real) } else { Limit::NONE };
-        Limit { step: self.auto_pace.step(self.timeline.run(), real).min(limit.step), ..limit }
+        let limit = if has_caption { self.read_for(real_micros) } else { Limit::NONE };
+        let mut step = self.auto_pace.step(self.timeline.run(), real_micros);
+        if let Some(max_step) = limit.max_step {
+            step = step.min(max_step);
+        }
+        Target { time: self.now() + step, last_event: limit.last_event }
     }
 }

@@ -6,107 +6,180 @@
 
 use std::collections::VecDeque;
 
-use raft_sim_engine::checks::safety::Violation;
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_scenario::Trigger;
 
 use super::{MAX_EVENTS_PER_SEEK, Playback};
 use crate::state::quiz::{Asked, Halt};
 use crate::state::quiz_text;
 
+/// The halt on the screen, and those that are known to follow it.
+#[derive(Default)]
+pub(super) struct Halts {
+    pub shown: Option<Halt>,
+    /// The remaining halts of the same event. Each press of Play shows the next one.
+    queued: VecDeque<Halt>,
+    /// An answered question about what will happen. It is shown again at the event that decides it.
+    undecided: Option<Asked>,
+}
+
+/// The halts of one event, in the order in which they are shown. There is at least one.
+struct DueHalts {
+    event: u64,
+    halts: VecDeque<Halt>,
+}
+
+impl Halts {
+    /// Forgets all halts, because the user goes to another moment.
+    pub fn clear(&mut self) {
+        self.shown = None;
+        self.clear_upcoming();
+    }
+
+    /// Forgets the halts that have not been shown yet.
+    pub fn clear_upcoming(&mut self) {
+        self.queued.clear();
+        self.undecided = None;
+    }
+
+    /// Closes the shown halt, and shows the next one of its event if there is one.
+    pub fn show_next(&mut self) {
+        self.shown = self.queued.pop_front();
+    }
+
+    /// Keeps an answered question until the run reaches the event of its `prediction`.
+    pub fn await_outcome(&mut self, asked: Asked) {
+        self.undecided = Some(asked);
+    }
+
+    pub fn awaits_outcome(&self) -> bool {
+        self.undecided.is_some()
+    }
+
+    fn show_in_order(&mut self, halts: VecDeque<Halt>) {
+        self.queued = halts;
+        self.show_next();
+    }
+
+    /// Returns whichever is due first: the halts that were found in the records, or the outcome of the undecided
+    /// question. If both have the same event, it returns both, with the outcome in front.
+    fn merge_outcome(&mut self, recorded: Option<DueHalts>, current_event: u64) -> Option<DueHalts> {
+        let Some(outcome) = self.undecided.as_ref().and_then(|asked| asked.prediction) else { return recorded };
+        let has_earlier_halt = recorded.as_ref().is_some_and(|due| due.event < outcome.event);
+        if outcome.event > current_event || has_earlier_halt {
+            return recorded;
+        }
+        let mut halts = match recorded {
+            Some(due) if due.event == outcome.event => due.halts,
+            // The run rewinds to the outcome, so it will find later halts again.
+            _ => VecDeque::new(),
+        };
+        halts.push_front(Halt::Asked(self.undecided.take()?));
+        Some(DueHalts { event: outcome.event, halts })
+    }
+}
+
 impl Playback {
     /// Returns the reason why the run waits for the user.
     pub fn halt(&self) -> Option<&Halt> {
-        self.waits.as_ref()
+        self.halts.shown.as_ref()
     }
 
     /// Pauses, and shows this halt.
     pub fn halt_with(&mut self, halt: Halt) {
         self.playing = false;
-        self.waits = Some(halt);
+        self.halts.shown = Some(halt);
     }
 
-    /// Waits for the reader if the scenario starts with a text or a question.
+    /// Waits for the user if the scenario starts with a text or a question.
     pub fn halt_at_start(&mut self) {
         self.halt_if_due(0);
     }
 
-    /// Waits for the reader if the latest event has a text or a question.
+    /// Waits for the user if the latest event has a text or a question.
     pub fn halt_at_event(&mut self) {
         let earlier = self.records().partition_point(|record| record.event < self.timeline.events());
         self.halt_if_due(self.first_record() + earlier);
-        // A text stays while the reader acts on it, and each action is a step at its time.
+        if self.halt().is_some() || self.is_lesson() {
+            return;
+        }
+        // A text stays while the user acts on it. Each action adds a step at the same time, so the text can belong to
+        // an earlier event of this time.
         let now = self.now();
         let latest_step = self.scenario().steps.iter().take(self.run().steps_done()).next_back();
-        if self.waits.is_none() && !self.is_lesson() && latest_step.is_some_and(|it| it.trigger == Trigger::At(now)) {
-            let mut of_this_time = self.records().iter().rev().take_while(|record| record.at == now);
-            self.waits = of_this_time.find_map(|record| match &record.what {
-                What::Stops(text) => Some(Halt::Said(text.clone())),
-                What::Poses(quiz) => Some(Halt::Asked(Asked::new(quiz.clone(), self.scenario()))),
-                _ => None,
-            });
+        if latest_step.is_some_and(|step| step.trigger == Trigger::At(now)) {
+            let mut records_of_now = self.records().iter().rev().take_while(|record| record.at == now);
+            self.halts.shown = records_of_now.find_map(|record| self.scripted_halt(record));
         }
     }
 
-    /// Waits for the reader if the scenario asked for it since `before`.
-    pub(super) fn halt_if_due(&mut self, before: usize) {
+    /// Pauses at the first halt in the records from this number on, if there is one.
+    pub(super) fn halt_if_due(&mut self, first_new_record: usize) {
+        // A lesson shows its own texts, and waits only at its stops.
         if self.is_lesson() {
-            self.playing &= !self.is_at_stop();
-            return;
-        }
-        let new = self.timeline.records_from(before);
-        let mut stops = new.iter().filter_map(|record| match &record.what {
-            What::Stops(text) => Some((record.event, Halt::Said(text.clone()))),
-            What::Poses(quiz) => Some((record.event, Halt::Asked(Asked::new(quiz.clone(), self.scenario())))),
-            What::Violates(violation) if self.is_first_violation(violation) => Some((record.event, Halt::Violated)),
-            What::Fails(failure) if self.scenario().programs.are_needed() => {
-                let words = quiz_text::mistake(failure, self.world().problem()).to_string();
-                Some((record.event, Halt::Said(words)))
-            }
-            _ => None,
-        });
-        let first = stops.next();
-        let first_at = first.as_ref().map_or(u64::MAX, |(event, _)| *event);
-        let more = stops.take_while(|(at, _)| *at == first_at).map(|(_, halt)| halt);
-        let mut halts: VecDeque<Halt> = first.map(|(_, halt)| halt).into_iter().chain(more).collect();
-        let predicted =
-            self.answered.as_ref().and_then(|asked| asked.prediction).map_or(u64::MAX, |prediction| prediction.event);
-        let event = first_at.min(if predicted <= self.timeline.events() { predicted } else { u64::MAX });
-        if event == u64::MAX {
-            if self.playing
-                && !self.has_live_program
-                && let Some(question) = self.timeline.run().world().question()
-            {
-                let words = quiz_text::no_answer(question).to_string();
-                (self.playing, self.waits) = (false, Some(Halt::Said(words)));
+            if self.is_at_stop() {
+                self.playing = false;
             }
             return;
         }
-        if event == predicted {
-            // The result of the question is shown after the answer.
-            halts.retain(|_| first_at == event);
-            self.answered.take().into_iter().for_each(|asked| halts.push_front(Halt::Asked(asked)));
-        }
+        let records = self.timeline.records_from(first_new_record);
+        let recorded = self.first_halts(records);
+        let Some(due) = self.halts.merge_outcome(recorded, self.timeline.events()) else {
+            self.halt_if_recording_ends();
+            return;
+        };
         // Fast play can have passed the event. The run waits at the time of the event, whatever the frame rate.
-        let at = new.iter().find(|record| record.event == event).map_or(self.now(), |record| record.at);
-        if event < self.timeline.events() {
-            self.timeline.seek_event(event);
-        } else if at < self.now() {
-            self.timeline.approach(at, MAX_EVENTS_PER_SEEK);
+        let time = records.iter().find(|record| record.event == due.event).map_or(self.now(), |record| record.at);
+        if due.event < self.timeline.events() {
+            self.timeline.seek_event(due.event);
+        } else if time < self.now() {
+            self.timeline.approach(time, MAX_EVENTS_PER_SEEK);
         }
         self.playing = false;
-        self.waits = halts.pop_front();
-        self.next = halts;
+        self.halts.show_in_order(due.halts);
     }
 
-    /// Returns true for the first violation of the run. Only this one pauses play.
-    fn is_first_violation(&self, violation: &Violation) -> bool {
-        self.world().checker().violations().first() == Some(violation)
+    /// Halts if a server needs an answer of the user's program, and no program runs that could give it.
+    fn halt_if_recording_ends(&mut self) {
+        if !self.playing || self.has_live_program {
+            return;
+        }
+        if let Some(question) = self.run().world().question() {
+            self.halt_with(Halt::Said(quiz_text::no_answer(question).to_string()));
+        }
     }
 
-    /// Ends the pause, because the reader goes to another moment.
-    pub(super) fn forget_stop(&mut self) {
-        (self.waits, self.answered) = (None, None);
-        self.next.clear();
+    /// Returns the halts of the first event that has any.
+    fn first_halts(&self, records: &[Record]) -> Option<DueHalts> {
+        for of_event in records.chunk_by(|a, b| a.event == b.event) {
+            let halts: VecDeque<Halt> = of_event.iter().filter_map(|record| self.halt_for(record)).collect();
+            if !halts.is_empty() {
+                return Some(DueHalts { event: of_event[0].event, halts });
+            }
+        }
+        None
+    }
+
+    fn halt_for(&self, record: &Record) -> Option<Halt> {
+        match &record.what {
+            What::Violates(violation) => {
+                // One violation often causes many more, which would interrupt play again and again.
+                let is_first = self.world().checker().violations().first() == Some(violation);
+                is_first.then_some(Halt::Violated)
+            }
+            What::Fails(failure) if self.scenario().programs.are_needed() => {
+                Some(Halt::Said(quiz_text::mistake(failure, self.world().problem()).to_string()))
+            }
+            _ => self.scripted_halt(record),
+        }
+    }
+
+    /// Returns the halt for the record of a `stop` or an `ask`.
+    fn scripted_halt(&self, record: &Record) -> Option<Halt> {
+        match &record.what {
+            What::Stops(text) => Some(Halt::Said(text.clone())),
+            What::Poses(quiz) => Some(Halt::Asked(Asked::new(quiz.clone(), self.scenario()))),
+            _ => None,
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! The playback of a level: the run stands at the end of the player's moves.
+//! The playback of a level of the game. The player's moves are the steps of a scenario, and the run is paused after the
+//! last one.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use super::{Drive, Playback};
 #[derive(Clone, Debug)]
 pub(super) struct ShownLevel {
     level: Arc<Level>,
-    /// True if the player can move.
+    /// False once the player has won.
     has_moves: bool,
 }
 
@@ -21,6 +22,7 @@ impl Playback {
     /// Replaces the run by a scenario of a level, and goes to its end.
     pub fn show_level(&mut self, level: Arc<Level>, scenario: Scenario, has_moves: bool) {
         *self = Playback::plain(scenario);
+        // Moves take no simulated time, so this executes all of them.
         self.seek(Time::ZERO);
         self.drive = Drive::Level(ShownLevel { level, has_moves });
     }
@@ -34,7 +36,7 @@ impl Playback {
         self.shown_level().map(|shown| &*shown.level)
     }
 
-    /// Returns true after a win, when a count of copies would only distract from the harm.
+    /// Returns true if the run is a level that the player has won.
     pub fn is_won_level(&self) -> bool {
         self.shown_level().is_some_and(|shown| !shown.has_moves)
     }

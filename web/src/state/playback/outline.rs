@@ -1,27 +1,50 @@
-//! The positions of a story at which its reader can wait. A link is untrusted, so they are simulated in slices.
+//! The outline of a story: a snapshot, called a *station*, of each position at which the viewer can wait. Position 0 is
+//! the beginning, position n is the nth stop (a moment with a caption), and the last one is the end.
+//!
+//! A [`Walk`] called the *scout* simulates ahead of the picture, one *move* (an event, an action or a delivery) at a
+//! time. A story from a link can be arbitrarily long, so each frame extends the outline by only a few moves.
 
 use std::collections::VecDeque;
 
 use raft_sim_classroom::prediction::Prediction;
 use raft_sim_engine::timeline::is_routine;
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::storyboard::{Ending, Move, Walk};
 use raft_sim_picture::extent::Extent;
 use raft_sim_scenario::labels::Labelled;
 
+use super::changes::state_digest;
 use super::schedule::{Draft, Schedule};
 
-/// The number of the latest records from which the end picks what it tells.
+/// The number of the latest records that are kept for the summary at the end of the story.
 const LAST_RECORDS: usize = 100;
 
 /// The beginning, a stop or the end.
 #[derive(Clone, Debug)]
 pub(super) struct Station {
     pub walk: Walk,
-    /// The way from the station before.
+    /// The timing of the animation from the previous station.
     pub schedule: Schedule,
-    /// The position of a question that the run has answered on this way, and the answer.
-    pub outcome: Option<(usize, Prediction)>,
+    /// The question that the run has decided since the previous station.
+    pub outcome: Option<Outcome>,
+}
+
+/// The run's answer to a question about what will happen.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Outcome {
+    /// The position of the question.
+    pub asked_at: usize,
+    pub prediction: Prediction,
+}
+
+/// A question about what will happen, which the run has yet to decide.
+#[derive(Clone, Copy, Debug)]
+struct OpenQuestion {
+    /// The position of the question.
+    asked_at: usize,
+    /// True once the next `stop` or `ask` has happened, which is the deadline for its condition.
+    is_due: bool,
 }
 
 /// The stations of a story, as far as they are known.
@@ -37,14 +60,15 @@ pub(super) struct Outline {
     pub extent: Extent,
     /// The reason why the story ends, once all stations are known.
     pub ending: Option<Ending>,
-    /// The position up to which the story is simulated.
+    /// The story as far as it has been simulated.
     pub scout: Walk,
     /// The latest records since the last stop, without the routine ones.
     pub last_records: VecDeque<Record>,
+    /// The schedule for the next station.
     draft: Draft,
-    /// The position of a question that the run has yet to answer, and whether this event is its last chance.
-    open_question: Option<(usize, bool)>,
-    outcome: Option<(usize, Prediction)>,
+    open_question: Option<OpenQuestion>,
+    /// The outcome for the next station.
+    outcome: Option<Outcome>,
 }
 
 impl Outline {
@@ -58,7 +82,7 @@ impl Outline {
             longest_log: 0,
             extent,
             ending: None,
-            draft: Draft::new(scout.world(), true),
+            draft: Draft::opening(scout.world()),
             scout,
             last_records: VecDeque::new(),
             open_question: None,
@@ -72,9 +96,13 @@ impl Outline {
             if self.ending.is_some() {
                 return;
             }
-            let Some(step) = self.scout.next() else { return self.finish() };
+            let Some(step) = self.scout.next() else {
+                self.finish();
+                return;
+            };
             self.draft.add(&step, self.scout.world());
             self.watch_question(&step);
+            // A partition needs room in the picture even if it heals before the next stop.
             if step.records.iter().any(|record| matches!(record.what, What::Cut(_) | What::Partitioned(_))) {
                 self.extent.include(self.scout.world());
             }
@@ -86,7 +114,7 @@ impl Outline {
                 self.add_station();
                 self.stops += 1;
                 if self.scout.stops()[index].condition().is_some() {
-                    self.open_question = Some((self.stops, false));
+                    self.open_question = Some(OpenQuestion { asked_at: self.stops, is_due: false });
                 }
             }
         }
@@ -94,31 +122,35 @@ impl Outline {
 
     /// Decides an open question as [`Walk::comes_true`] does, without a second simulation.
     fn watch_question(&mut self, step: &Move) {
-        let Some((position, is_due)) = &mut self.open_question else { return };
-        let asked = self.stations[*position].walk.world();
-        let mut later = step.records.iter().filter(|record| record.event > asked.events());
-        *is_due |= later.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
+        let Some(question) = &mut self.open_question else { return };
+        let world_at_question = self.stations[question.asked_at].walk.world();
+        let mut later = step.records.iter().filter(|record| record.event > world_at_question.events());
+        question.is_due |= later.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
         let stops = self.scout.stops();
-        let is_last_chance = step.stop.is_some_and(|index| *is_due || stops[index].question.is_some());
-        if self.scout.event().is_some() || is_last_chance {
-            let condition = stops[*position - 1].condition();
-            let holds = condition.is_some_and(|it| asked.holds(it) || self.scout.world().holds(it));
-            if holds || *is_due || is_last_chance {
-                self.decide(holds);
-            }
+        let is_last_chance = step.stop.is_some_and(|index| question.is_due || stops[index].question.is_some());
+        // The condition is checked after whole events, unless a stop inside a step has to show the outcome.
+        let is_inside_step = self.scout.event().is_none();
+        if is_inside_step && !is_last_chance {
+            return;
+        }
+        let condition = stops[question.asked_at - 1].condition();
+        let holds = condition.is_some_and(|it| world_at_question.holds(it) || self.scout.world().holds(it));
+        if holds || question.is_due || is_last_chance {
+            self.decide(holds);
         }
     }
 
     fn decide(&mut self, yes: bool) {
-        if let Some((position, _)) = self.open_question.take() {
+        if let Some(question) = self.open_question.take() {
             let world = self.scout.world();
-            self.outcome = Some((position, Prediction { yes, at: world.now(), event: world.events() }));
+            let prediction = Prediction { yes, at: world.now(), event: world.events() };
+            self.outcome = Some(Outcome { asked_at: question.asked_at, prediction });
         }
     }
 
     fn add_station(&mut self) {
         let world = self.scout.world();
-        let schedule = std::mem::replace(&mut self.draft, Draft::new(world, false)).finish();
+        let schedule = std::mem::replace(&mut self.draft, Draft::new(world)).finish();
         let logs = world.servers().iter().map(|server| server.log().last_index().0);
         self.longest_log = logs.fold(self.longest_log, u64::max);
         self.extent.include(world);
@@ -127,20 +159,24 @@ impl Outline {
 
     fn finish(&mut self) {
         self.ending = self.scout.ending().or(Some(Ending::Halted));
-        let condition = self.open_question.and_then(|(position, _)| self.scout.stops()[position - 1].condition());
+        let condition = self.open_question.and_then(|question| self.scout.stops()[question.asked_at - 1].condition());
         self.decide(condition.is_some_and(|condition| self.scout.world().holds(condition)));
         self.add_station();
-        let (last_stop, end) = (&self.stations[self.stops], &self.stations[self.stops + 1]);
-        let is_asked = self.scout.stops().last().is_some_and(|stop| stop.question.is_some());
-        let has_news = end.schedule.has_news() || end.outcome.is_some() || facts(last_stop) != facts(end);
-        if self.ending == Some(Ending::Complete) && !is_asked && !has_news {
+
+        // An end that shows nothing new would cost the user a click, so the last stop serves as the end.
+        let last_stop = &self.stations[self.stops];
+        let end = &self.stations[self.stops + 1];
+        let ends_with_question = self.scout.stops().last().is_some_and(|stop| stop.question.is_some());
+        let has_news = end.schedule.has_news()
+            || end.outcome.is_some()
+            || looks_different(last_stop.walk.world(), end.walk.world());
+        if self.ending == Some(Ending::Complete) && !ends_with_question && !has_news {
             self.stations.pop();
         }
     }
 }
 
-/// Returns what can change although only heartbeats travel.
-fn facts(station: &Station) -> (u64, usize) {
-    let world = station.walk.world();
-    (super::changes::state_digest(world), world.checker().violations().len())
+/// Compares the state that can change although only heartbeats travel, such as a follower's commit index.
+fn looks_different(a: &World, b: &World) -> bool {
+    state_digest(a) != state_digest(b) || a.checker().violations().len() != b.checker().violations().len()
 }

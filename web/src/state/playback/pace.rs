@@ -1,13 +1,14 @@
 //! The fixed speeds that the user or a scenario can choose. Without one, `auto_pace.rs` decides.
 
+use raft_core::Time;
 use raft_sim_scenario::{Change, Scenario, Speed};
 
 /// The speed of simulated time, as a fraction of real time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Pace {
-    /// Simulated microseconds …
+    /// The numerator: the simulated microseconds that pass in `real` microseconds.
     pub simulated: u64,
-    /// … per this many real microseconds.
+    /// The denominator, which is never zero.
     pub real: u64,
 }
 
@@ -58,8 +59,8 @@ impl Pace {
 
     /// Returns the speed of a setting or a link.
     pub fn of_speed(speed: Speed) -> Pace {
-        let asked = f64::from(speed.numerator()) / f64::from(speed.denominator().max(1));
-        Pace::from_number(asked).unwrap_or(Pace::DEFAULT)
+        let ratio = f64::from(speed.numerator()) / f64::from(speed.denominator().max(1));
+        Pace::from_number(ratio).unwrap_or(Pace::DEFAULT)
     }
 
     /// Returns the speed for a number such as 0.05, limited to the range of the list.
@@ -68,8 +69,9 @@ impl Pace {
             return None;
         }
         let thousandths = (value.clamp(0.001, 100.0) * 1_000.0).round() as u64;
-        let near = Pace::ALL.iter().find(|pace| pace.simulated * 1_000 == thousandths * pace.real);
-        Some(near.copied().unwrap_or(Pace { simulated: thousandths, real: 1_000 }))
+        // Prefer the reduced fraction of the list, so that 0.05 is shown as 1/20 and not as 50/1000.
+        let listed = Pace::ALL.iter().find(|pace| pace.simulated * 1_000 == thousandths * pace.real);
+        Some(listed.copied().unwrap_or(Pace { simulated: thousandths, real: 1_000 }))
     }
 
     /// Returns true if a message is in flight for only a few frames.
@@ -90,5 +92,21 @@ impl Pace {
     /// Returns the next slower speed of the list, or this one if there is none.
     pub fn slower(self) -> Pace {
         Pace::ALL.into_iter().rfind(|pace| pace.number() < self.number()).unwrap_or(self)
+    }
+}
+
+/// Converts real time to simulated time at a fixed pace, without losing time to rounding.
+#[derive(Default)]
+pub(super) struct FixedClock {
+    /// The fraction of a simulated microsecond that the last frame left over, in units of `1 / pace.real`.
+    remainder: u64,
+}
+
+impl FixedClock {
+    /// Returns the simulated time of a frame.
+    pub fn advance(&mut self, pace: Pace, real_micros: u64) -> Time {
+        let scaled = self.remainder + real_micros * pace.simulated;
+        self.remainder = scaled % pace.real;
+        Time(scaled / pace.real)
     }
 }

@@ -1,8 +1,11 @@
-//! The reader's position in a story, and the motion to the next one.
+//! The viewer's cursor in a story, and the animation from one position to the next.
 //!
-//! Position 0 is the beginning, and each stop has its number. The end follows the last stop that the run reaches.
+//! A *stop* is a moment with a caption. *Position* 0 is the beginning, position n is the nth stop, and the end follows
+//! the last stop that the run reaches. The [`Outline`] simulates ahead, and keeps a *station* for each position: its
+//! state, and the timing of the way there. A [`Walk`] is a run that advances in *moves*: one event, action or delivery
+//! each.
 
-use raft_sim_engine::world::event_log::Failure;
+use raft_sim_engine::world::event_log::{Failure, Record};
 use raft_sim_explain::narration::{brief, headlines};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk};
 use raft_sim_picture::Moment;
@@ -19,7 +22,7 @@ use crate::state::quiz::Asked;
 /// The number of moves that are simulated before the first picture. Most stories have fewer.
 const FIRST_SLICE: usize = 1_500;
 
-/// The number of moves between two looks at the clock.
+/// The number of moves between two checks of the clock.
 const SLICE: usize = 25;
 
 /// The number of sentences about the latest events.
@@ -34,7 +37,7 @@ enum Phase {
     Pending {
         animates: bool,
     },
-    /// The picture is on its way, inside this cue and at this real second.
+    /// The animation has run for `clock` real seconds, and is in this cue (time span) of the station's schedule.
     Moving {
         cue: usize,
         clock: f64,
@@ -42,7 +45,16 @@ enum Phase {
     Arrived,
 }
 
-/// A story with the reader's position in it.
+/// The user's answer to a question about what will happen.
+#[derive(Clone, Copy, Debug)]
+struct Guess {
+    /// The position of the question.
+    position: usize,
+    /// The index of the chosen answer.
+    answer: usize,
+}
+
+/// A story with the current position in it.
 #[derive(Clone, Debug)]
 pub struct Reader {
     outline: Outline,
@@ -51,10 +63,11 @@ pub struct Reader {
     /// The position at which the reader waits, or to which the picture moves.
     position: usize,
     phase: Phase,
-    /// The position up to which the reader has answered or skipped all questions.
+    /// The position up to which the user has answered or skipped all questions.
     passed: usize,
-    /// The position of the latest question that the run decides, and the reader's answer.
-    guess: Option<(usize, usize)>,
+    /// Only the latest guess is kept, because the run decides each question before it asks the next.
+    guess: Option<Guess>,
+    /// Sentences about the latest events of the animation, oldest first.
     news: Vec<Text>,
 }
 
@@ -92,7 +105,7 @@ impl Reader {
             guess: None,
             news: Vec::new(),
         };
-        reader.go(position, false);
+        reader.jump_to(position);
         reader
     }
 
@@ -122,7 +135,7 @@ impl Reader {
             revealed: open_question.map_or(stops.len(), |index| index + 1),
             is_first: self.position <= self.first(),
             has_arrived: self.has_arrived(),
-            ending: self.outline.ending.filter(|_| self.is_at_end()),
+            ending: if self.is_at_end() { self.outline.ending } else { None },
             is_outlined: self.is_outlined(),
             news: if self.is_pending() { vec![text!("Simulating the story …")] } else { self.news.clone() },
         }
@@ -133,28 +146,37 @@ impl Reader {
         self.walk.stops()[..self.outline.stops].get(self.position.checked_sub(1)?)
     }
 
-    /// Returns the earlier question that the run has answered on the way here, with the reader's guess.
+    /// Returns the earlier question that the run has answered on the way here, with the user's guess.
     pub fn outcome(&self) -> Option<Asked> {
-        self.outcome_at(self.position).filter(|_| self.has_arrived())
+        if self.has_arrived() { self.outcome_at(self.position) } else { None }
     }
 
-    /// Returns the same for any position.
+    /// Like [`Reader::outcome`], for any position.
     pub fn outcome_at(&self, position: usize) -> Option<Asked> {
-        let (position, prediction) = self.outline.stations.get(position)?.outcome?;
-        let mut asked = self.asked(self.walk.stops()[position - 1].question.as_ref()?);
-        asked.picked.extend(self.guess.filter(|(at, _)| *at == position).map(|(_, answer)| answer));
-        (asked.given, asked.prediction) = (true, Some(prediction));
+        let outcome = self.outline.stations.get(position)?.outcome?;
+        let mut asked = self.question_at(outcome.asked_at)?;
+        if let Some(guess) = self.guess
+            && guess.position == outcome.asked_at
+        {
+            asked.picked.push(guess.answer);
+        }
+        asked.given = true;
+        asked.prediction = Some(outcome.prediction);
         Some(asked)
     }
 
-    /// Returns the reader's answer to an earlier question that the run has yet to decide.
+    /// Returns the user's answer to an earlier question that the run has yet to decide.
     pub fn open_guess(&self) -> Option<String> {
-        let (position, answer) = self.guess.filter(|(at, _)| *at < self.position && !self.is_at_end())?;
-        let since = self.outline.stations.get(position..=self.position)?;
-        if since.iter().any(|station| station.outcome.is_some_and(|(at, _)| at == position)) {
+        let guess = self.guess?;
+        if guess.position >= self.position || self.is_at_end() {
             return None;
         }
-        self.asked(self.walk.stops()[position - 1].question.as_ref()?).answers().into_iter().nth(answer)
+        let since = self.outline.stations.get(guess.position..=self.position)?;
+        let mut outcomes = since.iter().filter_map(|station| station.outcome);
+        if outcomes.any(|outcome| outcome.asked_at == guess.position) {
+            return None;
+        }
+        self.question_at(guess.position)?.answers().into_iter().nth(guess.answer)
     }
 
     /// Returns the most important events between the last stop and the end.
@@ -189,7 +211,7 @@ impl Reader {
         self.has_arrived() && self.is_outlined() && self.position + 1 == self.outline.stations.len()
     }
 
-    /// Returns true at a question that the reader has neither answered nor skipped, and on the way to it.
+    /// Returns true at a question that the user has neither answered nor skipped, and on the way to it.
     pub fn has_open_question(&self) -> bool {
         self.position > self.passed && self.stop().is_some_and(|stop| stop.question.is_some())
     }
@@ -206,14 +228,27 @@ impl Reader {
         self.outline.ending.is_some()
     }
 
+    /// Returns the stop that the picture shows; `None` on the way to it.
+    pub(super) fn reached_stop(&self) -> Option<&StopText> {
+        if self.has_arrived() { self.stop() } else { None }
+    }
+
     pub(super) fn question(&self) -> Option<Asked> {
-        Some(self.asked(self.stop().filter(|_| self.has_arrived())?.question.as_ref()?))
+        let quiz = self.reached_stop()?.question.as_ref()?;
+        Some(self.asked(quiz))
+    }
+
+    fn question_at(&self, position: usize) -> Option<Asked> {
+        let quiz = self.walk.stops()[position - 1].question.as_ref()?;
+        Some(self.asked(quiz))
     }
 
     /// Counts the present question as done. `guess` is the answer to one that the run decides.
     pub(super) fn pass(&mut self, guess: Option<usize>) {
         self.passed = self.passed.max(self.position);
-        self.guess = guess.map(|answer| (self.position, answer)).or(self.guess);
+        if let Some(answer) = guess {
+            self.guess = Some(Guess { position: self.position, answer });
+        }
     }
 
     pub(super) fn moment(&self) -> Moment<'_> {
@@ -226,7 +261,9 @@ impl Reader {
         // The messages that a script never delivers pile up, and would hide those that it is about.
         if self.is_outlined() && moment.messages.len() > FEW_MESSAGES {
             let left_over = &self.outline.scout.world().network().held;
-            moment.messages.iter_mut().for_each(|it| it.is_aside = left_over.iter().any(|flight| flight.id == it.id));
+            for message in &mut moment.messages {
+                message.is_aside = left_over.iter().any(|flight| flight.id == message.id);
+            }
         }
         if let Phase::Moving { cue, clock } = self.phase {
             self.outline.stations[self.position].schedule.place_messages(&mut moment, cue, clock);
@@ -234,11 +271,21 @@ impl Reader {
         moment
     }
 
-    /// Goes to a position. Only the way from the position before it can be animated.
-    pub(super) fn go(&mut self, position: usize, animates: bool) {
+    /// Shows a position without an animation.
+    pub(super) fn jump_to(&mut self, position: usize) {
+        self.head_for(position, Phase::Pending { animates: false });
+    }
+
+    /// Starts the animation to the next position.
+    pub(super) fn animate_to_next(&mut self) {
+        self.head_for(self.position + 1, Phase::Pending { animates: true });
+    }
+
+    fn head_for(&mut self, position: usize, phase: Phase) {
         self.position = position.max(self.first());
+        // The questions before the position count as skipped.
         self.passed = self.passed.max(self.position.saturating_sub(1));
-        self.phase = Phase::Pending { animates };
+        self.phase = phase;
         self.news.clear();
         self.depart();
     }
@@ -260,11 +307,14 @@ impl Reader {
         let schedule = &self.outline.stations[self.position].schedule;
         *clock += seconds;
         if *clock >= schedule.length() {
-            return self.go(self.position, false);
+            self.jump_to(self.position);
+            return;
         }
         let mut records = Vec::new();
         while schedule.cues[*cue].ends <= *clock {
-            if let Some(step) = schedule.cues[*cue].has_move.then(|| self.walk.next()).flatten() {
+            if schedule.cues[*cue].has_move
+                && let Some(step) = self.walk.next()
+            {
                 records.extend(step.records);
             }
             *cue += 1;
@@ -273,8 +323,13 @@ impl Reader {
             }
         }
         self.walk.pass_time(schedule.time_at(*cue, *clock));
+        self.add_news(&records);
+    }
+
+    /// Adds a sentence for the most important of these records. A repeated sentence moves to the end.
+    fn add_news(&mut self, records: &[Record]) {
         let protocol = self.walk.world().protocol();
-        for sentence in headlines(&records, 1).into_iter().filter_map(|it| brief(it, ShownParts::default(), protocol)) {
+        for sentence in headlines(records, 1).into_iter().filter_map(|it| brief(it, ShownParts::default(), protocol)) {
             self.news.retain(|earlier| *earlier != sentence);
             self.news.push(sentence);
         }
@@ -284,6 +339,7 @@ impl Reader {
     /// Leaves for the position, as soon as the outline has it.
     fn depart(&mut self) {
         let Phase::Pending { mut animates } = self.phase else { return };
+        // Any position beyond the story, such as `END`, means its last one.
         if self.is_outlined() && self.position >= self.outline.stations.len() {
             self.position = self.outline.stations.len() - 1;
             animates = false;
@@ -292,15 +348,19 @@ impl Reader {
             Some(station) if animates && station.schedule.length() > 0.0 => {
                 self.phase = Phase::Moving { cue: 0, clock: 0.0 };
             }
-            Some(station) => (self.walk, self.phase) = (station.walk.clone(), Phase::Arrived),
+            Some(station) => {
+                self.walk = station.walk.clone();
+                self.phase = Phase::Arrived;
+            }
+            // `prepare` tries again when it has simulated more.
             None => {}
         }
     }
 
-    /// Returns the first position. A drawn story begins at its first stop, unless it has an introduction.
+    /// Returns the first position. A whiteboard story begins at its first stop, unless it has an introduction.
     fn first(&self) -> usize {
         let story = self.walk.story();
-        usize::from(story.is_drawn() && story.scenario.about.is_empty())
+        if story.is_drawn() && story.scenario.about.is_empty() { 1 } else { 0 }
     }
 
     /// Returns a question of the story before its answer.

@@ -1,5 +1,8 @@
-//! The reading time of captions. The automatic pace looks ahead for the event that ends the present caption, and reaches
-//! it only when the caption has been read.
+//! The reading time of captions. A *caption* is the sentence under the picture: a `note` of the author, or a generated
+//! description of what happens.
+//!
+//! The automatic pace looks ahead for the event that ends the present caption, and reaches it only when the user has
+//! had time to read.
 
 use std::sync::Arc;
 
@@ -23,15 +26,30 @@ const MICROS_PER_LETTER: u64 = 28_000;
 /// The maximum number of events that are simulated in advance in one frame.
 const EVENTS_AHEAD: usize = 400;
 
-/// The caption that the reader sees.
+/// The caption that the user sees.
 #[derive(Clone, Debug)]
 pub(super) struct Reading {
     caption: Caption,
-    /// The real time that it still has to stay.
+    /// The remaining reading time, in real microseconds.
     pub left: u64,
-    /// The scenario and the first event for which `outlook` holds.
-    since: (Arc<Scenario>, u64),
+    /// The scenario for which `outlook` was computed.
+    scenario: Arc<Scenario>,
+    /// The event at which `outlook` was computed.
+    first_event: u64,
     outlook: Outlook,
+}
+
+impl Reading {
+    /// Returns true if the outlook still applies at this event.
+    fn is_valid_at(&self, scenario: &Arc<Scenario>, current_event: u64) -> bool {
+        let expiry = match self.outlook {
+            Outlook::Ends { event, .. } => event,
+            // Renew it halfway: a frame that reached the end of the outlook would be shorter than the others.
+            Outlook::Stays { event } => event - EVENTS_AHEAD as u64 / 2,
+            Outlook::Unknown => return false,
+        };
+        Arc::ptr_eq(&self.scenario, scenario) && (self.first_event..expiry).contains(&current_event)
+    }
 }
 
 /// The result of the simulation in advance.
@@ -48,12 +66,14 @@ enum Outlook {
 /// The furthest that a frame may go.
 #[derive(Clone, Copy)]
 pub(super) struct Limit {
-    pub step: Time,
-    pub last_event: u64,
+    /// The most simulated time that may pass.
+    pub max_step: Option<Time>,
+    /// The last event that may happen.
+    pub last_event: Option<u64>,
 }
 
 impl Limit {
-    pub const NONE: Limit = Limit { step: Time(u64::MAX), last_event: u64::MAX };
+    pub const NONE: Limit = Limit { max_step: None, last_event: None };
 }
 
 impl Playback {
@@ -62,55 +82,58 @@ impl Playback {
         situation::caption(self.run(), self.past())
     }
 
-    /// Returns true if the run waits for the reader at an event that also has a note.
+    /// Returns true if the run waits for the user at an event that also has a note.
     pub fn has_note_at_halt(&self) -> bool {
         let mut of_this_event = self.past().take_while(|record| record.event == self.world().events());
-        self.waits.is_some() && of_this_event.any(|record| matches!(record.what, What::Says(_)))
+        self.halt().is_some() && of_this_event.any(|record| matches!(record.what, What::Says(_)))
     }
 
     /// Counts a frame as reading time, and returns how far the frame may go.
-    pub(super) fn read_for(&mut self, real: u64) -> Limit {
-        let (now, mut reading) = (self.now(), self.current_reading());
-        let left = reading.left;
-        reading.left = left.saturating_sub(real);
-        match self.reading.insert(reading).outlook {
-            Outlook::Ends { event, at } if left > real => {
-                Limit { step: Time(at.since(now).0 * real / left), last_event: event - 1 }
+    pub(super) fn read_for(&mut self, real_micros: u64) -> Limit {
+        let mut reading = self.current_reading();
+        let limit = match reading.outlook {
+            Outlook::Ends { event, at } if reading.left > real_micros => {
+                // Spread the way to the event evenly over the remaining reading time, so that the picture keeps moving.
+                let max_step = Time(at.since(self.now()).0 * real_micros / reading.left);
+                Limit { max_step: Some(max_step), last_event: Some(event - 1) }
             }
-            Outlook::Ends { event, .. } | Outlook::Stays { event } => Limit { last_event: event, ..Limit::NONE },
+            // Going further could skip the next caption.
+            Outlook::Ends { event, .. } | Outlook::Stays { event } => Limit { max_step: None, last_event: Some(event) },
             Outlook::Unknown => Limit::NONE,
-        }
+        };
+        reading.left = reading.left.saturating_sub(real_micros);
+        self.reading = Some(reading);
+        limit
     }
 
-    /// Shortens the time of a note that the reader has seen above a question or a stop.
+    /// Shortens the time of a note that the user has seen above a question or a stop.
     pub(super) fn count_note_as_read(&mut self) {
         if self.has_note_at_halt() {
             self.reading = Some(Reading { left: MIN_READING_MICROS, ..self.current_reading() });
         }
     }
 
+    /// Takes the stored reading, and renews it if it is out of date. The caller stores it again.
     fn current_reading(&mut self) -> Reading {
-        let (events, known) = (self.world().events(), self.reading.take());
-        let holds = |Reading { since: (scenario, first), outlook, .. }: &Reading| match outlook {
-            _ if !Arc::ptr_eq(scenario, self.scenario()) => false,
-            Outlook::Ends { event, .. } => (*first..*event).contains(&events),
-            // A frame that reached the end of the outlook would be shorter than the others.
-            Outlook::Stays { event } => (*first..event - EVENTS_AHEAD as u64 / 2).contains(&events),
-            Outlook::Unknown => false,
+        let event = self.world().events();
+        let outdated = match self.reading.take() {
+            Some(reading) if reading.is_valid_at(self.scenario(), event) => return reading,
+            outdated => outdated,
         };
-        match known {
-            Some(known) if holds(&known) => known,
-            known => {
-                let caption = self.caption();
-                let left =
-                    known.filter(|it| it.caption == caption).map_or_else(|| reading_time(&caption), |it| it.left);
-                Reading { left, since: (self.scenario().clone(), events), outlook: self.outlook(&caption), caption }
-            }
-        }
+        let caption = self.caption();
+        let left = match outdated {
+            Some(reading) if reading.caption == caption => reading.left,
+            _ => reading_time(&caption),
+        };
+        let outlook = self.outlook(&caption);
+        Reading { caption, left, scenario: self.scenario().clone(), first_event: event, outlook }
     }
 
+    /// Simulates a copy of the run to find the event that ends this caption.
     fn outlook(&self, caption: &Caption) -> Outlook {
-        let (mut run, mut trace, mut ahead) = (self.run().clone(), Trace::new(), Vec::new());
+        let mut run = self.run().clone();
+        let mut trace = Trace::new();
+        let mut ahead = Vec::new();
         for _ in 0..EVENTS_AHEAD {
             if !run.step(&mut trace) || run.world().question().is_some() {
                 return Outlook::Unknown;
@@ -135,7 +158,7 @@ impl Playback {
     }
 }
 
-/// Returns true for the records of an idle cluster, which save the time to compose its caption again.
+/// Returns true for the record of a heartbeat. Composing a caption is expensive, so the outlook skips these.
 fn changes_no_caption(record: &Record) -> bool {
     match &record.what {
         What::Arrived(trip) => matches!(trip.kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),

@@ -1,7 +1,9 @@
-//! The real times of the moves between two stops.
+//! The timing of the viewer's animation for one *stretch*: the way from one stop of a story to the next.
 //!
-//! A scripted delivery takes no simulated time, and a wait can take minutes. So each move gets the time that an eye
-//! needs for it, and the whole stretch is then fitted into a few seconds. All lengths are real seconds.
+//! Simulated time is a poor guide: a scripted delivery takes none, and a wait can take minutes. So each *move* (an
+//! event, an action or a delivery) gets the time that the eye needs for it, and the whole stretch is then fitted into a
+//! few seconds. Most of it goes to *news*: actions, and messages that change their receiver. All lengths are real
+//! seconds.
 
 use std::ops::Range;
 
@@ -29,8 +31,11 @@ const QUIET_PACE: f64 = 8.0;
 /// The most time for the news of a stretch.
 const MAX_NEWS: f64 = 6.5;
 
-/// The most time for the rest: beside many news, and without any.
-const MAX_QUIET: (f64, f64) = (1.0, 3.0);
+/// The most time for the quiet parts of a stretch. The time for news is subtracted from it.
+const MAX_QUIET: f64 = 3.0;
+
+/// The time that the quiet parts may take however much news there is.
+const RESERVED_QUIET: f64 = 1.0;
 
 /// The share of its time that an opening election keeps if the first stop is about something later.
 const OPENING_SHARE: f64 = 0.4;
@@ -41,9 +46,30 @@ const NEAR_LEGS: usize = 64;
 /// The importance of a time span. Spans of one tempo shrink by the same factor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Tempo {
+    /// Only timers run and heartbeats travel.
     Quiet,
+    /// News of the election with which most stories begin.
     Opening,
+    /// Any other news.
     News,
+}
+
+/// The factors by which the spans of each tempo have shrunk.
+#[derive(Clone, Copy, Debug, Default)]
+struct Scales {
+    quiet: f64,
+    opening: f64,
+    news: f64,
+}
+
+impl Scales {
+    fn of(self, tempo: Tempo) -> f64 {
+        match tempo {
+            Tempo::Quiet => self.quiet,
+            Tempo::Opening => self.opening,
+            Tempo::News => self.news,
+        }
+    }
 }
 
 /// A span of real time, which can end with a move.
@@ -55,12 +81,14 @@ pub(super) struct Cue {
     pub ends: f64,
     /// The simulated time at its end.
     until: Time,
+    /// True if the next move of the story happens at its end.
     pub has_move: bool,
 }
 
 /// Half the way of messages that the script delivers: from the sender to where they wait, or on to the receiver.
 #[derive(Clone, Debug)]
 struct Leg {
+    /// The ids of the messages.
     messages: Range<u64>,
     /// The cue whose move sends or delivers them.
     cue: usize,
@@ -73,8 +101,7 @@ pub(super) struct Schedule {
     start: Time,
     pub cues: Vec<Cue>,
     legs: Vec<Leg>,
-    /// The factor of each tempo.
-    scales: [f64; 3],
+    scales: Scales,
 }
 
 impl Schedule {
@@ -95,16 +122,22 @@ impl Schedule {
         from + Time((until.since(from).0 as f64 * share) as u64)
     }
 
-    /// Moves the messages that travel while the simulated time stands still.
+    /// Moves the messages that travel while no simulated time passes. `index` is the current cue, and the `share` of a
+    /// message is the part of its way that it has covered.
     pub fn place_messages(&self, moment: &mut Moment<'_>, index: usize, clock: f64) {
         let first = self.legs.partition_point(|leg| leg.cue < index).saturating_sub(NEAR_LEGS);
         for leg in self.legs[first..].iter().take(2 * NEAR_LEGS) {
             let cue = self.cues[leg.cue];
-            let distance = (cue.ends - clock).abs() / (PAUSE * self.scales[cue.tempo as usize]);
-            // A message that goes on in a moment does not look held in between.
-            let is_near = distance < if leg.is_arrival { 2.0 } else { 1.0 };
+            // The time since the sending, or until the arrival, in lengths of a leg.
+            let distance = (cue.ends - clock).abs() / (PAUSE * self.scales.of(cue.tempo));
+            // An arrival counts earlier, so that a message does not look held just before it travels on.
+            let reach = if leg.is_arrival { 2.0 } else { 1.0 };
+            let is_near = distance < reach;
+            if !is_near {
+                continue;
+            }
             let distance = distance.min(1.0);
-            for message in moment.messages.iter_mut().filter(|it| is_near && leg.messages.contains(&it.id)) {
+            for message in moment.messages.iter_mut().filter(|it| leg.messages.contains(&it.id)) {
                 message.share =
                     if leg.is_arrival { 1.0 - (1.0 - message.share) * distance } else { message.share * distance };
                 message.is_held = false;
@@ -113,7 +146,7 @@ impl Schedule {
     }
 }
 
-/// A schedule in the making.
+/// The builder of a [`Schedule`].
 #[derive(Clone, Debug, Default)]
 pub(super) struct Draft {
     schedule: Schedule,
@@ -123,38 +156,61 @@ pub(super) struct Draft {
     flight: Option<Time>,
     /// True if the last move has yet to get its pause.
     needs_pause: bool,
-    /// The line of the latest deliveries, and the first message that they have caused. Older ones travel with them.
-    wave: Option<(Option<Line>, u64)>,
+    wave: Option<Wave>,
+}
+
+/// Consecutive deliveries by one line of the scenario, whose messages travel together.
+#[derive(Clone, Copy, Debug)]
+struct Wave {
+    line: Option<Line>,
+    /// The id of the first message that the wave has caused. A reply must not travel together with its request.
+    first_caused: u64,
 }
 
 impl Draft {
-    pub fn new(world: &World, is_first: bool) -> Draft {
+    /// Starts a stretch at a stop.
+    pub fn new(world: &World) -> Draft {
         let schedule = Schedule { start: world.now(), ..Schedule::default() };
-        let mut draft = Draft { schedule, is_opening: is_first, ..Draft::default() };
+        let mut draft = Draft { schedule, ..Draft::default() };
         draft.observe(world);
         draft
+    }
+
+    /// Starts the first stretch of a story.
+    pub fn opening(world: &World) -> Draft {
+        Draft { is_opening: world.leader().is_none(), ..Draft::new(world) }
     }
 
     /// Adds a move, which has led to this world.
     pub fn add(&mut self, step: &Move, world: &World) {
         let delivered = delivery(step);
-        let joins_wave = self.wave.zip(delivered).is_some_and(|((line, caused), id)| line == step.line && id < caused);
+        let joins_wave = match (self.wave, delivered) {
+            (Some(wave), Some(id)) => wave.line == step.line && id < wave.first_caused,
+            _ => false,
+        };
         if !joins_wave {
             self.add_pending_pause();
-            self.wave = delivered.map(|_| (step.line, step.sent.start));
+            self.wave = delivered.is_some().then_some(Wave { line: step.line, first_caused: step.sent.start });
         }
+        // One cue for the simulated time before the move, and a second one if the move is an action to watch.
         let passed = step.at.since(self.now()).0 as f64;
         match self.flight {
-            Some(flight) => self.push(self.news(), FLIGHT * passed / flight.0.max(1) as f64, step.at),
+            Some(flight) => self.push(self.news_tempo(), FLIGHT * passed / flight.0.max(1) as f64, step.at),
             None => self.push(Tempo::Quiet, QUIET_PACE * passed / 1e6, step.at),
         }
-        let is_visible = |what: &What| !matches!(what, What::Changed(_) | What::HoldRule(_));
-        if step.line.is_some() && !step.is_remark && step.records.iter().any(|record| is_visible(&record.what)) {
-            self.push(self.news(), delivered.map_or(0.0, |_| if joins_wave { STAGGER } else { PAUSE }), step.at);
+        if is_visible_action(step) {
+            let length = match delivered {
+                Some(_) if joins_wave => STAGGER,
+                Some(_) => PAUSE,
+                None => 0.0,
+            };
+            self.push(self.news_tempo(), length, step.at);
             let cue = self.schedule.cues.len() - 1;
-            self.schedule.legs.extend(delivered.map(|id| Leg { messages: id..id + 1, cue, is_arrival: true }));
+            if let Some(id) = delivered {
+                self.schedule.legs.push(Leg { messages: id..id + 1, cue, is_arrival: true });
+            }
             self.schedule.legs.push(Leg { messages: step.sent.clone(), cue, is_arrival: false });
-            // The flight of its messages shows an action well enough.
+            // An action needs a pause to be noticed, unless it sends messages whose flight takes time anyway.
             self.needs_pause = !news(world).any(|flight| step.sent.contains(&flight.id) && flight.due > step.at);
         }
         self.schedule.cues.last_mut().expect("each move adds a cue").has_move = true;
@@ -166,14 +222,14 @@ impl Draft {
         self.add_pending_pause();
         let mut schedule = self.schedule;
         let total = |tempo| schedule.cues.iter().filter(|cue| cue.tempo == tempo).map(|cue| cue.length).sum::<f64>();
-        let haste = if total(Tempo::News) > 2.0 * FLIGHT { OPENING_SHARE } else { 1.0 };
-        let news = total(Tempo::Opening) * haste + total(Tempo::News);
-        let fit = |length: f64, most: f64| if length > most { most / length } else { 1.0 };
-        let quiet = fit(total(Tempo::Quiet), (MAX_QUIET.1 - news).max(MAX_QUIET.0));
-        schedule.scales = [quiet, haste * fit(news, MAX_NEWS), fit(news, MAX_NEWS)];
+        let opening_share = if total(Tempo::News) > 2.0 * FLIGHT { OPENING_SHARE } else { 1.0 };
+        let news = total(Tempo::Opening) * opening_share + total(Tempo::News);
+        let news_scale = scale_to_fit(news, MAX_NEWS);
+        let quiet_scale = scale_to_fit(total(Tempo::Quiet), (MAX_QUIET - news).max(RESERVED_QUIET));
+        schedule.scales = Scales { quiet: quiet_scale, opening: opening_share * news_scale, news: news_scale };
         let mut clock = 0.0;
         for cue in &mut schedule.cues {
-            cue.length *= schedule.scales[cue.tempo as usize];
+            cue.length *= schedule.scales.of(cue.tempo);
             clock += cue.length;
             cue.ends = clock;
         }
@@ -187,7 +243,7 @@ impl Draft {
 
     fn add_pending_pause(&mut self) {
         if std::mem::take(&mut self.needs_pause) {
-            self.push(self.news(), PAUSE, self.now());
+            self.push(self.news_tempo(), PAUSE, self.now());
         }
     }
 
@@ -195,7 +251,7 @@ impl Draft {
         self.schedule.cues.push(Cue { tempo, length, ends: 0.0, until, has_move: false });
     }
 
-    fn news(&self) -> Tempo {
+    fn news_tempo(&self) -> Tempo {
         if self.is_opening { Tempo::Opening } else { Tempo::News }
     }
 
@@ -206,9 +262,21 @@ impl Draft {
 
 /// Returns the message that a line of the script brings to its receiver.
 fn delivery(step: &Move) -> Option<u64> {
-    match &step.line.and(step.records.first())?.what {
+    match &step.records.first()?.what {
+        // A move without a line is an event of the network, whose flight takes simulated time.
+        _ if step.line.is_none() => None,
         What::Lost(_, Loss::Dropped) => None,
         What::Arrived(trip) | What::Lost(trip, _) | What::Waits(trip) | What::WaitsForDisk(trip) => Some(trip.id),
         _ => None,
     }
+}
+
+/// Returns true for an action of the scenario that changes the picture, unlike a text or a setting.
+fn is_visible_action(step: &Move) -> bool {
+    let is_action = step.line.is_some() && !step.is_remark;
+    is_action && step.records.iter().any(|record| !matches!(record.what, What::Changed(_) | What::HoldRule(_)))
+}
+
+fn scale_to_fit(length: f64, max_length: f64) -> f64 {
+    if length > max_length { max_length / length } else { 1.0 }
 }

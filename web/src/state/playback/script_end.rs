@@ -1,5 +1,7 @@
-//! The end of a script on a manual network. From there on, timers would run and no message would arrive, so the terms
-//! would grow for no visible reason.
+//! The pause after the last step of a scenario with a manual network, in which only steps deliver messages.
+//!
+//! From there on, the run is *stranded*: timers would run and no message would arrive, so the terms would grow for no
+//! visible reason. The page pauses instead, and offers the *choice* to let messages flow.
 
 use raft_sim_scenario::{Action, Change, Network, Set};
 
@@ -12,7 +14,7 @@ pub(super) enum AtScriptEnd {
     PlaysOn,
     /// The run pauses.
     Pauses,
-    /// The reader has seen the choice, and pressed play.
+    /// The user has seen the choice, and pressed play.
     Declined,
 }
 
@@ -22,31 +24,37 @@ impl Playback {
         self.at_script_end = if pauses { AtScriptEnd::Pauses } else { AtScriptEnd::PlaysOn };
     }
 
-    /// Returns true if nobody delivers messages any more, and the reader can change that.
+    /// Returns true if nobody delivers messages any more, and the user can change that.
     pub fn is_stranded(&self) -> bool {
         // The network of an exercise or a recording is given, and a prediction still needs its result.
-        let is_free = self.scenario().goals.is_empty() && !self.is_recording && self.answered.is_none();
-        is_free && self.run().is_over() && self.world().settings().network() == Network::Manual
+        let may_change_network = self.scenario().goals.is_empty() && !self.is_recording && !self.halts.awaits_outcome();
+        may_change_network && self.run().is_over() && self.world().settings().network() == Network::Manual
     }
 
     /// Lets play pass the end if the choice is on the screen, and not still behind a text or a question.
     pub(super) fn decline_choice(&mut self) {
         if self.at_script_end != AtScriptEnd::PlaysOn {
-            let is_offered = self.is_stranded() && self.waits.is_none();
+            let is_offered = self.is_stranded() && self.halt().is_none();
             self.at_script_end = if is_offered { AtScriptEnd::Declined } else { AtScriptEnd::Pauses };
         }
     }
 
     /// Returns true if this frame must look for the end after each event.
     pub(super) fn awaits_script_end(&mut self) -> bool {
+        // The user has left the end, for example by rewinding, so the choice is offered again next time.
         if self.at_script_end == AtScriptEnd::Declined && !self.is_stranded() {
             self.at_script_end = AtScriptEnd::Pauses;
+        }
+        if self.at_script_end != AtScriptEnd::Pauses {
+            return false;
+        }
+        if self.run().is_over() {
+            return self.is_stranded();
         }
         let turns_manual =
             |action: &Action| matches!(action, Action::Set(Set { change: Change::Network(Network::Manual), .. }));
         let mut later = self.scenario().steps.iter().skip(self.run().steps_done()).flat_map(|step| &step.actions);
-        let may_strand = self.world().settings().network() == Network::Manual || later.any(turns_manual);
-        self.at_script_end == AtScriptEnd::Pauses && (self.is_stranded() || may_strand && !self.run().is_over())
+        self.world().settings().network() == Network::Manual || later.any(turns_manual)
     }
 }
 

@@ -6,23 +6,27 @@
 use raft_core::Time;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::is_routine;
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_explain::narration::{Weight, line};
 
 use super::{MAX_EVENTS_PER_FRAME, MAX_EVENTS_PER_SEEK, Playback};
 
+/// The simulated time after which the step to the next listed event gives up. An idle cluster has no such event.
+const MAX_SKIPPED_SECONDS: u64 = 10;
+
 impl Playback {
-    /// Goes to a time without waiting for the reader on the way. Returns false if this needs more frames.
+    /// Goes to a time without waiting for the user on the way. Returns false if this needs more frames.
     pub fn seek(&mut self, to: Time) -> bool {
-        self.forget_stop();
-        let there = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
+        self.halts.clear();
+        let has_arrived = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
         self.sync_history();
-        there
+        has_arrived
     }
 
     /// Goes to the moment after an event.
     pub fn seek_event(&mut self, event: u64) {
         self.playing = false;
-        self.forget_stop();
+        self.halts.clear();
         self.timeline.seek_event(event);
         self.sync_history();
     }
@@ -31,10 +35,12 @@ impl Playback {
     pub fn step(&mut self, events: i64) -> u64 {
         self.playing = false;
         if events < 0 {
-            self.forget_stop();
+            self.halts.clear();
+        } else {
+            // A step forward can still reach the outcome of an answered question.
+            self.halts.shown = None;
         }
-        self.waits = None;
-        let before = self.record_count();
+        let first_new_record = self.record_count();
         let mut done = 0;
         for _ in 0..events.unsigned_abs().min(MAX_EVENTS_PER_FRAME as u64) {
             let moved = if events < 0 { self.timeline.back() } else { self.timeline.step() };
@@ -45,25 +51,25 @@ impl Playback {
         }
         self.sync_history();
         if events > 0 {
-            self.halt_if_due(before);
+            self.halt_if_due(first_new_record);
         }
         done
     }
 
-    /// Continues up to the next event of the event list, within a limit.
+    /// Goes to the next event that the event list shows, and pauses. Returns false if it gives up before one.
     pub fn next_listed_event(&mut self) -> bool {
         self.playing = false;
-        self.waits = None;
-        let limit = self.now() + Time::seconds(10);
+        self.halts.shown = None;
+        let deadline = self.now() + Time::seconds(MAX_SKIPPED_SECONDS);
         for _ in 0..MAX_EVENTS_PER_FRAME {
-            let before = self.record_count();
-            if self.now() >= limit || !self.timeline.step() {
+            let first_new_record = self.record_count();
+            if self.now() >= deadline || !self.timeline.step() {
                 break;
             }
-            let new = self.timeline.records_from(before);
-            if new.iter().any(|record| !is_routine(&record.what) && line(record).weight == Weight::Story) {
+            let new = self.timeline.records_from(first_new_record);
+            if new.iter().any(is_listed) {
                 self.sync_history();
-                self.halt_if_due(before);
+                self.halt_if_due(first_new_record);
                 return true;
             }
         }
@@ -74,7 +80,7 @@ impl Playback {
     /// Starts a search in the run. [`Playback::continue_search`] continues it.
     pub fn start_search(&mut self, goal: Goal, within: Time) {
         self.pause();
-        self.forget_stop();
+        self.halts.clear();
         self.search = Some(Search::new(&self.timeline, goal, within));
     }
 
@@ -98,4 +104,9 @@ impl Playback {
     pub fn cancel_search(&mut self) {
         self.search = None;
     }
+}
+
+/// Returns true for a main line of the event list, such as an election, as opposed to a heartbeat or a detail.
+pub(super) fn is_listed(record: &Record) -> bool {
+    !is_routine(&record.what) && line(record).weight == Weight::Story
 }

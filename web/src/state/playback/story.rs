@@ -1,7 +1,11 @@
-//! The playback of a story in the viewer: its buttons, its questions, and the way into an experiment.
+//! The playback of a story in the viewer: its buttons, its questions, and the way back to an ordinary run.
 //!
-//! The picture shows the world of the [`Reader`], which can be inside a step. The timeline follows it event by event,
-//! for the messages to an embedding page and for an experiment.
+//! A *story* is a scenario with captions, and a *stop* is one captioned moment. The [`Reader`] is a cursor over the
+//! story's *positions*: its beginning, its stops and its end.
+//!
+//! The run is simulated twice. The picture shows the world of the `Reader`, which can be inside a step. The timeline
+//! catches up with it event by event, because an embedding page gets its events from there, and the user can leave the
+//! viewer at any moment.
 
 #[cfg(test)]
 mod tests;
@@ -18,7 +22,10 @@ use crate::state::quiz::Halt;
 /// The longest frame that counts, in microseconds. A slow device then still reaches each stop in time.
 const MAX_FRAME_MICROS: u64 = 250_000;
 
-/// A wish of the reader.
+/// The number of events by which the timeline follows a new position at once. Later frames do the rest.
+const IMMEDIATE_CATCH_UP: usize = 20 * EVENTS_PER_CLOCK_CHECK;
+
+/// A move in a story, from a button, a key or an embedding page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StoryCommand {
     /// Go on: to the answer, to the next position, or to the end of the motion.
@@ -32,19 +39,19 @@ pub enum StoryCommand {
 /// The stops that a story leaves by itself, after the time to read them. It always waits for an answer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Autoplay {
-    /// None.
+    /// The story waits at every stop.
     Off,
     /// Those of a `note`. An embedding page counts on `play` to pause at a `stop`, as in the sandbox.
     Notes,
-    /// All.
+    /// All stops without an open question.
     All,
 }
 
-/// A story that is being told.
+/// A story that is open in the viewer.
 #[derive(Clone, Debug)]
 pub(super) struct ViewerState {
     reader: Reader,
-    /// False if the reader has asked for less motion.
+    /// False if the user prefers reduced motion.
     animates: bool,
     autoplay: Autoplay,
     /// The real microseconds for which "Play all" still shows this text.
@@ -87,19 +94,21 @@ impl Playback {
         stops_in(&self.labelled()).partition_point(|stop| stop.line.step < self.run().steps_done())
     }
 
-    /// Returns true if a story needs further frames although it may stand still.
+    /// Returns true if a story needs further frames to simulate in the background, even if it is paused.
     pub fn is_preparing(&self) -> bool {
         self.viewer().is_some_and(|viewer| viewer.is_ahead || !viewer.reader.is_outlined())
     }
 
     /// Returns true if [`StoryCommand::Next`] shows the answer to the present question.
     pub fn reveals_answer(&self) -> bool {
-        let Some(Halt::Asked(asked)) = &self.waits else { return false };
+        let Some(Halt::Asked(asked)) = &self.halts.shown else { return false };
         let is_open = self.reader().is_some_and(Reader::has_open_question);
-        is_open && !matches!(asked.quiz.answers, Answers::Run(_)) && asked.clone().skip()
+        // The answer to a prediction only comes later in the story.
+        let is_prediction = matches!(asked.quiz.answers, Answers::Run(_));
+        is_open && !is_prediction && asked.can_reveal()
     }
 
-    /// Follows the reader's setting for motion.
+    /// Follows the user's setting for motion.
     pub fn set_animates(&mut self, animates: bool) {
         if let Drive::Viewer(viewer) = &mut self.drive {
             viewer.animates = animates;
@@ -107,25 +116,28 @@ impl Playback {
     }
 
     /// Moves in the story. Returns false if it has nothing in this direction.
-    pub fn turn(&mut self, turn: StoryCommand) -> bool {
-        if turn == StoryCommand::Next && self.reveals_answer() {
+    pub fn turn(&mut self, command: StoryCommand) -> bool {
+        if command == StoryCommand::Next && self.reveals_answer() {
             self.skip();
             return true;
         }
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
         let ViewerState { reader, animates, autoplay, .. } = &mut **viewer;
-        if turn != StoryCommand::Next {
+        if command != StoryCommand::Next {
             *autoplay = Autoplay::Off;
         }
-        match turn {
+        match command {
             StoryCommand::Next if reader.is_at_end() => return false,
-            StoryCommand::Next if reader.has_arrived() => reader.go(reader.position() + 1, *animates),
-            StoryCommand::Next if self.playing => reader.go(reader.position(), false),
-            // A paused motion goes on.
+            StoryCommand::Next if reader.has_arrived() && *animates => reader.animate_to_next(),
+            StoryCommand::Next if reader.has_arrived() => reader.jump_to(reader.position() + 1),
+            // A second press skips the animation.
+            StoryCommand::Next if self.playing => reader.jump_to(reader.position()),
+            // `follow_reader` resumes a paused animation.
             StoryCommand::Next => {}
             StoryCommand::Back if reader.bookmark().is_first => return false,
-            StoryCommand::Back => reader.go((reader.position() - 1).min(reader.walk().stops().len()), false),
-            StoryCommand::To(position) => reader.go(position, false),
+            // Until the story is fully simulated, the position can be `END`, far beyond the last stop.
+            StoryCommand::Back => reader.jump_to((reader.position() - 1).min(reader.walk().stops().len())),
+            StoryCommand::To(position) => reader.jump_to(position),
         }
         self.follow_reader();
         true
@@ -135,10 +147,11 @@ impl Playback {
     pub fn leave_viewer(&mut self, open_step: OpenStep) {
         let Some(walk) = self.reader().map(|reader| reader.walk().clone()) else { return };
         self.drive = Drive::FREE;
-        let (now, events) = (walk.world().now(), walk.world().events());
+        let now = walk.world().now();
+        let events = walk.world().events();
         if open_step == OpenStep::Cut && walk.event().is_none() {
             let copy = walk.scenario_until_here();
-            // Amid the deliveries of its first line, the step has no finished line.
+            // If not even the first action of the step has finished, the copy lacks the step, and thus its event.
             let has_step = copy.steps.len() > walk.steps_done();
             self.playing = false;
             self.show_moment(copy, now, events - u64::from(!has_step));
@@ -158,38 +171,46 @@ impl Playback {
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         viewer.autoplay = autoplay;
         self.playing = plays;
+        // The user has already read the stop at which the story was paused.
         if plays && !was_playing && viewer.reader.has_arrived() {
             self.turn(StoryCommand::Next);
         }
     }
 
     /// Lets a frame pass. Returns true if there is something new to draw.
-    pub fn tick_story(&mut self, real: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
+    pub fn tick_story(&mut self, real_micros: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
         let ViewerState { reader, reading_time, is_ahead, .. } = &mut **viewer;
-        let real = real.min(MAX_FRAME_MICROS);
-        let (had_arrived, was_outlined) = (reader.has_arrived(), reader.is_outlined());
+        let real_micros = real_micros.min(MAX_FRAME_MICROS);
+        let had_arrived = reader.has_arrived();
+        let was_outlined = reader.is_outlined();
         if self.playing {
-            reader.animate(real as f64 / 1e6, has_time);
-            *reading_time = reading_time.saturating_sub(real);
+            reader.animate(real_micros as f64 / 1e6, has_time);
+            *reading_time = reading_time.saturating_sub(real_micros);
         }
         reader.prepare(has_time);
         *is_ahead |= !had_arrived;
-        let mut has_changed =
-            self.playing && !had_arrived && !reader.is_pending() || reader.is_outlined() != was_outlined;
-        if reader.has_arrived() && !had_arrived || self.playing && reader.is_at_end() {
+
+        let has_moved = self.playing && !had_arrived && !reader.is_pending();
+        let has_just_arrived = reader.has_arrived() && !had_arrived;
+        // A stop can turn out to be the end only later, when the rest of the story has been simulated.
+        let plays_at_end = self.playing && reader.is_at_end();
+        let has_been_read = self.playing && had_arrived && *reading_time == 0;
+        let mut has_changed = has_moved || reader.is_outlined() != was_outlined;
+        if has_just_arrived || plays_at_end {
             self.follow_reader();
             has_changed = true;
-        } else if self.playing && had_arrived && *reading_time == 0 {
+        } else if has_been_read {
             has_changed = self.turn(StoryCommand::Next);
         }
         while self.catch_up(EVENTS_PER_CLOCK_CHECK) && has_time() {}
         has_changed
     }
 
-    /// Goes on after the reader's answer. If the run decides, it plays to the next stop.
+    /// Continues after the user's answer. If the run decides, it plays to the next stop.
     pub(super) fn continue_story_after_answer(&mut self) {
-        let (Drive::Viewer(viewer), Some(Halt::Asked(asked))) = (&mut self.drive, &self.waits) else { return };
+        let Drive::Viewer(viewer) = &mut self.drive else { return };
+        let Some(Halt::Asked(asked)) = &self.halts.shown else { return };
         if matches!(asked.quiz.answers, Answers::Run(_)) {
             viewer.reader.pass(asked.picked.first().copied());
             self.turn(StoryCommand::Next);
@@ -216,18 +237,23 @@ impl Playback {
     fn follow_reader(&mut self) {
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         let reader = &viewer.reader;
-        let outcome = reader.outcome().and_then(|asked| asked.reason()).unwrap_or_default();
-        viewer.reading_time = reading_time(reader.stop().map_or(0, |stop| stop.caption().len()) + outcome.len());
-        let step =
-            reader.stop().filter(|_| reader.has_arrived()).map(|it| &self.timeline.scenario().steps[it.line.step]);
-        let halts = step.is_some_and(|step| step.actions.iter().any(|action| matches!(action, Action::Stop(_))));
-        if reader.is_at_end() || halts && viewer.autoplay == Autoplay::Notes {
+        let caption_length = reader.stop().map_or(0, |stop| stop.caption().len());
+        let reason = reader.outcome().and_then(|asked| asked.reason()).unwrap_or_default();
+        viewer.reading_time = reading_time(caption_length + reason.len());
+
+        let is_at_stop_action = reader.reached_stop().is_some_and(|stop| {
+            let step = &self.timeline.scenario().steps[stop.line.step];
+            step.actions.iter().any(|action| matches!(action, Action::Stop(_)))
+        });
+        if reader.is_at_end() || (is_at_stop_action && viewer.autoplay == Autoplay::Notes) {
             viewer.autoplay = Autoplay::Off;
         }
+        let continues_by_itself = viewer.autoplay != Autoplay::Off && !reader.has_open_question();
+        self.playing = !reader.has_arrived() || continues_by_itself;
+        self.halts.shown = reader.question().map(Halt::Asked);
+
         viewer.is_ahead = true;
-        self.waits = reader.question().map(Halt::Asked);
-        self.playing = !reader.has_arrived() || viewer.autoplay != Autoplay::Off && !reader.has_open_question();
-        self.catch_up(20 * EVENTS_PER_CLOCK_CHECK);
+        self.catch_up(IMMEDIATE_CATCH_UP);
     }
 
     /// Moves the timeline towards the reader. Returns true if it needs more than this many events.
@@ -239,7 +265,7 @@ impl Playback {
         let goal = viewer.reader.walk().world().events();
         let next = goal.min(self.timeline.events().saturating_add(events as u64));
         self.timeline.seek_event(next);
-        // A timeline ends after a simulated day.
+        // A timeline ends after a simulated day. If it fell short of `next`, it will never catch up.
         let is_ahead = next < goal && self.timeline.events() == next;
         viewer.is_ahead = is_ahead;
         self.sync_history();

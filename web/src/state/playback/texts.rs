@@ -1,4 +1,4 @@
-//! The texts that the reader adds to the run: answers to questions, and captions. They become part of the
+//! The texts that the user adds to the run: answers to questions, and captions. They become part of the
 //! scenario and change none of its events. The later part of the run therefore stays, and there is no new branch.
 
 use raft_core::Time;
@@ -12,29 +12,31 @@ use super::{MAX_EVENTS_PER_SEEK, Playback};
 use crate::state::quiz::{Asked, Halt};
 
 impl Playback {
-    /// Writes the reader's answer to the current question into the scenario.
+    /// Writes the user's answer to the current question into the scenario.
     pub fn write_answer(&mut self, answer: &str) {
+        // In the viewer, the timeline can lag behind the picture, and may not have reached the question yet.
         self.catch_up(usize::MAX);
-        let Some(Halt::Asked(Asked { quiz, .. })) = &self.waits else { return };
+        let Some(Halt::Asked(Asked { quiz, .. })) = &self.halts.shown else { return };
         let quiz = quiz.clone();
         let is_question = |record: &&Record| matches!(&record.what, What::Poses(posed) if *posed == quiz);
         let Some(event) = self.records().iter().rfind(is_question).map(|record| record.event) else { return };
         let mut scenario = Scenario::clone(self.scenario());
         let done = self.run().steps_done().min(scenario.steps.len());
+        // A scenario can ask the same question twice. The answer belongs to the latest step that has asked it.
         let actions = scenario.steps[..done].iter_mut().rev().flat_map(|step| &mut step.actions);
         let mut questions = actions.filter_map(|action| match action {
-            Action::Ask(asked) => Some(asked).filter(|asked| **asked == quiz),
+            Action::Ask(asked) if *asked == quiz => Some(asked),
             _ => None,
         });
         let Some(question) = questions.next() else { return };
         question.answers = Answers::Text(clean_text(answer, MAX_TEXT));
         let answered = question.clone();
         self.revise(scenario, event);
-        self.waits = Some(Halt::Asked(Asked::new(answered, self.scenario())));
+        self.halts.shown = Some(Halt::Asked(Asked::new(answered, self.scenario())));
         self.reload_story();
     }
 
-    /// Gives the present moment a caption, or another one. A caption that is too long changes nothing.
+    /// Adds or replaces the caption of the present moment. A caption that is too long changes nothing.
     pub fn keep_stop(&mut self, typed: &str) -> Result<(), Text> {
         let Some((step, _)) = self.caption_here() else { return self.add_stop(typed) };
         let edited = with_caption(self.scenario(), step, Some(whole_clean_text(typed, MAX_TEXT)?));
@@ -48,11 +50,11 @@ impl Playback {
     pub fn add_stop(&mut self, typed: &str) -> Result<(), Text> {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
         self.playing = false;
-        let was_halted = self.run().is_halted();
+        let had_failed_step = self.run().is_halted();
         // The steps of an exercise come before those of its solution.
         let annotate = if self.scenario().goals.is_empty() { Timeline::annotate_here } else { Timeline::annotate };
         let end = annotate(&mut self.timeline, Action::Stop(caption)).map_err(|error| error.text())?;
-        if was_halted {
+        if had_failed_step {
             self.history.cut_at_failure();
         }
         self.simulate_again(end);
@@ -62,9 +64,10 @@ impl Playback {
     /// Removes the caption of the present moment.
     pub fn remove_stop(&mut self) {
         let Some((step, _)) = self.caption_here() else { return };
-        let (scenario, now) = (with_caption(self.scenario(), step, None), self.now());
+        let scenario = with_caption(self.scenario(), step, None);
+        // Each step is an event, so removing one lowers the number of the current event.
         let removed_steps = self.scenario().steps.len() - scenario.steps.len();
-        self.show_moment(scenario, now, self.timeline.events() - removed_steps as u64);
+        self.show_moment(scenario, self.now(), self.timeline.events() - removed_steps as u64);
     }
 
     /// Replaces the texts of the step that happens at an event.
@@ -79,14 +82,14 @@ impl Playback {
     }
 
     /// Simulates the part of the run after a changed step again, up to the latest time that was shown. A long part is
-    /// left out until the reader goes there.
+    /// left out until the user goes there.
     pub(super) fn simulate_again(&mut self, end: Time) {
-        let (event, now) = (self.timeline.events(), self.now());
-        let before = self.records().partition_point(|record| record.at < now);
-        self.history.cut(self.timeline.first_record() + before, now);
+        let event = self.timeline.events();
+        let now = self.now();
+        self.cut_history(now);
         self.timeline.approach(end, MAX_EVENTS_PER_SEEK);
         self.sync_history();
-        // The number of an event alone does not take the clock back if no other event has followed.
+        // Return to the present. `seek_event` alone would not rewind the clock if no other event has followed.
         self.timeline.approach(now, 0);
         self.timeline.seek_event(event);
         self.pass_time(now);
@@ -124,7 +127,7 @@ mod tests {
         assert!(playback.playing && playback.halt().is_none());
         playback.seek(Time::seconds(1));
         assert_eq!(playback.run().steps_done(), 3, "the crash still happens");
-        // The question has the answer when the reader comes to it again.
+        // The question has the answer when the user comes to it again.
         playback.seek(Time::ZERO);
         playback.play();
         while playback.tick(10_000, || true) {}

@@ -1,0 +1,44 @@
+//! Builds the [`Moment`] of a playback: the servers, clients and messages that the picture draws. The viewer, a lesson
+//! and a level each choose for themselves which details appear.
+
+use raft_sim_picture::Moment;
+use raft_sim_picture::mechanisms::MechanismSet;
+use raft_sim_scenario::labels::NO_LABELS;
+
+use super::Playback;
+
+impl Playback {
+    /// Returns the present moment as the picture shows it.
+    pub fn moment(&self) -> Moment<'_> {
+        if let Some(reader) = self.reader() {
+            return reader.moment();
+        }
+        let mut moment = if let Some(stop) = self.next_stop() {
+            stop.run.moment(self.world(), self.records())
+        } else if let Some(level) = self.level() {
+            level.moment(self.world(), self.records())
+        } else {
+            self.sandbox_moment()
+        };
+        moment.sites = &self.scenario().sites;
+        moment.pointed = self.pointed();
+        if self.is_by_hand() {
+            // The user delivers messages from cards instead, and no timer runs.
+            moment.messages.clear();
+            for server in &mut moment.servers {
+                server.timer = None;
+            }
+        }
+        moment
+    }
+
+    fn sandbox_moment(&self) -> Moment<'_> {
+        let mut moment = Moment::of(self.world(), self.records());
+        // The labels of a whiteboard story hide the timers, which must be visible once they run.
+        let labels = if self.has_left_drawing() { &NO_LABELS } else { &*self.labels };
+        moment.read_labelled(self.scenario(), labels);
+        let mechanisms = MechanismSet::used_by(self.scenario(), labels, self.world());
+        moment.show_mechanisms(self.world(), self.records(), mechanisms);
+        moment
+    }
+}
