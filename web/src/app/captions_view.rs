@@ -40,13 +40,13 @@ pub fn CaptionsCard() -> impl IntoView {
         let row = |(index, caption)| view! { <CaptionRow index caption here /> };
         view! { <ol>{captions.get().into_iter().enumerate().map(row).collect_view()}</ol> }
     };
-    let says =
+    let hint =
         move || text!("A caption makes the story stop here, at {now}.", now = common::moment(page.moment.get().1));
     view! {
         <PopoverCard popover=Popover::Captions title="Captions" class="pop captions-card">
             <UnsavedNote />
             <div class="new-caption" on:focusin=move |_| page.pause()>
-                <p>{move || t(says())}</p>
+                <p>{move || t(hint())}</p>
                 <CaptionField name="Caption" placeholder=ASKS caption=here />
             </div>
             <Anew view=list />
@@ -75,12 +75,13 @@ fn CaptionField(
     view! { <DraftField name placeholder words="Save caption" typed saved input save /> }
 }
 
-/// A caption with its buttons. `here` is the caption in the card's first field.
+/// A caption with its buttons. `here` is the caption of the present moment, which the card's first field edits.
 #[component]
 fn CaptionRow(index: usize, caption: Caption, here: Memo<Caption>) -> impl IntoView {
     let page = use_page();
     let caption = Memo::new(move |_| caption.clone());
     let is_opened = RwSignal::new(false);
+    // An unsaved draft keeps the row's field open, unless the first field shows that draft already.
     let has_own_draft = move || caption.get() != here.get() && caption.get().draft(page).is_some();
     let is_edited = move || is_opened.get() || has_own_draft();
     let id = move || format!("caption-{index}");
@@ -130,8 +131,9 @@ fn HistoryRow() -> impl IntoView {
     }
 }
 
+/// Saves a caption, or removes it if the text is empty.
 fn save(page: Page, caption: Caption, typed: String) {
-    // The click must leave its row before the list is built again.
+    // Saving rebuilds the list, so it waits until the click in one of the rows has been handled.
     scheduler::soon(move || {
         caption.save(page, &typed);
         // After a removal, the focus scrolls Undo into view.

@@ -1,4 +1,7 @@
-//! The functions behind the tables of `chunks.rs`, and the tables that arrive with each chunk.
+//! The contents of each chunk, a part of the WebAssembly module that a release downloads on demand.
+//!
+//! `split_functions!` fills a table of `chunks.rs` with functions, and `chunks!` assigns the tables to the chunks.
+//! Linking a chunk makes its tables available to their callers.
 
 use leptos::prelude::*;
 

@@ -1,6 +1,10 @@
-//! The split points of the page: the tables through which it reaches the code of each chunk.
+//! The split points of the page: the tables of function pointers through which it calls the code of each chunk.
 //!
-//! `chunk_contents.rs` fills them, so that a caller does not import what it calls.
+//! A chunk is a part of the WebAssembly module that a release downloads on demand. A direct call would pull its code
+//! into the caller's chunk, so callers use these tables, and only `chunk_contents.rs` names the functions.
+//!
+//! An `open` function returns false if it has refused its route. A `command` function returns whether the key had an
+//! effect, or `None` to leave the key to `commands.rs`.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File};

@@ -17,7 +17,7 @@ use crate::state::app_state::link_to;
 use crate::text::common;
 use crate::text::language::t;
 
-// A panic has no context, and may have left the state of the page in use.
+// The panic hook cannot reach the Leptos context, and the page's state may still be borrowed, so it needs copies.
 thread_local! {
     static LAST_GOOD: RefCell<Option<(Labelled, Time)>> = const { RefCell::new(None) };
     static BRANCHES: RefCell<Vec<Branch>> = const { RefCell::new(Vec::new()) };
@@ -51,13 +51,13 @@ fn show(what: &str) {
     browser::set(&browser::root(), "data-boot", "stopped");
     let what = what.to_owned();
     let link = last_good().map(|(run, now)| link_to(&run, now, None));
-    // A dialog is above all other elements.
+    // An open dialog would cover this screen.
     if let Some(dialog) = browser::find("dialog[open]") {
         js::call(&dialog, "close", &[]);
     }
     let Some(body) = browser::document().body() else { return };
     mount_to(body, move || view! { <CrashCard what link /> }).forget();
-    // This can fail again, so it comes after the rest.
+    // These parts can panic again, so they are added once the card is visible.
     if let Some(card) = browser::find(".wreck > div") {
         mount_to(card.unchecked_into(), || {
             view! {
@@ -98,9 +98,10 @@ fn OtherBranches() -> impl IntoView {
     let (run, _) = last_good()?;
     let item = |branch: &Branch| {
         // The name comes from the reader and is not translated.
-        let name = match branch.name.is_empty() {
-            true => format!("{} – {}", common::moment(branch.from), common::moment(branch.end)),
-            false => branch.name.clone(),
+        let name = if branch.name.is_empty() {
+            format!("{} – {}", common::moment(branch.from), common::moment(branch.end))
+        } else {
+            branch.name.clone()
         };
         let href = link_to(&run.with_scenario(branch.scenario.clone()), branch.end, None);
         view! {
@@ -136,12 +137,18 @@ fn TypedTexts() -> impl IntoView {
 /// the card no longer reacts to keys.
 fn typed() -> Vec<(String, String)> {
     let fields = browser::all("textarea:not([readonly]), input[type=text]:not([readonly])");
-    let read = |field: &Element| {
-        let text = js::get(field, "value").as_string()?;
-        let labelled = || browser::by_id(&field.get_attribute("aria-labelledby")?)?.text_content();
-        let label = || browser::find(&["label[for=\"", &field.id(), "\"]"].concat())?.text_content();
-        let name = field.get_attribute("aria-label").or_else(labelled).or_else(label);
-        (!text.trim().is_empty()).then(|| (name.unwrap_or_else(|| "Text you typed".into()), text))
-    };
-    fields.iter().filter_map(read).collect()
+    let mut texts = Vec::new();
+    for field in &fields {
+        let text = js::get(field, "value").as_string().unwrap_or_default();
+        if !text.trim().is_empty() {
+            texts.push((accessible_name(field).unwrap_or_else(|| "Text you typed".into()), text));
+        }
+    }
+    texts
+}
+
+fn accessible_name(field: &Element) -> Option<String> {
+    let labelled_by = || browser::by_id(&field.get_attribute("aria-labelledby")?)?.text_content();
+    let label = || browser::find(&["label[for=\"", &field.id(), "\"]"].concat())?.text_content();
+    field.get_attribute("aria-label").or_else(labelled_by).or_else(label)
 }

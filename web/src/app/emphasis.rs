@@ -1,7 +1,7 @@
-//! Emphasizes the fact under the pointer in all pictures.
+//! Emphasizes the fact under the pointer wherever it appears. A fact is a thing of the run, such as a server or an entry.
 //!
-//! Elements have their fact in `data-fact`. Messages and arrows have no elements of their own, because there are too
-//! many. They are found by their position, and a path above the picture emphasizes them.
+//! An element names its fact in `data-fact`, and gets `data-lit` while it is emphasized. Messages and arrows are too
+//! many to have elements of their own, so they are found by their position and emphasized by a path above the picture.
 
 use std::cell::Cell;
 
@@ -19,10 +19,10 @@ use crate::spacetime::causality;
 use crate::state::app_state::{Model, Page};
 use crate::{highlights, spacetime};
 
-/// Looks for the places of the emphasized fact: when the reader points at another fact or does something, and ten times
-/// per second.
+/// Finds where the emphasized fact appears, if it is another fact than before or `recomputes` is set.
 pub fn find(model: &mut Model, page: Page, anew: bool) {
-    let (fact, playback) = (page.focus.get_untracked().shown(), &model.playback);
+    let fact = page.focus.get_untracked().shown();
+    let playback = &model.playback;
     if anew || model.emphasis.fact != fact {
         let of = |fact| Emphasis::of(fact, playback.world(), playback.all_records(), playback.records().len());
         model.emphasis = fact.map(of).unwrap_or_default();
@@ -57,7 +57,8 @@ pub fn watch(page: Page) {
     #[derive(Default)]
     struct IsWatched(Cell<bool>);
     let Some(side) = browser::find(".side") else { return };
-    if page.state::<IsWatched>().0.replace(true) {
+    let was_watched = page.state::<IsWatched>().0.replace(true);
+    if was_watched {
         return;
     }
     let look: Closure<dyn FnMut()> = Closure::new(move || {

@@ -16,7 +16,7 @@ use crate::state::app_state::{Dialog, use_page};
 use crate::state::keymap::keys;
 use crate::text::language::t;
 
-/// The dialog.
+/// The preferences, the links to the docs, the legends of both pictures, and the keys.
 #[component]
 pub fn HelpDialog() -> impl IntoView {
     let sample = |(marks, meaning)| {
@@ -52,7 +52,7 @@ pub fn HelpDialog() -> impl IntoView {
     }
 }
 
-/// A link to files that a release has, and a development build does not. An attribute of the root has its address.
+/// A link to files that a release has, and a development build does not. An attribute of `html` has its URL.
 #[component]
 fn ReleaseLink(attribute: &'static str, words: &'static str) -> impl IntoView {
     browser::root().get_attribute(attribute).map(|href| {

@@ -1,6 +1,10 @@
 //! Keeps the browser's URL in step with the screen. Nothing else writes to the history.
 //!
-//! Another place adds an entry, and an action or a pause replaces the current one. An embed does neither.
+//! Going to another screen or dialog adds a history entry, while an action or a pause replaces the current one. An embed
+//! does neither. `Page::visit` tells the two cases apart: it is a counter that grows with each screen that opens.
+//!
+//! A `Route` is a parsed URL fragment. Opening one can take several downloads, so `url.rs` brackets it with
+//! [`begin_opening`] and [`end_opening`], and nothing is written in between.
 
 use std::cell::{Cell, RefCell};
 
@@ -11,7 +15,7 @@ use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_scenario::labels::Labelled;
 
-use super::screen_route::{self, dialog_of};
+use super::screen_route::{self, Occasion, dialog_of};
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
 use crate::state::activity::Layout;
@@ -36,6 +40,13 @@ pub enum Arrival {
     Action,
 }
 
+/// The effect of a write on the browser's history.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum WriteMode {
+    Push,
+    Replace,
+}
+
 /// The current entry of the browser's history.
 #[derive(Clone, Default)]
 struct Entry {
@@ -46,7 +57,7 @@ struct Entry {
     visit: u32,
 }
 
-/// The parts of a run that no URL contains. Back and Forward restore them while the tab stays open.
+/// A run that the user has left, with the parts that no URL contains. Back and Forward restore them in the same tab.
 #[derive(Clone)]
 pub struct LeftRun {
     fragment: String,
@@ -62,7 +73,8 @@ impl LeftRun {
     /// Adds these parts to the reopened run.
     pub fn restore(&self, page: Page) {
         page.update(|model| {
-            (model.playback.has_live_program, model.playback.is_recording) = (self.is_live, self.is_recording)
+            model.playback.has_live_program = self.is_live;
+            model.playback.is_recording = self.is_recording;
         });
         page.restore_branches(&self.branch_name, self.branches.iter().cloned());
     }
@@ -115,6 +127,7 @@ pub fn begin_opening(page: Page, arrival: Arrival) -> u32 {
     let history = history(page);
     match arrival {
         Arrival::Action => leave(page),
+        // The browser has left the entry, so it is too late to write it. Its run is kept if it matches the entry's URL.
         Arrival::Url if history.requests.get() > 0 && !is_behind() => keep_run(page),
         Arrival::Url => {}
     }
@@ -139,7 +152,8 @@ pub fn suspend_opening(page: Page) {
 /// Continues a request. Returns false if it has ended, or if the user has gone to another place.
 pub fn resume_opening(page: Page, request: u32) -> bool {
     let history = history(page);
-    if history.requests.get() == request && history.suspended_at.take() == Some(page.visit.get_untracked()) {
+    let is_latest = history.requests.get() == request;
+    if is_latest && history.suspended_at.take() == Some(page.visit.get_untracked()) {
         leave(page);
         mark_behind(true);
         history.is_opening.set(true);
@@ -150,12 +164,13 @@ pub fn resume_opening(page: Page, request: u32) -> bool {
 /// Lets the URL follow the screen again.
 pub fn end_opening(page: Page, arrival: Arrival) {
     let mut entry = history(page).entry.borrow_mut();
-    // A URL that was overtaken or given up keeps its entry, so the screen needs a new one.
+    // The browser is at a URL that the page did not write. If that URL never opened, it keeps its entry: the default
+    // `visit` makes the next write add another one.
     if entry.fragment != browser::fragment() {
         *entry = Entry { fragment: browser::fragment(), ..Entry::default() };
     }
     if arrival == Arrival::Url && !page.is_embed {
-        entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), false));
+        entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), Occasion::Staying));
         entry.visit = page.visit.get_untracked();
     }
     history(page).is_opening.set(false);
@@ -163,10 +178,14 @@ pub fn end_opening(page: Page, arrival: Arrival) {
 
 /// Writes the present moment into the current entry, so that Back returns to it.
 pub fn leave(page: Page) {
-    let Some(entry) = writable_entry(page).filter(|entry| entry.visit == page.visit.get_untracked()) else { return };
-    let route = untrack(|| screen_route::route(page, entry.route.overlay.clone(), true));
+    let Some(entry) = writable_entry(page) else { return };
+    if entry.visit != page.visit.get_untracked() {
+        // The screen of this entry is gone already.
+        return;
+    }
+    let route = untrack(|| screen_route::route(page, entry.route.overlay.clone(), Occasion::Leaving));
     if route != entry.route {
-        write(page, route, false);
+        write(page, route, WriteMode::Replace);
     }
     keep_run(page);
 }
@@ -174,13 +193,16 @@ pub fn leave(page: Page) {
 /// Returns the run that this tab has left at the current entry.
 pub fn left_run(page: Page) -> Option<LeftRun> {
     let fragment = browser::fragment();
-    // A URL without a place can mean another run by now.
-    let is_run = is_own_entry() && !fragment.is_empty();
-    history(page).left_runs.borrow().iter().rfind(|left| is_run && left.fragment == fragment).cloned()
+    // A URL without a fragment can mean another run by now.
+    if !is_own_entry() || fragment.is_empty() {
+        return None;
+    }
+    history(page).left_runs.borrow().iter().rfind(|left| left.fragment == fragment).cloned()
 }
 
 /// Returns true if this tab has written the current entry, also before a reload.
 pub fn is_own_entry() -> bool {
+    // `write` always stores a string, while the state of a typed or clicked URL is null.
     js::get(&browser_history(), "state").is_string()
 }
 
@@ -191,27 +213,32 @@ pub fn stored_text() -> Option<String> {
 
 /// Returns the current entry, unless the browser has moved to another one that the page has not opened yet.
 fn writable_entry(page: Page) -> Option<Entry> {
-    let is_held = page.is_embed || history(page).is_opening.get_untracked() || browser::has_stopped();
-    Some(history(page).entry.borrow().clone()).filter(|entry| !is_held && entry.fragment == browser::fragment())
+    if page.is_embed || history(page).is_opening.get_untracked() || browser::has_stopped() {
+        return None;
+    }
+    let entry = history(page).entry.borrow().clone();
+    (entry.fragment == browser::fragment()).then_some(entry)
 }
 
+/// Writes the route of the screen: at once for another screen, and debounced for changes of the same run.
 fn update(page: Page) {
     let Some(entry) = writable_entry(page) else { return };
-    let route = screen_route::route(page, screen_route::overlay(page), false);
+    let route = screen_route::route(page, screen_route::overlay(page), Occasion::Staying);
     let dialog = |route: &Route| route.overlay.as_ref().and_then(dialog_of);
     if entry.visit != page.visit.get() || dialog(&entry.route) != dialog(&route) {
         leave(page);
-        return write(page, route, true);
+        return write(page, route, WriteMode::Push);
     }
     // A run that waits for a program has not reached its moment yet.
     if route == entry.route || page.read(Playback::needs_program) {
         return mark_behind(false);
     }
-    let now = scheduler::clock() / 1_000;
-    let is_quiet = history(page).quiet_at.replace(now + QUIET_TIME) <= now;
-    // Stops and moves come one by one, and are quick to print.
+    let now_millis = scheduler::clock() / 1_000;
+    let is_quiet = history(page).quiet_at.get() <= now_millis;
+    history(page).quiet_at.set(now_millis + QUIET_TIME);
+    // The stops of a story and the moves of a level come one by one, and their URLs are cheap to format.
     if is_quiet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
-        write(page, route, false);
+        write(page, route, WriteMode::Replace);
     } else {
         update_later(page, QUIET_TIME);
     }
@@ -230,16 +257,16 @@ fn update_later(page: Page, milliseconds: u64) {
     });
 }
 
-fn write(page: Page, route: Route, is_new_place: bool) {
+fn write(page: Page, route: Route, mode: WriteMode) {
     let href = browser::window().location().href().unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
     let (fragment, stored) = fitted(route.clone(), MAX_LINK.saturating_sub(base.len()));
-    // An iframe shares the history of its host.
-    let adds = is_new_place && fragment != browser::fragment() && browser::is_top();
+    // An iframe shares the history of its host, and must not add entries to it.
+    let adds = mode == WriteMode::Push && fragment != browser::fragment() && browser::is_top();
     let arguments = js_sys::Array::of3(&stored.into(), &"".into(), &[base, &fragment].concat().into());
     let method = js::function(&browser_history(), if adds { "pushState" } else { "replaceState" });
     let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
-    // A sandboxed iframe may refuse for good.
+    // A rate limit passes, but a sandboxed iframe may refuse forever, so only a top-level page retries.
     if is_refused && browser::is_top() {
         return update_later(page, RETRY_TIME);
     }
@@ -250,12 +277,17 @@ fn write(page: Page, route: Route, is_new_place: bool) {
 /// Returns a fragment of at most this many bytes, and the text that it leaves out.
 fn fitted(mut route: Route, max_bytes: usize) -> (String, String) {
     let fragment = route.to_string();
+    if fragment.len() <= max_bytes {
+        return (fragment, String::new());
+    }
+    // The back link can contain a second whole run, which matters less than the open one.
+    let back_contains_run =
+        route.back.as_ref().is_some_and(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_)));
+    if back_contains_run {
+        route.back = None;
+        return fitted(route, max_bytes);
+    }
     let text = match &route.place {
-        _ if fragment.len() <= max_bytes => return (fragment, String::new()),
-        // A whole run is worth more than a second one as its way back.
-        _ if route.back.take_if(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_))).is_some() => {
-            return fitted(route, max_bytes);
-        }
         Place::Scenario(run) => run.format(),
         Place::Text(text) => text.clone(),
         _ => return (fragment, String::new()),
@@ -263,6 +295,7 @@ fn fitted(mut route: Route, max_bytes: usize) -> (String, String) {
     (Route { place: Place::Large(screen_route::id_of(&text)), ..route }.to_string(), text)
 }
 
+/// Remembers the open run under the URL of the current entry.
 fn keep_run(page: Page) {
     let left = page.read(|playback| LeftRun {
         fragment: history(page).entry.borrow().fragment.clone(),

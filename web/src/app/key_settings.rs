@@ -33,8 +33,12 @@ impl Shortcuts {
     }
 }
 
-/// Returns true if single-key shortcuts are off. The first call reads the stored choice.
-pub fn are_off(page: Page) -> bool {
+/// Reads and applies the stored choice, which happens on the first use of the state.
+pub fn load(page: Page) {
+    page.state::<Shortcuts>();
+}
+
+fn are_off(page: Page) -> bool {
     page.state::<Shortcuts>().are_off.get()
 }
 

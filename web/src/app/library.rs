@@ -1,4 +1,4 @@
-//! The library, with the parts that it takes from other features.
+//! Assembles the library's page. Features cannot import each other, so it gets the saved work and the courses here.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place};
@@ -62,7 +62,8 @@ const EXAMPLE: &str = "raft 1\nat 500ms crash leader";
 /// A field for a scenario or a link.
 #[component]
 fn ScenarioPasteField() -> impl IntoView {
-    let (page, text) = (use_page(), RwSignal::new(String::new()));
+    let page = use_page();
+    let text = RwSignal::new(String::new());
     view! {
         <div class="field">
             <h3 id="paste-label">{t("Or paste a scenario or a link")}</h3>

@@ -61,7 +61,7 @@ pub fn PictureArea() -> impl IntoView {
     let page = use_page();
     let layout = page.layout.get_untracked();
     // With all tools, the controls of the logs are in the row under the picture.
-    let has_log_tools = layout == Layout::Answer || page.is_embed && layout == Layout::Tools;
+    let has_log_tools = layout == Layout::Answer || (page.is_embed && layout == Layout::Tools);
     view! {
         <ClusterPicture>
             <When holds=move || has_log_tools && page.arrangement() == Arrangement::Rows>
@@ -112,7 +112,8 @@ fn MainAreaNotes() -> impl IntoView {
         let has_texts = actions.any(|action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_)));
         if has_texts { "notes with-texts" } else { "notes" }
     };
-    // The library's logs are not worth a download of their check.
+    // A scenario can start with logs that Raft cannot produce. The check for this needs a download, so the library's own
+    // scenarios skip it.
     let has_own_start = move || {
         page.version.track();
         let scenario = page.scenario();
@@ -140,7 +141,7 @@ fn MainAreaNotes() -> impl IntoView {
     }
 }
 
-/// The ways to go on when the script of a manual network is over.
+/// The choice of how to deliver messages after the last step of a scenario that delivers each one itself.
 #[component]
 fn ScriptEndCard() -> impl IntoView {
     let page = use_page();
@@ -150,6 +151,7 @@ fn ScriptEndCard() -> impl IntoView {
     };
     let by_hand = move |_| {
         page.go_by_hand();
+        // The switch exists only after the layout has changed.
         scheduler::later(50, || browser::focus_soon("mode"));
     };
     view! {
@@ -167,10 +169,12 @@ fn ScriptEndCard() -> impl IntoView {
     }
 }
 
-/// The strip of an embed with its caption, or with the reason why its run waits. An exam hides the reason, which can be the answer.
+/// The strip of an embed with its caption, or with the reason why its run waits. An exam hides the reason, which can
+/// be the answer.
 #[component]
 pub fn EmbedHalt() -> impl IntoView {
     let page = use_page();
+    // `None` while the run is not halted.
     let is_violated = Memo::new(move |_| page.waits.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
     let card = move || match is_violated.get() {
         None => page.embed_options.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
@@ -184,7 +188,7 @@ pub fn EmbedHalt() -> impl IntoView {
         scheduler::later(0, move || embedded_page::report_height(page));
     });
     view! {
-        // A run can wait from its start, and its reader then needs no poster.
+        // A run can halt at its start. A click here then removes the poster, the play button that covers the picture.
         <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.poster.set(false)>
             <Anew view=card />
         </section>
@@ -211,10 +215,15 @@ fn NextNote() -> impl IntoView {
     let page = use_page();
     // A violation has its own card.
     let waits = Memo::new(move |_| page.waits.with_some(|halt| *halt != Halt::Violated));
-    let note = move || match (waits.get(), page.is_drawing.get()) {
-        (_, true) => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
-        (true, _) => view! { <HaltCard /> }.into_any(),
-        (false, _) => view! { <CaptionLine /> }.into_any(),
+    let note = move || {
+        let is_halted = waits.get();
+        if page.is_drawing.get() {
+            view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any()
+        } else if is_halted {
+            view! { <HaltCard /> }.into_any()
+        } else {
+            view! { <CaptionLine /> }.into_any()
+        }
     };
     view! { <Anew view=note /> }
 }

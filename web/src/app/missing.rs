@@ -14,21 +14,33 @@ use crate::state::app_state::use_page;
 use crate::text::language::t;
 use crate::{program, trace};
 
-/// Returns the thing that is missing, and how to get it.
-pub fn words(route: &Route) -> (Text, Text) {
+/// The message of the screen.
+pub struct Explanation {
+    /// Names the missing thing.
+    pub heading: Text,
+    /// Says how to get it.
+    advice: Text,
+}
+
+/// Explains why a route has no run.
+pub fn words(route: &Route) -> Explanation {
     match route.place {
-        Place::Large(_) => (
-            text!("This run is too large for a link."),
-            text!("It is only in the tab where it was made. Copy its text from Share there, and paste it here."),
-        ),
-        Place::Recording(_) => (
-            text!("The log file is missing."),
-            text!("This run came from a log file, which a link never contains. Open the file again to see the run."),
-        ),
-        _ => (
-            program::text::MISSING.into(),
-            text!("A program ran on the servers of this run, and a link never contains a program."),
-        ),
+        Place::Large(_) => Explanation {
+            heading: text!("This run is too large for a link."),
+            advice: text!(
+                "It is only in the tab where it was made. Copy its text from Share there, and paste it here."
+            ),
+        },
+        Place::Recording(_) => Explanation {
+            heading: text!("The log file is missing."),
+            advice: text!(
+                "This run came from a log file, which a link never contains. Open the file again to see the run."
+            ),
+        },
+        _ => Explanation {
+            heading: program::text::MISSING.into(),
+            advice: text!("A program ran on the servers of this run, and a link never contains a program."),
+        },
     }
 }
 
@@ -38,7 +50,7 @@ pub fn MissingParts() -> impl IntoView {
     let page = use_page();
     let message = move || {
         let Activity::Missing(route) = page.activity() else { return None };
-        let (heading, advice) = words(&route);
+        let Explanation { heading, advice } = words(&route);
         let (step, route) = match route.place {
             Place::Large(_) => (text!("Paste a scenario"), Section::SavedWork.place().into()),
             Place::Recording(_) => (trace::text::OPEN.into(), Overlay::ServerLogs.into()),

@@ -1,4 +1,4 @@
-//! The notices of the page.
+//! The errors and messages that appear above any layout, and the live region for screen readers.
 
 use leptos::prelude::*;
 
@@ -29,10 +29,11 @@ pub fn Notices() -> impl IntoView {
     }
 }
 
-/// An error, or a calm message.
+/// An error, or a `calm` notice, which only informs and does not interrupt a screen reader.
 #[component]
 fn NoticeCard(notice: Notice) -> impl IntoView {
-    let (page, Notice { head, text, quote, calm }) = (use_page(), notice);
+    let page = use_page();
+    let Notice { head, text, quote, calm } = notice;
     view! {
         <div class=if calm { "notice calm" } else { "notice" } role=if calm { "status" } else { "alert" }>
             <b>{t(head)}</b>

@@ -1,8 +1,11 @@
-//! The reader's own program as the servers of the page. `raftlab play` runs it, or the interpreter of the panel "Code".
-//! Both answer when the run needs it.
+//! Lets the user's own Raft program act as the servers of the run.
 //!
-//! The features that open or change a run know nothing of programs. Before each frame, [`follow`] gives a new run the
-//! servers that it must have, and tells the reader if these are not the program.
+//! The program runs either in the page, in the interpreter of the Code tab, or behind the HTTP server of `raftlab play`.
+//! The page sends it a scenario, and gets the scenario back with the program's *answers*: a recording of what each
+//! server did, up to a given time. The page replays these answers, and asks for more when they run out.
+//!
+//! The features that open or change a run know nothing of programs. Before each frame, [`follow`] chooses the servers
+//! of a new run, and notifies the user if they are not the program.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -48,9 +51,9 @@ const SOON: u64 = 20;
 /// The state of the reader's program.
 #[derive(Default)]
 struct OwnProgram {
-    /// The key that the command gave to its page.
+    /// The key that authorizes requests to `raftlab play`. It is empty if the program runs in the page.
     key: RefCell<String>,
-    /// True while the program plays.
+    /// True while a request is under way, and for a while after an error. The program takes one request at a time.
     asks: Cell<bool>,
     /// True if the program's run comes from a failed test.
     is_of_test: Cell<bool>,
@@ -59,13 +62,31 @@ struct OwnProgram {
     /// True once the reader has started a program.
     has_program: Cell<bool>,
     /// The run whose servers were chosen last.
-    seen: RefCell<Option<(Arc<Scenario>, Setting)>>,
-    /// The run that waits for the first answers of the program, and the time at which it opens then.
-    starts: RefCell<Option<(Arc<Scenario>, Time)>>,
-    /// The text of the last run in which a lab failed, and the failure with the line to look at.
-    diagnosis: RefCell<Option<(String, String)>>,
+    last_choice: RefCell<Option<ServerChoice>>,
+    pending_start: RefCell<Option<PendingStart>>,
+    /// The failure that the program's latest reply reported.
+    failure: RefCell<Option<Failure>>,
     /// True if the last frame was at or after this failure.
     was_at_failure: Cell<bool>,
+}
+
+/// The inputs from which the servers of a run were chosen.
+struct ServerChoice {
+    scenario: Arc<Scenario>,
+    setting: Setting,
+}
+
+/// A run that waits for the first answers of the program.
+struct PendingStart {
+    scenario: Arc<Scenario>,
+    opens_at: Time,
+}
+
+/// A run in which the user's solution of a course lab failed.
+struct Failure {
+    scenario_text: String,
+    /// The mistake, with the line to look at.
+    diagnosis: String,
 }
 
 fn own(page: Page) -> &'static OwnProgram {
@@ -78,7 +99,7 @@ pub fn start(page: Page) {
     own(page).key.replace(key);
     own(page).has_program.set(true);
     scheduler::wake();
-    // A link in the address has priority, also after a reload.
+    // A run in the URL has priority, also after a reload.
     if browser::fragment().is_empty() {
         open_first(page);
     }
@@ -102,12 +123,12 @@ pub fn follow(page: Page) {
 
 /// Shows the diagnosis of a lab under the picture when the run reaches its failure, by playing or by a jump.
 fn halt_at_failure(page: Page) {
-    let Some((failed_run, diagnosis)) = &*own(page).diagnosis.borrow() else {
+    let Some(Failure { scenario_text: failed_run, diagnosis }) = &*own(page).failure.borrow() else {
         return own(page).was_at_failure.set(false);
     };
     let is_jumping = page.with(|model| model.seek_target.is_some());
     if is_jumping || page.read(|playback| playback.playing) {
-        // This frame can end at the failure, and would then be the last one.
+        // This check runs before a frame. If the run stops at the failure in this frame, it takes another to notice.
         scheduler::wake();
     }
     let has_failed =
@@ -119,8 +140,10 @@ fn halt_at_failure(page: Page) {
     }
 }
 
+/// Returns the circumstances that decide, together with the scenario, which servers a run gets.
 fn setting(page: Page) -> Setting {
-    let (scenario_name, is_staged) = (page.library_scenario.get_untracked(), page.has_lesson() || page.has_level());
+    let scenario_name = page.library_scenario.get_untracked();
+    let is_staged = page.has_lesson() || page.has_level();
     Setting {
         is_played: !is_here(page),
         is_recording: page.read(|playback| playback.is_recording),
@@ -129,14 +152,20 @@ fn setting(page: Page) -> Setting {
     }
 }
 
+/// Switches between the program and the built-in Raft if the run or its circumstances have changed.
 fn choose_servers(page: Page) {
-    let (scenario, setting) = (page.scenario(), setting(page));
-    let seen = own(page).seen.replace(Some((scenario.clone(), setting)));
-    if seen.as_ref().is_some_and(|seen| Arc::ptr_eq(&seen.0, &scenario) && seen.1 == setting) {
+    let scenario = page.scenario();
+    let setting = setting(page);
+    let previous = own(page).last_choice.replace(Some(ServerChoice { scenario: scenario.clone(), setting }));
+    if let Some(previous) = &previous
+        && Arc::ptr_eq(&previous.scenario, &scenario)
+        && previous.setting == setting
+    {
         return;
     }
     let servers = Servers::of(&scenario, setting);
-    let (has_programs, is_live) = (scenario.programs.are_needed(), page.read(|playback| playback.has_live_program));
+    let has_programs = scenario.programs.are_needed();
+    let is_live = page.read(|playback| playback.has_live_program);
     match servers {
         Servers::Program if !has_programs || !is_live => hand_over(page),
         Servers::BuiltIn(_) if has_programs => take_back(page, Scenario::clone(&scenario)),
@@ -144,40 +173,47 @@ fn choose_servers(page: Page) {
         Servers::Program | Servers::Recording => {}
     }
     // Lessons follow each other, and one notice is enough for all of them.
-    let is_other = seen.is_some_and(|seen| seen.0.title != scenario.title) && !setting.is_explained;
+    let is_other = previous.is_some_and(|previous| previous.scenario.title != scenario.title) && !setting.is_explained;
     announce(page, servers, is_other);
 }
 
-/// Lets the program play the run, at the same time. [`ask`] gets its answers.
+/// Makes the program the servers of the run, which returns to its present moment once the answers arrive.
 fn hand_over(page: Page) {
     let at = page.with(|model| model.next_seek.or(model.seek_target)).unwrap_or(page.now());
     let scenario = Scenario { programs: Answers::none(), ..for_program(&page.scenario(), setting(page)) };
-    page.update(|model| (model.playback.has_live_program, model.playback.is_recording) = (true, false));
+    page.update(|model| {
+        model.playback.has_live_program = true;
+        model.playback.is_recording = false;
+    });
     replace(page, scenario);
-    own(page).starts.replace(Some((page.scenario(), at)));
+    own(page).pending_start.replace(Some(PendingStart { scenario: page.scenario(), opens_at: at }));
     own(page).is_of_test.set(false);
     editor::say(page, texts::STARTS);
 }
 
 /// Returns the time at which the run opens, if it waits for the first answers of the program.
 fn start_time(page: Page) -> Option<Time> {
-    own(page).starts.borrow().as_ref().filter(|(run, _)| Arc::ptr_eq(run, &page.scenario())).map(|run| run.1)
+    match &*own(page).pending_start.borrow() {
+        Some(start) if Arc::ptr_eq(&start.scenario, &page.scenario()) => Some(start.opens_at),
+        _ => None,
+    }
 }
 
-/// Lets the Raft of the page play a scenario in place of the run.
+/// Replaces the run with a scenario on the built-in Raft.
 fn take_back(page: Page, scenario: Scenario) {
     page.update(|model| model.playback.has_live_program = false);
     page.rewrite(Scenario { programs: Answers::default(), ..scenario });
     editor::forget(page);
 }
 
-/// Names the servers in the panel, and in a notice if the reader expects others. `is_other` is true for another scenario.
+/// Names the servers in the panel, and in a notice if the reader expects others.
 fn announce(page: Page, servers: Servers, is_other: bool) {
     let before = editor::show_servers(page, servers.clone());
-    let is_news = match is_here(page) {
-        // The notice of a link says more.
-        true => before == Some(Servers::Program) && !has_notice(page, &[texts::MISSING]),
-        false => before.as_ref() != Some(&servers) || is_other,
+    let is_news = if is_here(page) {
+        // The notice that a link lacks its program says more, and must stay.
+        before == Some(Servers::Program) && !has_notice(page, &[texts::MISSING])
+    } else {
+        before.as_ref() != Some(&servers) || is_other
     };
     match servers {
         Servers::Program if is_here(page) => withdraw(page, &[texts::BUILT_IN, texts::RECORDING, texts::MISSING]),
@@ -213,10 +249,13 @@ pub fn run(page: Page) {
         return scheduler::later(SOON, move || run(page));
     }
     editor::say(page, texts::STARTS);
-    let here = for_program(&page.scenario(), setting(page));
-    let new = || Scenario { servers: Scenario::first_servers(3), ..Scenario::default() };
-    let is_of_test = own(page).is_of_test.get() && here.programs.are_needed();
-    let scenario = if is_of_test || refused(&here).is_some() { new() } else { here };
+    let current = for_program(&page.scenario(), setting(page));
+    let is_of_test = own(page).is_of_test.get() && current.programs.are_needed();
+    let scenario = if is_of_test || refused(&current).is_some() {
+        Scenario { servers: Scenario::first_servers(3), ..Scenario::default() }
+    } else {
+        current
+    };
     let scenario = Scenario { title: texts::FIRST_RUN.into(), ..scenario };
     play(page, format(&scenario), AHEAD, begin);
 }
@@ -244,12 +283,11 @@ fn open(page: Page, run: Labelled, at: Time) {
 
 /// Says what a change of the program changed: beside the code, if the reader writes it in the page.
 fn report_change(page: Page, head: &'static str, text: Text) {
-    match is_here(page) {
-        true => editor::say(page, Text::sentences([head.into(), text])),
-        false => {
-            page.announcement.set(Text::sentences([head.into(), text.clone()]));
-            page.notice.set(Some(Notice { head: head.into(), text, calm: true, ..Notice::default() }));
-        }
+    if is_here(page) {
+        editor::say(page, Text::sentences([head.into(), text]));
+    } else {
+        page.announcement.set(Text::sentences([head.into(), text.clone()]));
+        page.notice.set(Some(Notice { head: head.into(), text, calm: true, ..Notice::default() }));
     }
 }
 
@@ -263,14 +301,15 @@ pub fn ask(page: Page) {
     if own(page).asks.get() {
         return;
     }
-    let (asked, start) = (page.scenario(), start_time(page));
+    let asked = page.scenario();
+    let start = start_time(page);
     play(page, format(&asked), start.unwrap_or(page.now()) + AHEAD, move |page, played| {
         // The reader may have done something while the program played. Then it is asked again.
         if !page.read(|playback| playback.has_live_program && Arc::ptr_eq(playback.scenario(), &asked)) {
             return;
         }
         replace(page, played.scenario);
-        if own(page).starts.take().is_some() {
+        if own(page).pending_start.take().is_some() {
             editor::say(page, texts::PLAYS);
         }
         match start {
@@ -324,25 +363,28 @@ fn replace(page: Page, scenario: Scenario) {
     page.rename(None, &name);
 }
 
-/// Plays a scenario with the program.
+/// Sends a scenario to the program, and calls `then` with the result. Does nothing while the program is busy.
 fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) + 'static) {
     if own(page).asks.replace(true) {
         return;
     }
     spawn_local(async move {
-        let answer = match is_here(page) {
-            true => editor::play(page, &text, until).await,
-            false => fetch(page, "POST", &format!("run?{}", until.0), Some(&text)).await,
+        let answer = if is_here(page) {
+            editor::play(page, &text, until).await
+        } else {
+            fetch(page, "POST", &format!("run?{}", until.0), Some(&text)).await
         };
         if let Some(played) = answer.as_ref().and_then(|answer| recording::read(answer)) {
             own(page).asks.set(false);
             let diagnosis = answer.as_deref().and_then(recording::diagnosis);
-            own(page).diagnosis.replace(diagnosis.map(|diagnosis| (text, diagnosis)));
+            own(page).failure.replace(diagnosis.map(|diagnosis| Failure { scenario_text: text, diagnosis }));
             editor::explain(page, "");
             withdraw(page, &[texts::CANNOT_CONTINUE]);
             return then(page, played);
         }
-        if !is_here(page) || !editor::explain(page, answer.as_deref().unwrap_or_default()) {
+        // A reply that is not a recording is an error message.
+        let is_shown_in_editor = is_here(page) && editor::explain(page, answer.as_deref().unwrap_or_default());
+        if !is_shown_in_editor {
             match answer {
                 None if is_here(page) => page.show_error(texts::CANNOT_CONTINUE, NOT_LOADED, ""),
                 why => page.show_error(
@@ -352,20 +394,22 @@ fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) +
                 ),
             }
         }
+        // Staying busy keeps the next frame from repeating the failed request at once.
         scheduler::later(PAUSE, move || own(page).asks.set(false));
     });
 }
 
-/// Plays the same run again when a file of the program changes.
-fn watch(page: Page, known: String) {
+/// Polls `raftlab play` for the version of the program's files, and replays the run after each change.
+fn watch(page: Page, known_version: String) {
     spawn_local(async move {
-        let Some(now) = fetch(page, "GET", &format!("changed?{known}"), None).await else {
-            return scheduler::later(PAUSE, move || watch(page, known));
+        let Some(version) = fetch(page, "GET", &format!("changed?{known_version}"), None).await else {
+            return scheduler::later(PAUSE, move || watch(page, known_version));
         };
-        if !known.is_empty() && now != known && page.read(|playback| playback.has_live_program) {
+        let has_changed = !known_version.is_empty() && version != known_version;
+        if has_changed && page.read(|playback| playback.has_live_program) {
             again(page);
         }
-        watch(page, now);
+        watch(page, version);
     });
 }
 
@@ -381,10 +425,11 @@ pub fn again(page: Page) {
     let (before, end) = page.read(|playback| (playback.scenario().clone(), playback.end()));
     play(page, format(&before), end.max(AHEAD), move |page, played| {
         // The reader may have done something while the program played, or opened another run.
-        match page.read(|playback| (playback.has_live_program, format(playback.scenario()) == format(&before))) {
-            (false, _) => return,
-            (true, false) => return again(page),
-            (true, true) => {}
+        if !page.read(|playback| playback.has_live_program) {
+            return;
+        }
+        if page.read(|playback| format(playback.scenario()) != format(&before)) {
+            return again(page);
         }
         let now = page.now();
         replace(page, played.scenario);
@@ -415,7 +460,7 @@ fn say_difference(page: Page, before: Arc<Scenario>, until: Time) {
     page.seek(difference.at);
 }
 
-/// Sends a request to the command. Returns `None` if it does not answer.
+/// Sends a request to `raftlab play`. Returns `None` if it does not answer.
 async fn fetch(page: Page, method: &str, address: &str, body: Option<&str>) -> Option<String> {
     let headers = js::object(&[("x-raftlab", own(page).key.borrow().as_str().into())]);
     let init = js::object(&[("method", method.into()), ("headers", headers), ("body", body.into())]);
@@ -423,5 +468,5 @@ async fn fetch(page: Page, method: &str, address: &str, body: Option<&str>) -> O
         JsFuture::from(browser::window().fetch_with_str_and_init(address, init.unchecked_ref())).await.ok()?;
     let response: Response = response.dyn_into().ok()?;
     let text = JsFuture::from(response.text().ok()?).await.ok()?;
-    response.ok().then(|| text.as_string()).flatten()
+    if response.ok() { text.as_string() } else { None }
 }

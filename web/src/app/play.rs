@@ -1,4 +1,4 @@
-//! The calm frames of the door "Play": one for a level, and one for an exercise.
+//! The layouts of a level of the game and of an exercise. Both show a task and the picture, without the sandbox's tools.
 
 use leptos::prelude::*;
 
@@ -22,13 +22,14 @@ use crate::text::language::t;
 #[component]
 pub fn LevelParts() -> impl IntoView {
     let page = use_page();
-    let header = match page.is_embed {
-        true => view! { <h1>{t(common::NAME)}</h1> }.into_any(),
-        false => view! {
+    let header = if page.is_embed {
+        view! { <h1>{t(common::NAME)}</h1> }.into_any()
+    } else {
+        view! {
             <Brand />
             <LevelHead />
         }
-        .into_any(),
+        .into_any()
     };
     view! {
         <header class=if page.is_embed { "unseen" } else { "top" }>{header}</header>

@@ -1,4 +1,7 @@
-//! Emphasizes the fact at the pointer or the keyboard focus.
+//! Handles the pointer and the keyboard focus in all pictures, with one set of listeners on the layout's root.
+//!
+//! A `Fact` is a thing of the run, such as a server, an entry or a message. Pointing at it emphasizes it everywhere, and
+//! a click pins the emphasis. A drag across the cluster draws a wall, which partitions the network.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -33,14 +36,17 @@ const SIGNS: [&str; 9] = [
 ];
 
 /// Listens to the pointer and the focus.
-pub fn listen(page: Page, all: &Element) {
-    let hear = move |event: Event| {
-        // The browser reports at once that a drawing has removed the element with the focus. The model is in use then.
-        if page.try_update(|_| ()).is_some() {
+pub fn listen(page: Page, root: &Element) {
+    let listener = move |event: Event| {
+        // If rendering removes the focused element, the browser fires `focusout` while the model is still borrowed.
+        let is_model_free = page.try_update(|_| ()).is_some();
+        if is_model_free {
             heard(page, &event);
         }
     };
-    SIGNS.into_iter().for_each(|sign| events::listen(all, sign, Box::new(hear)));
+    for event_type in SIGNS {
+        events::listen(root, event_type, Box::new(listener));
+    }
 }
 
 fn heard(page: Page, event: &Event) {
@@ -54,18 +60,20 @@ fn heard(page: Page, event: &Event) {
             // A finger emphasizes by tapping, because its movement scrolls the page.
             if event.pointer_type() == "mouse" || event.pointer_type() == "pen" {
                 let fact = under(page, &target, event, NEAR_MESSAGE / 2.0);
-                point_at_link(page, link_under(page, &target, event).filter(|_| fact.is_none()));
+                let link = if fact.is_none() { link_under(page, &target, event) } else { None };
+                point_at_link(page, link);
                 page.point(fact);
             }
         }
         "pointerdown" => {
-            if let Some(picture) = closest(&target, ".picture").filter(|_| closest(&target, ".server").is_none()) {
+            if let Some(picture) = picture_outside_servers(&target) {
                 wall_gesture::begin(page, &picture, event.unchecked_ref());
             }
         }
         "pointerup" | "pointercancel" => wall_gesture::end(page, event.unchecked_ref()),
         // A click has already emphasized its fact.
         "focusin" if !target.matches(":focus-visible").unwrap_or(true) => {}
+        // The grid of the logs takes the focus as a whole, so one of its entries gets the emphasis.
         "focusin" => match closest(&target, ".matrix") {
             Some(_) => page.point(log_keys::entry_at(page, 0, 0)),
             None => page.point(carried(&target)),
@@ -78,6 +86,7 @@ fn heard(page: Page, event: &Event) {
             }
         }
         "click" => click(page, &target, event.unchecked_ref()),
+        // The pointer or the focus has left.
         _ => {
             point_at_link(page, None);
             page.point(None);
@@ -87,6 +96,7 @@ fn heard(page: Page, event: &Event) {
 
 /// Keeps the clicked fact emphasized. A click on an empty part of a picture ends the emphasis.
 fn click(page: Page, target: &Element, event: &MouseEvent) {
+    // The browser also reports the end of a drag as a click.
     if wall_gesture::take_drawn(page) {
         return;
     }
@@ -94,6 +104,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
     if found.is_none() && closest(target, ".picture, .logs-picture, .space-time svg").is_none() {
         return;
     }
+    // An open question takes a clicked server or entry as its answer.
     if closest(target, ".matrix, .log-owner").is_some()
         && let Some(Fact::Server(id)) = found
     {
@@ -107,7 +118,9 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
     {
         return;
     }
-    if let Some((a, b)) = link_under(page, target, event).filter(|_| found.is_none()) {
+    if found.is_none()
+        && let Some((a, b)) = link_under(page, target, event)
+    {
         page.select(Selection::Link(a, b));
     }
     // All clients share one listener.
@@ -126,15 +139,21 @@ fn choose_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
     }
 }
 
-/// Returns the fact under the pointer.
+/// Returns the cluster's picture if the target is in it, but not in one of its servers.
+fn picture_outside_servers(target: &Element) -> Option<Element> {
+    if closest(target, ".server").is_some() {
+        return None;
+    }
+    closest(target, ".picture")
+}
+
+/// Returns the fact under the pointer. Messages have no elements, so one counts if it is within `reach`.
 fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option<Fact> {
     let own = carried(target);
     let here = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
-    if let Some(picture) = closest(target, ".picture").filter(|_| closest(target, ".server").is_none()) {
-        return page
-            .with(|model| model.cluster_screen.picture.message_at(here(picture), reach))
-            .map(Fact::Message)
-            .or(own);
+    if let Some(picture) = picture_outside_servers(target) {
+        let message = page.with(|model| model.cluster_screen.picture.message_at(here(picture), reach));
+        return message.map(Fact::Message).or(own);
     }
     if let Some(diagram) = closest(target, "#st") {
         return own.or_else(|| page.with(|model| in_diagram(page, model, here(diagram))));
@@ -144,14 +163,18 @@ fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option
 
 /// Returns the link under the pointer. Only the layout with all tools has a panel for it.
 fn link_under(page: Page, target: &Element, event: &MouseEvent) -> Option<Link> {
-    let picture = closest(target, ".picture").filter(|_| page.layout.get_untracked() == Layout::Tools)?;
+    if page.layout.get_untracked() != Layout::Tools {
+        return None;
+    }
+    let picture = closest(target, ".picture")?;
     let at = point_in(&picture, event.client_x(), event.client_y());
     page.with(|model| link_at(&model.cluster_screen.picture.seating, at, NEAR_LINK))
 }
 
 /// Lets the picture draw a link, which is otherwise invisible while it is empty.
 fn point_at_link(page: Page, link: Option<Link>) {
-    if page.update(|model| std::mem::replace(&mut model.pointed_link, link)) != link {
+    let previous = page.update(|model| std::mem::replace(&mut model.pointed_link, link));
+    if previous != link {
         page.redraw_soon();
     }
 }

@@ -25,7 +25,8 @@ pub fn Preferences() -> impl IntoView {
 /// in a foreign language.
 #[component]
 fn LanguageChoice() -> impl IntoView {
-    let (page, spoken) = (use_page(), language::tag());
+    let page = use_page();
+    let spoken = language::tag();
     let options = LANGUAGES.map(|(tag, name)| {
         view! {
             <option value=tag lang=tag selected=tag == spoken>
@@ -35,6 +36,7 @@ fn LanguageChoice() -> impl IntoView {
     });
     let pick = move |event| {
         speak(page, event_target_value(&event));
+        // Another language rebuilds all views, so this field loses the focus.
         scheduler::later(300, || browser::focus("language"));
     };
     view! {
@@ -59,14 +61,14 @@ fn write_again(page: Page) {
     scheduler::soon(move || page.repaint());
 }
 
-/// The message about a table of the wanted language that did not load, if there is one.
+/// The error if a file with translations did not load.
 #[component]
 fn MissingTable() -> impl IntoView {
     let page = use_page();
     language::missing().map(|(tag, file)| view! { <NotLoaded file again=move || speak(page, tag.clone()) /> })
 }
 
-/// The same as a notice.
+/// The notice that a file with translations did not load.
 #[component]
 pub fn LanguageNotice() -> impl IntoView {
     let page = use_page();
@@ -94,8 +96,9 @@ const SYSTEM: &str = "system";
 /// The choice of the theme.
 #[component]
 fn ThemeChoice() -> impl IntoView {
-    let (page, now) = (use_page(), browser::root().get_attribute("data-theme").unwrap_or(SYSTEM.into()));
-    let options = THEMES.map(|(value, name)| view! { <Choice value name is_chosen=value == now /> });
+    let page = use_page();
+    let current = browser::root().get_attribute("data-theme").unwrap_or(SYSTEM.into());
+    let options = THEMES.map(|(value, name)| view! { <Choice value name is_chosen=value == current /> });
     let pick = move |event| {
         let name = event_target_value(&event);
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));

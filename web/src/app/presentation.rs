@@ -1,5 +1,6 @@
-//! Presentation mode: sections that a clicker can reach, full screen, large type, and no controls for the presenter.
-//! Also the sign for runs with fixed times.
+//! Presentation mode: full screen, the theme for projectors, and few controls.
+//!
+//! A presenter's clicker moves between sections. A section starts at each `mark` of the scenario.
 
 use std::cell::RefCell;
 
@@ -29,22 +30,34 @@ const FAR: Time = Time::seconds(600);
 #[derive(Default)]
 struct ThemeAfterwards(RefCell<Option<String>>);
 
-/// The sandbox whose run is presented as a story, with the visit of this story.
+/// The sandbox to which the page returns after presenting its run as a story, and the `Page::visit` of that story. If
+/// the visit has changed by then, the user has opened something else, and stays there.
 #[derive(Default)]
 struct SandboxAfterwards(RefCell<Option<(Activity, u32)>>);
 
+/// The direction of a move between sections.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Direction {
+    Forward,
+    Back,
+}
+
 /// Goes to the next or previous section and pauses there. Before the first section is the start.
-pub fn section(page: Page, forward: bool) {
+pub fn section(page: Page, direction: Direction) {
+    let forward = direction == Direction::Forward;
     page.pause();
     let what = timeline_text::kind(Stop::Section);
     let is_last = forward && !page.read(|playback| sections_ahead(playback.run()));
-    if page.is_embed && (is_last || !forward && page.now() == Time::ZERO) {
+    let is_first = !forward && page.now() == Time::ZERO;
+    if page.is_embed && (is_last || is_first) {
+        // The slide deck around the embed takes over.
         return post_message::turn_slide(page, forward);
     }
     if is_last {
         return page.inform(texts::NO_SECTION, texts::SECTIONS_ARE);
     }
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
+    // A search that finds nothing ahead returns to this event.
     let back = forward.then(|| page.world(World::events));
     let failing = timeline_text::none_after(what.into(), timeline_text::limit(FAR.0 / 1_000_000));
     start_search(page, goal, FAR, Find::Looks { what: what.into(), failing, back });
@@ -55,13 +68,14 @@ pub fn toggle(page: Page) {
     let starts = page.layout.get_untracked() != Layout::Present;
     let activity = untrack(|| page.activity());
     let afterwards = &page.state::<SandboxAfterwards>().0;
-    if starts
-        && activity.sandbox().is_some_and(|it| !it.is_in_viewer() && it.back.is_none())
-        && page.can_open_in_viewer()
-    {
+    // An experiment has a link back to where it began.
+    let is_plain_sandbox = activity.sandbox().is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.is_none());
+    if starts && is_plain_sandbox && page.can_open_in_viewer() {
         page.open_in_viewer(page.read(|playback| playback.stops_passed()));
         afterwards.replace(Some((activity, page.visit.get_untracked())));
-    } else if let Some((sandbox, _)) = afterwards.take().filter(|(_, visit)| *visit == page.visit.get_untracked()) {
+    } else if let Some((sandbox, visit)) = afterwards.take()
+        && visit == page.visit.get_untracked()
+    {
         page.leave_viewer_for(sandbox);
     }
     page.present(starts);
@@ -75,13 +89,15 @@ pub fn follow(page: Page) {
         if starts == root.has_attribute("data-present") {
             return;
         }
+        // At the start this saves the user's theme, and at the end it returns the saved one.
         let afterwards = page.state::<ThemeAfterwards>().0.replace(root.get_attribute("data-theme"));
         browser::set_or_remove(&root, "data-present", starts.then_some(""));
         browser::set_or_remove(&root, "data-theme", if starts { Some("projector") } else { afterwards.as_deref() });
-        match (starts, is_full()) {
-            (true, false) => enter_full(None),
-            (false, true) => leave_full(),
-            _ => {}
+        if starts && !is_full() {
+            // A presentation also works in a window, so a refusal needs no notice.
+            enter_full(None);
+        } else if !starts && is_full() {
+            leave_full();
         }
         scheduler::soon(move || page.repaint());
     });
@@ -101,7 +117,7 @@ pub fn full_screen(page: Page) {
 #[component]
 pub fn PresentationButtons() -> impl IntoView {
     let page = use_page();
-    // The click must leave the dialog first.
+    // `leave_dialog` removes the dialog only after this click has been handled.
     let close = move || page.leave_dialog(|| ());
     let presents = browser::root().has_attribute("data-present");
     let present = move |_| {
@@ -130,16 +146,15 @@ fn leave_full() {
     js::call(&browser::document(), "exitFullscreen", &[]);
 }
 
-/// Asks the browser for full screen. If the browser refuses, as in an embedded frame, a notice appears on the given
-/// page.
-fn enter_full(tells: Option<Page>) {
-    let asked = js::call(&browser::root(), "requestFullscreen", &[]).dyn_into::<Promise>().ok();
+/// Asks the browser for full screen. If it refuses, as it may in an iframe, `page_to_notify` shows a notice.
+fn enter_full(page_to_notify: Option<Page>) {
+    let request = js::call(&browser::root(), "requestFullscreen", &[]).dyn_into::<Promise>().ok();
     leptos::task::spawn_local(async move {
-        let given = match asked {
-            Some(asked) => JsFuture::from(asked).await.is_ok(),
+        let is_granted = match request {
+            Some(request) => JsFuture::from(request).await.is_ok(),
             None => false,
         };
-        if let (false, Some(page)) = (given, tells) {
+        if !is_granted && let Some(page) = page_to_notify {
             page.inform(texts::NO_FULL_SCREEN, "");
         }
     });

@@ -1,4 +1,7 @@
-//! From the screen to its route, and to the title of the tab.
+//! Computes the URL and the tab's title from what is on the screen. `url.rs` does the reverse.
+//!
+//! A `Route` is a parsed URL fragment. Its `Place` names the content, its `Frame` the layout, its `View` the moment and
+//! other options, and its `Overlay` the open dialog.
 
 use std::sync::Arc;
 
@@ -20,7 +23,16 @@ use crate::text::common;
 use crate::text::language::t;
 use crate::{compare, exam, game, grade, library, trace, whiteboard};
 
-/// Returns the open dialog if it is a place of its own, and subscribes to it.
+/// The occasion for which a route is computed. It matters for an unchanged run that is playing.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Occasion {
+    /// The run keeps its plain link.
+    Staying,
+    /// The route includes the moment, so that Back returns to it.
+    Leaving,
+}
+
+/// Returns the open dialog if it has a URL of its own, and subscribes to it.
 pub fn overlay(page: Page) -> Option<Overlay> {
     match page.dialog.get()? {
         Dialog::Teach => Some(Overlay::Teach),
@@ -50,8 +62,8 @@ pub fn dialog_of(overlay: &Overlay) -> Option<Dialog> {
     })
 }
 
-/// Returns the route that reopens the screen. An unchanged run that plays has its plain link, unless the user leaves it.
-pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
+/// Returns the route that reopens the screen.
+pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route {
     let activity = page.activity();
     if let Some(route) = activity.fixed_route() {
         return Route { overlay, ..route };
@@ -59,23 +71,27 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
     let run = page.labelled();
     let mut route = page.with(|model| {
         let playback = &model.playback;
+        // The link that opened the run describes it only until the user changes the scenario.
         let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
-        let mut route = match origin.map(|origin| &origin.route) {
-            _ if playback.is_recording => Place::Recording(id_of(&format(&run.scenario))).into(),
-            Some(Route { place, view, .. }) => {
-                let view = View { seed: view.seed, servers: view.servers, ..View::default() };
-                Route { view, ..place.clone().into() }
-            }
-            None => Route::from(Place::of_run(&run)),
+        let mut route = if playback.is_recording {
+            Route::from(Place::Recording(id_of(&format(&run.scenario))))
+        } else if let Some(origin) = origin {
+            let View { seed, servers, .. } = origin.route.view;
+            Route { view: View { seed, servers, ..View::default() }, ..origin.route.place.clone().into() }
+        } else {
+            Route::from(Place::of_run(&run))
         };
         route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
         let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
+        let keeps_playing = playback.playing && occasion == Occasion::Staying;
+        let keeps_plain_link = origin.is_some() && (model.is_untouched || is_backdrop || keeps_playing);
         if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
             route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
-        } else if origin.is_none() || !(model.is_untouched || is_backdrop || playback.playing && !is_leaving) {
+        } else if !keeps_plain_link {
             (route.view.at, route.view.event) = moment(model);
         }
-        route.view.compare = page.contrast.get().filter(|_| overlay == Some(Overlay::CompareSettings));
+        let contrast = page.contrast.get();
+        route.view.compare = if overlay == Some(Overlay::CompareSettings) { contrast } else { None };
         if let Some(Pace { simulated, real }) = playback.pace
             && activity.layout(false) == Layout::Tools
             && playback.pace != Pace::of_scenario(&run.scenario)
@@ -84,17 +100,21 @@ pub fn route(page: Page, overlay: Option<Overlay>, is_leaving: bool) -> Route {
         }
         activity.complete(route, first_run::kind_of(&run))
     });
+    // Without a frame, this URL would reopen in the viewer.
     if !page.is_in_viewer() && asks_for_story(&route) && is_story(&run) {
         route.frame = Some(Frame::Tools);
     }
+    // The plain home page needs no fragment.
     if route == Place::Home.into() {
         route.place = Place::Start;
     }
     route.overlay = overlay;
-    if matches!(route.place, Place::Src(_))
-        && route != (Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() })
-    {
-        route.place = Place::of_run(&run);
+    // Only a view and a stop can follow the URL of a linked file. Any other route must contain the run itself.
+    if matches!(route.place, Place::Src(_)) {
+        let expressible = Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() };
+        if route != expressible {
+            route.place = Place::of_run(&run);
+        }
     }
     route
 }
@@ -107,13 +127,12 @@ fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
     let playback = &model.playback;
     let now = playback.now();
     let events = playback.world().events();
+    // Several events can have the same time. A link with only a time opens after all of them, or at zero before them.
     let is_between =
         if now == Time::ZERO { events > 0 } else { playback.run().next_due().is_some_and(|due| due <= now) };
-    (
-        Some(now),
-        ((is_between || playback.halt().is_some() || playback.is_by_hand()) && events <= MAX_LINKED_EVENT)
-            .then_some(events),
-    )
+    let needs_event = is_between || playback.halt().is_some() || playback.is_by_hand();
+    let event = (needs_event && events <= MAX_LINKED_EVENT).then_some(events);
+    (Some(now), event)
 }
 
 /// Returns a name for a text that stays out of the URL. The browser reports Back only between different URLs.
@@ -144,7 +163,7 @@ pub fn title(page: Page) -> String {
         },
         (None, Activity::Lesson(lesson)) => lesson.title,
         (None, Activity::Level(game)) => game.title.clone(),
-        (None, Activity::Missing(route)) => missing::words(&route).0,
+        (None, Activity::Missing(route)) => missing::words(&route).heading,
         (None, Activity::Sandbox(sandbox)) if sandbox.is_on_whiteboard() => {
             page.title_or(whiteboard::text::NAME).into()
         }

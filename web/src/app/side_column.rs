@@ -1,4 +1,5 @@
-//! The column beside the picture, or under it on a narrow page: the logs of a ring, and the side panel.
+//! The column beside the picture, or under it on a narrow page. It has the side panel, and the logs while the servers
+//! are arranged in a ring. Servers in rows have their logs in the picture itself.
 
 use leptos::prelude::*;
 use raft_sim_picture::Arrangement;

@@ -1,6 +1,6 @@
-//! The calm start: what Raft is for, the picture with one sentence and one deed, and the ways on.
+//! The home page: what Raft is for, the picture with one sentence and one suggested action, and links to the rest.
 //!
-//! The time line appears after the reader's first action. Its room is kept free, so the picture does not move.
+//! The timeline appears after the user's first action. Its space is reserved, so the picture does not move.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
@@ -64,7 +64,7 @@ fn Demonstration() -> impl IntoView {
     }
 }
 
-/// The ways on: the course, the game, the library, the sandbox, the whiteboard, and the tools for a class.
+/// The links to the course, the game, the library, the sandbox, the whiteboard, and the tools for a class.
 #[component]
 fn WaysOn() -> impl IntoView {
     view! {
@@ -79,13 +79,14 @@ fn WaysOn() -> impl IntoView {
     }
 }
 
-/// A way on, with its name and where it leads.
+/// A link whose `words` have the form "Name: description".
 #[component]
 fn WayOn(words: &'static str, route: Route, #[prop(optional)] open: Option<fn(&Page)>) -> impl IntoView {
     // Both parts are one text, because "Play" alone has the translation of the button that starts the run.
     let words = t(words);
     let (name, about) = words.split_once([':', '：']).unwrap_or((&words, ""));
-    let (name, about) = (name.to_owned(), about.to_owned());
+    let name = name.to_owned();
+    let about = about.to_owned();
     view! {
         <PlaceLink route open class="way-on">
             <b>{name}</b>

@@ -1,4 +1,4 @@
-//! The texts of the header, the calm start and presentation mode.
+//! The texts of the home page, the layouts and presentation mode.
 
 /// The purpose of Raft.
 pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
@@ -10,9 +10,9 @@ pub const SURVIVE: &str = "Any two may crash, and x is safe.";
 pub const CLUSTER: &str = "The cluster";
 /// The text of an embed in an exam while its run waits.
 pub const PAUSES: &str = "The run pauses here.";
-/// The name of the list of ways on.
+/// The name of the home page's list of links.
 pub const WAYS_ON: &str = "Next steps";
-/// The way to the course. A way has its name before a colon, and then where it leads.
+/// The way to the course. Each of these links has the form "Name: description".
 pub const LEARN: &str = "Learn: From nothing to production";
 /// The way to the game.
 pub const PLAY: &str = "Play: You are the network";

@@ -1,4 +1,4 @@
-//! The notice that a story of the library runs with another seed or size, and so without its captions.
+//! The notice for a variant: a story of the library that runs with another seed or size, and so without its captions.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Place, Route};
@@ -24,6 +24,7 @@ pub fn VariantNotice() -> impl IntoView {
         (is_open && is_wanted).then_some((variant.name, variant.is_cut))
     });
     let notice = move || {
+        // The notice changes the height that the iframe needs, both when it appears and when it goes.
         if page.is_embed {
             scheduler::later(0, move || embedded_page::report_height(page));
         }

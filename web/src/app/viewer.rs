@@ -1,4 +1,5 @@
-//! The frame of the viewer, for a story or an answer: on the page, in an embed and in a presentation.
+//! The layout of the viewer, on the page, in an embed and in a presentation. It shows a story (a scenario with captions),
+//! or the answer to a question from the search field.
 
 use leptos::prelude::*;
 
@@ -44,9 +45,10 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
         }
         .into_any(),
     };
-    let header = match page.is_embed || layout == Layout::Present {
-        true => view! { <SlimHeader /> }.into_any(),
-        false => view! { <ViewerHeader has_search=layout == Layout::Answer /> }.into_any(),
+    let header = if page.is_embed || layout == Layout::Present {
+        view! { <SlimHeader /> }.into_any()
+    } else {
+        view! { <ViewerHeader has_search=layout == Layout::Answer /> }.into_any()
     };
     view! {
         {header}

@@ -1,4 +1,4 @@
-//! The frame of the whiteboard: its header, the task of an exercise, and the tools that other features add to it.
+//! The layout of the whiteboard, the editor of stories: its header, the task of an exercise, and other features' tools.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text;
@@ -57,9 +57,10 @@ pub fn WhiteboardParts() -> impl IntoView {
                     </When>
                     <Anew view=card />
                 </div>
-                {match page.is_embed {
-                    true => page.embed_options.links.then(|| view! { <PlaygroundLink /> }).into_any(),
-                    false => view! { <HelpAndShare /> }.into_any(),
+                {if page.is_embed {
+                    page.embed_options.links.then(|| view! { <PlaygroundLink /> }).into_any()
+                } else {
+                    view! { <HelpAndShare /> }.into_any()
                 }}
             </div>
         </header>
@@ -92,7 +93,7 @@ fn RulesButton() -> impl IntoView {
     view! { <PopoverButton popover=Popover::Rules>{move || t(words())} <DownIcon /></PopoverButton> }
 }
 
-/// The buttons for walls, and the way to the other changes of the cluster.
+/// The buttons that partition and heal the network, and open the cluster's settings.
 #[component]
 fn NetworkTools() -> impl IntoView {
     let page = use_page();

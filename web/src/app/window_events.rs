@@ -1,4 +1,4 @@
-//! The keys and clicks that count anywhere on the page.
+//! The listeners on the window: keyboard shortcuts, and the click outside a popover that closes it.
 
 use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
@@ -19,7 +19,7 @@ pub fn key(page: Page, event: &KeyboardEvent) {
     }
     let pressed = event.key();
     let Some(command) = keymap::command(&pressed, page.embed_options.raftscope) else { return };
-    // A dialog closes itself, and keys in a field are text.
+    // An open dialog handles its own keys, including Escape.
     if browser::find("dialog[open]").is_some() {
         return;
     }
@@ -27,14 +27,14 @@ pub fn key(page: Page, event: &KeyboardEvent) {
     page.dialog.set_if_new(None);
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
     let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    let typing = matches!(tag.as_str(), "input" | "textarea" | "select");
-    let leaves = pressed == "Escape";
-    if typing && !leaves {
+    let is_typing = matches!(tag.as_str(), "input" | "textarea" | "select");
+    if is_typing && pressed != "Escape" {
         return;
     }
     if key_settings::is_off(page, &pressed) {
         return;
     }
+    // Space activates the focused control. In a picture, that is an SVG element.
     if pressed == " " && matches!(tag.as_str(), "button" | "a" | "summary" | "g" | "circle") {
         return;
     }
@@ -47,11 +47,11 @@ pub fn key(page: Page, event: &KeyboardEvent) {
 pub fn close_outside(page: Page, target: Option<Element>) {
     offer_view::follow(page);
     let Some(element) = target else { return };
-    let inside = |selector: &str| browser::closest(&element, selector).is_some();
-    // The author of captions moves through the run and acts on it between them.
-    if page.popover.get_untracked().is_some_and(|open| open != Popover::Captions)
-        && !inside(".pops, #open-goto, #open-cluster")
-    {
+    let Some(popover) = page.popover.get_untracked() else { return };
+    // The author of captions moves through the run and acts on it while their card is open.
+    let stays_open = popover == Popover::Captions;
+    let is_on_card_or_button = browser::closest(&element, ".pops, #open-goto, #open-cluster").is_some();
+    if !stays_open && !is_on_card_or_button {
         page.popover.set(None);
     }
 }

@@ -1,4 +1,4 @@
-//! The calm frame of a step of "Write Raft": the task with its field, beside the run that has the reader's rule.
+//! The layout of a step of the course "Write Raft": the user types one of Raft's rules, beside a run that follows it.
 
 use leptos::prelude::*;
 

@@ -1,4 +1,5 @@
-//! The text under the picture: the introduction, the events on the way, a stop, or the end.
+//! The text under the viewer's picture. It is the story's introduction, the caption of a stop (a captioned moment), or
+//! the latest events while the run moves between two stops.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
@@ -20,8 +21,9 @@ use crate::text::language::{authored, t};
 #[component]
 pub fn StoryCaption(#[prop(into)] question: ViewFn) -> impl IntoView {
     let page = use_page();
+    // `None` between two stops. Position 0 is the introduction, and a position after the last stop is the end.
     let shown = Memo::new(move |_| page.bookmark.with_some(|it| it.has_arrived.then_some((it.position, it.stop))));
-    // Another story can open at the same position.
+    // Another story can open at the same position, so the view also subscribes to `visit`.
     let content = move || match page.visit.with(|_| shown.get()) {
         None => view! { <LatestEvents captions=move || page.bookmark.with_some(|it| it.news.clone()) /> }.into_any(),
         Some((0, _)) => view! { <Introduction /> }.into_any(),
@@ -58,24 +60,28 @@ fn Introduction() -> impl IntoView {
         <div class="introduction">
             <p class="stop-heading">{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</p>
             {about}
-            <p class="story-warning">{move || t(broken_rule(page))}</p>
+            <p class="story-warning">{move || t(broken_rule(page).unwrap_or_default())}</p>
         </div>
     }
 }
 
-/// The caption of a stop. The end keeps the last one, which then no longer leads the picture.
+/// The caption of a stop, counted from 1. The end of a story repeats the last caption, with `is_past` set.
 #[component]
 fn Caption(stop: usize, is_past: bool) -> impl IntoView {
     let page = use_page();
     let said = Memo::new(move |_| {
         page.version.track();
-        let caption = read(page, |it| Some(texts::caption(it.walk().stops().get(stop.checked_sub(1)?)?, is_past)));
+        let caption = read(page, |reader| {
+            let index = stop.checked_sub(1)?;
+            Some(texts::caption(reader.walk().stops().get(index)?, is_past))
+        });
         t(caption.unwrap_or_default())
     });
-    // A drawn story looks as it did on the whiteboard, and the servers of a violation must not be pale.
+    // A caption that leads the picture dims what it does not mention. But a story from the whiteboard must look as it
+    // did there, and the servers of a violation must not be dimmed.
     let leads = !is_past && !page.labelled().is_drawn() && violation(page).is_none();
     lead_while(page, Memo::new(move |_| leads), said);
-    let epilogue = read(page, texts::epilogue).filter(|_| is_past).map(t);
+    let epilogue = if is_past { read(page, texts::epilogue).map(t) } else { None };
     view! {
         <div class="story-caption" hidden=move || said.with(String::is_empty)>
             <StopWords said />
@@ -127,9 +133,13 @@ fn Warnings() -> impl IntoView {
 }
 
 fn violation(page: Page) -> Option<Text> {
-    read(page, |reader| texts::violation(reader.walk()).filter(|_| !reader.has_open_question()))
+    // The violation could give the answer away.
+    if read(page, Reader::has_open_question) {
+        return None;
+    }
+    read(page, |reader| texts::violation(reader.walk()))
 }
 
 fn early_end(page: Page) -> Option<Text> {
-    read(page, |reader| texts::early_end(reader).filter(|_| reader.is_at_end()))
+    if read(page, Reader::is_at_end) { read(page, texts::early_end) } else { None }
 }

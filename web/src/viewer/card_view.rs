@@ -1,5 +1,7 @@
-//! The checks of Figure 2 for the selected message, or for the one that the story has just delivered. A message
-//! that a stop points at has only its fields.
+//! The viewer's card for one message: its fields, and the checks that its receiver makes (Figure 2 of the paper).
+//!
+//! It shows the selected message, or else the one that the story has just delivered. A message that the story only
+//! points at has its fields, but no checks.
 
 use leptos::prelude::*;
 use raft_sim_explain::figure_2::on_arrival;
@@ -14,28 +16,42 @@ use crate::drawing::checks::CheckList;
 use crate::state::app_state::{Selection, use_page};
 use crate::text::language::{t, verbatim};
 
-/// The card of a message. Without a margin, that of a delivered message waits behind a button.
+/// The card of a message. On a narrow page, a button opens it, unless the user has selected the message.
 #[component]
 pub fn ChecksCard() -> impl IntoView {
     let page = use_page();
     let selected = Memo::new(move |_| {
-        let id = page.selection.get().and_then(Selection::message).filter(|_| !page.playing.get())?;
+        let id = page.selection.get().and_then(Selection::message)?;
+        if page.playing.get() {
+            return None;
+        }
         page.watch(|playback| {
             let world = playback.world();
-            Some(on_arrival(world, world.flights().into_iter().find(|flight| flight.id == id)?))
+            let flight = world.flights().into_iter().find(|flight| flight.id == id)?;
+            Some(on_arrival(world, flight))
         })
     });
     let card = Memo::new(move |_| {
         page.bookmark.track();
-        let delivered =
-            read(page, |it| it.walk().card().filter(|_| it.has_arrived() && !it.has_open_question()).cloned());
-        selected.get().or(delivered.filter(|card| !card.checks.is_empty() || card.verdict.is_empty()))
+        let of_story = read(page, |reader| {
+            // The checks could give the answer to a question away.
+            if !reader.has_arrived() || reader.has_open_question() {
+                return None;
+            }
+            let card = reader.walk().card()?;
+            let has_only_verdict = card.checks.is_empty() && !card.verdict.is_empty();
+            if has_only_verdict { None } else { Some(card.clone()) }
+        });
+        selected.get().or(of_story)
     });
     mark_deciding(page, move || card.with(|card| card.as_ref()?.deciding));
     let is_open = RwSignal::new(false);
     react(move || is_open.set(card.with(Option::is_some) && selected.with(Option::is_some)));
     let close = move || {
-        page.selection.get_untracked().into_iter().for_each(Selection::focus);
+        // The close button disappears, so the focus returns to the picture.
+        if let Some(selection) = page.selection.get_untracked() {
+            selection.focus();
+        }
         is_open.set(false);
         page.pin(None);
         page.clear_selection();

@@ -1,4 +1,5 @@
-//! The margin of the viewer: the title, a broken rule, the list of stops, and where to go after the end.
+//! The margin of the viewer: the story's title, a warning if it breaks a rule of Raft, the list of its stops (captioned
+//! moments), and what to do after the end.
 
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::heading_and_rest;
@@ -14,14 +15,14 @@ use crate::state::playback::{Reader, StoryCommand};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
-/// Reads the story. The views outlive it by a frame, and then get the default.
+/// Reads the open story. The views are removed a frame after it closes, and get the default value until then.
 pub(super) fn read<T: Default>(page: Page, read: impl FnOnce(&Reader) -> T) -> T {
     page.read(|playback| playback.reader().map(read).unwrap_or_default())
 }
 
-/// Returns the difference from correct Raft, or an empty text, and subscribes to it.
-pub(super) fn broken_rule(page: Page) -> Text {
-    page.cluster.with(|it| common::rules_off(&it.bugs).or_else(|| common::rules_edited(&it.rules))).unwrap_or_default()
+/// Describes the rule of Raft that the run switches off or edits, and subscribes to it.
+pub(super) fn broken_rule(page: Page) -> Option<Text> {
+    page.cluster.with(|cluster| common::rules_off(&cluster.bugs).or_else(|| common::rules_edited(&cluster.rules)))
 }
 
 /// The title and the broken rule. A narrow frame has room only for the rule's name.
@@ -32,10 +33,10 @@ pub fn StoryHead() -> impl IntoView {
     view! {
         <div class="story-head">
             <h2>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h2>
-            <When holds=move || !broken_rule(page).is_empty()>
+            <When holds=move || broken_rule(page).is_some()>
                 <p class="story-rule" role="note">
                     <b>"⚠ " {names}</b>
-                    <span>{move || t(broken_rule(page))}</span>
+                    <span>{move || t(broken_rule(page).unwrap_or_default())}</span>
                 </p>
             </When>
         </div>
@@ -92,14 +93,15 @@ fn heading(stop: &StopText) -> String {
     }
 }
 
-/// Scrolls the list, and not the page around an embed.
+/// Centres the current stop in the list. `scrollIntoView` would also scroll the page around an embed.
 fn reveal_current() {
-    if let Some((list, item)) = browser::find(".stop-list").zip(browser::find(".stop-list [aria-current]")) {
-        list.set_scroll_top(js::number(&item, "offsetTop") as i32 - (list.client_height() - item.client_height()) / 2);
-    }
+    let Some(list) = browser::find(".stop-list") else { return };
+    let Some(item) = browser::find(".stop-list [aria-current]") else { return };
+    let space_above = (list.client_height() - item.client_height()) / 2;
+    list.set_scroll_top(js::number(&item, "offsetTop") as i32 - space_above);
 }
 
-/// The places to which the end leads: its children, and then those with the same run.
+/// The choices at the end of a story: the links in `children`, then the buttons that continue or edit its run.
 #[component]
 pub fn WaysOnward(children: ChildrenFn) -> impl IntoView {
     let page = use_page();

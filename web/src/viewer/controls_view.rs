@@ -1,4 +1,4 @@
-//! The buttons and keys that move through a story.
+//! The buttons and keys that move through a story, from one stop (a captioned moment) to the next.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text;
@@ -26,10 +26,15 @@ pub fn StoryControls() -> impl IntoView {
         page.version.track();
         (page.bookmark.with_some(|it| it.stop), read(page, |reader| reader.walk().stops().len()))
     });
-    let count = move || match progress.get() {
-        _ if is_at_end(page) => t("The end"),
-        (0, _) => t("Beginning"),
-        (n, all) => t(text!("{n} of {all}", n, all)),
+    let count = move || {
+        let (stop, stop_count) = progress.get();
+        if is_at_end(page) {
+            t("The end")
+        } else if stop == 0 {
+            t("Beginning")
+        } else {
+            t(text!("{n} of {all}", n = stop, all = stop_count))
+        }
     };
     let is_first = move || page.bookmark.with_some(|it| it.is_first).to_string();
     view! {
@@ -51,29 +56,37 @@ fn is_at_end(page: Page) -> bool {
     page.bookmark.with_some(|it| it.ending.is_some())
 }
 
-/// The one button that goes on. It stays the same element, so that it keeps the focus.
+/// The main button, whose label changes with the position. It stays the same element, so that it keeps the focus.
 #[component]
 fn NextButton() -> impl IntoView {
     let page = use_page();
     let is_moving = move || page.playing.get() && page.bookmark.with_some(|it| !it.has_arrived);
     let is_asking = move || page.waits.with(Option::is_some) && read(page, Reader::has_open_question);
-    // The progress is full there, although the run goes on.
+    // At the last stop the progress bar is full, so the label must say that the run continues.
     let is_last_stop =
         move || page.bookmark.with_some(|it| it.stop) == read(page, |it| it.walk().stops().len()) && !is_at_end(page);
-    let words = move || match () {
-        () if is_at_end(page) && !page.embed_options.readonly => t("Experiment"),
-        () if is_moving() => t("Skip the motion"),
-        () if is_asking() && page.read(Playback::reveals_answer) => t("Show the answer"),
-        () if is_last_stop() => t("To the end →"),
-        () => t("Next →"),
+    let words = move || {
+        if is_at_end(page) && !page.embed_options.readonly {
+            t("Experiment")
+        } else if is_moving() {
+            t("Skip the motion")
+        } else if is_asking() && page.read(Playback::reveals_answer) {
+            t("Show the answer")
+        } else if is_last_stop() {
+            t("To the end →")
+        } else {
+            t("Next →")
+        }
     };
     let press = move |event: leptos::web_sys::MouseEvent| {
+        let has_moved = page.turn(StoryCommand::Next);
         // A double click that skips the last motion must not leave the story.
-        if !page.turn(StoryCommand::Next) && !page.embed_options.readonly && event.detail() < 2 {
+        let is_double_click = event.detail() >= 2;
+        if !has_moved && !page.embed_options.readonly && !is_double_click {
             experiment(page);
         }
     };
-    // An answer removes its button, and so the focus.
+    // Answering a question removes the focused button, so this one takes the focus.
     react(move || {
         page.waits.track();
         scheduler::soon(move || {
@@ -99,9 +112,14 @@ fn NextButton() -> impl IntoView {
 fn experiment(page: Page) {
     page.experiment();
     if page.is_embed {
+        // The leader, or else the first server.
         let server = page.world(|world| world.servers().iter().min_by_key(|it| !it.leads()).map(|it| it.id));
-        // The menu needs the server's place in the new picture.
-        scheduler::soon(move || server.into_iter().for_each(|id| page.select_with_menu(Selection::Server(id))));
+        // The menu needs the server's position in the new picture.
+        scheduler::soon(move || {
+            if let Some(id) = server {
+                page.select_with_menu(Selection::Server(id));
+            }
+        });
     }
 }
 
@@ -109,10 +127,14 @@ fn experiment(page: Page) {
 #[component]
 fn PlayAllButton() -> impl IntoView {
     let page = use_page();
-    let words = move || match () {
-        () if is_at_end(page) => t("Again"),
-        () if page.playing.get() => t("Pause"),
-        () => t("Play all"),
+    let words = move || {
+        if is_at_end(page) {
+            t("Again")
+        } else if page.playing.get() {
+            t("Pause")
+        } else {
+            t("Play all")
+        }
     };
     let press = move |_| if read(page, Reader::is_at_end) { _ = page.turn(StoryCommand::To(0)) } else { toggle(page) };
     view! {
@@ -136,7 +158,7 @@ fn toggle(page: Page) {
     page.change(|playback| playback.autoplay(if playback.playing { Autoplay::Off } else { Autoplay::All }));
 }
 
-/// Executes the command of a key. Returns `None` if it has its usual effect.
+/// Executes the command of a key. Returns whether it had an effect, or `None` to leave it to `app/commands.rs`.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     Some(match command {
         Command::StepForward | Command::NextSection | Command::NextListedEvent => page.turn(StoryCommand::Next),

@@ -1,5 +1,7 @@
-//! The room for the texts of a story. Invisible copies of them lie on top of each other, so the browser gives the text
-//! one height at any width, and no stop moves the picture.
+//! Reserves space for the tallest text of a story, so that the picture does not move from one caption to the next.
+//!
+//! Invisible copies of the texts lie on top of each other, and the browser finds their height at any width. The copies
+//! must mirror what `caption_view.rs` shows at each position: the introduction, each stop, and the end.
 
 use leptos::prelude::*;
 use raft_core::compact;
@@ -21,16 +23,51 @@ use crate::text::language::{authored, t};
 /// The number of the longest texts that get a copy.
 const MAX_COPIES: usize = 24;
 
-/// A paragraph: its class, its bold words, and the plain words or the buttons after them.
+/// A paragraph of an invisible copy.
 #[derive(Clone)]
-struct Paragraph(&'static str, String, Vec<String>);
+struct Paragraph {
+    /// The CSS class that gives it the size of the visible paragraph.
+    class: &'static str,
+    bold: String,
+    /// The plain sentences or the labels of buttons after the bold words.
+    rest: Vec<String>,
+}
+
+impl Paragraph {
+    fn plain(class: &'static str, words: String) -> Paragraph {
+        Paragraph { class, bold: String::new(), rest: vec![words] }
+    }
+
+    fn heading(class: &'static str, bold: String) -> Paragraph {
+        Paragraph { class, bold, rest: Vec::new() }
+    }
+
+    fn note(words: String) -> Paragraph {
+        Paragraph::plain("room-note", words)
+    }
+
+    fn warning(words: Text) -> Paragraph {
+        Paragraph::note(["✕ ", &t(words)].concat())
+    }
+
+    /// Returns the verdict on a wrong answer, which is the longest.
+    fn verdict(class: &'static str, asked: &Asked) -> Paragraph {
+        let verdict = Text::sentences([quiz_text::WRONG.into(), asked.verdict().unwrap_or_default()]);
+        Paragraph { class, bold: t(verdict), rest: vec![padded(asked.reason().unwrap_or_default())] }
+    }
+
+    fn byte_count(&self) -> usize {
+        self.bold.len() + self.rest.concat().len()
+    }
+}
 
 /// The copies. Their words are attributes, which no search of the page finds.
 #[component]
 pub fn TextRoom() -> impl IntoView {
     let page = use_page();
+    // The positions of a long story are computed over several frames. This turns true when all are known.
     let is_outlined = Memo::new(move |_| page.bookmark.with_some(|it| it.is_outlined));
-    let paragraph = |Paragraph(class, bold, rest)| {
+    let paragraph = |Paragraph { class, bold, rest }| {
         view! {
             <p class=class>
                 <b data-words=bold />
@@ -50,8 +87,9 @@ pub fn TextRoom() -> impl IntoView {
         page.visit.track();
         is_outlined.track();
         let mut texts = read(page, |reader| texts(reader, !page.is_embed));
+        // The end always gets a copy, because its buttons take space that its length does not show.
         let end = texts.pop();
-        compact::sort_by_key(&mut texts, |text| text.iter().map(|it| it.1.len() + it.2.concat().len()).sum::<usize>());
+        compact::sort_by_key(&mut texts, |text| text.iter().map(Paragraph::byte_count).sum::<usize>());
         texts.into_iter().rev().take(MAX_COPIES).chain(end).map(copy).collect_view()
     };
     view! {
@@ -61,87 +99,110 @@ pub fn TextRoom() -> impl IntoView {
 }
 
 fn introduction(page: Page) -> Vec<Paragraph> {
-    let mut text = vec![Paragraph("room-title", authored(page.title_or(common::UNTITLED_STORY)), Vec::new())];
-    text.extend(page.about.get().into_iter().map(|about| plain("room-about", authored(about))));
-    text.extend(Some(t(broken_rule(page))).filter(|it| !it.is_empty()).map(|rule| plain("room-note room-rule", rule)));
+    let mut text = vec![Paragraph::heading("room-title", authored(page.title_or(common::UNTITLED_STORY)))];
+    for about in page.about.get() {
+        text.push(Paragraph::plain("room-about", authored(about)));
+    }
+    if let Some(rule) = broken_rule(page) {
+        text.push(Paragraph::plain("room-note room-rule", t(rule)));
+    }
     text
 }
 
-/// Returns the text of each position after the beginning. A question has a second one, with its verdict.
+/// Returns the text of each position after the introduction. A question has a second one, with its verdict.
+///
+/// With `has_offers`, a verdict can have a button that tries the user's answer out.
 fn texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
     let stops = reader.walk().stops();
-    let reached = reader.ending().map_or(stops.len(), |(_, reached)| reached);
-    let warning = |words| plain("room-note", ["✕ ", &t(words)].concat());
-    let mut texts = Vec::new();
-    let mut has_guess = false;
+    let reached_stops = reader.ending().map_or(stops.len(), |(_, reached)| reached);
+    let mut all = Vec::new();
+    // True between a question about the future and the position at which the run decides it.
+    let mut has_open_guess = false;
     for (position, walk) in reader.positions().enumerate().skip(1) {
-        let is_past = position > reached;
-        let stop = position.min(reached).checked_sub(1).map(|index| &stops[index]);
+        // The end comes after the last stop, and repeats its caption.
+        let is_past = position > reached_stops;
+        let stop = position.min(reached_stops).checked_sub(1).map(|index| &stops[index]);
         let mut text = Vec::new();
         if let Some(asked) = reader.outcome_at(position) {
-            let mut outcome = verdict("room-note", &asked);
-            outcome.2.push(authored(&asked.quiz.question));
+            let mut outcome = Paragraph::verdict("room-note", &asked);
+            outcome.rest.push(authored(&asked.quiz.question));
             text.push(outcome);
-            has_guess = false;
+            has_open_guess = false;
         }
-        text.extend(has_guess.then(|| plain("room-note", t(texts::open_guess(t(quiz_text::YES))))));
+        if has_open_guess {
+            text.push(Paragraph::note(t(texts::open_guess(t(quiz_text::YES)))));
+        }
         let caption = padded(stop.map(|stop| texts::caption(stop, is_past)).unwrap_or_default());
-        let violation = texts::violation(walk).map(warning);
-        if let Some(quiz) = stop.and_then(|stop| stop.question.as_ref()).filter(|_| !is_past) {
-            let mut asked = reader.asked(quiz);
+        let violation = texts::violation(walk).map(Paragraph::warning);
+        if !is_past
+            && let Some(stop) = stop
+            && let Some(quiz) = &stop.question
+        {
+            let asked = reader.asked(quiz);
             let question = padded(quiz.question.clone().into());
-            let mut buttons: Vec<String> = asked.answers().into_iter().map(authored).collect();
-            buttons.extend(asked.wants_all().then(|| t(quiz_text::GIVE)));
-            text.extend([caption, t(asked.instruction())].into_iter().filter(|it| !it.is_empty()).map(|it| plain("", it)));
-            text.push(Paragraph("room-question", question.clone(), buttons));
-            text.extend(asked.written().map(|_| plain("room-field", String::new())));
-            has_guess = stop.is_some_and(|stop| stop.condition().is_some());
-            asked.given = true;
-            let mut verdict = verdict("", &asked);
-            if has_offers && quiz.answers.listed().iter().any(|answer| answer.so.is_some()) {
-                verdict.0 = "room-offer";
-            }
-            texts.push(
-                [Paragraph("room-caption", question, Vec::new()), verdict]
-                    .into_iter()
-                    .chain(violation.clone())
-                    .collect(),
-            );
+            text.extend(open_question(caption, question.clone(), &asked));
+            has_open_guess = stop.condition().is_some();
+
+            let has_offer = has_offers && quiz.answers.listed().iter().any(|answer| answer.so.is_some());
+            let mut answered = answered_question(question, asked, if has_offer { "room-offer" } else { "" });
+            answered.extend(violation.clone());
+            all.push(answered);
         } else {
             let (heading, rest) = heading_and_rest(&caption);
-            text.push(Paragraph("room-caption", heading.into(), vec![rest.into()]));
-            text.extend(is_past.then(|| texts::epilogue(reader)).flatten().map(|it| plain("room-note", t(it))));
+            text.push(Paragraph { class: "room-caption", bold: heading.into(), rest: vec![rest.into()] });
+            if is_past && let Some(epilogue) = texts::epilogue(reader) {
+                text.push(Paragraph::note(t(epilogue)));
+            }
         }
         text.extend(violation);
-        texts.push(text);
+        all.push(text);
     }
-    if let Some(end) = texts.last_mut() {
-        end.extend(texts::early_end(reader).map(warning));
-        end.push(plain("room-ways", String::new()));
+    if let Some(end) = all.last_mut() {
+        if let Some(reason) = texts::early_end(reader) {
+            end.push(Paragraph::warning(reason));
+        }
+        end.push(Paragraph::plain("room-ways", String::new()));
     }
-    texts
+    all
 }
 
-fn plain(class: &'static str, words: String) -> Paragraph {
-    Paragraph(class, String::new(), vec![words])
+/// Returns a question with its caption, and the buttons or the field for the answer.
+fn open_question(caption: String, question: String, asked: &Asked) -> Vec<Paragraph> {
+    let mut text = Vec::new();
+    for words in [caption, t(asked.instruction())] {
+        if !words.is_empty() {
+            text.push(Paragraph::plain("", words));
+        }
+    }
+    let mut buttons: Vec<String> = asked.answers().into_iter().map(authored).collect();
+    if asked.wants_all() {
+        buttons.push(t(quiz_text::GIVE));
+    }
+    text.push(Paragraph { class: "room-question", bold: question, rest: buttons });
+    if asked.written().is_some() {
+        text.push(Paragraph::plain("room-field", String::new()));
+    }
+    text
 }
 
-/// Returns the verdict on a wrong answer, which is the longest.
-fn verdict(class: &'static str, asked: &Asked) -> Paragraph {
-    let verdict = Text::sentences([quiz_text::WRONG.into(), asked.verdict().unwrap_or_default()]);
-    Paragraph(class, t(verdict), vec![padded(asked.reason().unwrap_or_default())])
+fn answered_question(question: String, mut asked: Asked, verdict_class: &'static str) -> Vec<Paragraph> {
+    asked.given = true;
+    vec![Paragraph::heading("room-caption", question), Paragraph::verdict(verdict_class, &asked)]
 }
 
-/// Translates a sentence, and widens each name in it by the outline and the crown that it can get.
+/// Translates a sentence, and pads the names in it. A visible name is wider than its letters: it has an outline, and a
+/// server can have the leader's crown.
 fn padded(sentence: Text) -> String {
     let mut words = t(sentence);
+    // Backwards, so that a replacement does not shift the ranges that are still to come.
     for (name, mention) in mentions(&words).into_iter().rev() {
-        let outline = match mention {
+        // Only the width of these digits matters.
+        let padding = match mention {
             Mention::Role(_) | Mention::Clients => continue,
             Mention::Server(_) => "000",
             _ => "00",
         };
-        let unbroken = words[name.clone()].replace([' ', '-'], "\u{a0}") + outline;
+        let unbroken = words[name.clone()].replace([' ', '-'], "\u{a0}") + padding;
         words.replace_range(name, &unbroken);
     }
     words

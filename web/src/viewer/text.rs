@@ -22,16 +22,19 @@ pub fn open_guess(answer: String) -> Text {
     text!("You answered “{answer}”. The result comes later.", answer = Text::verbatim(answer))
 }
 
+/// Sums up the events between the last stop and the end.
 pub fn epilogue(reader: &Reader) -> Option<Text> {
     let events = reader.epilogue();
     (!events.is_empty()).then(|| text!("Since then: {events}", events))
 }
 
+/// Describes the first violation so far, in the words of the event list.
 pub fn violation(walk: &Walk) -> Option<Text> {
     let first = walk.world().checker().violations().first()?;
     Some(line(&Record { at: first.at, event: 0, what: What::Violates(Box::new(first.clone())) }).text)
 }
 
+/// Explains why the story ends before its last step, if it does.
 pub fn early_end(reader: &Reader) -> Option<Text> {
     match (reader.ending()?.0, reader.failure()) {
         (Ending::Complete, _) => None,

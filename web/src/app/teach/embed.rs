@@ -1,4 +1,4 @@
-//! The task that puts a scenario of the library into an instructor's page.
+//! The card of the Teach dialog that gives an instructor the HTML to embed a scenario of the library.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -77,12 +77,15 @@ fn EmbedOffer(name: &'static str) -> impl IntoView {
     let scenario = shipped_run(page, name)?;
     let mut run = Run::of_shipped(browser::published(), name, &scenario);
     let mut height = run.height();
+    // Figure 8 has two endings, which takes a lesson instead of the library's single run.
     if name == "figure-8" {
         run.fragment = Route::from(Place::Text(FIGURE_8.into())).to_string().replace('#', "");
         height = STAGED_HEIGHT as i32;
     }
-    let (is_dark, is_local, framed) = (RwSignal::new(false), run.is_local(), run.clone());
-    let code = move || Run { is_dark: is_dark.get(), ..framed.clone() }.frame(height);
+    let is_dark = RwSignal::new(false);
+    let is_local = run.is_local();
+    let embedded = run.clone();
+    let code = move || Run { is_dark: is_dark.get(), ..embedded.clone() }.frame(height);
     let open = move || {
         page.go(answer_link::moment_route(name, Time::ZERO));
         scheduler::soon(move || page.share_as(Form::Frame));

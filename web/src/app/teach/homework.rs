@@ -1,4 +1,4 @@
-//! The task that gives levels of the game to a class, and checks the solutions.
+//! The card of the Teach dialog that assigns levels of the game as homework, and leads to their grading.
 
 use leptos::prelude::*;
 use raft_library::levels;
@@ -26,7 +26,7 @@ const FIRST_LEVELS: &str = "1-6";
 #[component]
 pub fn HomeworkTask() -> impl IntoView {
     let page = use_page();
-    // The check of the class reads the same numbers.
+    // The grading dialog reads the same numbers.
     let list = grade::view::chosen_levels(page);
     if list.with_untracked(|list| list.trim().is_empty()) {
         list.set(FIRST_LEVELS.into());

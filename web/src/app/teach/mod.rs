@@ -49,20 +49,16 @@ fn WhiteboardButton(name: &'static str, words: &'static str) -> impl IntoView {
     }
 }
 
-/// The frame of a task. `words` are its name and its result, and `choice` is the field that chooses its subject.
+/// The card of a task. `choice` is the field that chooses its subject.
 #[component]
-fn TaskCard(
-    words: (&'static str, &'static str),
-    #[prop(optional, into)] choice: ViewFn,
-    children: Children,
-) -> impl IntoView {
+fn TaskCard(words: text::TaskWords, #[prop(optional, into)] choice: ViewFn, children: Children) -> impl IntoView {
     view! {
-        <section aria-label=t(words.0)>
+        <section aria-label=t(words.title)>
             <div class="task-head">
-                <h3>{t(words.0)}</h3>
+                <h3>{t(words.title)}</h3>
                 {choice.run()}
             </div>
-            <p>{t(words.1)}</p>
+            <p>{t(words.result)}</p>
             {children()}
         </section>
     }

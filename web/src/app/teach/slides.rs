@@ -35,7 +35,8 @@ pub(super) const FIGURE_8: &str = include_str!("../../../../www/course/slides/fi
 /// The task with the choice of a subject, and its slides.
 #[component]
 pub fn SlidesTask() -> impl IntoView {
-    let (page, chosen) = (use_page(), RwSignal::new(COURSE.to_owned()));
+    let page = use_page();
+    let chosen = RwSignal::new(COURSE.to_owned());
     let choice = move || {
         let course = Course::first();
         let chapter = |number: usize| {
@@ -72,14 +73,19 @@ pub fn of_page() -> AnyView {
 
 /// Returns the slides of a choice.
 fn slides(page: Page, chosen: &str) -> AnyView {
-    let (mut deck, address, course) = (Deck::new(translated), browser::published(), Course::first());
-    let open = page.lesson.get().filter(|_| chosen == THIS_RUN);
-    let number = chosen.parse().ok().or(open.as_ref().and_then(|lesson| lesson.number));
+    let mut deck = Deck::new(translated);
+    let address = browser::published();
+    let course = Course::first();
+    let open_lesson = if chosen == THIS_RUN { page.lesson.get() } else { None };
+    // An open chapter of the course gets the same slides as if it were chosen from the list.
+    let chapter_number = chosen.parse().ok().or(open_lesson.as_ref().and_then(|lesson| lesson.number));
     let link_of_stop = |_, stop: &LessonStop| {
         let view = View { event: Some(stop.event), ..View::default() };
         [address.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
     };
-    let (title, name) = if let Some((number, lesson)) = number.and_then(|it| Some((it, course.chapter(it)?))) {
+    let (title, file_stem) = if let Some(number) = chapter_number
+        && let Some(lesson) = course.chapter(number)
+    {
         lecture::add_chapter(&mut deck, number, &address);
         (lesson.title.clone(), lesson.scenario.as_str())
     } else if let Some((part, _)) = course.parts.iter().zip([COURSE, PART_TWO]).find(|(_, value)| *value == chosen) {
@@ -97,19 +103,20 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         (title, chosen)
     } else {
         let title = page.title_or(common::UNTITLED);
-        match open {
+        match open_lesson {
             Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &link_of_stop),
             None => {
                 deck.set_ring(page.arrangement() == Arrangement::Ring && browser::width() >= 600.0);
                 let run = page.labelled();
-                let link = match page.can_open_in_viewer() {
-                    true => format!("{address}{}", Route::from(Place::of_run(&run))),
-                    false => page.link_at(Time::ZERO, None),
+                let link = if page.can_open_in_viewer() {
+                    format!("{address}{}", Route::from(Place::of_run(&run)))
+                } else {
+                    page.link_at(Time::ZERO, None)
                 };
                 deck.add_story(&run, page.now(), &link);
             }
         }
         (title, THIS_RUN)
     };
-    view! { <SlideDeck deck title=authored(title) name=["raft-", name].concat() /> }.into_any()
+    view! { <SlideDeck deck title=authored(title) name=["raft-", file_stem].concat() /> }.into_any()
 }

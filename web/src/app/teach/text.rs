@@ -3,17 +3,25 @@
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-/// The title.
+/// The texts at the top of a task's card.
+pub struct TaskWords {
+    pub title: &'static str,
+    /// A sentence about what the instructor gets.
+    pub result: &'static str,
+}
+
+/// The title of the dialog.
 pub const TITLE: &str = "Teach Raft";
-/// The first task, and its result.
-pub const SLIDES: (&str, &str) = ("Slides", "One slide for each step, with the reasons in the speaker's notes.");
-/// The second task.
-pub const EMBED: (&str, &str) = ("An embed for my page", "Your students play the run inside your own page.");
-/// The third task.
-pub const HOMEWORK: (&str, &str) =
-    ("Homework", "Students win levels of the game and hand in one link, which this page checks.");
-/// The fourth task.
-pub const EXAM: (&str, &str) = ("An exam", "Questions with a key: to print, as links, or for Moodle.");
+pub const SLIDES: TaskWords =
+    TaskWords { title: "Slides", result: "One slide for each step, with the reasons in the speaker's notes." };
+pub const EMBED: TaskWords =
+    TaskWords { title: "An embed for my page", result: "Your students play the run inside your own page." };
+pub const HOMEWORK: TaskWords = TaskWords {
+    title: "Homework",
+    result: "Students win levels of the game and hand in one link, which this page checks.",
+};
+pub const EXAM: TaskWords =
+    TaskWords { title: "An exam", result: "Questions with a key: to print, as links, or for Moodle." };
 /// The name of the list of runs for slides.
 pub const SLIDES_OF: &str = "Slide topic";
 /// The name of the list of runs for an embed.
@@ -49,7 +57,7 @@ pub const OWN_QUESTION: &str = "Paste my question …";
 /// The button that opens the check of a class with the exam.
 pub const GRADE: &str = "Grade the answers …";
 
-/// Returns the first line of a homework.
+/// Returns the first line of the homework.
 pub fn win(game: &'static str) -> Text {
     text!("Win these levels of the game “{game}”:", game)
 }

@@ -1,4 +1,7 @@
-//! From a route to its lesson, level, dialog or run. The screen does not change before the last download.
+//! Opens what a route names: its `Place` (a lesson, a level, the library or a run) and its `Overlay` (a dialog).
+//!
+//! A function that lacks a download returns [`Obstacle::Needs`], and `url.rs` calls [`show`] again when it has arrived.
+//! So each function asks for all its downloads before it changes the screen.
 
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::is_lesson;
@@ -20,7 +23,9 @@ use crate::{editor, program, saved};
 
 /// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.
 pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
-    if let Some(written) = request.file.as_ref().filter(|text| Document::parse(text).is_err()) {
+    if let Some(written) = &request.file
+        && Document::parse(written).is_err()
+    {
         let text = (code(&DETAILS)?.repair)(page, written).ok_or(Obstacle::Refused(Refusal::AlreadyShown))?;
         request.route.place = Place::Text(text.clone());
         request.file = Some(text);
@@ -36,10 +41,13 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
     if request.route.place != Place::Start {
         show_place(page, request)?;
     } else if request.arrival == Arrival::Url {
+        // The URL names only a dialog, which needs something behind it. After an action, the current screen stays.
         run::show_paused(page, start(page, Some(overlay)));
     }
+    let is_return = request.left.is_some();
+    let is_dialog_open = (tools.open_overlay)(page, overlay, is_return);
     // The place of a URL stays if only its dialog has an error.
-    opened((tools.open_overlay)(page, overlay, request.left.is_some()) || request.arrival == Arrival::Url)
+    opened(is_dialog_open || request.arrival == Arrival::Url)
 }
 
 /// Returns the place of a URL that names none.
@@ -51,7 +59,7 @@ pub(super) fn start(page: Page, overlay: Option<&Overlay>) -> Place {
 fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     let mut route = request.route.clone();
     // An embed has no home page.
-    if route.place == Place::Start || route.place == Place::Home && page.is_embed {
+    if route.place == Place::Start || (route.place == Place::Home && page.is_embed) {
         route.place = start(page, None);
     }
     // The sandbox must not take an action before it can save the story.
@@ -59,34 +67,21 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     if route.saved_story.is_some() && is_in_sandbox && !page.is_embed {
         code(&TOOLS)?;
     }
-    // A share link has no frame, and opens with the built-in Raft. So does the tab that has the program in its editor.
-    let has_program = program::script::key().is_some() || request.arrival == Arrival::Url && history::is_own_entry();
-    let lacks_program = route.needs_program && route.frame.is_some() && !has_program;
-    // The tab has kept only the result of another seed or size, which no longer tells that it was a story.
-    let is_varied = run::changes_run(&route.view) && !matches!(route.place, Place::Large(_) | Place::Recording(_));
-    let found = match (&route.place, &request.file, &request.left) {
-        (Place::Library(name), ..) => return show_library(page, name, request.arrival),
-        (Place::Lesson(_), ..) => return opened((code(&COURSE)?.open)(page, &route)),
-        (Place::Level(_), ..) => return opened((code(&GAME)?.open)(page, &route)),
-        (_, Some(text), _) | (Place::Text(text), ..) if is_level(text) || is_lesson(text) => {
-            let open = if is_level(text) { code(&GAME)?.open } else { code(&COURSE)?.open };
-            return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
-        }
-        // The tab still has what the URL leaves out, such as the answers of a program.
-        (.., Some(left)) if !is_varied => Some(left.run.clone()),
-        _ if lacks_program => None,
-        (Place::Large(_) | Place::Recording(_), ..) => None,
-        (_, Some(text), _) | (Place::Text(text), ..) => Some(read(page, text)?),
-        (Place::Demo(name), ..) => Some(read(page, shipped(page, name)?.text)?),
-        (Place::Src(url), ..) => return Err(Obstacle::Needs(Download::File(url.clone()))),
-        (Place::Board(name), ..) => {
-            let unknown = || LinkError::View { name: "board".into(), found: name.clone() };
-            Some((code(&WHITEBOARD)?.template)(name).ok_or_else(unknown)?)
-        }
-        (Place::Scenario(linked), ..) => Some(linked.clone()),
-        (Place::Start | Place::Home | Place::FreePlay, ..) => Some(run::first(&route.place)),
-    };
-    if let Some(found) = found {
+    match &route.place {
+        Place::Library(name) => return show_library(page, name, request.arrival),
+        Place::Lesson(_) => return opened((code(&COURSE)?.open)(page, &route)),
+        Place::Level(_) => return opened((code(&GAME)?.open)(page, &route)),
+        _ => {}
+    }
+    // A text can be a level or a lesson, too.
+    let linked_text = if let Place::Text(text) = &route.place { Some(text) } else { None };
+    if let Some(text) = request.file.as_ref().or(linked_text)
+        && (is_level(text) || is_lesson(text))
+    {
+        let open = if is_level(text) { code(&GAME)?.open } else { code(&COURSE)?.open };
+        return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
+    }
+    if let Some(found) = find_run(page, &route, request)? {
         return run::show(page, route, &found, request.left.as_ref());
     }
     run::show_paused(page, Place::FreePlay);
@@ -94,12 +89,53 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     Ok(())
 }
 
+/// Returns the run of a route, or `None` if it needs something that only another tab has.
+fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Labelled>, Obstacle> {
+    let is_only_an_id = matches!(route.place, Place::Large(_) | Place::Recording(_));
+    // A story with another seed or size starts from its original again: the kept result no longer shows that it was one.
+    let needs_original = run::changes_run(&route.view) && !is_only_an_id;
+    if let Some(left) = &request.left
+        && !needs_original
+    {
+        // The tab still has what the URL leaves out, such as the answers of a program.
+        return Ok(Some(left.run.clone()));
+    }
+
+    // A tab that wrote this URL has the program in its editor. A share link falls back on the built-in Raft.
+    let is_own_url = request.arrival == Arrival::Url && history::is_own_entry();
+    let has_program = program::script::key().is_some() || is_own_url;
+    let is_share_link = route.frame.is_none();
+    let lacks_program = route.needs_program && !has_program && !is_share_link;
+    if lacks_program || is_only_an_id {
+        return Ok(None);
+    }
+
+    if let Some(text) = &request.file {
+        return read(page, text).map(Some);
+    }
+    let found = match &route.place {
+        Place::Text(text) => read(page, text)?,
+        Place::Demo(name) => read(page, shipped(page, name)?.text)?,
+        Place::Src(url) => return Err(Obstacle::Needs(Download::File(url.clone()))),
+        Place::Board(name) => {
+            let unknown = || LinkError::View { name: "board".into(), found: name.clone() };
+            (code(&WHITEBOARD)?.template)(name).ok_or_else(unknown)?
+        }
+        Place::Scenario(linked) => linked.clone(),
+        Place::Start | Place::Home | Place::FreePlay => run::first(&route.place),
+        Place::Library(_) | Place::Lesson(_) | Place::Level(_) | Place::Large(_) | Place::Recording(_) => {
+            return Ok(None);
+        }
+    };
+    Ok(Some(found))
+}
+
 fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle> {
     let section = Section::named(name).ok_or_else(|| Obstacle::Refused(Refusal::Topic(name.into())))?;
     code(&TOOLS)?;
     saved::autosave::store(page);
     let last_story = page.library_scenario.get_untracked();
-    // After Back, the last place lies ahead in the history, and is none to return to.
+    // Closing the library returns to the screen behind it. After Back, that must not be the one that the user just left.
     if arrival == Arrival::Url && page.layout.get_untracked() != Layout::Library {
         run::show_paused(page, start(page, None));
     }

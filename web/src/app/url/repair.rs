@@ -1,6 +1,5 @@
 //! The repair of a file or a paste. It is in the details chunk, because no link needs it.
 
-use raft_sim_scenario::ParseError;
 use raft_sim_scenario::document::{Document, DocumentKind};
 
 use crate::state::app_state::Page;
@@ -13,6 +12,12 @@ pub fn repair(page: Page, text: &str) -> Option<String> {
         DocumentKind::Level => crate::game::text::UNREADABLE,
         _ => "This scenario cannot be read.",
     };
-    let show_error = |error: &ParseError| page.show_error(heading, common::mistake_there(error), error.found.clone());
-    Document::repaired(text).inspect_err(|mistakes| show_error(&mistakes[0])).ok()
+    match Document::repaired(text) {
+        Ok(repaired) => Some(repaired),
+        Err(mistakes) => {
+            let first = &mistakes[0];
+            page.show_error(heading, common::mistake_there(first), first.found.clone());
+            None
+        }
+    }
 }

@@ -1,4 +1,4 @@
-//! A route on its way to the screen, and what can hold it up.
+//! A request to open a route (a parsed URL fragment), and the downloads and errors that can hold it up.
 
 use raft_sim_engine::share_link::LinkError;
 use raft_sim_engine::share_link::route::Route;
@@ -44,12 +44,12 @@ impl From<LinkError> for Obstacle {
     }
 }
 
-/// Returns the table of a chunk.
+/// Returns the functions of a chunk of code, or asks for its download.
 pub(super) fn code<T: Sync>(table: &Lazy<T>) -> Result<&'static T, Obstacle> {
     table.get().ok_or(Obstacle::Needs(Download::Code(table.chunk())))
 }
 
-/// Returns a scenario of the library.
+/// Returns a scenario of the library, or asks for its download.
 pub(super) fn shipped(page: Page, name: &str) -> Result<Shipped, Obstacle> {
     let name = scenarios::name(name).ok_or_else(|| LinkError::Demo(name.into()))?;
     page.shipped(name).ok_or(Obstacle::Needs(Download::Scenario(name)))

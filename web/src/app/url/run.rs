@@ -1,4 +1,8 @@
-//! Enters the run of a route, in its layout and at its moment.
+//! Opens the run of a route, in the layout (`route.frame`) and at the moment (`route.view`) that the route names.
+//!
+//! A story, which is a scenario with captions, opens in the viewer unless the route asks for something else. A *drawn*
+//! story was made on the whiteboard, and a *variant* is a story of the library with another seed or cluster size. The
+//! *poster* is the play button that covers an embed until it starts.
 
 use std::sync::Arc;
 
@@ -29,7 +33,7 @@ use crate::state::variant::OpenVariant;
 use crate::state::{first_run, scenarios};
 use crate::text::language::{authored, in_language};
 
-/// The part of a run with a fix that counts as seen. A comparison starts with it.
+/// The initial length of the branch that shows the fix for a scenario. A comparison starts with this part.
 const SEEN_OF_A_FIX: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
@@ -69,9 +73,12 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     if page.is_embed {
         route.frame = page.embed_options.frame(route.frame, run.is_drawn());
     }
-    let comparison = (view.compare.is_some() && !page.is_embed).then(|| code(&TOOLS)).transpose()?;
+    // All downloads come before the first change of the screen.
+    let opens_comparison = view.compare.is_some() && !page.is_embed;
+    let comparison = if opens_comparison { Some(code(&TOOLS)?) } else { None };
     let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
-    if route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board) {
+    let opens_whiteboard = route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board);
+    if opens_whiteboard {
         code(&WHITEBOARD)?;
     }
     page.notice.set(None);
@@ -81,16 +88,21 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     }
     if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
-    } else if !page.with(Model::is_seeking) && view.digest.is_some_and(|expected| expected != page.world(World::digest))
-    {
+    } else if differs_from_link(page, &view) {
         page.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
     }
     Ok(())
 }
 
+/// Returns true if the run has reached the link's moment, but not the state whose digest the link contains.
+fn differs_from_link(page: Page, view: &View) -> bool {
+    !page.with(Model::is_seeking) && view.digest.is_some_and(|expected| expected != page.world(World::digest))
+}
+
 fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
-    // Released embeds of drawn stories name the whiteboard.
-    let frame = route.frame.filter(|frame| !page.is_embed || *frame != Frame::Board);
+    // Embed codes from earlier releases name the whiteboard for a drawn story, and open in the viewer all the same.
+    let is_embedded_whiteboard = page.is_embed && route.frame == Some(Frame::Board);
+    let frame = if is_embedded_whiteboard { None } else { route.frame };
     // Whoever runs a program opens a scenario to test it, and the captions are not about that program.
     let has_program = program::script::key().is_some() || page.read(|playback| playback.has_live_program);
     let is_possible = page.embed_options.uses_viewer && !has_program;
@@ -109,7 +121,7 @@ fn show_event_list(page: Page, route: Route, run: Labelled, left: Option<&LeftRu
     page.enter(Activity::of_run(&route, sandbox, RunKind::Other, false));
     page.replace_run(run, Time::ZERO, false);
     restore_branches(page, left);
-    // The beginning is a poster already, unless the options ask for one.
+    // The story's introduction does the job of a poster, so there is none unless the embed asks for it.
     if browser::query("poster").is_none() {
         page.poster.set(false);
     }
@@ -144,6 +156,7 @@ fn sandbox_of(page: Page, route: &Route) -> Result<Sandbox, Obstacle> {
     Ok(sandbox)
 }
 
+/// Replaces the activity and the run, and applies the moment, the speed and the selection of the route.
 fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option<&LeftRun>) {
     let view = route.view;
     let kind = first_run::kind_of(&run);
@@ -156,7 +169,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
     page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
     go_to_event(page, &view, is_drawn);
-    // These changes would otherwise end a jump that takes several frames.
+    // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
     let jump = page.with(|model| model.seek_target);
     restore_branches(page, left);
     if let Some(speed) = view.speed {
@@ -167,7 +180,8 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     }
     page.update(|model| {
         model.seek_target = jump;
-        model.is_untouched = is_first_run || matches!(route.place, Place::Board(_)) && !has_moment(&view);
+        let is_fresh_template = matches!(route.place, Place::Board(_)) && !has_moment(&view);
+        model.is_untouched = is_first_run || is_fresh_template;
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
 }
@@ -176,7 +190,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
 fn go_to_event(page: Page, view: &View, is_drawn: bool) {
     let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
     // The steps before the first stop only set a drawn story up.
-    if !has_moment(view) && (is_by_hand || is_drawn && page.is_embed) {
+    if !has_moment(view) && (is_by_hand || (is_drawn && page.is_embed)) {
         page.change(Playback::show_first_stop);
         if !is_by_hand {
             // The poster would cover the first stop, and its button would skip it.
@@ -203,7 +217,10 @@ fn restore_branches(page: Page, left: Option<&LeftRun>) {
 
 /// Returns the run with the fix for the open scenario of the library, as another branch.
 fn fix_branch(page: Page) -> Option<Branch> {
-    let name = scenarios::fix_name(page.library_scenario.get_untracked()?).filter(|_| !page.is_embed)?;
+    if page.is_embed {
+        return None;
+    }
+    let name = scenarios::fix_name(page.library_scenario.get_untracked()?)?;
     let fix = scenario::parse(page.shipped(name)?.text).ok()?.scenario;
     Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: SEEN_OF_A_FIX })
 }
