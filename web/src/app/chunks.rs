@@ -23,7 +23,7 @@ use crate::state::side_panel::{Panel, PanelId};
 use crate::state::tasks::Task;
 
 split_points! {
-    /// The dialogs, cards, panels and commands that a reader of a link does not need.
+    /// The dialogs, cards, panels and commands that a user of a link does not need.
     pub(super) static TOOLS: Tools in Tools {
         dialog: fn(Dialog) -> AnyView;
         card: fn(Popover) -> AnyView;

@@ -24,17 +24,17 @@ thread_local! {
 }
 
 /// Stores this run and moment as the last good ones.
-pub fn all_is_well(run: Labelled, now: Time) {
+pub fn remember_run(run: Labelled, now: Time) {
     LAST_GOOD.with_borrow_mut(|last| *last = Some((run, now)));
 }
 
 /// Stores the other branches, because a link contains only one.
-pub fn others(branches: &[Branch]) {
+pub fn remember_branches(branches: &[Branch]) {
     BRANCHES.with_borrow_mut(|stored| branches.clone_into(stored));
 }
 
 /// Shows this screen after a panic from now on.
-pub fn watch() {
+pub fn install_panic_hook() {
     std::panic::set_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
         show(&info.to_string());
@@ -46,17 +46,17 @@ fn last_good() -> Option<(Labelled, Time)> {
     LAST_GOOD.try_with(|last| last.try_borrow().ok().and_then(|last| last.clone())).ok().flatten()
 }
 
-fn show(what: &str) {
+fn show(message: &str) {
     // Otherwise `boot.js` would cover this screen with its own message.
     browser::set(&browser::root(), "data-boot", "stopped");
-    let what = what.to_owned();
+    let message = message.to_owned();
     let link = last_good().map(|(run, now)| link_to(&run, now, None));
     // An open dialog would cover this screen.
     if let Some(dialog) = browser::find("dialog[open]") {
         js::call(&dialog, "close", &[]);
     }
     let Some(body) = browser::document().body() else { return };
-    mount_to(body, move || view! { <CrashCard what link /> }).forget();
+    mount_to(body, move || view! { <CrashCard message link /> }).forget();
     // These parts can panic again, so they are added once the card is visible.
     if let Some(card) = browser::find(".wreck > div") {
         mount_to(card.unchecked_into(), || {
@@ -71,7 +71,7 @@ fn show(what: &str) {
 
 /// The card. It has no signals: the panic may have left them in use.
 #[component]
-fn CrashCard(what: String, link: Option<String>) -> impl IntoView {
+fn CrashCard(message: String, link: Option<String>) -> impl IntoView {
     let open = |href: String| {
         view! {
             <OuterLink href class="button primary">
@@ -85,7 +85,7 @@ fn CrashCard(what: String, link: Option<String>) -> impl IntoView {
                 <h1>{t("The playground stopped")}</h1>
                 <p>{t("An internal error occurred. Your run is not lost: this link opens its last valid state.")}</p>
                 {link.map(open)}
-                <pre tabindex="0">{what}</pre>
+                <pre tabindex="0">{message}</pre>
             </div>
         </div>
     }
@@ -97,7 +97,7 @@ fn OtherBranches() -> impl IntoView {
     let stored = BRANCHES.try_with(|all| all.try_borrow().ok().map(|all| all.clone())).ok().flatten()?;
     let (run, _) = last_good()?;
     let item = |branch: &Branch| {
-        // The name comes from the reader and is not translated.
+        // The name comes from the user and is not translated.
         let name = if branch.name.is_empty() {
             format!("{} – {}", common::moment(branch.from), common::moment(branch.end))
         } else {
@@ -118,7 +118,7 @@ fn OtherBranches() -> impl IntoView {
     })
 }
 
-/// The texts that the reader has typed, to copy.
+/// The texts that the user has typed, to copy.
 #[component]
 fn TypedTexts() -> impl IntoView {
     let field = |(name, text): (String, String)| {
@@ -130,12 +130,12 @@ fn TypedTexts() -> impl IntoView {
             </label>
         }
     };
-    typed().into_iter().map(field).collect_view()
+    typed_texts().into_iter().map(field).collect_view()
 }
 
-/// Returns the text that the reader typed into the fields of the page, with the names of the fields. The page behind
+/// Returns the text that the user typed into the fields of the page, with the names of the fields. The page behind
 /// the card no longer reacts to keys.
-fn typed() -> Vec<(String, String)> {
+fn typed_texts() -> Vec<(String, String)> {
     let fields = browser::all("textarea:not([readonly]), input[type=text]:not([readonly])");
     let mut texts = Vec::new();
     for field in &fields {

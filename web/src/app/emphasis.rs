@@ -20,40 +20,40 @@ use crate::state::app_state::{Model, Page};
 use crate::{highlights, spacetime};
 
 /// Finds where the emphasized fact appears, if it is another fact than before or `recomputes` is set.
-pub fn find(model: &mut Model, page: Page, anew: bool) {
+pub fn find(model: &mut Model, page: Page, recomputes: bool) {
     let fact = page.focus.get_untracked().shown();
     let playback = &model.playback;
-    if anew || model.emphasis.fact != fact {
+    if recomputes || model.emphasis.fact != fact {
         let of = |fact| Emphasis::of(fact, playback.world(), playback.all_records(), playback.records().len());
         model.emphasis = fact.map(of).unwrap_or_default();
-        watch(page);
+        observe_side_column(page);
     }
 }
 
 /// Emphasizes these places in the pictures that were painted just now.
-pub fn light(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) {
-    mark(&model.emphasis);
+pub fn apply(model: &mut Model, page: Page, diagram: Option<&Frame>, recomputes: bool) {
+    mark_elements(&model.emphasis);
     if let Some(frame) = diagram {
         spacetime::emphasis::paint(model, frame);
         let Model { playback, painter, emphasis, .. } = model;
         clients_view::light(painter, playback, frame, emphasis);
     }
-    causality::paint(model, page, anew);
+    causality::paint(model, page, recomputes);
 }
 
 /// Marks each element with a fact as emphasized or not.
-fn mark(emphasis: &Emphasis) {
+fn mark_elements(emphasis: &Emphasis) {
     browser::mark_app("data-about", Some(emphasis.fact.map_or("", Fact::kind)));
     for element in browser::all("[data-fact]") {
-        let on = fact_of(&element).is_some_and(|fact| emphasis.has(fact));
-        if on != element.has_attribute("data-lit") {
-            browser::set_or_remove(&element, "data-lit", on.then_some(""));
+        let is_emphasized = fact_of(&element).is_some_and(|fact| emphasis.has(fact));
+        if is_emphasized != element.has_attribute("data-lit") {
+            browser::set_or_remove(&element, "data-lit", is_emphasized.then_some(""));
         }
     }
 }
 
 /// Emphasizes new lines of the event list before they are drawn. While time runs, the page builds them again and again.
-pub fn watch(page: Page) {
+pub fn observe_side_column(page: Page) {
     #[derive(Default)]
     struct IsWatched(Cell<bool>);
     let Some(side) = browser::find(".side") else { return };
@@ -61,20 +61,20 @@ pub fn watch(page: Page) {
     if was_watched {
         return;
     }
-    let look: Closure<dyn FnMut()> = Closure::new(move || {
-        page.with(|model| mark(&model.emphasis));
+    let on_mutation: Closure<dyn FnMut()> = Closure::new(move || {
+        page.with(|model| mark_elements(&model.emphasis));
         highlights::view::shade(page);
         causality::shade(page);
     });
-    if let Ok(observer) = MutationObserver::new(look.as_ref().unchecked_ref()) {
-        let what = MutationObserverInit::new();
-        what.set_child_list(true);
-        what.set_subtree(true);
+    if let Ok(observer) = MutationObserver::new(on_mutation.as_ref().unchecked_ref()) {
+        let options = MutationObserverInit::new();
+        options.set_child_list(true);
+        options.set_subtree(true);
         // The page reuses an element for another fact.
-        what.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
-        let _ = observer.observe_with_options(&side, &what);
+        options.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
+        let _ = observer.observe_with_options(&side, &options);
         // Both must live as long as the page.
         std::mem::forget(observer);
-        look.forget();
+        on_mutation.forget();
     }
 }

@@ -23,10 +23,10 @@ use crate::state::app_state::Page;
 use crate::state::playback::Playback;
 
 /// The milliseconds of quiet after which a series of changes is written. Browsers limit the rate of these writes.
-const QUIET_TIME: u64 = 350;
+const QUIET_MILLIS: u64 = 350;
 
 /// The milliseconds before another attempt if the browser refuses a write.
-const RETRY_TIME: u64 = 3_000;
+const RETRY_MILLIS: u64 = 3_000;
 
 /// The number of left runs that stay in memory.
 const MAX_LEFT_RUNS: usize = 32;
@@ -65,7 +65,7 @@ pub struct LeftRun {
     pub run: Labelled,
     branch_name: String,
     branches: Vec<Branch>,
-    is_live: bool,
+    has_live_program: bool,
     is_recording: bool,
 }
 
@@ -73,7 +73,7 @@ impl LeftRun {
     /// Adds these parts to the reopened run.
     pub fn restore(&self, page: Page) {
         page.update(|model| {
-            model.playback.has_live_program = self.is_live;
+            model.playback.has_live_program = self.has_live_program;
             model.playback.is_recording = self.is_recording;
         });
         page.restore_branches(&self.branch_name, self.branches.iter().cloned());
@@ -85,7 +85,7 @@ struct History {
     entry: RefCell<Entry>,
     left_runs: RefCell<Vec<LeftRun>>,
     /// The number of the latest request to open a route.
-    requests: Cell<u32>,
+    latest_request: Cell<u32>,
     /// True until this request is on the screen. The states in between get no entry.
     is_opening: RwSignal<bool>,
     /// The value of `Page::visit` at which this request was suspended.
@@ -93,7 +93,7 @@ struct History {
     /// The real time in milliseconds before which a change of the run is not written.
     quiet_at: Cell<u64>,
     /// The number of the latest timer. Earlier ones do nothing.
-    timers: Cell<u32>,
+    latest_timer: Cell<u32>,
 }
 
 fn history(page: Page) -> &'static History {
@@ -128,19 +128,19 @@ pub fn begin_opening(page: Page, arrival: Arrival) -> u32 {
     match arrival {
         Arrival::Action => leave(page),
         // The browser has left the entry, so it is too late to write it. Its run is kept if it matches the entry's URL.
-        Arrival::Url if history.requests.get() > 0 && !is_behind() => keep_run(page),
+        Arrival::Url if history.latest_request.get() > 0 && !is_behind() => keep_run(page),
         Arrival::Url => {}
     }
     mark_behind(true);
     history.is_opening.set(true);
     history.suspended_at.set(None);
-    history.requests.set(history.requests.get() + 1);
-    history.requests.get()
+    history.latest_request.set(history.latest_request.get() + 1);
+    history.latest_request.get()
 }
 
 /// Returns true if this is the latest request, and has not ended.
 pub fn is_opening(page: Page, request: u32) -> bool {
-    history(page).is_opening.get_untracked() && history(page).requests.get() == request
+    history(page).is_opening.get_untracked() && history(page).latest_request.get() == request
 }
 
 /// Lets the URL follow the screen while an action waits for a download.
@@ -152,7 +152,7 @@ pub fn suspend_opening(page: Page) {
 /// Continues a request. Returns false if it has ended, or if the user has gone to another place.
 pub fn resume_opening(page: Page, request: u32) -> bool {
     let history = history(page);
-    let is_latest = history.requests.get() == request;
+    let is_latest = history.latest_request.get() == request;
     if is_latest && history.suspended_at.take() == Some(page.visit.get_untracked()) {
         leave(page);
         mark_behind(true);
@@ -235,22 +235,22 @@ fn update(page: Page) {
     }
     let now_millis = scheduler::clock() / 1_000;
     let is_quiet = history(page).quiet_at.get() <= now_millis;
-    history(page).quiet_at.set(now_millis + QUIET_TIME);
+    history(page).quiet_at.set(now_millis + QUIET_MILLIS);
     // The stops of a story and the moves of a level come one by one, and their URLs are cheap to format.
     if is_quiet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
         write(page, route, WriteMode::Replace);
     } else {
-        update_later(page, QUIET_TIME);
+        update_later(page, QUIET_MILLIS);
     }
 }
 
 fn update_later(page: Page, milliseconds: u64) {
-    let History { timers, quiet_at, .. } = history(page);
-    let timer = timers.get() + 1;
-    timers.set(timer);
+    let History { latest_timer, quiet_at, .. } = history(page);
+    let timer = latest_timer.get() + 1;
+    latest_timer.set(timer);
     mark_behind(true);
     scheduler::later(milliseconds, move || {
-        if timers.get() == timer {
+        if latest_timer.get() == timer {
             quiet_at.set(0);
             untrack(|| update(page));
         }
@@ -260,22 +260,22 @@ fn update_later(page: Page, milliseconds: u64) {
 fn write(page: Page, route: Route, mode: WriteMode) {
     let href = browser::window().location().href().unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
-    let (fragment, stored) = fitted(route.clone(), MAX_LINK.saturating_sub(base.len()));
+    let (fragment, stored) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(base.len()));
     // An iframe shares the history of its host, and must not add entries to it.
-    let adds = mode == WriteMode::Push && fragment != browser::fragment() && browser::is_top();
+    let pushes = mode == WriteMode::Push && fragment != browser::fragment() && browser::is_top();
     let arguments = js_sys::Array::of3(&stored.into(), &"".into(), &[base, &fragment].concat().into());
-    let method = js::function(&browser_history(), if adds { "pushState" } else { "replaceState" });
+    let method = js::function(&browser_history(), if pushes { "pushState" } else { "replaceState" });
     let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
     // A rate limit passes, but a sandboxed iframe may refuse forever, so only a top-level page retries.
     if is_refused && browser::is_top() {
-        return update_later(page, RETRY_TIME);
+        return update_later(page, RETRY_MILLIS);
     }
     history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit: page.visit.get_untracked() });
     mark_behind(false);
 }
 
 /// Returns a fragment of at most this many bytes, and the text that it leaves out.
-fn fitted(mut route: Route, max_bytes: usize) -> (String, String) {
+fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
     let fragment = route.to_string();
     if fragment.len() <= max_bytes {
         return (fragment, String::new());
@@ -285,7 +285,7 @@ fn fitted(mut route: Route, max_bytes: usize) -> (String, String) {
         route.back.as_ref().is_some_and(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_)));
     if back_contains_run {
         route.back = None;
-        return fitted(route, max_bytes);
+        return fit_into_url(route, max_bytes);
     }
     let text = match &route.place {
         Place::Scenario(run) => run.format(),
@@ -302,7 +302,7 @@ fn keep_run(page: Page) {
         run: playback.labelled(),
         branch_name: playback.name().into(),
         branches: playback.branches().into(),
-        is_live: playback.has_live_program,
+        has_live_program: playback.has_live_program,
         is_recording: playback.is_recording,
     });
     let mut runs = history(page).left_runs.borrow_mut();

@@ -1,4 +1,4 @@
-//! The switch for single-key shortcuts. A reader who uses speech input or has a tremor presses them by accident (WCAG
+//! The switch for single-key shortcuts. A user who uses speech input or has a tremor presses them by accident (WCAG
 //! 2.1.4). Named keys (arrows, Home, Esc) and the keys of a focused control always work.
 
 use std::cell::Cell;
@@ -10,7 +10,7 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::is_character;
 use crate::text::language::t;
 
-const NAME: &str = "shortcuts";
+const STORAGE_KEY: &str = "shortcuts";
 
 /// The switch. If the browser stores nothing, the choice lasts for this visit.
 struct Shortcuts {
@@ -20,7 +20,7 @@ struct Shortcuts {
 impl Default for Shortcuts {
     fn default() -> Self {
         let shortcuts = Shortcuts { are_off: Cell::new(false) };
-        shortcuts.set_off(browser::stored(NAME).as_deref() == Some("off"));
+        shortcuts.set_off(browser::stored(STORAGE_KEY).as_deref() == Some("off"));
         shortcuts
     }
 }
@@ -51,10 +51,10 @@ pub fn is_off(page: Page, pressed: &str) -> bool {
 #[component]
 pub fn ShortcutSwitch() -> impl IntoView {
     let page = use_page();
-    let turn = move |event| {
+    let toggle = move |event| {
         let is_on = event_target_checked(&event);
         page.state::<Shortcuts>().set_off(!is_on);
-        browser::store(NAME, if is_on { "on" } else { "off" });
+        browser::store(STORAGE_KEY, if is_on { "on" } else { "off" });
     };
     view! {
         <div class="shortcuts">
@@ -64,7 +64,7 @@ pub fn ShortcutSwitch() -> impl IntoView {
                     id="shortcuts"
                     aria-describedby="shortcuts-are"
                     prop:checked=!are_off(page)
-                    on:change=turn
+                    on:change=toggle
                 />
                 <span>{t("Single-key shortcuts")}</span>
             </label>

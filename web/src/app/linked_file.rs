@@ -11,14 +11,14 @@ use wasm_bindgen_futures::JsFuture;
 use crate::dom::{browser, js};
 
 /// Fetches a file: no credentials, at most 64 KiB.
-pub async fn fetch(address: &str) -> Result<String, Text> {
-    let said = |error: JsValue| -> Text {
+pub async fn fetch(url: &str) -> Result<String, Text> {
+    let message_of = |error: JsValue| -> Text {
         error.dyn_ref::<js_sys::Error>().map_or_else(Text::default, |e| Text::verbatim(e.message()))
     };
     let init: RequestInit = js::object(&[("credentials", "omit".into())]).unchecked_into();
-    let response = JsFuture::from(browser::window().fetch_with_str_and_init(address, &init))
+    let response = JsFuture::from(browser::window().fetch_with_str_and_init(url, &init))
         .await
-        .map_err(|error| text!("The browser could not load it: {why}", why = said(error)))?;
+        .map_err(|error| text!("The browser could not load it: {why}", why = message_of(error)))?;
     let response: Response = response.dyn_into().map_err(|_| Text::from("The browser could not load it."))?;
     if !response.ok() {
         return Err(text!("The server responds with status {status}.", status = response.status()));
@@ -29,7 +29,7 @@ pub async fn fetch(address: &str) -> Result<String, Text> {
     if announced.is_some_and(|length| length > MAX_BYTES) {
         return Err(too_big());
     }
-    let bytes = read(&response).await.map_err(said)?.ok_or_else(too_big)?;
+    let bytes = read(&response).await.map_err(message_of)?.ok_or_else(too_big)?;
     Ok(decode(&bytes).0.into_owned())
 }
 

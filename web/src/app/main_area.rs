@@ -100,7 +100,7 @@ fn PaxosSign() -> impl IntoView {
     }
 }
 
-/// The cards under the picture: first the switched-off rules, then the card on which the reader acts.
+/// The cards under the picture: first the switched-off rules, then the card on which the user acts.
 #[component]
 fn MainAreaNotes() -> impl IntoView {
     let page = use_page();
@@ -209,7 +209,7 @@ fn ExamHalt() -> impl IntoView {
     }
 }
 
-/// The text or question of the scenario while the run waits for the reader, otherwise the caption.
+/// The text or question of the scenario while the run waits for the user, otherwise the caption.
 #[component]
 fn NextNote() -> impl IntoView {
     let page = use_page();

@@ -23,7 +23,7 @@ pub struct Explanation {
 }
 
 /// Explains why a route has no run.
-pub fn words(route: &Route) -> Explanation {
+pub fn explain(route: &Route) -> Explanation {
     match route.place {
         Place::Large(_) => Explanation {
             heading: text!("This run is too large for a link."),
@@ -50,7 +50,7 @@ pub fn MissingParts() -> impl IntoView {
     let page = use_page();
     let message = move || {
         let Activity::Missing(route) = page.activity() else { return None };
-        let Explanation { heading, advice } = words(&route);
+        let Explanation { heading, advice } = explain(&route);
         let (step, route) = match route.place {
             Place::Large(_) => (text!("Paste a scenario"), Section::SavedWork.place().into()),
             Place::Recording(_) => (trace::text::OPEN.into(), Overlay::ServerLogs.into()),

@@ -23,7 +23,7 @@ use crate::state::app_state::{Model, Page, Selection};
 const NEAR_LINK: f64 = 12.0;
 
 /// The browser events for emphasizing a fact, and for drawing a line across the picture.
-const SIGNS: [&str; 9] = [
+const EVENT_TYPES: [&str; 9] = [
     "pointermove",
     "pointerleave",
     "focusin",
@@ -41,15 +41,15 @@ pub fn listen(page: Page, root: &Element) {
         // If rendering removes the focused element, the browser fires `focusout` while the model is still borrowed.
         let is_model_free = page.try_update(|_| ()).is_some();
         if is_model_free {
-            heard(page, &event);
+            handle_event(page, &event);
         }
     };
-    for event_type in SIGNS {
+    for event_type in EVENT_TYPES {
         events::listen(root, event_type, Box::new(listener));
     }
 }
 
-fn heard(page: Page, event: &Event) {
+fn handle_event(page: Page, event: &Event) {
     let Some(target) = browser::target(event) else { return };
     match event.type_().as_str() {
         "pointermove" => {
@@ -59,7 +59,7 @@ fn heard(page: Page, event: &Event) {
             }
             // A finger emphasizes by tapping, because its movement scrolls the page.
             if event.pointer_type() == "mouse" || event.pointer_type() == "pen" {
-                let fact = under(page, &target, event, NEAR_MESSAGE / 2.0);
+                let fact = fact_under(page, &target, event, NEAR_MESSAGE / 2.0);
                 let link = if fact.is_none() { link_under(page, &target, event) } else { None };
                 point_at_link(page, link);
                 page.point(fact);
@@ -76,13 +76,13 @@ fn heard(page: Page, event: &Event) {
         // The grid of the logs takes the focus as a whole, so one of its entries gets the emphasis.
         "focusin" => match closest(&target, ".matrix") {
             Some(_) => page.point(log_keys::entry_at(page, 0, 0)),
-            None => page.point(carried(&target)),
+            None => page.point(fact_of_element(&target)),
         },
         "keydown" => {
             if closest(&target, ".matrix").is_some() {
                 log_keys::walk(page, event.unchecked_ref());
             } else if closest(&target, ".client").is_some() {
-                choose_by_key(page, &target, event.unchecked_ref());
+                select_client_by_key(page, &target, event.unchecked_ref());
             }
         }
         "click" => click(page, &target, event.unchecked_ref()),
@@ -100,7 +100,7 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
     if wall_gesture::take_drawn(page) {
         return;
     }
-    let found = under(page, target, event, NEAR_MESSAGE);
+    let found = fact_under(page, target, event, NEAR_MESSAGE);
     if found.is_none() && closest(target, ".picture, .logs-picture, .space-time svg").is_none() {
         return;
     }
@@ -124,14 +124,14 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         page.select(Selection::Link(a, b));
     }
     // All clients share one listener.
-    if let Some(Fact::Client(id)) = carried(target) {
+    if let Some(Fact::Client(id)) = fact_of_element(target) {
         page.select(Selection::Client(id));
     }
     page.pin(found);
 }
 
-fn choose_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
-    if let Some(Fact::Client(id)) = carried(target)
+fn select_client_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
+    if let Some(Fact::Client(id)) = fact_of_element(target)
         && matches!(event.key().as_str(), "Enter" | " ")
     {
         event.prevent_default();
@@ -148,17 +148,17 @@ fn picture_outside_servers(target: &Element) -> Option<Element> {
 }
 
 /// Returns the fact under the pointer. Messages have no elements, so one counts if it is within `reach`.
-fn under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option<Fact> {
-    let own = carried(target);
-    let here = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
+fn fact_under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option<Fact> {
+    let of_element = fact_of_element(target);
+    let pointer_in = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
     if let Some(picture) = picture_outside_servers(target) {
-        let message = page.with(|model| model.cluster_screen.picture.message_at(here(picture), reach));
-        return message.map(Fact::Message).or(own);
+        let message = page.with(|model| model.cluster_screen.picture.message_at(pointer_in(picture), reach));
+        return message.map(Fact::Message).or(of_element);
     }
     if let Some(diagram) = closest(target, "#st") {
-        return own.or_else(|| page.with(|model| in_diagram(page, model, here(diagram))));
+        return of_element.or_else(|| page.with(|model| fact_in_diagram(page, model, pointer_in(diagram))));
     }
-    own
+    of_element
 }
 
 /// Returns the link under the pointer. Only the layout with all tools has a panel for it.
@@ -179,12 +179,12 @@ fn point_at_link(page: Page, link: Option<Link>) {
     }
 }
 
-fn in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
+fn fact_in_diagram(page: Page, model: &Model, point: Point) -> Option<Fact> {
     let playback = &model.playback;
     let listed = &playback.history.listed[..playback.history.current(playback.record_count())];
     at(point, &spacetime::view::now_in(page, playback), playback.world(), playback.records(), listed)
 }
 
-fn carried(target: &Element) -> Option<Fact> {
+fn fact_of_element(target: &Element) -> Option<Fact> {
     fact_of(&closest(target, "[data-fact]")?)
 }

@@ -1,4 +1,4 @@
-//! The reader's choice of the language and the theme.
+//! The user's choice of the language and the theme.
 
 use leptos::prelude::*;
 
@@ -16,26 +16,26 @@ pub fn Preferences() -> impl IntoView {
         <div class="tastes">
             <LanguageChoice />
             <ThemeChoice />
-            <MissingTable />
+            <MissingTranslations />
         </div>
     }
 }
 
-/// The choice of the page's language. Each language has its own name for itself, so that a reader finds it on a page
+/// The choice of the page's language. Each language has its own name for itself, so that a user finds it on a page
 /// in a foreign language.
 #[component]
 fn LanguageChoice() -> impl IntoView {
     let page = use_page();
-    let spoken = language::tag();
+    let current = language::tag();
     let options = LANGUAGES.map(|(tag, name)| {
         view! {
-            <option value=tag lang=tag selected=tag == spoken>
+            <option value=tag lang=tag selected=tag == current>
                 {name}
             </option>
         }
     });
     let pick = move |event| {
-        speak(page, event_target_value(&event));
+        switch_language(page, event_target_value(&event));
         // Another language rebuilds all views, so this field loses the focus.
         scheduler::later(300, || browser::focus("language"));
     };
@@ -49,23 +49,23 @@ fn LanguageChoice() -> impl IntoView {
 }
 
 /// Changes the language of the page. The typed text and the run stay.
-fn speak(page: Page, tag: String) {
+fn switch_language(page: Page, tag: String) {
     leptos::task::spawn_local(async move {
         language::choose(&tag).await;
-        write_again(page);
+        rebuild_views(page);
     });
 }
 
-fn write_again(page: Page) {
+fn rebuild_views(page: Page) {
     page.language.update(|count| *count += 1);
     scheduler::soon(move || page.repaint());
 }
 
 /// The error if a file with translations did not load.
 #[component]
-fn MissingTable() -> impl IntoView {
+fn MissingTranslations() -> impl IntoView {
     let page = use_page();
-    language::missing().map(|(tag, file)| view! { <NotLoaded file again=move || speak(page, tag.clone()) /> })
+    language::missing().map(|(tag, file)| view! { <NotLoaded file again=move || switch_language(page, tag.clone()) /> })
 }
 
 /// The notice that a file with translations did not load.
@@ -74,11 +74,11 @@ pub fn LanguageNotice() -> impl IntoView {
     let page = use_page();
     let close = move || {
         language::forget_missing();
-        write_again(page);
+        rebuild_views(page);
     };
     view! {
         <div class="notice">
-            <MissingTable />
+            <MissingTranslations />
             <CloseButton name="Dismiss" close />
         </div>
     }

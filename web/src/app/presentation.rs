@@ -24,7 +24,7 @@ use crate::timeline::go_to::{Find, start_search};
 use crate::timeline::text as timeline_text;
 
 /// The simulated time in which the next section must start.
-const FAR: Time = Time::seconds(600);
+const MAX_SECTION_DISTANCE: Time = Time::seconds(600);
 
 /// The theme to which the page returns after the presentation.
 #[derive(Default)]
@@ -43,7 +43,7 @@ pub enum Direction {
 }
 
 /// Goes to the next or previous section and pauses there. Before the first section is the start.
-pub fn section(page: Page, direction: Direction) {
+pub fn go_to_section(page: Page, direction: Direction) {
     let forward = direction == Direction::Forward;
     page.pause();
     let what = timeline_text::kind(Stop::Section);
@@ -59,8 +59,8 @@ pub fn section(page: Page, direction: Direction) {
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
     // A search that finds nothing ahead returns to this event.
     let back = forward.then(|| page.world(World::events));
-    let failing = timeline_text::none_after(what.into(), timeline_text::limit(FAR.0 / 1_000_000));
-    start_search(page, goal, FAR, Find::Looks { what: what.into(), failing, back });
+    let failing = timeline_text::none_after(what.into(), timeline_text::limit(MAX_SECTION_DISTANCE.0 / 1_000_000));
+    start_search(page, goal, MAX_SECTION_DISTANCE, Find::Looks { what: what.into(), failing, back });
 }
 
 /// Starts or ends presentation mode. A run with stops is presented in the viewer, unless it is an experiment.
@@ -93,11 +93,11 @@ pub fn follow(page: Page) {
         let afterwards = page.state::<ThemeAfterwards>().0.replace(root.get_attribute("data-theme"));
         browser::set_or_remove(&root, "data-present", starts.then_some(""));
         browser::set_or_remove(&root, "data-theme", if starts { Some("projector") } else { afterwards.as_deref() });
-        if starts && !is_full() {
+        if starts && !is_full_screen() {
             // A presentation also works in a window, so a refusal needs no notice.
-            enter_full(None);
-        } else if !starts && is_full() {
-            leave_full();
+            enter_full_screen(None);
+        } else if !starts && is_full_screen() {
+            exit_full_screen();
         }
         scheduler::soon(move || page.repaint());
     });
@@ -109,8 +109,8 @@ pub fn keep_theme(page: Page) {
 }
 
 /// Switches between full screen and the window.
-pub fn full_screen(page: Page) {
-    if is_full() { leave_full() } else { enter_full(Some(page)) }
+pub fn toggle_full_screen(page: Page) {
+    if is_full_screen() { exit_full_screen() } else { enter_full_screen(Some(page)) }
 }
 
 /// The two buttons of the help dialog: presentation mode and full screen.
@@ -126,28 +126,28 @@ pub fn PresentationButtons() -> impl IntoView {
     };
     let full = move |_| {
         close();
-        full_screen(page);
+        toggle_full_screen(page);
     };
     view! {
         <button aria-pressed=presents.to_string() on:click=present>
             {t(texts::PRESENT)}
         </button>
-        <button aria-pressed=is_full().to_string() on:click=full>
+        <button aria-pressed=is_full_screen().to_string() on:click=full>
             {t(texts::FULL_SCREEN)}
         </button>
     }
 }
 
-fn is_full() -> bool {
+fn is_full_screen() -> bool {
     js::get(&browser::document(), "fullscreenElement").is_truthy()
 }
 
-fn leave_full() {
+fn exit_full_screen() {
     js::call(&browser::document(), "exitFullscreen", &[]);
 }
 
 /// Asks the browser for full screen. If it refuses, as it may in an iframe, `page_to_notify` shows a notice.
-fn enter_full(page_to_notify: Option<Page>) {
+fn enter_full_screen(page_to_notify: Option<Page>) {
     let request = js::call(&browser::root(), "requestFullscreen", &[]).dyn_into::<Promise>().ok();
     leptos::task::spawn_local(async move {
         let is_granted = match request {

@@ -163,7 +163,7 @@ pub fn title(page: Page) -> String {
         },
         (None, Activity::Lesson(lesson)) => lesson.title,
         (None, Activity::Level(game)) => game.title.clone(),
-        (None, Activity::Missing(route)) => missing::words(&route).heading,
+        (None, Activity::Missing(route)) => missing::explain(&route).heading,
         (None, Activity::Sandbox(sandbox)) if sandbox.is_on_whiteboard() => {
             page.title_or(whiteboard::text::NAME).into()
         }

@@ -17,13 +17,13 @@ use crate::text::language::t;
 use crate::timeline::scrubber::ScrubBar;
 use crate::timeline::transport::{BackButton, ForwardButton, PlayButton};
 
-/// The parts of the calm start below the header.
+/// The parts of the home page below the header.
 #[component]
-pub fn CalmStart() -> impl IntoView {
+pub fn HomePage() -> impl IntoView {
     view! {
         <Purpose />
         <Demonstration />
-        <WaysOn />
+        <HomeLinks />
     }
 }
 
@@ -38,7 +38,7 @@ fn Purpose() -> impl IntoView {
     }
 }
 
-/// The picture, its sentence, and the next deed.
+/// The picture, its sentence, and the suggested action.
 #[component]
 fn Demonstration() -> impl IntoView {
     let page = use_page();
@@ -66,22 +66,22 @@ fn Demonstration() -> impl IntoView {
 
 /// The links to the course, the game, the library, the sandbox, the whiteboard, and the tools for a class.
 #[component]
-fn WaysOn() -> impl IntoView {
+fn HomeLinks() -> impl IntoView {
     view! {
-        <nav class="ways-on" aria-label=t(texts::WAYS_ON)>
-            <WayOn words=texts::LEARN route=chapter_link::next_chapter() />
-            <WayOn words=texts::PLAY route=game::link::entrance() />
-            <WayOn words=texts::LIBRARY route=Place::Library(String::new()).into() />
-            <WayOn words=texts::SANDBOX route=Place::FreePlay.into() open=Page::choose_all_tools />
-            <WayOn words=texts::DRAW route=Place::Board(String::new()).into() />
-            <WayOn words=texts::TEACH route=Overlay::Teach.into() />
+        <nav class="ways-on" aria-label=t(texts::NEXT_STEPS)>
+            <HomeLink words=texts::LEARN route=chapter_link::next_chapter() />
+            <HomeLink words=texts::PLAY route=game::link::entrance() />
+            <HomeLink words=texts::LIBRARY route=Place::Library(String::new()).into() />
+            <HomeLink words=texts::SANDBOX route=Place::FreePlay.into() open=Page::choose_all_tools />
+            <HomeLink words=texts::DRAW route=Place::Board(String::new()).into() />
+            <HomeLink words=texts::TEACH route=Overlay::Teach.into() />
         </nav>
     }
 }
 
 /// A link whose `words` have the form "Name: description".
 #[component]
-fn WayOn(words: &'static str, route: Route, #[prop(optional)] open: Option<fn(&Page)>) -> impl IntoView {
+fn HomeLink(words: &'static str, route: Route, #[prop(optional)] open: Option<fn(&Page)>) -> impl IntoView {
     // Both parts are one text, because "Play" alone has the translation of the button that starts the run.
     let words = t(words);
     let (name, about) = words.split_once([':', '：']).unwrap_or((&words, ""));

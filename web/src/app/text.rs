@@ -4,25 +4,25 @@
 pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
 /// This purpose in the terms of the picture.
 pub const AGREE: &str = "Five servers agree on the value of x.";
-/// The claim that the reader can try out.
+/// The claim that the user can try out.
 pub const SURVIVE: &str = "Any two may crash, and x is safe.";
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";
 /// The text of an embed in an exam while its run waits.
 pub const PAUSES: &str = "The run pauses here.";
 /// The name of the home page's list of links.
-pub const WAYS_ON: &str = "Next steps";
-/// The way to the course. Each of these links has the form "Name: description".
+pub const NEXT_STEPS: &str = "Next steps";
+/// The link to the course. Each of these links has the form "Name: description".
 pub const LEARN: &str = "Learn: From nothing to production";
-/// The way to the game.
+/// The link to the game.
 pub const PLAY: &str = "Play: You are the network";
-/// The way to the whiteboard.
+/// The link to the whiteboard.
 pub const DRAW: &str = "Draw: Your story";
-/// The way to the tools for a class.
+/// The link to the tools for a class.
 pub const TEACH: &str = "Teach: Slides, exams";
-/// The way to the library.
+/// The link to the library.
 pub const LIBRARY: &str = "Library: Stories, troubleshooting";
-/// The way to the sandbox.
+/// The link to the sandbox.
 pub const SANDBOX: &str = "Sandbox: Faults, rules, code";
 /// The message in the check of server logs after its URL was opened.
 pub const NO_SERVER_LOGS: &str = "A link never contains server logs. Paste or open them here.";

@@ -23,7 +23,7 @@ use crate::text::language::{authored, t};
 use crate::timeline::transport::PlaygroundLink;
 use crate::viewer::caption_view::StoryCaption;
 use crate::viewer::card_view::ChecksCard;
-use crate::viewer::contents_view::{StopList, StoryHead, WaysOnward};
+use crate::viewer::contents_view::{EndChoices, StopList, StoryHead};
 use crate::viewer::controls_view::StoryControls;
 
 /// The header, the picture, and the parts of a story or an answer around it.
@@ -35,9 +35,9 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
         _ => view! {
             <StoryCaption question=StoryQuestion />
             <StoryControls />
-            <WaysOnward>
+            <EndChoices>
                 <RelatedCards />
-            </WaysOnward>
+            </EndChoices>
             <div class="story-margin">
                 <StopList />
                 <ChecksCard />

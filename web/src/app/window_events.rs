@@ -12,7 +12,7 @@ use crate::state::keymap;
 use crate::state::popover::Popover;
 
 /// Handles a key that is pressed anywhere.
-pub fn key(page: Page, event: &KeyboardEvent) {
+pub fn handle_key(page: Page, event: &KeyboardEvent) {
     offer_view::follow(page);
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.default_prevented() {
         return;

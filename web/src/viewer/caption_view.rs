@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
-use super::contents_view::{broken_rule, read};
+use super::contents_view::{broken_rule, read_story};
 use super::room_view::TextRoom;
 use super::text as texts;
 use crate::components::sentence::{Sentence, lead_while};
@@ -71,7 +71,7 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
     let page = use_page();
     let said = Memo::new(move |_| {
         page.version.track();
-        let caption = read(page, |reader| {
+        let caption = read_story(page, |reader| {
             let index = stop.checked_sub(1)?;
             Some(texts::caption(reader.walk().stops().get(index)?, is_past))
         });
@@ -81,7 +81,7 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
     // did there, and the servers of a violation must not be dimmed.
     let leads = !is_past && !page.labelled().is_drawn() && violation(page).is_none();
     lead_while(page, Memo::new(move |_| leads), said);
-    let epilogue = if is_past { read(page, texts::epilogue).map(t) } else { None };
+    let epilogue = if is_past { read_story(page, texts::epilogue).map(t) } else { None };
     view! {
         <div class="story-caption" hidden=move || said.with(String::is_empty)>
             <StopWords said />
@@ -93,7 +93,7 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
 /// The result of an earlier question, which the run has decided on the way here.
 #[component]
 fn Outcome() -> impl IntoView {
-    let asked = read(use_page(), Reader::outcome)?;
+    let asked = read_story(use_page(), Reader::outcome)?;
     let reason = asked.reason().unwrap_or_default();
     Some(view! {
         <p class="story-outcome">
@@ -103,10 +103,10 @@ fn Outcome() -> impl IntoView {
     })
 }
 
-/// The reader's answer while its result is still ahead, so that the click does not seem to be lost.
+/// The user's answer while its result is still ahead, so that the click does not seem to be lost.
 #[component]
 fn OpenGuess() -> impl IntoView {
-    let answer = authored(read(use_page(), Reader::open_guess)?);
+    let answer = authored(read_story(use_page(), Reader::open_guess)?);
     Some(view! { <p class="story-outcome">{t(texts::open_guess(answer))}</p> })
 }
 
@@ -134,12 +134,12 @@ fn Warnings() -> impl IntoView {
 
 fn violation(page: Page) -> Option<Text> {
     // The violation could give the answer away.
-    if read(page, Reader::has_open_question) {
+    if read_story(page, Reader::has_open_question) {
         return None;
     }
-    read(page, |reader| texts::violation(reader.walk()))
+    read_story(page, |reader| texts::violation(reader.walk()))
 }
 
 fn early_end(page: Page) -> Option<Text> {
-    if read(page, Reader::is_at_end) { read(page, texts::early_end) } else { None }
+    if read_story(page, Reader::is_at_end) { read_story(page, texts::early_end) } else { None }
 }

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use raft_sim_explain::figure_2::on_arrival;
 use raft_sim_scenario::text::Text;
 
-use super::contents_view::read;
+use super::contents_view::read_story;
 use crate::components::board::mark_deciding;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
@@ -33,7 +33,7 @@ pub fn ChecksCard() -> impl IntoView {
     });
     let card = Memo::new(move |_| {
         page.bookmark.track();
-        let of_story = read(page, |reader| {
+        let of_story = read_story(page, |reader| {
             // The checks could give the answer to a question away.
             if !reader.has_arrived() || reader.has_open_question() {
                 return None;

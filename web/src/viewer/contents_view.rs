@@ -16,7 +16,7 @@ use crate::text::common;
 use crate::text::language::{authored, t};
 
 /// Reads the open story. The views are removed a frame after it closes, and get the default value until then.
-pub(super) fn read<T: Default>(page: Page, read: impl FnOnce(&Reader) -> T) -> T {
+pub(super) fn read_story<T: Default>(page: Page, read: impl FnOnce(&Reader) -> T) -> T {
     page.read(|playback| playback.reader().map(read).unwrap_or_default())
 }
 
@@ -74,7 +74,7 @@ pub fn StopList() -> impl IntoView {
     };
     let items = move || {
         page.version.track();
-        let headings: Vec<String> = read(page, |reader| reader.walk().stops().iter().map(heading).collect());
+        let headings: Vec<String> = read_story(page, |reader| reader.walk().stops().iter().map(heading).collect());
         headings.into_iter().zip(1..).map(item).collect_view()
     };
     view! {
@@ -103,7 +103,7 @@ fn reveal_current() {
 
 /// The choices at the end of a story: the links in `children`, then the buttons that continue or edit its run.
 #[component]
-pub fn WaysOnward(children: ChildrenFn) -> impl IntoView {
+pub fn EndChoices(children: ChildrenFn) -> impl IntoView {
     let page = use_page();
     let words = |name: String, about: String| {
         view! {
@@ -112,7 +112,7 @@ pub fn WaysOnward(children: ChildrenFn) -> impl IntoView {
             <span>{about}</span>
         }
     };
-    let ways = move || {
+    let buttons = move || {
         page.version.track();
         let is_editable = !page.is_embed && page.labelled().is_drawn();
         view! {
@@ -129,7 +129,7 @@ pub fn WaysOnward(children: ChildrenFn) -> impl IntoView {
             <nav class="ways-onward" aria-labelledby="story-end">
                 <h2 id="story-end">{t("The end")}</h2>
                 {children()}
-                <Anew view=ways />
+                <Anew view=buttons />
             </nav>
         </When>
     }

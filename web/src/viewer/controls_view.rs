@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_sim_scenario::text;
 
-use super::contents_view::read;
+use super::contents_view::read_story;
 use crate::components::stop_view::Dashes;
 use crate::dom::flow::When;
 use crate::dom::icons::{PauseIcon, PlayIcon};
@@ -15,7 +15,7 @@ use crate::state::keymap::Command;
 use crate::state::playback::{Autoplay, Playback, Reader, StoryCommand};
 use crate::text::language::t;
 
-/// The id of the button that goes on.
+/// The id of the main button.
 const NEXT: &str = "story-next";
 
 /// *Back*, *Next*, *Play all* and the progress.
@@ -24,7 +24,7 @@ pub fn StoryControls() -> impl IntoView {
     let page = use_page();
     let progress = Memo::new(move |_| {
         page.version.track();
-        (page.bookmark.with_some(|it| it.stop), read(page, |reader| reader.walk().stops().len()))
+        (page.bookmark.with_some(|it| it.stop), read_story(page, |reader| reader.walk().stops().len()))
     });
     let count = move || {
         let (stop, stop_count) = progress.get();
@@ -61,10 +61,11 @@ fn is_at_end(page: Page) -> bool {
 fn NextButton() -> impl IntoView {
     let page = use_page();
     let is_moving = move || page.playing.get() && page.bookmark.with_some(|it| !it.has_arrived);
-    let is_asking = move || page.waits.with(Option::is_some) && read(page, Reader::has_open_question);
+    let is_asking = move || page.waits.with(Option::is_some) && read_story(page, Reader::has_open_question);
     // At the last stop the progress bar is full, so the label must say that the run continues.
-    let is_last_stop =
-        move || page.bookmark.with_some(|it| it.stop) == read(page, |it| it.walk().stops().len()) && !is_at_end(page);
+    let is_last_stop = move || {
+        page.bookmark.with_some(|it| it.stop) == read_story(page, |it| it.walk().stops().len()) && !is_at_end(page)
+    };
     let words = move || {
         if is_at_end(page) && !page.embed_options.readonly {
             t("Experiment")
@@ -136,7 +137,9 @@ fn PlayAllButton() -> impl IntoView {
             t("Play all")
         }
     };
-    let press = move |_| if read(page, Reader::is_at_end) { _ = page.turn(StoryCommand::To(0)) } else { toggle(page) };
+    let press = move |_| {
+        if read_story(page, Reader::is_at_end) { _ = page.turn(StoryCommand::To(0)) } else { toggle_autoplay(page) }
+    };
     view! {
         <button class="story-play" aria-label=words title=words on:click=press>
             <When holds=move || is_at_end(page)>
@@ -153,7 +156,7 @@ fn PlayAllButton() -> impl IntoView {
     }
 }
 
-fn toggle(page: Page) {
+fn toggle_autoplay(page: Page) {
     page.poster.set(false);
     page.change(|playback| playback.autoplay(if playback.playing { Autoplay::Off } else { Autoplay::All }));
 }
@@ -164,7 +167,7 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
         Command::StepForward | Command::NextSection | Command::NextListedEvent => page.turn(StoryCommand::Next),
         Command::StepBack | Command::PreviousSection => page.turn(StoryCommand::Back),
         Command::Play => {
-            toggle(page);
+            toggle_autoplay(page);
             true
         }
         Command::Start => page.turn(StoryCommand::To(0)),

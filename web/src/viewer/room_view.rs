@@ -9,7 +9,7 @@ use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_picture::mentions::{Mention, mentions};
 use raft_sim_scenario::text::Text;
 
-use super::contents_view::{broken_rule, read};
+use super::contents_view::{broken_rule, read_story};
 use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
@@ -86,7 +86,7 @@ pub fn TextRoom() -> impl IntoView {
         page.version.track();
         page.visit.track();
         is_outlined.track();
-        let mut texts = read(page, |reader| texts(reader, !page.is_embed));
+        let mut texts = read_story(page, |reader| position_texts(reader, !page.is_embed));
         // The end always gets a copy, because its buttons take space that its length does not show.
         let end = texts.pop();
         compact::sort_by_key(&mut texts, |text| text.iter().map(Paragraph::byte_count).sum::<usize>());
@@ -112,7 +112,7 @@ fn introduction(page: Page) -> Vec<Paragraph> {
 /// Returns the text of each position after the introduction. A question has a second one, with its verdict.
 ///
 /// With `has_offers`, a verdict can have a button that tries the user's answer out.
-fn texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
+fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
     let stops = reader.walk().stops();
     let reached_stops = reader.ending().map_or(stops.len(), |(_, reached)| reached);
     let mut all = Vec::new();

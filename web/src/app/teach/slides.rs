@@ -74,22 +74,22 @@ pub fn of_page() -> AnyView {
 /// Returns the slides of a choice.
 fn slides(page: Page, chosen: &str) -> AnyView {
     let mut deck = Deck::new(translated);
-    let address = browser::published();
+    let page_url = browser::published();
     let course = Course::first();
     let open_lesson = if chosen == THIS_RUN { page.lesson.get() } else { None };
     // An open chapter of the course gets the same slides as if it were chosen from the list.
     let chapter_number = chosen.parse().ok().or(open_lesson.as_ref().and_then(|lesson| lesson.number));
     let link_of_stop = |_, stop: &LessonStop| {
         let view = View { event: Some(stop.event), ..View::default() };
-        [address.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
+        [page_url.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
     };
     let (title, file_stem) = if let Some(number) = chapter_number
         && let Some(lesson) = course.chapter(number)
     {
-        lecture::add_chapter(&mut deck, number, &address);
+        lecture::add_chapter(&mut deck, number, &page_url);
         (lesson.title.clone(), lesson.scenario.as_str())
     } else if let Some((part, _)) = course.parts.iter().zip([COURSE, PART_TWO]).find(|(_, value)| *value == chosen) {
-        lecture::add_part(&mut deck, part, &address);
+        lecture::add_part(&mut deck, part, &page_url);
         (part.title.clone(), chosen)
     } else if let Some(scenario) = shipped_run(page, chosen) {
         let title = scenario.title.clone();
@@ -98,7 +98,7 @@ fn slides(page: Page, chosen: &str) -> AnyView {
             // The whole title would answer the question of panel (c).
             deck.add_lesson("Figure 8".into(), &panels, &link_of_stop);
         } else {
-            deck.add_run(Arc::new(scenario), Time::ZERO, &[&address, "#demo=", chosen].concat());
+            deck.add_run(Arc::new(scenario), Time::ZERO, &[&page_url, "#demo=", chosen].concat());
         }
         (title, chosen)
     } else {
@@ -109,7 +109,7 @@ fn slides(page: Page, chosen: &str) -> AnyView {
                 deck.set_ring(page.arrangement() == Arrangement::Ring && browser::width() >= 600.0);
                 let run = page.labelled();
                 let link = if page.can_open_in_viewer() {
-                    format!("{address}{}", Route::from(Place::of_run(&run)))
+                    format!("{page_url}{}", Route::from(Place::of_run(&run)))
                 } else {
                     page.link_at(Time::ZERO, None)
                 };

@@ -12,7 +12,7 @@ use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::Labelled;
 
 use super::refusal::Refusal;
-use super::request::{Download, Obstacle, Request, code, shipped};
+use super::request::{Download, Obstacle, Request, require_chunk, require_scenario};
 use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::app::history::{self, Arrival};
@@ -26,23 +26,23 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
     if let Some(written) = &request.file
         && Document::parse(written).is_err()
     {
-        let text = (code(&DETAILS)?.repair)(page, written).ok_or(Obstacle::Refused(Refusal::AlreadyShown))?;
+        let text = (require_chunk(&DETAILS)?.repair)(page, written).ok_or(Obstacle::Refused(Refusal::AlreadyShown))?;
         request.route.place = Place::Text(text.clone());
         request.file = Some(text);
     }
     let Some(overlay) = &request.route.overlay else { return show_place(page, request) };
     if let Overlay::PossibleLogs(link) = overlay {
-        let logs = (code(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
+        let logs = (require_chunk(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
         let route =
             Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::of_run(&logs).into() };
         return run::show(page, route, &logs, request.left.as_ref());
     }
-    let tools = code(&TOOLS)?;
+    let tools = require_chunk(&TOOLS)?;
     if request.route.place != Place::Start {
         show_place(page, request)?;
     } else if request.arrival == Arrival::Url {
         // The URL names only a dialog, which needs something behind it. After an action, the current screen stays.
-        run::show_paused(page, start(page, Some(overlay)));
+        run::show_paused(page, default_place(page, Some(overlay)));
     }
     let is_return = request.left.is_some();
     let is_dialog_open = (tools.open_overlay)(page, overlay, is_return);
@@ -51,26 +51,26 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
 }
 
 /// Returns the place of a URL that names none.
-pub(super) fn start(page: Page, overlay: Option<&Overlay>) -> Place {
-    let is_of_tool = matches!(overlay, Some(Overlay::Exam(_) | Overlay::Sheet(_)));
-    if page.is_embed || is_of_tool { Place::FreePlay } else { Place::Home }
+pub(super) fn default_place(page: Page, overlay: Option<&Overlay>) -> Place {
+    let is_exam = matches!(overlay, Some(Overlay::Exam(_) | Overlay::Sheet(_)));
+    if page.is_embed || is_exam { Place::FreePlay } else { Place::Home }
 }
 
 fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     let mut route = request.route.clone();
     // An embed has no home page.
     if route.place == Place::Start || (route.place == Place::Home && page.is_embed) {
-        route.place = start(page, None);
+        route.place = default_place(page, None);
     }
     // The sandbox must not take an action before it can save the story.
     let is_in_sandbox = route.frame.map_or(route.view.at.is_some(), |frame| frame == Frame::Tools);
     if route.saved_story.is_some() && is_in_sandbox && !page.is_embed {
-        code(&TOOLS)?;
+        require_chunk(&TOOLS)?;
     }
     match &route.place {
         Place::Library(name) => return show_library(page, name, request.arrival),
-        Place::Lesson(_) => return opened((code(&COURSE)?.open)(page, &route)),
-        Place::Level(_) => return opened((code(&GAME)?.open)(page, &route)),
+        Place::Lesson(_) => return opened((require_chunk(&COURSE)?.open)(page, &route)),
+        Place::Level(_) => return opened((require_chunk(&GAME)?.open)(page, &route)),
         _ => {}
     }
     // A text can be a level or a lesson, too.
@@ -78,7 +78,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     if let Some(text) = request.file.as_ref().or(linked_text)
         && (is_level(text) || is_lesson(text))
     {
-        let open = if is_level(text) { code(&GAME)?.open } else { code(&COURSE)?.open };
+        let open = if is_level(text) { require_chunk(&GAME)?.open } else { require_chunk(&COURSE)?.open };
         return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
     }
     if let Some(found) = find_run(page, &route, request)? {
@@ -111,18 +111,18 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Label
     }
 
     if let Some(text) = &request.file {
-        return read(page, text).map(Some);
+        return parse_run(page, text).map(Some);
     }
     let found = match &route.place {
-        Place::Text(text) => read(page, text)?,
-        Place::Demo(name) => read(page, shipped(page, name)?.text)?,
+        Place::Text(text) => parse_run(page, text)?,
+        Place::Demo(name) => parse_run(page, require_scenario(page, name)?.text)?,
         Place::Src(url) => return Err(Obstacle::Needs(Download::File(url.clone()))),
         Place::Board(name) => {
             let unknown = || LinkError::View { name: "board".into(), found: name.clone() };
-            (code(&WHITEBOARD)?.template)(name).ok_or_else(unknown)?
+            (require_chunk(&WHITEBOARD)?.template)(name).ok_or_else(unknown)?
         }
         Place::Scenario(linked) => linked.clone(),
-        Place::Start | Place::Home | Place::FreePlay => run::first(&route.place),
+        Place::Start | Place::Home | Place::FreePlay => run::default_run(&route.place),
         Place::Library(_) | Place::Lesson(_) | Place::Level(_) | Place::Large(_) | Place::Recording(_) => {
             return Ok(None);
         }
@@ -132,12 +132,12 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Label
 
 fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle> {
     let section = Section::named(name).ok_or_else(|| Obstacle::Refused(Refusal::Topic(name.into())))?;
-    code(&TOOLS)?;
+    require_chunk(&TOOLS)?;
     saved::autosave::store(page);
     let last_story = page.library_scenario.get_untracked();
     // Closing the library returns to the screen behind it. After Back, that must not be the one that the user just left.
     if arrival == Arrival::Url && page.layout.get_untracked() != Layout::Library {
-        run::show_paused(page, start(page, None));
+        run::show_paused(page, default_place(page, None));
     }
     page.open_library(section.name(), last_story);
     Ok(())
@@ -149,7 +149,7 @@ fn opened(is_open: bool) -> Result<(), Obstacle> {
 }
 
 /// Returns the run in a text.
-fn read(page: Page, text: &str) -> Result<Labelled, Obstacle> {
+fn parse_run(page: Page, text: &str) -> Result<Labelled, Obstacle> {
     editor::view::came_as(page, text);
     let document = Document::parse(text).map_err(|mut mistakes| {
         Obstacle::Refused(Refusal::Mistake { text: text.into(), mistake: Box::new(mistakes.swap_remove(0)) })

@@ -45,12 +45,12 @@ impl From<LinkError> for Obstacle {
 }
 
 /// Returns the functions of a chunk of code, or asks for its download.
-pub(super) fn code<T: Sync>(table: &Lazy<T>) -> Result<&'static T, Obstacle> {
+pub(super) fn require_chunk<T: Sync>(table: &Lazy<T>) -> Result<&'static T, Obstacle> {
     table.get().ok_or(Obstacle::Needs(Download::Code(table.chunk())))
 }
 
 /// Returns a scenario of the library, or asks for its download.
-pub(super) fn shipped(page: Page, name: &str) -> Result<Shipped, Obstacle> {
+pub(super) fn require_scenario(page: Page, name: &str) -> Result<Shipped, Obstacle> {
     let name = scenarios::name(name).ok_or_else(|| LinkError::Demo(name.into()))?;
     page.shipped(name).ok_or(Obstacle::Needs(Download::Scenario(name)))
 }

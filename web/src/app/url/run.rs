@@ -18,7 +18,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::refusal::Refusal;
-use super::request::{Obstacle, code, shipped};
+use super::request::{Obstacle, require_chunk, require_scenario};
 use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::app::history::LeftRun;
 use crate::dom::browser;
@@ -34,7 +34,7 @@ use crate::state::{first_run, scenarios};
 use crate::text::language::{authored, in_language};
 
 /// The initial length of the branch that shows the fix for a scenario. A comparison starts with this part.
-const SEEN_OF_A_FIX: Time = Time::seconds(5);
+const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
 pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
@@ -43,7 +43,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     if changes_run(&route.view)
         && let Some(name) = name_by_title(&run.scenario)
     {
-        variant = Variant::of(&run.scenario, &scenario, shipped(page, name)?, in_language);
+        variant = Variant::of(&run.scenario, &scenario, require_scenario(page, name)?, in_language);
     }
     if let Some(variant) = &variant {
         scenario = variant.scenario.clone();
@@ -53,7 +53,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     }
     let changed = run.with_scenario(scenario);
     if opens_viewer(page, &route, &changed) {
-        show_event_list(page, route, changed, left)?;
+        show_story(page, route, changed, left)?;
     } else {
         show_run(page, route, changed, left)?;
     }
@@ -75,11 +75,11 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     }
     // All downloads come before the first change of the screen.
     let opens_comparison = view.compare.is_some() && !page.is_embed;
-    let comparison = if opens_comparison { Some(code(&TOOLS)?) } else { None };
+    let comparison = if opens_comparison { Some(require_chunk(&TOOLS)?) } else { None };
     let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
     let opens_whiteboard = route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board);
     if opens_whiteboard {
-        code(&WHITEBOARD)?;
+        require_chunk(&WHITEBOARD)?;
     }
     page.notice.set(None);
     enter(page, route, sandbox, run, left);
@@ -110,7 +110,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
 }
 
 /// Shows a story in the viewer, at the stop of its route.
-fn show_event_list(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
+fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
     let route = Route { answer: None, frame: None, ..route };
     let sandbox = Sandbox { mode: Mode::Viewer, ..sandbox_of(page, &route)? };
     let stops = stops_in(&run).len();
@@ -132,14 +132,14 @@ fn show_event_list(page: Page, route: Route, run: Labelled, left: Option<&LeftRu
 
 /// Shows the home page or the sandbox behind a dialog, an error or a download.
 pub(super) fn show_paused(page: Page, place: Place) {
-    let run = first(&place);
+    let run = default_run(&place);
     enter(page, place.into(), Sandbox::default(), run, None);
     page.pause();
     page.update(|model| model.is_untouched = true);
 }
 
 /// Returns the run of the home page, or that of the sandbox.
-pub(super) fn first(place: &Place) -> Labelled {
+pub(super) fn default_run(place: &Place) -> Labelled {
     Labelled::plain(if *place == Place::Home { first_run::with_value() } else { scenarios::first() })
 }
 
@@ -147,11 +147,12 @@ pub(super) fn first(place: &Place) -> Labelled {
 fn sandbox_of(page: Page, route: &Route) -> Result<Sandbox, Obstacle> {
     let mut sandbox = Sandbox::default();
     if let Some(name) = library_scenario(route) {
-        sandbox.library_scenario = Some(shipped(page, name)?.name);
+        sandbox.library_scenario = Some(require_scenario(page, name)?.name);
     }
     if let Some(name) = &route.answer {
         let unknown = || LinkError::View { name: "answer".into(), found: name.clone() };
-        sandbox.answer = Some((code(&TOOLS)?.find_answer)(name, sandbox.library_scenario).ok_or_else(unknown)?);
+        sandbox.answer =
+            Some((require_chunk(&TOOLS)?.find_answer)(name, sandbox.library_scenario).ok_or_else(unknown)?);
     }
     Ok(sandbox)
 }
@@ -170,7 +171,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
     go_to_event(page, &view, is_drawn);
     // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
-    let jump = page.with(|model| model.seek_target);
+    let seek_target = page.with(|model| model.seek_target);
     restore_branches(page, left);
     if let Some(speed) = view.speed {
         page.set_pace(Some(Pace::of_speed(speed)));
@@ -179,7 +180,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
         page.select(Selection::Server(id));
     }
     page.update(|model| {
-        model.seek_target = jump;
+        model.seek_target = seek_target;
         let is_fresh_template = matches!(route.place, Place::Board(_)) && !has_moment(&view);
         model.is_untouched = is_first_run || is_fresh_template;
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
@@ -222,5 +223,5 @@ fn fix_branch(page: Page) -> Option<Branch> {
     }
     let name = scenarios::fix_name(page.library_scenario.get_untracked()?)?;
     let fix = scenario::parse(page.shipped(name)?.text).ok()?.scenario;
-    Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: SEEN_OF_A_FIX })
+    Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: FIX_BRANCH_LENGTH })
 }
