@@ -69,7 +69,8 @@ fn each_mechanism_agrees_with_the_simulation_and_covers_nothing() {
     }
     for seed in 0..45 {
         runs::visit(runs::random(seed), 6, &mut |played| {
-            let words: Vec<_> = PICTURE_MECHANISMS.into_iter().filter(|_| !chance.once_in(3)).collect();
+            let words: Vec<_> =
+                PICTURE_MECHANISMS.into_iter().map(|(word, _)| word).filter(|_| !chance.once_in(3)).collect();
             let mut moment = played.moment();
             moment.show_mechanisms(played.world(), &played.records, MechanismSet::named(&words));
             check(&mut findings, &mut chance, &format!("seed {seed}"), &moment, played.world(), &played.records);
