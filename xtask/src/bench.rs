@@ -45,7 +45,7 @@ fn page(arguments: &[String]) -> Outcome {
     node.args(node::with_web_sockets());
     for engine in [FIREFOX, WEBKIT] {
         engine.install();
-        engine.tell(&mut node);
+        engine.configure(&mut node);
     }
     if built.is_empty() {
         dist::dist()?;

@@ -54,7 +54,7 @@ pub fn webkit() -> Outcome {
 fn main_paths(engine: &Engine) -> Outcome {
     let mut node = node()?;
     node.env("BROWSER", engine.name);
-    engine.tell(&mut node);
+    engine.configure(&mut node);
     run(node.args(with_web_sockets()).args(TEST_RUNNER).arg(path(MAIN_PATHS)))
 }
 

@@ -76,7 +76,7 @@ impl Engine {
     }
 
     /// Passes the path of the browser to a Node.js command.
-    pub fn tell(&self, node: &mut Command) {
+    pub fn configure(&self, node: &mut Command) {
         node.envs(self.path().map(|path| (self.name.to_uppercase(), path)));
     }
 
