@@ -17,25 +17,25 @@
 //!
 //! # How it works
 //!
-//! - **Data flow.** A click calls a method of `Page`, which changes the `Timeline`. Then `render` updates the signals that
-//!   differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its differences directly to the
-//!   elements, without signals.
+//! - **Data flow.** A click calls a method of `Page`, which changes the `Timeline`. Then `render` updates the signals
+//!   that differ, and asks `raft-sim-picture` for the picture of the world. A `canvas` writes its differences directly
+//!   to the elements, without signals.
 //! - **Lists and versions.** The number of an event, a record or a message means something else in another branch, so a
 //!   list has no keys. `<Each>` keeps a view while its whole item is equal, and a debug build panics if the view
-//!   copies anything from the run. The views of `<Repeat>` follow what is at their position. A result that is stored for
-//!   later has `Playback::version` beside it, which no two runs share.
+//!   copies anything from the run. The views of `<Repeat>` follow what is at their position. A result that is stored
+//!   for later has `Playback::version` beside it, which no two runs share.
 //! - **Feature folders.** `view.rs` has the browser code, and `text.rs` the sentences. A feature calls another one only
 //!   by `page.dispatch(Task::…)`, which ends in one `match` in `app/tasks.rs`.
 //! - **Emphasis.** Elements with the same attribute `data-fact` show the same fact, such as an entry, and are
 //!   emphasized together.
-//! - **Views** are Leptos components. `use_page()` returns the `Page` from the context, and `page.state::<T>()` the state
-//!   of a feature, which outlives its views. `dom/flow.rs` says why `<When>`, `<Each>` and `<Anew>` stand in for `<Show>`
-//!   and `<For>`. `leptos-use` would replace about 50 lines for sizes, listeners and media queries, and add 33 crates to
-//!   each first build.
-//! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`, and a view
-//!   shows it with `t(…)`. A gettext catalog in `www/lang` has the same template in another language, and the build
-//!   turns it into the tables that the page loads. A text without a translation stays in English. `?lang=ar-XB` is an
-//!   artificial right-to-left language for tests.
+//! - **Views** are Leptos components. `use_page()` returns the `Page` from the context, and `page.state::<T>()` the
+//!   state of a feature, which outlives its views. `dom/flow.rs` says why `<When>`, `<Each>` and `<Anew>` stand in for
+//!   `<Show>` and `<For>`. `leptos-use` would replace about 50 lines for sizes, listeners and media queries, and add 33
+//!   crates to each first build.
+//! - **Languages.** English text is in the code: `text!("{voter} votes for {candidate}.", voter, candidate)`, and a
+//!   view shows it with `t(…)`. A gettext catalog in `www/lang` has the same template in another language, and the
+//!   build turns it into the tables that the page loads. A text without a translation stays in English. `?lang=ar-XB`
+//!   is an artificial right-to-left language for tests.
 //! - **Embeds** are the same page with fewer parts. `www/embed/v1.js` gives the frame all attributes, so new
 //!   options of the page need no new version of this file.
 //! - **Storage.** All tabs share it, so a tab never stores its own copy of the reader's work: it applies its change to

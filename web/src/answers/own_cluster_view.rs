@@ -1,5 +1,5 @@
-//! The card above the picture for a problem of real clusters: the run with the fix, and a form for the numbers of the reader's
-//! own cluster. The runs with these numbers go on in slices after each frame.
+//! The card above the picture for a problem of real clusters: the run with the fix, and a form for the numbers of the
+//! reader's own cluster. The runs with these numbers go on in slices after each frame.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -32,8 +32,8 @@ struct ForecastResults {
     summaries: Vec<Summary>,
 }
 
-/// The card about the reader's own cluster, if the scenario has a run with a fix. The form is closed at first, unless it
-/// has room and knows numbers of the reader.
+/// The card about the reader's own cluster, if the scenario has a run with a fix. The form is closed at first, unless
+/// it has room and knows numbers of the reader.
 #[component]
 pub fn OwnClusterCard() -> impl IntoView {
     let page = use_page();

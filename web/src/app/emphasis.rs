@@ -1,4 +1,5 @@
-//! Emphasizes the fact under the pointer wherever it appears. A fact is a thing of the run, such as a server or an entry.
+//! Emphasizes the fact under the pointer wherever it appears. A fact is a thing of the run, such as a server or an
+//! entry.
 //!
 //! An element names its fact in `data-fact`, and gets `data-lit` while it is emphasized. Messages and arrows are too
 //! many to have elements of their own, so they are found by their position and emphasized by a path above the picture.
@@ -30,7 +31,7 @@ pub fn find(model: &mut Model, page: Page, recomputes: bool) {
     }
 }
 
-/// Emphasizes these places in the pictures that were painted just now.
+/// Emphasizes what [`find`] has found. Call it after the pictures are painted.
 pub fn apply(model: &mut Model, page: Page, diagram: Option<&Frame>, recomputes: bool) {
     mark_elements(&model.emphasis);
     if let Some(frame) = diagram {
@@ -52,7 +53,8 @@ fn mark_elements(emphasis: &Emphasis) {
     }
 }
 
-/// Emphasizes new lines of the event list before they are drawn. While time runs, the page builds them again and again.
+/// Installs, once, an observer that marks new lines of the event list before the browser paints them. While time runs,
+/// the page keeps rebuilding these lines.
 pub fn observe_side_column(page: Page) {
     #[derive(Default)]
     struct IsWatched(Cell<bool>);

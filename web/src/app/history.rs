@@ -1,7 +1,7 @@
 //! Keeps the browser's URL in step with the screen. Nothing else writes to the history.
 //!
-//! Going to another screen or dialog adds a history entry, while an action or a pause replaces the current one. An embed
-//! does neither. `Page::visit` tells the two cases apart: it is a counter that grows with each screen that opens.
+//! Going to another screen or dialog adds a history entry, while an action or a pause replaces the current one. An
+//! embed does neither. `Page::visit` tells the two cases apart: it is a counter that grows with each screen that opens.
 //!
 //! A `Route` is a parsed URL fragment. Opening one can take several downloads, so `url.rs` brackets it with
 //! [`begin_opening`] and [`end_opening`], and nothing is written in between.

@@ -112,8 +112,8 @@ fn MainAreaNotes() -> impl IntoView {
         let has_texts = actions.any(|action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_)));
         if has_texts { "notes with-texts" } else { "notes" }
     };
-    // A scenario can start with logs that Raft cannot produce. The check for this needs a download, so the library's own
-    // scenarios skip it.
+    // A scenario can start with logs that Raft cannot produce. The check for this needs a download, so the library's
+    // own scenarios skip it.
     let has_own_start = move || {
         page.version.track();
         let scenario = page.scenario();

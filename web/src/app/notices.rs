@@ -29,13 +29,13 @@ pub fn Notices() -> impl IntoView {
     }
 }
 
-/// An error, or a `calm` notice, which only informs and does not interrupt a screen reader.
+/// An error, or a notice that only informs and so does not interrupt a screen reader.
 #[component]
 fn NoticeCard(notice: Notice) -> impl IntoView {
     let page = use_page();
-    let Notice { head, text, quote, calm } = notice;
+    let Notice { head, text, quote, is_info } = notice;
     view! {
-        <div class=if calm { "notice calm" } else { "notice" } role=if calm { "status" } else { "alert" }>
+        <div class=if is_info { "notice calm" } else { "notice" } role=if is_info { "status" } else { "alert" }>
             <b>{t(head)}</b>
             <CloseButton name="Dismiss" close=move || page.notice.set(None) />
             <p>

@@ -1,8 +1,8 @@
 //! Lets the user's own Raft program act as the servers of the run.
 //!
-//! The program runs either in the page, in the interpreter of the Code tab, or behind the HTTP server of `raftlab play`.
-//! The page sends it a scenario, and gets the scenario back with the program's *answers*: a recording of what each
-//! server did, up to a given time. The page replays these answers, and asks for more when they run out.
+//! The program runs either in the page, in the interpreter of the Code tab, or behind the HTTP server of
+//! `raftlab play`. The page sends it a scenario, and gets the scenario back with the program's *answers*: a recording
+//! of what each server did, up to a given time. The page replays these answers, and asks for more when they run out.
 //!
 //! The features that open or change a run know nothing of programs. Before each frame, [`follow`] chooses the servers
 //! of a new run, and notifies the user if they are not the program.
@@ -290,7 +290,7 @@ fn report_change(page: Page, head: &'static str, text: Text) {
         editor::say(page, Text::sentences([head.into(), text]));
     } else {
         page.announcement.set(Text::sentences([head.into(), text.clone()]));
-        page.notice.set(Some(Notice { head: head.into(), text, calm: true, ..Notice::default() }));
+        page.notice.set(Some(Notice { head: head.into(), text, is_info: true, ..Notice::default() }));
     }
 }
 

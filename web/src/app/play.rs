@@ -1,4 +1,5 @@
-//! The layouts of a level of the game and of an exercise. Both show a task and the picture, without the sandbox's tools.
+//! The layouts of a level of the game and of an exercise. Both show a task and the picture, without the sandbox's
+//! tools.
 
 use leptos::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Handles the pointer and the keyboard focus in all pictures, with one set of listeners on the layout's root.
 //!
-//! A `Fact` is a thing of the run, such as a server, an entry or a message. Pointing at it emphasizes it everywhere, and
-//! a click pins the emphasis. A drag across the cluster draws a wall, which partitions the network.
+//! A `Fact` is a thing of the run, such as a server, an entry or a message. Pointing at it emphasizes it everywhere,
+//! and a click pins the emphasis. A drag across the cluster draws a wall, which partitions the network.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;

@@ -12,7 +12,7 @@ use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
 use crate::text::language::t;
 
-/// The notice, for as long as the variant is open. An exam does not reveal its story.
+/// The notice, for as long as the variant is open. An exam hides it, because it would reveal the original story.
 #[component]
 pub fn VariantNotice() -> impl IntoView {
     let page = use_page();

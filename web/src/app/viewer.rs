@@ -1,5 +1,5 @@
-//! The layout of the viewer, on the page, in an embed and in a presentation. It shows a story (a scenario with captions),
-//! or the answer to a question from the search field.
+//! The layout of the viewer, on the page, in an embed and in a presentation. It shows a story (a scenario with
+//! captions), or the answer to a question from the search field.
 
 use leptos::prelude::*;
 

@@ -12,8 +12,8 @@ use crate::state::app_state::{Page, Selection};
 use crate::text::common;
 use crate::text::language::Say;
 
-/// Names the servers and clients. A name starts with the visible words, because speech input uses them, and goes on with
-/// the facts that these lack.
+/// Names the servers and clients. A name starts with the visible words, because speech input uses them, and goes on
+/// with the facts that these lack.
 pub fn name_controls(painter: &mut Painter, moment: &Moment<'_>, picture: &Picture) {
     for mark in [Layer::Servers, Layer::Clients].into_iter().flat_map(|layer| inside(picture.marks.get(layer as usize)))
     {
@@ -45,7 +45,8 @@ fn inside(layer: Option<&Mark>) -> &[Mark] {
     if let Some(Mark::Group(group)) = layer { &group.marks } else { &[] }
 }
 
-/// Writes the other attributes of servers, clients and logs. The entries of a log are read out only while time is paused.
+/// Writes the other attributes of servers, clients and logs. The entries of a log are read out only while time is
+/// paused.
 pub fn write(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Columns, is_paused: bool) {
     let chosen = page.selection.get_untracked().and_then(Selection::server);
     // Tab reaches one server, and the arrow keys reach the others.

@@ -12,8 +12,8 @@ use crate::state::keymap::Command;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The tools of the picture. `ask` creates the button with the question about the selected entry, and `highlights` is the
-/// label of the button for the highlights.
+/// The tools of the picture. `ask` creates the button with the question about the selected entry, and `highlights` is
+/// the label of the button for the highlights.
 #[component]
 pub fn PictureTools(#[prop(into)] ask: ViewFn, highlights: &'static str) -> impl IntoView {
     let page = use_page();

@@ -14,7 +14,8 @@ use raft_sim_scenario::{Change, Scenario, Scope, Set};
 const MOMENT: Time = Time::millis(5);
 const MOMENTS: usize = 50;
 
-/// The time for which a difference must last. A program can send with its next heartbeat what another one sends at once.
+/// The time for which a difference must last. A program can send with its next heartbeat what another one sends at
+/// once.
 const LASTING: Time = Time::millis(150);
 
 /// The events at the start of a run that show what a new leader does.

@@ -1,4 +1,5 @@
-//! The parts of the frame that lessons and the viewer share: the words of a stop, the events before it, and the progress.
+//! The parts of the frame that lessons and the viewer share: the words of a stop, the events before it, and the
+//! progress.
 
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::heading_and_rest;

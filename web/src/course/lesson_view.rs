@@ -215,7 +215,8 @@ fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
     }
 }
 
-/// The link from the end of a chapter to the level that breaks its rule, or to a comparison. Both lead back to this stop.
+/// The link from the end of a chapter to the level that breaks its rule, or to a comparison. Both lead back to this
+/// stop.
 #[component]
 fn ChapterEndLink() -> impl IntoView {
     let page = use_page();
@@ -306,11 +307,12 @@ fn Prediction(quiz: Quiz) -> impl IntoView {
 #[component]
 fn LessonProgress() -> impl IntoView {
     let page = use_page();
-    let place = move || page.lesson.with_some(|it| it.detour.as_deref().map_or(it.place, |(choice, _)| *choice));
+    let place = move || page.lesson.with_some(|it| it.detour.as_deref().map_or(it.stop_index, |(choice, _)| *choice));
     let count = move || page.lesson.with_some(|lesson| lesson.script.stops().len());
     let is_first = move || {
-        page.lesson
-            .with_some(|lesson| lesson.place == 0 && lesson.detour.is_none() && lesson.number.is_none_or(|it| it == 1))
+        page.lesson.with_some(|lesson| {
+            lesson.stop_index == 0 && lesson.detour.is_none() && lesson.number.is_none_or(|it| it == 1)
+        })
     };
     view! {
         <button class="story-back" disabled=is_first on:click=move |_| go_back(page)>

@@ -113,9 +113,9 @@ pub fn advance(page: Page, answer: Option<usize>) {
     match lesson.number {
         _ if page.read(|playback| playback.playing) => page.pause(),
         _ if lesson.ends_detour() => lesson.at_choice().into_iter().for_each(|choice| show(page, choice, false)),
-        _ if !lesson.is_at_end() => show(page, lesson.at(lesson.place + 1, answer), true),
+        _ if !lesson.is_at_end() => show(page, lesson.at(lesson.stop_index + 1, answer), true),
         Some(number) if course.ends_part(number) && !lesson.is_summary() => {
-            show(page, lesson.at(lesson.place + 1, None), false);
+            show(page, lesson.at(lesson.stop_index + 1, None), false);
         }
         Some(number) if number < course.chapters.len() => go(page, number + 1),
         Some(_) if !page.is_embed => _ = page.go(Overlay::Map),
@@ -133,11 +133,11 @@ pub fn try_rule(page: Page, name: &str) {
 /// Goes to the stop before. The first stop leads back to the choice of a rule, or to the lesson before.
 pub fn go_back(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
-    match (lesson.place, lesson.at_choice(), lesson.number) {
+    match (lesson.stop_index, lesson.at_choice(), lesson.number) {
         (0, Some(choice), _) => show(page, choice, false),
         (0, None, Some(number @ 2..)) => go(page, number - 1),
         (0, ..) => {}
-        (place, ..) => show(page, lesson.at(place - 1, None), false),
+        (index, ..) => show(page, lesson.at(index - 1, None), false),
     }
 }
 

@@ -1,7 +1,8 @@
-//! The tour of the home page: its sentence, and the next action. The actions lead through a write, a crash and a wall, and
-//! then to the course.
+//! The tour of the home page: its sentence, and the next action. The actions lead through a write, a crash and a wall,
+//! and then to the course.
 //!
-//! While something happens, the sentence is the run's caption. Otherwise it leads to the next action, in at most 15 words.
+//! While something happens, the sentence is the run's caption. Otherwise it leads to the next action, in at most 15
+//! words.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::World;

@@ -1,5 +1,5 @@
-//! The current step of the course "Write Raft", above the picture: the reader writes a rule, and the page answers with a run
-//! in which it fails, or shows that it is right.
+//! The current step of the course "Write Raft", above the picture: the reader writes a rule, and the page answers with
+//! a run in which it fails, or shows that it is right.
 
 use std::cell::RefCell;
 

@@ -24,7 +24,8 @@ pub fn NamedTable(name: &'static str, heads: Vec<String>, children: Children) ->
     }
 }
 
-/// A [`NamedTable`] that follows signals. The number of its rows can change, and its children are the row at a position.
+/// A [`NamedTable`] that follows signals. The number of its rows can change, and its children are the row at a
+/// position.
 #[component]
 pub fn GridTable<V: IntoView + 'static>(
     name: &'static str,

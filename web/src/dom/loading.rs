@@ -1,8 +1,8 @@
 //! Code that a release downloads on demand, without blocking the page.
 //!
-//! `wasm_split` moves a function into a [`Chunk`] if only this chunk's tables lead to it. [`split_points!`] declares such a
-//! table, and [`Lazy`] hands it out once its chunk has arrived, so no code can call a function that is missing. A direct
-//! call is safe too, but it moves the function into the first download, which `tests/e2e/size.mjs` limits.
+//! `wasm_split` moves a function into a [`Chunk`] if only this chunk's tables lead to it. [`split_points!`] declares
+//! such a table, and [`Lazy`] hands it out once its chunk has arrived, so no code can call a function that is missing.
+//! A direct call is safe too, but it moves the function into the first download, which `tests/e2e/size.mjs` limits.
 //!
 //! The loader in `www/loader` downloads the files, shows the wait, and offers a retry. Other builds are one module and
 //! have all tables from the start.
@@ -119,8 +119,8 @@ impl<T: Sync> Lazy<T> {
         }
     }
 
-    /// Calls a function that opens a run, like [`Lazy::with`]. The commands of an embedding page wait for it. Returns the
-    /// result of the function, or true if it runs later.
+    /// Calls a function that opens a run, like [`Lazy::with`]. The commands of an embedding page wait for it. Returns
+    /// the result of the function, or true if it runs later.
     pub fn open(&'static self, open: impl FnOnce(&'static T) -> bool + 'static) -> bool {
         if let Some(table) = self.get() {
             return open(table);

@@ -67,7 +67,8 @@ impl Versions {
         let (own, is_stored) = (self.own.get(), self.refused.with(Option::is_none));
         self.all.with(|all| {
             let (latest, others) = all.split_first()?;
-            // While another tab has written only the first of the two keys, the latest version is also among the others.
+            // While another tab has written only the first of the two keys, the latest version is also among the
+            // others.
             (is_stored && !all.contains(&own) && !others.contains(latest)).then(|| latest.clone())
         })
     }

@@ -20,7 +20,7 @@ use crate::dom::{browser, scheduler};
 use crate::editor::{Draft, has_comments, line_now, step_of_line, time_of_step};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::side_panel::{Panel, PanelId, from_the_top};
+use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
@@ -107,7 +107,7 @@ pub fn toggle(page: Page) {
 
 /// Prepares the page for the editor. On a narrow page it is further down and needs the height.
 fn shown() {
-    from_the_top();
+    scroll_to_top();
     browser::reveal("#tab-text");
 }
 

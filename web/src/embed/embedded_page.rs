@@ -49,8 +49,8 @@ pub fn set_unread(page: Page, is_unread: bool) {
     browser::set_or_remove(&browser::root(), "data-unread", (page.is_embed && is_unread).then_some(""));
 }
 
-/// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole. A wide
-/// embed has room for its caption, and keeps the height of the frames that other pages have.
+/// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole. A
+/// wide embed has room for its caption, and keeps the height of the frames that other pages have.
 pub fn report_height(page: Page) {
     let width = browser::width();
     if width > 0.0 {

@@ -133,7 +133,8 @@ fn load(page: Page, task: Task, reply: Reply) {
     let is_taken = page.dispatch(task);
     // A scenario of the library opens when its file has come. The loader holds later commands back until then.
     loading::after_scenarios(move |is_loaded| {
-        let refusal = page.notice.get_untracked().filter(|notice| !notice.calm).map(|notice| notice.text.to_string());
+        let refusal =
+            page.notice.get_untracked().filter(|notice| !notice.is_info).map(|notice| notice.text.to_string());
         if !is_taken || refusal.is_some() {
             return reply(Err(refusal.unwrap_or_default()));
         }

@@ -93,8 +93,8 @@ fn EventLines() -> impl IntoView {
     list
 }
 
-/// A line of the event list. It has no effect and no listener, because a seek builds all lines: the list marks its button
-/// and hears its click.
+/// A line of the event list. It has no effect and no listener, because a seek builds all lines: the list marks its
+/// button and hears its click.
 #[component]
 fn EventItem(line: Arc<EventLine>, button: NodeRef<html::Button>) -> impl IntoView {
     let fact = Fact::Event(line.event).to_string();
@@ -185,8 +185,8 @@ fn point_at_selected(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     });
 }
 
-/// Makes a line the only one that Tab reaches: the current line, or the last one that had the focus. The arrow keys reach
-/// the others.
+/// Makes a line the only one that Tab reaches: the current line, or the last one that had the focus. The arrow keys
+/// reach the others.
 fn be_stop(line: &Element) {
     if let Some(before) = browser::find(".story .line[tabindex='0']") {
         browser::set(&before, "tabindex", "-1");
@@ -244,7 +244,7 @@ fn mark_as(button: &Element, event_list: &EventList, n: usize, mark: Mark) {
         Mark::Now => "line now",
         Mark::Yet => "line yet",
     };
-    let class = [when, if line.big { " big" } else { "" }, if line.note { " note" } else { "" }].concat();
+    let class = [when, if line.is_important { " big" } else { "" }, if line.note { " note" } else { "" }].concat();
     browser::set(button, "class", &class);
     browser::set_or_remove(button, "aria-current", (mark == Mark::Now).then_some("step"));
 }

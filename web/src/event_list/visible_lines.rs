@@ -176,7 +176,7 @@ fn line_of_record(scenario: &Scenario, records: &[impl Borrow<Record>], n: usize
         title: line.text,
         detail: own_rule(record, scenario).or(line.why).filter(|_| !is_unknown).unwrap_or_default(),
         section: line.section,
-        big: line.weight == Weight::Story,
+        is_important: line.weight == Weight::Story,
         note: record.what.is_text() || matches!(record.what, What::Marks(_)),
     })
 }

@@ -88,7 +88,8 @@ fn present_question(page: Page) -> Memo<Option<Asked>> {
     })
 }
 
-/// The question of a stop in the viewer. The verdict takes the place of the answers, so that the picture keeps its room.
+/// The question of a stop in the viewer. The verdict takes the place of the answers, so that the picture keeps its
+/// room.
 #[component]
 pub fn StoryQuestion() -> impl IntoView {
     let page = use_page();

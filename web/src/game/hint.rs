@@ -53,7 +53,8 @@ pub(super) fn forget(page: Page) {
     state(page).read.set(0);
 }
 
-/// Removes the hint of the previous position. A dead end gets a new one unasked, and so does a player who has left a guide.
+/// Removes the hint of the previous position. A dead end gets a new one unasked, and so does a player who has left a
+/// guide.
 pub(super) fn follow(page: Page, game: &Game) {
     SEARCH.end();
     state(page).shown.set_if_new(ShownHint::Hidden);

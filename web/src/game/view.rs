@@ -187,7 +187,8 @@ fn news(game: &Game) -> Text {
     }
 }
 
-/// The button that leads on from a won level: back to the course, to the next one, or to the map. An embed stays at its level.
+/// The button that leads on from a won level: back to the course, to the next one, or to the map. An embed stays at its
+/// level.
 #[component]
 pub(super) fn WayOnButton(#[prop(optional)] id: Option<&'static str>) -> impl IntoView {
     let page = use_page();

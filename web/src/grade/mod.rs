@@ -120,8 +120,8 @@ impl Class {
     }
 }
 
-/// Returns the submissions in files: one file is a class list. Several files, or the files of a folder, have one student
-/// each. A file has its text and its path, which starts with the chosen folder.
+/// Returns the submissions in files: one file is a class list. Several files, or the files of a folder, have one
+/// student each. A file has its text and its path, which starts with the chosen folder.
 pub fn submissions(files: &[(String, String)]) -> Roster {
     if let [(file, text)] = files
         && !file.contains('/')

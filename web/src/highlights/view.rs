@@ -158,8 +158,8 @@ enum Shade {
     },
 }
 
-/// Returns the words of the highlight in the picture, and prepares its shading. `anew` is true if more than positions can have
-/// changed. `diagram` is the frame of the space-time diagram, if it is visible.
+/// Returns the words of the highlight in the picture, and prepares its shading. `anew` is true if more than positions
+/// can have changed. `diagram` is the frame of the space-time diagram, if it is visible.
 pub fn draw_highlight(model: &mut Model, page: Page, diagram: Option<&Frame>, anew: bool) -> HighlightNotes {
     let (highlight, world) = (page.highlight.get_untracked(), model.playback.world());
     browser::mark_app("data-lens", Some(highlight.as_ref().map_or("", texts::name)));

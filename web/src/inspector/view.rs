@@ -18,7 +18,7 @@ use crate::dom::signal::WithSome as _;
 use crate::drawing::checks::CheckList;
 use crate::drawing::{ServerState, tint};
 use crate::state::app_state::{Page, Selection, use_page};
-use crate::state::side_panel::{DETAILS, Panel, from_the_top};
+use crate::state::side_panel::{DETAILS, Panel, scroll_to_top};
 use crate::text::common;
 use crate::text::language::t;
 
@@ -30,7 +30,7 @@ pub const PANEL: Panel =
 #[component]
 fn Inspector() -> impl IntoView {
     let page = use_page();
-    from_the_top();
+    scroll_to_top();
     let client = Memo::new(move |_| match page.selection.get() {
         Some(Selection::Client(id)) => Some(id),
         _ => None,

@@ -1,4 +1,5 @@
-//! The search field with its results. It costs a first visit only an empty field: the index is built for the first word.
+//! The search field with its results. It costs a first visit only an empty field: the index is built for the first
+//! word.
 
 use leptos::html;
 use leptos::prelude::*;

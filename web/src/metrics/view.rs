@@ -14,7 +14,7 @@ use super::{chart, text as texts};
 use crate::dom::charts::{GridTable, Spark};
 use crate::dom::flow::When;
 use crate::state::app_state::use_page;
-use crate::state::side_panel::{Panel, PanelId, from_the_top};
+use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
 use crate::text::common;
 use crate::text::language::t;
 
@@ -35,7 +35,7 @@ pub const PANEL: Panel = Panel {
 fn MetricsPanel() -> impl IntoView {
     let page = use_page();
     let report = Memo::new(move |_| page.watch(|playback| Report::of(playback.world())));
-    from_the_top();
+    scroll_to_top();
     let until = move || report.with(|report| text!("Until {time} of simulated time.", time = time(report.to)));
     let as_tables = RwSignal::new(false);
     view! {

@@ -49,8 +49,8 @@ pub struct Setting {
     pub is_shipped: bool,
 }
 
-/// Returns the scenario that a program gets. The expectations of the library test the Raft of the page: they name its commit
-/// indexes and its empty entries, so a correct program could not meet them.
+/// Returns the scenario that a program gets. The expectations of the library test the Raft of the page: they name its
+/// commit indexes and its empty entries, so a correct program could not meet them.
 pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
     let mut scenario = scenario.clone();
     if setting.is_shipped && !scenario.programs.are_needed() {

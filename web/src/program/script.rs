@@ -1,5 +1,5 @@
-//! The connection to the editor and to the worker that runs the program. `program/program.js` has both; the page loads it
-//! when the panel opens.
+//! The connection to the editor and to the worker that runs the program. `program/program.js` has both; the page loads
+//! it when the panel opens.
 //!
 //! The code comes only from this editor, from a file that the reader opens in it, and from the storage of the browser.
 
@@ -87,8 +87,8 @@ pub(super) fn state(page: Page) -> &'static ProgramState {
     page.state()
 }
 
-/// Explains beside the code why the program cannot run. An empty text removes the explanation. Returns false if the panel
-/// is closed.
+/// Explains beside the code why the program cannot run. An empty text removes the explanation. Returns false if the
+/// panel is closed.
 pub fn explain(page: Page, why: &str) -> bool {
     if !why.is_empty() {
         forget(page);

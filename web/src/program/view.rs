@@ -14,17 +14,17 @@ use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::{NotLoaded, OuterLink, Prose};
 use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
-use crate::state::side_panel::{PROGRAM, Panel, from_the_top};
+use crate::state::side_panel::{PROGRAM, Panel, scroll_to_top};
 use crate::state::tasks::Task;
 use crate::text::language::{t, verbatim};
 
-/// The panel, as `app/side_panel.rs` lists it. The browser stores the code for the page itself, like saved runs, so an embed
-/// has no such panel.
+/// The panel, as `app/side_panel.rs` lists it. The browser stores the code for the page itself, like saved runs, so an
+/// embed has no such panel.
 pub const PANEL: Panel = Panel {
     id: PROGRAM,
     title: texts::TITLE,
     view: || view! { <ProgramPanel /> }.into_any(),
-    open: |_| from_the_top(),
+    open: |_| scroll_to_top(),
     needs: Some(Command::SavedWork),
 };
 

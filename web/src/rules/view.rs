@@ -17,7 +17,7 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
 use crate::state::scenarios;
-use crate::state::side_panel::{Panel, PanelId, from_the_top};
+use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 
@@ -34,7 +34,7 @@ pub fn toggle(page: Page) {
 /// Opens the list.
 pub fn open(page: Page) {
     page.show_panel(ID);
-    from_the_top();
+    scroll_to_top();
     browser::focus_soon("rule-search");
     // On a narrow page the list is further down.
     browser::reveal("#tab-rules");
@@ -42,7 +42,7 @@ pub fn open(page: Page) {
 
 /// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`RulesPanel`].
 pub const fn panel(view: fn() -> AnyView) -> Panel {
-    Panel { id: ID, title: texts::RULES, view, open: |_| from_the_top(), needs: Some(Command::Rules) }
+    Panel { id: ID, title: texts::RULES, view, open: |_| scroll_to_top(), needs: Some(Command::Rules) }
 }
 
 /// The list of rules.

@@ -1,4 +1,5 @@
-//! The saved runs that are stories of the whiteboard or the sandbox. Each has an id, under which every edit replaces it.
+//! The saved runs that are stories of the whiteboard or the sandbox. Each has an id, under which every edit replaces
+//! it.
 
 use raft_sim_classroom::whiteboard::StoredStory;
 use raft_sim_scenario::hasher::Digest;

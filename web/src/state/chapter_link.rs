@@ -6,9 +6,9 @@ use super::app_state::Page;
 use super::course::Course;
 use super::progress::done;
 
-/// Opens a chapter of the course, from 1.
+/// Opens a chapter of the course at its beginning. The first chapter has the number 1.
 pub fn go(page: Page, number: usize) {
-    // Without a stop, an embed would show the scenario of an old lesson.
+    // An embed can take a route without a stop for a link to an earlier course: see `lesson_link::former_scenario`.
     page.go(Route { stop: Some("1".into()), ..route_to(number) });
 }
 

@@ -231,7 +231,7 @@ impl EmbedOptions {
         self.parts & part.bit() != 0
     }
 
-    /// Returns the embed with the parts that its run needs, unless its options have chosen them.
+    /// Returns these options with the rows of logs added if the run needs them, unless they choose their own parts.
     pub fn for_run(mut self, needs_rows: bool) -> EmbedOptions {
         if self.follows_run && needs_rows {
             self.parts |= Part::Rows.bit();

@@ -1,4 +1,6 @@
 //! The selection of a highlight. The content of each highlight is in `highlights`.
+//!
+//! A *highlight* is an overlay on the pictures that the user switches on.
 
 use raft_core::ServerId;
 use raft_core::compact;

@@ -1,4 +1,7 @@
 //! The user's choices about the layout, which the browser stores.
+//!
+//! The *arrangement* puts the servers in a ring, or in rows beside their logs. The *tools* are the sandbox's full set
+//! of controls, whose code loads on demand.
 
 use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
@@ -62,7 +65,7 @@ impl Page {
         }
     }
 
-    /// Returns the embed with the parts for its run, and subscribes to them.
+    /// Returns the embed's options, with the rows of logs added if its run needs them, and subscribes to them.
     pub fn fitted_embed_options(&self) -> EmbedOptions {
         self.embed_options.for_run(self.needs_rows.get())
     }

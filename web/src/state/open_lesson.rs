@@ -24,7 +24,7 @@ pub struct OpenLesson {
     pub detour: Option<Box<(usize, Detour)>>,
     /// The stop at which the run waits, or to which it moves, from 0. In a detour, it is one of the detour's stops. The
     /// summary of the course follows the last stop.
-    pub place: usize,
+    pub stop_index: usize,
     /// The answer to the question of the stop before.
     pub answer: Option<usize>,
     /// The names of the detours that the user has followed to their end.
@@ -35,42 +35,42 @@ impl OpenLesson {
     /// Returns the route to its stop.
     pub fn route(&self) -> Route {
         // The URL of a user's file always names a stop, because that distinguishes a lesson from a level.
-        let names_stop = self.place > 0 || self.number.is_none();
+        let names_stop = self.stop_index > 0 || self.number.is_none();
         Route {
             detour: self.detour.as_deref().map(|(_, detour)| detour.name.clone()),
-            stop: names_stop.then(|| (self.place + 1).to_string()),
+            stop: names_stop.then(|| (self.stop_index + 1).to_string()),
             ..self.source.clone().into()
         }
     }
 
-    /// Returns the stops that [`OpenLesson::place`] counts.
+    /// Returns the stops that [`OpenLesson::stop_index`] counts.
     pub fn stops(&self) -> &[LessonStop] {
         self.detour.as_deref().map_or(&self.script, |(_, detour)| &detour.script).stops()
     }
 
     /// Returns its stop. The summary stays at the last one.
     pub fn stop(&self) -> &LessonStop {
-        &self.stops()[self.place.min(self.stops().len() - 1)]
+        &self.stops()[self.stop_index.min(self.stops().len() - 1)]
     }
 
     /// Returns the stop before.
     pub fn previous(&self) -> Option<&LessonStop> {
-        self.stops().get(self.place.checked_sub(1)?)
+        self.stops().get(self.stop_index.checked_sub(1)?)
     }
 
     /// Returns true at the last stop of the lesson, and after it.
     pub fn is_at_end(&self) -> bool {
-        self.detour.is_none() && self.place + 1 >= self.stops().len()
+        self.detour.is_none() && self.stop_index + 1 >= self.stops().len()
     }
 
     /// Returns true at the last stop of a detour.
     pub fn ends_detour(&self) -> bool {
-        self.detour.is_some() && self.place + 1 == self.stops().len()
+        self.detour.is_some() && self.stop_index + 1 == self.stops().len()
     }
 
     /// Returns true after the last stop.
     pub fn is_summary(&self) -> bool {
-        self.place == self.stops().len()
+        self.stop_index == self.stops().len()
     }
 
     /// Returns true in its last run, which has the final rule.
@@ -80,8 +80,8 @@ impl OpenLesson {
 
     /// Returns the same lesson at another stop.
     #[must_use]
-    pub fn at(&self, place: usize, answer: Option<usize>) -> OpenLesson {
-        OpenLesson { place, answer, ..self.clone() }
+    pub fn at(&self, stop_index: usize, answer: Option<usize>) -> OpenLesson {
+        OpenLesson { stop_index, answer, ..self.clone() }
     }
 
     /// Returns the same lesson at the first stop of a detour; `None` if no detour has this name.
@@ -105,6 +105,6 @@ impl PartialEq for OpenLesson {
     fn eq(&self, other: &OpenLesson) -> bool {
         // Stops are shared and never change, so comparing their address is enough.
         std::ptr::eq(self.stops(), other.stops())
-            && (self.place, self.answer, &self.tried) == (other.place, other.answer, &other.tried)
+            && (self.stop_index, self.answer, &self.tried) == (other.stop_index, other.answer, &other.tried)
     }
 }

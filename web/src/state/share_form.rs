@@ -29,8 +29,8 @@ pub struct ChosenForm(pub RwSignal<Option<Form>>);
 pub struct AsksForStory(pub Cell<bool>);
 
 impl Page {
-    /// Returns true if the user can edit the captions, and subscribes to that. Grading needs the steps of an exercise as
-    /// they are.
+    /// Returns true if the user can edit the captions, and subscribes to that. Grading needs the steps of an exercise
+    /// as they are.
     pub fn takes_captions(&self) -> bool {
         self.version.track();
         !self.is_embed && self.layout.get() == Layout::Tools && self.scenario().goals.is_empty()

@@ -7,7 +7,7 @@ use super::keymap::Command;
 use crate::dom::{browser, scheduler};
 
 /// The width from which the side panel is beside the picture. `styles/sandbox.css` has the same value.
-const SIDE_BY_SIDE: f64 = 900.0;
+const MIN_SIDE_BY_SIDE_WIDTH: f64 = 900.0;
 
 /// The name of a panel. The id of its tab is `tab-` and this name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,8 +23,13 @@ pub const PROGRAM: PanelId = PanelId("program");
 /// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
 ///
 /// ```ignore
-/// pub const PANEL: Panel =
-///     Panel { id: PanelId("about"), title: "About", view: || view! { <About /> }.into_any(), open: |_| (), needs: None };
+/// pub const PANEL: Panel = Panel {
+///     id: PanelId("about"),
+///     title: "About",
+///     view: || view! { <About /> }.into_any(),
+///     open: |_| (),
+///     needs: None,
+/// };
 ///
 /// #[component]
 /// fn About() -> impl IntoView {
@@ -56,8 +61,8 @@ impl PanelId {
     }
 }
 
-/// Scrolls to the top. The event list stays at its end, and the other panels start at their beginning.
-pub fn from_the_top() {
+/// Scrolls the side panel to its top. The panels share one scrolling element, which the event list leaves at its end.
+pub fn scroll_to_top() {
     scheduler::soon(|| {
         if let Some(pane) = browser::by_id("pane") {
             pane.set_scroll_top(0);
@@ -84,7 +89,7 @@ impl Page {
             self.is_menu_open.set(false);
             self.is_panel_open.set(true);
         }
-        if !self.is_embed && browser::width() < SIDE_BY_SIDE {
+        if !self.is_embed && browser::width() < MIN_SIDE_BY_SIDE_WIDTH {
             browser::reveal(".tale");
         }
     }

@@ -19,7 +19,7 @@ pub enum RenderPart {
 
 impl RenderPart {
     /// Returns true if this frame draws the part.
-    pub fn of(self, part: RenderPart) -> bool {
+    pub fn includes(self, part: RenderPart) -> bool {
         match self {
             RenderPart::All => true,
             RenderPart::Picture => part != RenderPart::Diagram,

@@ -37,8 +37,8 @@ struct Spoken {
     said: HashMap<String, String>,
 }
 
-/// A text that can be translated: a literal, or a [`Text`] with its template. A `String` is none, because no table has a
-/// row for words that were joined at run time.
+/// A text that can be translated: a literal, or a [`Text`] with its template. A `String` is none, because no table has
+/// a row for words that were joined at run time.
 #[diagnostic::on_unimplemented(
     message = "`{Self}` cannot be translated",
     note = "write `text!(…)` for a sentence with gaps, `authored(…)` for a text from a file, or `verbatim(…)` for a name"

@@ -1,4 +1,5 @@
-//! The preview of a moment on the scrub bar. Its words come from the known history, and its picture from a short replay.
+//! The preview of a moment on the scrub bar. Its words come from the known history, and its picture from a short
+//! replay.
 
 use raft_core::{ServerId, Term, Time};
 use raft_sim_picture::{Arrangement, Moment, Picture, View};

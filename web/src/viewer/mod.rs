@@ -1,8 +1,8 @@
 //! The viewer, which shows a story with one picture, one caption and one button.
 //!
-//! A *story* is a scenario with captions, and a *stop* is one captioned moment. The user moves through *positions*: 0 is
-//! the introduction, then come the stops, and then the end if the run continues after the last stop. The `Reader` holds
-//! this progress, and `page.bookmark` is the part of it to which views subscribe.
+//! A *story* is a scenario with captions, and a *stop* is one captioned moment. The user moves through *positions*: 0
+//! is the introduction, then come the stops, and then the end if the run continues after the last stop. The `Reader`
+//! holds this progress, and `page.bookmark` is the part of it to which views subscribe.
 //!
 //! `state/playback/story.rs` moves the run, and `app/viewer.rs` puts these views into their frame.
 

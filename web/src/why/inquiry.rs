@@ -14,7 +14,7 @@ use super::text as texts;
 use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, Selection};
-use crate::state::side_panel::{PanelId, from_the_top};
+use crate::state::side_panel::{PanelId, scroll_to_top};
 use crate::text::common;
 use crate::text::common::steps;
 use crate::why::{Reply, about};
@@ -105,7 +105,7 @@ pub(super) fn answer(page: Page, question: Question, entry: Option<Position>) {
     asked(page).set(Some(Why { reply, way: Solution::Unasked }));
     page.show_panel(WHY);
     page.announcement.set(said);
-    from_the_top();
+    scroll_to_top();
 }
 
 pub(super) fn first_line(reply: &Reply) -> Text {

@@ -92,7 +92,8 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
 /// Returns the run of a route, or `None` if it needs something that only another tab has.
 fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Labelled>, Obstacle> {
     let is_only_an_id = matches!(route.place, Place::Large(_) | Place::Recording(_));
-    // A story with another seed or size starts from its original again: the kept result no longer shows that it was one.
+    // A story with another seed or size starts from its original again: the kept result no longer shows that it was
+    // one.
     let needs_original = run::changes_run(&route.view) && !is_only_an_id;
     if let Some(left) = &request.left
         && !needs_original
@@ -135,7 +136,8 @@ fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle
     require_chunk(&TOOLS)?;
     saved::autosave::store(page);
     let last_story = page.library_scenario.get_untracked();
-    // Closing the library returns to the screen behind it. After Back, that must not be the one that the user just left.
+    // Closing the library returns to the screen behind it. After Back, that must not be the one that the user just
+    // left.
     if arrival == Arrival::Url && page.layout.get_untracked() != Layout::Library {
         run::show_paused(page, default_place(page, None));
     }

@@ -1,4 +1,4 @@
-//! The repair of a file or a paste. It is in the details chunk, because no link needs it.
+//! Repairs a file or a pasted text. Opening a link never needs this code, so it loads on demand: see `app/chunks.rs`.
 
 use raft_sim_scenario::document::{Document, DocumentKind};
 

@@ -17,7 +17,7 @@ fn route(url: &str) -> Route {
 fn lesson() -> Activity {
     let script = Arc::new(LessonScript::read(lesson_files::text("copies").expect("a file")).expect("a lesson"));
     let source = Place::Lesson("copies".into());
-    Activity::Lesson(OpenLesson { number: Some(2), source, script, place: 2, ..OpenLesson::default() })
+    Activity::Lesson(OpenLesson { number: Some(2), source, script, stop_index: 2, ..OpenLesson::default() })
 }
 
 fn level() -> Activity {

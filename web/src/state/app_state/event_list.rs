@@ -23,7 +23,7 @@ pub struct EventLine {
     /// The section of the paper.
     pub section: Option<&'static str>,
     /// True for an important event.
-    pub big: bool,
+    pub is_important: bool,
     /// True for a text of the scenario.
     pub note: bool,
 }
@@ -46,6 +46,6 @@ pub struct EventList {
 impl EventList {
     /// Returns the latest important line up to the present moment.
     pub fn last_news(&self) -> Option<&EventLine> {
-        self.lines.iter().take(self.past).map(Arc::as_ref).rfind(|line| line.big || line.note)
+        self.lines.iter().take(self.past).map(Arc::as_ref).rfind(|line| line.is_important || line.note)
     }
 }

@@ -31,7 +31,7 @@ impl Page {
     /// Returns the link to a time of the run.
     pub fn link_at(&self, at: Time, digest: Option<u64>) -> String {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
-        let frame = self.read(Playback::has_left_drawing).then_some(Frame::Tools);
+        let frame = self.read(Playback::is_drawn_story_live).then_some(Frame::Tools);
         browser::published() + &Route { frame, ..route_to(&self.labelled(), at, digest) }.to_string()
     }
 

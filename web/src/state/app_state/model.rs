@@ -20,19 +20,21 @@ pub struct Model {
     pub(crate) opened_runs: u64,
     /// The number of calls of `Page::change`, by which a feature tells an action from the passing of time.
     pub(crate) changes: u64,
-    /// The link that opened the run.
+    /// The URL that opened the run.
     pub(crate) origin: Option<Origin>,
-    /// The run as the user found it in this activity; `None` after an edit that the run does not show.
+    /// The run before any edit, with which `Page::is_edited` compares. `None` after an edit that is not part of the run
+    /// yet, such as a half-typed caption.
     pub(crate) unedited: Option<Labelled>,
     /// The picture of the cluster.
     pub(crate) cluster_screen: Screen,
     /// The picture of the logs, beside a ring.
     pub(crate) log_screen: Screen,
-    /// The replies in flight that had news when they were first drawn, see `cluster_view/paint.rs`.
+    /// The ids of the messages in flight that were drawn as news, not as routine traffic. They keep their label even if
+    /// another reply brings the same news first: see `cluster_view/paint.rs`.
     pub(crate) replies_with_news: Vec<u64>,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,
-    /// The link under the pointer.
+    /// The network link under the pointer.
     pub(crate) pointed_link: Option<(ServerId, ServerId)>,
     /// Writes the moving parts directly to their elements.
     pub(crate) painter: Painter,
@@ -50,11 +52,11 @@ pub struct Model {
     /// The browser's `prefers-reduced-motion`.
     pub(crate) reduced_motion: bool,
     /// The earliest real time of the next throttled update of `page.moment`, in microseconds.
-    pub(crate) moment_due: u64,
+    pub(crate) moment_due_micros: u64,
     /// The same for the description of the space-time diagram.
-    pub(crate) diagram_due: u64,
+    pub(crate) diagram_due_micros: u64,
     /// The same for the logs.
-    pub(crate) logs_due: u64,
+    pub(crate) logs_due_micros: u64,
     /// The target of a seek that takes more than one frame.
     pub(crate) seek_target: Option<Time>,
     /// The target of a second seek, which starts when the first one has arrived.

@@ -16,13 +16,13 @@ pub struct Notice {
     /// The offending input, such as a line of a scenario; can be empty.
     pub quote: String,
     /// True if it is not an error.
-    pub calm: bool,
+    pub is_info: bool,
 }
 
 impl Page {
     /// Shows a notice that is not an error.
     pub fn inform(&self, head: impl Into<Text>, text: impl Into<Text>) {
-        self.notice.set(Some(Notice { head: head.into(), text: text.into(), calm: true, ..Notice::default() }));
+        self.notice.set(Some(Notice { head: head.into(), text: text.into(), is_info: true, ..Notice::default() }));
     }
 
     /// Shows an error, announces it to screen readers, and reports it to an embedding page.

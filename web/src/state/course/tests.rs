@@ -249,13 +249,13 @@ fn neither_the_place_nor_the_length_of_a_rule_shows_that_it_is_right() {
 fn a_detour_has_its_own_address_and_leads_back_to_its_choice() {
     let script = script(&Course::first().chapters[4]).into();
     let source = Place::Lesson("silent-leader".into());
-    let choice = OpenLesson { number: Some(5), source, script, place: 2, ..OpenLesson::default() };
+    let choice = OpenLesson { number: Some(5), source, script, stop_index: 2, ..OpenLesson::default() };
     let trying = choice.trying("deputy").expect("a detour");
     assert_eq!(trying.at(1, None).route().to_string(), "#lesson=silent-leader&try=deputy&stop=2");
     assert!(trying.at_choice() == Some(choice.clone()) && choice.trying("no-such").is_none());
     let end = trying.at(trying.stops().len() - 1, None);
     assert!(end.ends_detour() && !end.is_at_end() && !end.has_rule());
-    assert_eq!(end.at_choice().map(|back| (back.place, back.tried)), Some((2, vec!["deputy".into()])));
+    assert_eq!(end.at_choice().map(|back| (back.stop_index, back.tried)), Some((2, vec!["deputy".into()])));
 }
 
 #[test]

@@ -23,7 +23,7 @@ impl Playback {
     }
 
     /// Returns true if a drawn story has become a live run at the present moment: its messages travel by themselves.
-    pub fn has_left_drawing(&self) -> bool {
+    pub fn is_drawn_story_live(&self) -> bool {
         self.labels.says_drawn && !self.is_by_hand() && self.world().settings().network() != Network::Manual
     }
 

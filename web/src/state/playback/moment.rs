@@ -10,6 +10,7 @@ use super::Playback;
 impl Playback {
     /// Returns the present moment as the picture shows it.
     pub fn moment(&self) -> Moment<'_> {
+        // Only the viewer has a reader (its cursor in the story), and only a lesson has a next stop.
         if let Some(reader) = self.reader() {
             return reader.moment();
         }
@@ -23,7 +24,7 @@ impl Playback {
         moment.sites = &self.scenario().sites;
         moment.pointed = self.pointed();
         if self.is_by_hand() {
-            // The user delivers messages from cards instead, and no timer runs.
+            // The whiteboard shows waiting messages as cards, and no timer runs there.
             moment.messages.clear();
             for server in &mut moment.servers {
                 server.timer = None;
@@ -35,7 +36,7 @@ impl Playback {
     fn sandbox_moment(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), self.records());
         // The labels of a whiteboard story hide the timers, which must be visible once they run.
-        let labels = if self.has_left_drawing() { &NO_LABELS } else { &*self.labels };
+        let labels = if self.is_drawn_story_live() { &NO_LABELS } else { &*self.labels };
         moment.read_labelled(self.scenario(), labels);
         let mechanisms = MechanismSet::used_by(self.scenario(), labels, self.world());
         moment.show_mechanisms(self.world(), self.records(), mechanisms);

@@ -7,7 +7,7 @@ use raft_sim_scenario::{Action, Change, Network, Set};
 
 use super::Playback;
 
-/// The behaviour of play at that end.
+/// The behaviour of play after the last step of the scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum AtScriptEnd {
     /// The layout has no choice to offer.
