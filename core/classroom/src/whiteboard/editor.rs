@@ -320,7 +320,12 @@ impl Editor {
     fn edit(&mut self, cursor: Cursor, change: impl FnOnce(&mut Drawing)) {
         let before = self.drawing.clone();
         change(&mut self.drawing);
-        self.strip = self.drawing.replay(self.say);
+        // Each action in the sandbox is an edit, and replaying a long run for each one would stall the page.
+        let keeps_strip =
+            self.drawing.stops == before.stops && super::strip::only_adds_unplayed_steps(&before.story, self.story());
+        if !keeps_strip {
+            self.strip = self.drawing.replay(self.say);
+        }
         if self.drawing != before {
             self.remember(before);
         }

@@ -91,8 +91,7 @@ impl Strip {
         let mut stops = Vec::new();
         let mut records = Vec::new();
         let steps = &story.scenario.steps;
-        // A long recording needs no replay after its captions, but each drawn move must be possible.
-        let checks_all = story.is_drawn() || steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO));
+        let checks_all = checks_all_steps(story);
         for (step, caption) in
             steps.iter().map(caption_of).enumerate().filter(|(_, caption)| checks_all || caption.is_some())
         {
@@ -121,6 +120,21 @@ impl Strip {
         let failure = walk.failures().last().filter(is_fatal);
         Strip { stops, impossible: failure.map(|failure| (failure.step, why_impossible(story, failure))) }
     }
+}
+
+/// A long recording needs no replay after its captions, but each drawn move must be possible.
+fn checks_all_steps(story: &Labelled) -> bool {
+    story.is_drawn() || story.scenario.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
+}
+
+/// Returns true if `after` only adds steps that [`Strip::of`] would not play, so that the strip of `before` still holds.
+pub(super) fn only_adds_unplayed_steps(before: &Labelled, after: &Labelled) -> bool {
+    if checks_all_steps(before) || checks_all_steps(after) || before.labels != after.labels {
+        return false;
+    }
+    let Some(added) = after.scenario.steps.strip_prefix(before.scenario.steps.as_slice()) else { return false };
+    let header = |story: &Labelled| Scenario { steps: Vec::new(), ..Scenario::clone(&story.scenario) };
+    !added.is_empty() && added.iter().all(|step| caption_of(step).is_none()) && header(before) == header(after)
 }
 
 /// Unlike the digest of a world, it leaves out what the whiteboard does not show, such as timers and event numbers.
