@@ -8,6 +8,7 @@ use js_sys::Promise;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use raft_core::Time;
+use raft_sim_engine::share_link::route::{Frame, Route};
 use raft_sim_engine::timeline::go_to::{Goal, Stop};
 use raft_sim_engine::world::World;
 use wasm_bindgen_futures::JsFuture;
@@ -68,8 +69,9 @@ pub fn toggle(page: Page) {
     let starts = page.layout.get_untracked() != Layout::Present;
     let activity = untrack(|| page.activity());
     let afterwards = &page.state::<SandboxAfterwards>().0;
-    // An experiment has a link back to where it began.
-    let is_plain_sandbox = activity.sandbox().is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.is_none());
+    // An experiment has a link back to where it began. The author's own run can have one too, to its saved version.
+    let is_own_version = |back: &Route| back.saved_story.is_some() && back.frame == Some(Frame::Tools);
+    let is_plain_sandbox = activity.sandbox().is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.as_deref().is_none_or(is_own_version));
     if starts && is_plain_sandbox && page.can_open_in_viewer() {
         page.open_in_viewer(page.read(|playback| playback.stops_passed()));
         afterwards.replace(Some((activity, page.visit.get_untracked())));

@@ -78,7 +78,12 @@ impl Page {
     pub fn keep_running(&self) {
         self.unfold_story();
         if !self.embed_options.readonly && self.world(|world| world.settings().network() == Network::Manual) {
+            let was_edited = self.is_edited();
             self.change(Playback::let_flow);
+            // Watching is no edit, so it must not replace the autosave.
+            if !was_edited {
+                self.mark_unedited();
+            }
         }
         self.play();
     }

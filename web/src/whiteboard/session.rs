@@ -324,6 +324,12 @@ fn follow_sandbox(page: Page) {
     let mut new = returns.unwrap_or_else(|| {
         let mut new = of_run(page);
         new.editor.type_caption(None, old.editor.drawing().typed(None).map(String::from));
+        // A change in the Text tab can drop some captions and bring others, which need a saved story too.
+        let is_new = |caption: &str| old.editor.drawing().captions().all(|known| known != caption);
+        let has_new_caption = new.editor.drawing().captions().any(is_new);
+        if has_new_caption {
+            new.save(page);
+        }
         new
     });
     new.editor.look_at(cursor(page));

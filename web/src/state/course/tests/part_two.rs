@@ -1,6 +1,7 @@
 //! Tests of "Raft in production", whose harm is often a delay, and whose rules are settings or actions.
 
 use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_scenario::format_action;
 
 use super::*;
 
@@ -31,7 +32,7 @@ fn faults(detour: &str, scenario: &Scenario) -> Vec<(Trigger, String)> {
         "watchdog" => &["crash", "restart"],
         _ => &[],
     };
-    let all = events(scenario).into_iter().map(|(trigger, action)| (trigger.clone(), scenario::format_action(action)));
+    let all = events(scenario).into_iter().map(|(trigger, action)| (trigger.clone(), format_action(action)));
     all.filter(|(_, action)| used(of_rule, action).is_none()).collect()
 }
 
