@@ -78,7 +78,10 @@ test("an action before a caption leaves the captioned version saved, and the pag
 test("drafts survive Escape, Share and a reload, and Undo brings a removed caption back", async (t) => {
   const run = "raft 1\nservers 3\nat 100ms note A note.\nat 200ms stop A stop.\npoint S1\n";
   const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(run)}&at=1s` });
-  const drafts = () => card(page).getByRole("textbox").evaluateAll((all) => all.map(({ value }) => value));
+  const drafts = () =>
+    card(page)
+      .getByRole("textbox")
+      .evaluateAll((all) => all.map(({ value }) => value));
   const written = await scenario(page);
   await button(page, "Captions …").click();
   await field(page).pressSequentially("Half a ");

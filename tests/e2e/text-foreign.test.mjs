@@ -30,7 +30,10 @@ test("texts go on changing in a page that the browser translates", async (t) => 
   await next.filter({ hasText: /^Crash S1$/ }).waitFor();
   assert.equal(await page.locator(".sentence font").count(), 0, "no piece of the last caption stays");
 
-  await openLink(page, `#text=${encodeURIComponent("raft 1\nat 1ms stop S1 waits.\nat 2ms stop Two.\nat 3ms stop Three.")}&stop=1`);
+  await openLink(
+    page,
+    `#text=${encodeURIComponent("raft 1\nat 1ms stop S1 waits.\nat 2ms stop Two.\nat 3ms stop Three.")}&stop=1`,
+  );
   await says(page, "S1 waits.");
   assert.equal(await page.locator("#story-says [translate=no]").textContent(), "S1");
   for (const stop of [2, 3]) {
@@ -43,10 +46,16 @@ test("texts go on changing in a page that the browser translates", async (t) => 
 test("a caption has its own direction, even if it begins with a name", async (t) => {
   const text = "raft 1\nat 1ms stop يطلب S1 الأصوات من S2.\nat 2ms stop S1 يشكر S2.\nat 3ms stop S1 thanks S2.";
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}`, reducedMotion: "reduce" });
-  for (const [word, isRightToLeft] of [["يطلب", true], ["يشكر", true], ["thanks", false]]) {
+  for (const [word, isRightToLeft] of [
+    ["يطلب", true],
+    ["يشكر", true],
+    ["thanks", false],
+  ]) {
     await page.locator("#story-next").click();
     await says(page, word);
-    const [first, second] = await page.locator("#story-says .word").evaluateAll((names) => names.map((name) => name.offsetLeft));
+    const [first, second] = await page
+      .locator("#story-says .word")
+      .evaluateAll((names) => names.map((name) => name.offsetLeft));
     assert.equal(first > second, isRightToLeft, word);
   }
   assert.equal(await page.locator(".stop-list [dir=rtl]").count(), 2);

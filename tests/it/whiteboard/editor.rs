@@ -305,7 +305,8 @@ fn a_pointer_appears_only_at_its_stop_on_the_slides_and_in_the_figure() {
 fn the_strip_of_a_growing_sandbox_run_equals_that_of_a_replay() {
     let mut text = "raft 1\nservers 3\nat 1s write x=1\nat 2s stop First.\n".to_owned();
     let mut editor = Editor::new(read(&text), Cursor::default(), String::from);
-    for (step, stops) in [("at 2s crash S1", 1), ("at 3s restart S1", 1), ("at 4s stop Second.", 2), ("at 5s heal", 2)] {
+    for (step, stops) in [("at 2s crash S1", 1), ("at 3s restart S1", 1), ("at 4s stop Second.", 2), ("at 5s heal", 2)]
+    {
         text = format!("{text}{step}\n");
         editor.record_run(read(&text), Cursor::default(), None);
         assert_eq!(editor.strip().stops.len(), stops, "{step}");

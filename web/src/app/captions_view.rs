@@ -125,8 +125,8 @@ fn HistoryRow() -> impl IntoView {
     };
     view! {
         <div class="caption-history">
-            {button(t(common::UNDO), Editor::can_undo, Editor::undo)} {button(t("Redo"), Editor::can_redo, Editor::redo)}
-            <SavedWorkButton />
+            {button(t(common::UNDO), Editor::can_undo, Editor::undo)}
+            {button(t("Redo"), Editor::can_redo, Editor::redo)} <SavedWorkButton />
         </div>
     }
 }

@@ -128,7 +128,9 @@ fn MainAreaNotes() -> impl IntoView {
         <div class=class tabindex="0">
             <RulesOffBanner />
             <When holds=move || first_difference::is_known(page)>{TOOLS.view(|tools| (tools.first_difference)())}</When>
-            <When holds=move || page.highlight.with(Option::is_some)>{TOOLS.view(|tools| (tools.highlight_panel)())}</When>
+            <When holds=move || {
+                page.highlight.with(Option::is_some)
+            }>{TOOLS.view(|tools| (tools.highlight_panel)())}</When>
             // The task comes before the texts of its run.
             <ExerciseCard />
             {(!page.is_embed).then(|| view! { <NextNote /> })}
@@ -155,7 +157,7 @@ fn ScriptEndCard() -> impl IntoView {
         scheduler::later(50, || browser::focus_soon("mode"));
     };
     view! {
-        <When holds=move || page.waits.with(Option::is_none) && page.watch(Playback::is_stranded)>
+        <When holds=move || page.halt.with(Option::is_none) && page.watch(Playback::is_stranded)>
             <div class="script-end" role="group" aria-labelledby="script-end">
                 <span id="script-end" role="status">
                     {t("No steps are left. How should messages be delivered now?")}
@@ -175,7 +177,7 @@ fn ScriptEndCard() -> impl IntoView {
 pub fn EmbedHalt() -> impl IntoView {
     let page = use_page();
     // `None` while the run is not halted.
-    let is_violated = Memo::new(move |_| page.waits.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
+    let is_violated = Memo::new(move |_| page.halt.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
     let card = move || match is_violated.get() {
         None => page.embed_options.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
         _ if page.embed_options.exam => Some(view! { <ExamHalt /> }.into_any()),
@@ -184,7 +186,7 @@ pub fn EmbedHalt() -> impl IntoView {
         Some(true) => (!page.embed_options.shows(Part::Ring)).then(|| view! { <ViolationCard /> }.into_any()),
     };
     react(move || {
-        page.waits.track();
+        page.halt.track();
         scheduler::later(0, move || embedded_page::report_height(page));
     });
     view! {
@@ -214,7 +216,7 @@ fn ExamHalt() -> impl IntoView {
 fn NextNote() -> impl IntoView {
     let page = use_page();
     // A violation has its own card.
-    let waits = Memo::new(move |_| page.waits.with_some(|halt| *halt != Halt::Violated));
+    let waits = Memo::new(move |_| page.halt.with_some(|halt| *halt != Halt::Violated));
     let note = move || {
         let is_halted = waits.get();
         if page.is_drawing.get() {

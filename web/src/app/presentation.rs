@@ -71,7 +71,9 @@ pub fn toggle(page: Page) {
     let afterwards = &page.state::<SandboxAfterwards>().0;
     // An experiment has a link back to where it began. The author's own run can have one too, to its saved version.
     let is_own_version = |back: &Route| back.saved_story.is_some() && back.frame == Some(Frame::Tools);
-    let is_plain_sandbox = activity.sandbox().is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.as_deref().is_none_or(is_own_version));
+    let is_plain_sandbox = activity
+        .sandbox()
+        .is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.as_deref().is_none_or(is_own_version));
     if starts && is_plain_sandbox && page.can_open_in_viewer() {
         page.open_in_viewer(page.read(|playback| playback.stops_passed()));
         afterwards.replace(Some((activity, page.visit.get_untracked())));

@@ -102,7 +102,9 @@ fn SlimHeader() -> impl IntoView {
     let end = move || presentation::toggle(page);
     view! {
         <header class="viewer-title">
-            <h1 class:unseen=!page.embed_options.has_story_title>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h1>
+            <h1 class:unseen=!page
+                .embed_options
+                .has_story_title>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h1>
             {(page.is_embed && page.embed_options.links).then(|| view! { <PlaygroundLink /> })}
             {(!page.is_embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
         </header>

@@ -21,7 +21,7 @@ pub fn WriteRaftParts() -> impl IntoView {
             <RuleStepCard />
             <PictureArea />
             <div class="notes" tabindex="0">
-                <When holds=move || page.waits.with(Option::is_none)>
+                <When holds=move || page.halt.with(Option::is_none)>
                     <CaptionLine />
                 </When>
                 <ViolationCard />

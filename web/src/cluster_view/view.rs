@@ -41,7 +41,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         page.selection.track();
         page.is_menu_open.track();
         page.sentences.track();
-        page.waits.track();
+        page.halt.track();
         page.lesson.track();
         page.redraw_soon();
     });

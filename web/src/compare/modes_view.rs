@@ -58,8 +58,8 @@ fn ModePane(desk: Desk, side: usize) -> impl IntoView {
             <h3>{name.clone()}</h3>
             <p>{t(texts::MODE_ABOUT[side])}</p>
             <dl>
-                {number(texts::measure(Measure::Rate), throughput)} {number(texts::measure(Measure::CommitHalf), latency)}
-                {number(texts::UNACKNOWLEDGED, window)}
+                {number(texts::measure(Measure::Rate), throughput)}
+                {number(texts::measure(Measure::CommitHalf), latency)} {number(texts::UNACKNOWLEDGED, window)}
             </dl>
             <RunPicture desk side arrangement=Arrangement::Ring />
             <RunPicture desk side arrangement=Arrangement::Logs />

@@ -39,7 +39,11 @@ pub fn ClusterCard() -> impl IntoView {
                     }
                 }}
                 <PopoverButton popover=Popover::Protocol>{t("Protocol …")}</PopoverButton>
-                <button aria-haspopup="dialog" hidden=is_whiteboard on:click=move |_| _ = page.dispatch(Task::CompareModes)>
+                <button
+                    aria-haspopup="dialog"
+                    hidden=is_whiteboard
+                    on:click=move |_| _ = page.dispatch(Task::CompareModes)
+                >
                     {t("Compare replication modes")}
                 </button>
             </div>

@@ -151,7 +151,7 @@ const BESIDE_PICTURE: f64 = 900.0;
 fn selected(page: Page) -> Option<Arc<EventLine>> {
     let event = match page.focus.get().pinned {
         Some(Fact::Event(event)) => event,
-        _ if page.playing.get() || page.waits.with(Option::is_some) => return None,
+        _ if page.playing.get() || page.halt.with(Option::is_some) => return None,
         // A narrow page has the event list far below the picture and its own sentence.
         _ if !page.is_embed && browser::width() < BESIDE_PICTURE => return None,
         _ => page.moment.get().0,

@@ -92,7 +92,7 @@ pub(super) fn look(page: Page, stage: RwSignal<RunSearch>, what: Counterfactual,
     stage.set(RunSearch::Looks);
     let version = page.read(|playback| playback.version());
     SEARCH.start(move || {
-        let gone = page.read(|playback| playback.version()) != version || page.waits.with_untracked(Option::is_none);
+        let gone = page.read(|playback| playback.version()) != version || page.halt.with_untracked(Option::is_none);
         if gone {
             return true;
         }

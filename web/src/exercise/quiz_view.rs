@@ -24,7 +24,7 @@ pub fn QuizCard() -> impl IntoView {
     let page = use_page();
     let asked = present_question(page);
     let said = move || {
-        page.waits.with(|waits| match waits {
+        page.halt.with(|waits| match waits {
             Some(Halt::Said(text)) => text.clone(),
             Some(Halt::Asked(asked)) => asked.quiz.question.clone(),
             Some(Halt::Violated) | None => String::new(),
@@ -81,7 +81,7 @@ pub fn QuizCard() -> impl IntoView {
 
 fn present_question(page: Page) -> Memo<Option<Asked>> {
     Memo::new(move |_| {
-        page.waits.with(|waits| match waits {
+        page.halt.with(|waits| match waits {
             Some(Halt::Asked(asked)) => Some(asked.clone()),
             _ => None,
         })

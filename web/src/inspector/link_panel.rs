@@ -59,7 +59,8 @@ fn DirectionSettings(from: ServerId, to: ServerId) -> impl IntoView {
             <div class="row">
                 <label>
                     {t("Lost ")}
-                    <NumberField name=texts::loss(from, to) most=100 value=move || loss.get().into() set=set_loss /> " %"
+                    <NumberField name=texts::loss(from, to) most=100 value=move || loss.get().into() set=set_loss />
+                    " %"
                 </label>
                 <label>
                     {t("At most ")}

@@ -67,7 +67,10 @@ pub fn StallCard() -> impl IntoView {
         <When holds=move || stall.with(Option::is_some)>
             <div class="still" role="note">
                 <span>{move || t(says())}</span>
-                {page.embed_options.allows(Command::Why).then(|| view! { <button on:click=ask>{t(common::WHY)}</button> })}
+                {page
+                    .embed_options
+                    .allows(Command::Why)
+                    .then(|| view! { <button on:click=ask>{t(common::WHY)}</button> })}
             </div>
         </When>
     }
@@ -150,7 +153,7 @@ fn ConflictingFacts(facts: ViolationFacts) -> impl IntoView {
     });
     // The facts close when the scenario shows a text or asks a question. A click opens them again.
     let open =
-        move || page.is_embed || page.waits.with(|waits| waits.as_ref().is_none_or(|halt| *halt == Halt::Violated));
+        move || page.is_embed || page.halt.with(|waits| waits.as_ref().is_none_or(|halt| *halt == Halt::Violated));
     view! {
         <section class="fall" aria-label=t(texts::VIOLATED)>
             <details open=open>
@@ -161,7 +164,7 @@ fn ConflictingFacts(facts: ViolationFacts) -> impl IntoView {
                 </ul>
                 {lemmas}
             </details>
-            <When holds=move || page.waits.with(|waits| *waits == Some(Halt::Violated))>
+            <When holds=move || page.halt.with(|waits| *waits == Some(Halt::Violated))>
                 <button class="primary" on:click=move |_| page.play()>
                     {t(common::CONTINUE)}
                 </button>

@@ -128,7 +128,7 @@ pub struct PageState {
     /// The speed of simulated time; `None` for the automatic pace.
     pub pace: RwSignal<Option<Pace>>,
     /// The reason why the run waits for the user.
-    pub waits: RwSignal<Option<Halt>>,
+    pub halt: RwSignal<Option<Halt>>,
     /// The position in the story, while the run is in the viewer.
     pub bookmark: RwSignal<Option<Bookmark>>,
     /// The scenario's title.
@@ -222,7 +222,7 @@ impl Page {
             logs_from: RwSignal::new(None),
             playing: RwSignal::new(false),
             pace: RwSignal::new(None),
-            waits: RwSignal::new(None),
+            halt: RwSignal::new(None),
             bookmark: RwSignal::new(None),
             title: RwSignal::default(),
             about: RwSignal::default(),

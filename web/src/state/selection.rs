@@ -235,7 +235,7 @@ impl Page {
 
     /// Answers the current question with a selected server or entry. Returns false if it is not an answer.
     pub fn answer_by(&self, name: &str) -> bool {
-        let index = self.waits.with_untracked(|waits| match waits {
+        let index = self.halt.with_untracked(|waits| match waits {
             Some(Halt::Asked(asked)) => asked.named(name),
             _ => None,
         });

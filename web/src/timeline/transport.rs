@@ -149,7 +149,11 @@ fn SpeedChoice() -> impl IntoView {
 pub fn NextListedEventButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="next-event" title=t("To the next line of the event list (N)") on:click=move |_| page.next_listed_event()>
+        <button
+            class="next-event"
+            title=t("To the next line of the event list (N)")
+            on:click=move |_| page.next_listed_event()
+        >
             {t("Next event")}
         </button>
     }

@@ -88,8 +88,8 @@ fn TracePosition(desk: TraceDesk) -> impl IntoView {
                 prop:value=move || desk.read(Walk::here).unwrap_or_default().to_string()
                 on:input=on_number(move |step| desk.seek(|_| Some(step as usize)))
             /> <StepButton desk name=texts::ON sign="›" to=|walk| Some(walk.here() + 1) />
-            <StepButton desk name=texts::TO_END sign="⇥" to=|walk| Some(walk.len()) /> <span class="mono">{line}</span>
-            <NextButton desk words=texts::NEXT_LEADER to=Walk::next_leader />
+            <StepButton desk name=texts::TO_END sign="⇥" to=|walk| Some(walk.len()) />
+            <span class="mono">{line}</span> <NextButton desk words=texts::NEXT_LEADER to=Walk::next_leader />
             <NextButton desk words=texts::NEXT_FINDING to=Walk::next_finding />
         </div>
     }

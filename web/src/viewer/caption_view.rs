@@ -117,7 +117,7 @@ fn Warnings() -> impl IntoView {
     let warning = move |find: fn(Page) -> Option<Text>| {
         let found = Memo::new(move |_| {
             page.bookmark.track();
-            page.waits.track();
+            page.halt.track();
             find(page)
         });
         view! {

@@ -61,7 +61,7 @@ fn is_at_end(page: Page) -> bool {
 fn NextButton() -> impl IntoView {
     let page = use_page();
     let is_moving = move || page.playing.get() && page.bookmark.with_some(|it| !it.has_arrived);
-    let is_asking = move || page.waits.with(Option::is_some) && read_story(page, Reader::has_open_question);
+    let is_asking = move || page.halt.with(Option::is_some) && read_story(page, Reader::has_open_question);
     // At the last stop the progress bar is full, so the label must say that the run continues.
     let is_last_stop = move || {
         page.bookmark.with_some(|it| it.stop) == read_story(page, |it| it.walk().stops().len()) && !is_at_end(page)
@@ -89,7 +89,7 @@ fn NextButton() -> impl IntoView {
     };
     // Answering a question removes the focused button, so this one takes the focus.
     react(move || {
-        page.waits.track();
+        page.halt.track();
         scheduler::soon(move || {
             let is_lost = browser::document().active_element().is_none_or(|at| at.tag_name() == "BODY");
             if is_lost && browser::may_take_focus(page.is_embed) {

@@ -32,7 +32,10 @@ pub fn UnsavedNote() -> impl IntoView {
         Some(view! {
             <p class="board-note" role="alert">
                 <span>{t("This story is not saved.")} " " {t(why)}</span>
-                <button hidden=move || !session::read(page, |it| it.is_deleted) on:click=move |_| session::save_again(page)>
+                <button
+                    hidden=move || !session::read(page, |it| it.is_deleted)
+                    on:click=move |_| session::save_again(page)
+                >
                     {t("Save it again")}
                 </button>
                 <button on:click=download>{t("Save it as a file")}</button>

@@ -27,7 +27,8 @@ pub fn TeachDialog() -> impl IntoView {
         <Modal title=text::TITLE>
             <p class="own-story">
                 {t("Draw your own story, and get a link, an embed and slides:")}
-                <WhiteboardButton name="" words="Empty whiteboard" /> <WhiteboardButton name="figure-7" words="Figure 7" />
+                <WhiteboardButton name="" words="Empty whiteboard" />
+                <WhiteboardButton name="figure-7" words="Figure 7" />
                 <WhiteboardButton name="figure-8" words="Figure 8" />
             </p>
             <div class="teach">
