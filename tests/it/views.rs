@@ -20,7 +20,7 @@ const READ: [&str; 8] = [
 
 /// The names under which the page imports modules with texts.
 fn is_text_module(name: &str) -> bool {
-    ["says", "say", "words", "common", "text"].contains(&name) || name.ends_with("_text") || name.ends_with("_says")
+    ["texts", "common", "text"].contains(&name) || name.ends_with("_text")
 }
 
 /// The words in all views of a source that pass neither through `t` nor through `verbatim`.

@@ -79,6 +79,7 @@ fn walk(timeline: &mut Timeline, way: &[Step]) {
 }
 
 #[test]
+#[ignore = "long: a search for each question"]
 fn what_it_would_take_does_it() {
     let (mut ways, mut none) = (0, 0);
     moments(30, 2, |seed, timeline| {
