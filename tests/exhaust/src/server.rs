@@ -169,8 +169,8 @@ impl Server {
     /// The text is the core's complete debug output, so new fields are included automatically. These parts are
     /// removed:
     /// 1. The settings. All servers have the same ones.
-    /// 2. The counters of rounds and heartbeats (`round`, `beat`, `heartbeat_rounds`, `answered`). There are no reads
-    ///    here, and a short message is sent again with every heartbeat, whatever the counters are.
+    /// 2. The counters of rounds and heartbeats (`round`, `heartbeats`, `heartbeat_rounds`, `answered`). There are no
+    ///    reads here, and a short message is sent again with every heartbeat, whatever the counters are.
     /// 3. `active` and `told`. Only CheckQuorum and eager commits use them, and both are off.
     /// 4. The leader of a follower. Only clients learn it.
     /// 5. The number of disk writes. Only the order of the unfinished ones matters.
@@ -201,7 +201,7 @@ fn number_after(text: &str, label: &str) -> Option<u64> {
 /// The start of each removed value, and the characters that end it.
 const SCRUBBED: [(&str, &[char]); 7] = [
     (" round: ", &[',', ' ']),
-    (" beat: ", &[',', ' ']),
+    (" heartbeats: ", &[',', ' ']),
     (" heartbeat_rounds: [", &[']']),
     (" answered: ", &[',', ' ']),
     (" active: ", &[',', ' ']),
