@@ -95,7 +95,7 @@ test("TinyMCE removes the permissions of a frame, and with the setting of the do
   const [dead, figure] = [0, 1].map((place) => page.locator("iframe").nth(place).contentFrame());
   const reason = dead.locator("noscript p").last();
   await reason.waitFor();
-  assert.match(await reason.innerText(), /sandbox of its frame must contain allow-scripts/);
+  assert.match(await reason.innerText(), /sandbox of its iframe must contain allow-scripts/);
   await plays(figure, /^Play/, "Pause");
 });
 

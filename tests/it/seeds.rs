@@ -18,11 +18,11 @@ use raft_sim::world::run::Run;
 use crate::chaos;
 
 /// The number of schedules before those of the long tests.
-const FIRST: u64 = 2_000;
+const QUICK: u64 = 2_000;
 
 /// Returns the number of all schedules: 20,000, or `SEEDS=…`.
 fn seeds() -> u64 {
-    std::env::var("SEEDS").ok().and_then(|n| n.parse().ok()).unwrap_or(10 * FIRST)
+    std::env::var("SEEDS").ok().and_then(|n| n.parse().ok()).unwrap_or(10 * QUICK)
 }
 
 /// Simulated seconds of a run.
@@ -125,24 +125,24 @@ fn break_no_promise(seeds: Range<u64>, schedule: fn(u64) -> Scenario) {
 
 #[test]
 fn no_seed_breaks_a_promise_of_raft() {
-    break_no_promise(0..effort::runs(FIRST), chaos::scenario);
+    break_no_promise(0..effort::runs(QUICK), chaos::scenario);
 }
 
 #[test]
 #[ignore = "long: 18,000 more seeds"]
 fn no_further_seed_breaks_a_promise_of_raft() {
-    break_no_promise(FIRST..seeds(), chaos::scenario);
+    break_no_promise(QUICK..seeds(), chaos::scenario);
 }
 
 #[test]
 fn no_seed_breaks_a_promise_of_paxos() {
-    break_no_promise(0..effort::runs(FIRST / 4), chaos::paxos);
+    break_no_promise(0..effort::runs(QUICK / 4), chaos::paxos);
 }
 
 #[test]
 #[ignore = "long: 19,500 more seeds"]
 fn no_further_seed_breaks_a_promise_of_paxos() {
-    break_no_promise(FIRST / 4..seeds(), chaos::paxos);
+    break_no_promise(QUICK / 4..seeds(), chaos::paxos);
 }
 
 fn read_nothing_stale(seeds: Range<u64>) {
@@ -153,11 +153,11 @@ fn read_nothing_stale(seeds: Range<u64>) {
 
 #[test]
 fn no_seed_of_many_readers_reads_what_is_stale() {
-    read_nothing_stale(0..effort::runs(FIRST / 10));
+    read_nothing_stale(0..effort::runs(QUICK / 10));
 }
 
 #[test]
 #[ignore = "long: 1,800 more seeds"]
 fn no_further_seed_of_many_readers_reads_what_is_stale() {
-    read_nothing_stale(FIRST / 10..seeds() / 10);
+    read_nothing_stale(QUICK / 10..seeds() / 10);
 }

@@ -625,7 +625,11 @@ fn the_animation_in_the_manual_is_what_its_command_draws() {
     let command =
         include_str!("../../../../docs/playground.raft").lines().find_map(|line| line.strip_prefix("# raftlab "));
     let (command, file) = command.and_then(|command| command.split_once(" --out ")).expect("a command with a file");
-    let answer = raftlab(&command.split(' ').collect::<Vec<_>>(), "");
+    let mut answer = raftlab(&command.split(' ').collect::<Vec<_>>(), "");
+    // A build with a public URL starts the picture's link with it, but the manual's picture belongs to no host.
+    if let Some(url) = option_env!("PLAYGROUND_URL") {
+        answer.out = answer.out.replacen(url, "", 1);
+    }
     let file = format!("{}/../../{file}", env!("CARGO_MANIFEST_DIR"));
     if std::env::var_os("UPDATE").is_some() {
         std::fs::write(&file, &answer.out).expect("the picture can be written");

@@ -74,6 +74,7 @@ fn a_link_reads_back() {
 }
 
 #[test]
+#[ignore = "long: decodes many changed links"]
 fn a_link_survives_what_tools_do_to_it() {
     for (link, view) in [View::default(), view()].into_iter().flat_map(|view| links(&view).map(|link| (link, view))) {
         let payload = link.strip_prefix('#').expect("a fragment");

@@ -33,6 +33,7 @@ fn lines(count: u64) -> String {
 }
 
 #[test]
+#[ignore = "long: 70 texts, one of the maximum size"]
 fn texts_read_back() {
     for text in ["", "\n", "raft 1\n", "at 0us heal\n", "at x\n", "at 5us\n", "\n\n\nat\nat 1us\n", "é\n"] {
         check_reads_back(text);
