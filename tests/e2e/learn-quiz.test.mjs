@@ -153,7 +153,8 @@ test("a text that is written from right to left keeps that to itself, in a quest
   const group = page.getByRole("group", { name: /\u05de\u05d9/ });
   await group.waitFor();
   const kept = (locator) => locator.evaluate((element) => getComputedStyle(element).unicodeBidi);
-  assert.equal(await kept(page.locator("body").getByText("\u05e9\u05dc\u05d5\u05dd (1)").first()), "plaintext");
+  const title = page.locator("body").getByText("\u05e9\u05dc\u05d5\u05dd (1)").first();
+  assert.deepEqual([await kept(title), await title.getAttribute("dir")], ["isolate", "rtl"]);
   assert.equal(await kept(group.getByRole("button").first()), "plaintext");
   assert.equal(await kept(page.locator("#stop-says")), "plaintext");
 });
