@@ -164,7 +164,7 @@ describe("raftlab play", () => {
     await expectProgram(page, "the first scenario");
 
     await openLink(page, "#lesson=first-election");
-    await notice(page, BUILT_IN).getByText(/^Lessons/).waitFor();
+    await notice(page, BUILT_IN).getByText(/^Chapters/).waitFor();
     await expectEntries(page, 1, "a lesson");
   });
 });
