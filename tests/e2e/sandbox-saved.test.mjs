@@ -75,6 +75,20 @@ test("an action before a caption leaves the captioned version saved, and the pag
   assert.match(await scenario(page), /at 1s stop Mine\.\n$/);
 });
 
+test("captions that are all reworded in the Text tab are saved beside the old ones, and can be presented", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  await caption(page, "Old first.");
+  await command(page, "seek", { t: 2_000_000 });
+  await caption(page, "Old last.");
+  const reworded = (await scenario(page)).replaceAll("Old", "New");
+  await page.getByRole("tab", { name: "Text" }).click();
+  await page.getByRole("textbox", { name: "Text of this run" }).fill(reworded);
+  await page.getByText(/The version with them stays saved/).waitFor();
+  assert.deepEqual(await savedNames(page), ["New last.", "Old last."]);
+  await page.getByRole("tab", { name: "Events" }).press(";");
+  await page.locator("#story-says", { hasText: "New" }).waitFor();
+});
+
 test("drafts survive Escape, Share and a reload, and Undo brings a removed caption back", async (t) => {
   const run = "raft 1\nservers 3\nat 100ms note A note.\nat 200ms stop A stop.\npoint S1\n";
   const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(run)}&at=1s` });

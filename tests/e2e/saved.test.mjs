@@ -309,6 +309,10 @@ test("only an edit replaces an edited autosave", async (t) => {
     await openLink(page, hash);
     assert.equal(await autosave(), edited, hash);
   }
+  await openLink(page, "#demo=votes-counted-by-message&stop=end");
+  await button(page, "Keep running").click();
+  assert.equal(await autosave(), edited, "a manual network that starts to flow is no edit");
+  await openLink(page, "#tools&at=1s");
   await button(page, "Crash leader").click();
   const { digest } = await state(page);
   await openLink(page, "#demo=figure-8");
