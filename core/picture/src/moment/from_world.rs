@@ -38,23 +38,18 @@ impl<'a> Moment<'a> {
         let mut moment = Moment {
             protocol: world.protocol(),
             servers: world.servers().iter().map(|server| server_state(world, server, leader.as_ref())).collect(),
-            clients: Vec::new(),
             messages: world.flights().into_iter().map(|flight| message_state(world, flight)).collect(),
             cuts: world.network().cuts.iter().copied().collect(),
             slow_links: settings.special_links().filter(|(from, to)| is_slow_link(settings, *from, *to)).collect(),
             has_load: settings.all().load > 0,
             streams: leader.as_ref().map(|leader| streams(world, leader)).unwrap_or_default(),
-            sites: &[],
             key: key(world),
             members: members(world),
             rules: Some(&world.in_force().rules),
             history: Some(world.checker()),
-            caption: None,
-            pointed: None,
             given_term: world.given_term(),
-            parts: super::ShownParts::default(),
-            mechanisms: Mechanisms::default(),
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
+            ..Moment::default()
         };
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
         moment.add_replaced(world, records);

@@ -4,6 +4,7 @@
 //! and fills in what it knows.
 
 mod from_world;
+mod message;
 mod shown;
 mod pointed;
 mod standing;
@@ -15,16 +16,19 @@ use raft_core::{Entry, Index, Log, Membership, Payload, Position, RoleName, Serv
 use raft_sim_engine::checks::safety::Checker;
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Store};
-use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::operation::FILLER;
 use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, MessageKind, Protocol, Scenario, Scoped, Site};
+use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 
 use crate::mechanisms::Mechanisms;
 pub use from_world::members;
+#[doc(hidden)]
+pub use message::ConsistencyCheck;
+pub(crate) use message::request_of;
+pub use message::{Load, MessageState};
 #[doc(hidden)]
 pub use pointed::Pointed;
 pub use shown::{RaftPart, ShownParts};
@@ -42,12 +46,27 @@ pub struct Moment<'a> {
     pub clients: Vec<ClientState<'a>>,
     /// The messages in flight, in the order of sending.
     pub messages: Vec<MessageState<'a>>,
+    /// The number of messages in flight that are not the cause of the stop.
+    #[doc(hidden)]
+    pub other_messages: usize,
+    /// The latest request between servers that was no heartbeat, for as long as the heading names it.
+    #[doc(hidden)]
+    pub latest_request: Option<MessageState<'a>>,
+    /// The consistency checks that servers have made a moment ago.
+    #[doc(hidden)]
+    pub checks: Vec<ConsistencyCheck>,
     /// The cut links, each from its sender to its receiver.
     pub cuts: Vec<(ServerId, ServerId)>,
     /// The links that are much slower than the others, each from its sender to its receiver.
     pub slow_links: Vec<(ServerId, ServerId)>,
     /// True if the leader receives a steady load of writes. Their messages move without names.
     pub has_load: bool,
+    /// True if the load is too high to show single entries and messages.
+    #[doc(hidden)]
+    pub is_heavy_load: bool,
+    /// The rate at which the cluster commits entries under a heavy load.
+    #[doc(hidden)]
+    pub entries_per_second: u64,
     /// The open streams of entries, from leader to follower.
     pub streams: Vec<(ServerId, ServerId)>,
     /// The sites of the servers. A world does not know them, so they come from its scenario.
@@ -208,101 +227,6 @@ pub struct ClientState<'a> {
     pub is_wronged: bool,
     /// True if a request took effect twice, so that a wrong value need not be an old one.
     pub(crate) follows_doubled_write: bool,
-}
-
-/// A message in flight.
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub struct MessageState<'a> {
-    /// Its number.
-    pub id: u64,
-    /// Its kind.
-    pub kind: MessageKind,
-    /// Its JSON, if a program has sent it. The picture calls it by the type in this text.
-    pub body: Option<&'a str>,
-    /// The sender.
-    pub from: Place,
-    /// The receiver.
-    pub to: Place,
-    /// The sender's term; 0 for a client's messages.
-    pub term: Term,
-    /// The share of its flight that has passed.
-    pub share: f64,
-    /// Its content.
-    pub load: Load<'a>,
-    /// For a reply, true if it says yes.
-    pub agrees: Option<bool>,
-    /// True for a heartbeat, and for a reply that tells nothing new.
-    pub is_routine: bool,
-    /// True if it is held.
-    pub is_held: bool,
-    /// True if it will be lost.
-    pub is_lost: bool,
-    /// True if it plays no part in the story, so that it is only a sign without words.
-    #[doc(hidden)]
-    pub is_aside: bool,
-}
-
-impl MessageState<'_> {
-    /// Creates an empty message that is halfway.
-    pub fn new(id: u64, kind: MessageKind, from: Place, to: Place) -> MessageState<'static> {
-        MessageState {
-            id,
-            kind,
-            body: None,
-            from,
-            to,
-            term: Term(0),
-            share: 0.5,
-            load: Load::Nothing,
-            agrees: None,
-            is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
-            is_held: false,
-            is_lost: false,
-            is_aside: false,
-        }
-    }
-
-    /// Puts it on its way between two shares of its flight, after a part of the time for that.
-    #[doc(hidden)]
-    pub fn travel(&mut self, shares: core::ops::Range<f64>, passed: Time, whole: Time) {
-        self.share = crate::geometry::mix(shares.start, shares.end, from_world::share(passed, whole));
-        self.is_held = false;
-    }
-
-    /// Returns true for a reply, which is hollow.
-    pub(crate) fn is_reply(&self) -> bool {
-        self.agrees.is_some() || request_of(self.kind) != self.kind
-    }
-}
-
-/// Returns the kind of request that a kind of reply answers, and any other kind itself.
-pub(crate) fn request_of(kind: MessageKind) -> MessageKind {
-    match kind {
-        MessageKind::PreVoteReply => MessageKind::PreVote,
-        MessageKind::VoteReply => MessageKind::Vote,
-        MessageKind::AppendReply => MessageKind::Append,
-        MessageKind::HeartbeatReply => MessageKind::Heartbeat,
-        MessageKind::SnapshotReply => MessageKind::Snapshot,
-        MessageKind::ReadIndexReply => MessageKind::ReadIndex,
-        MessageKind::StreamAck => MessageKind::Stream,
-        MessageKind::Answer => MessageKind::Request,
-        request => request,
-    }
-}
-
-/// The content of a message.
-#[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
-pub enum Load<'a> {
-    /// Nothing that the picture shows.
-    Nothing,
-    /// Entries, and the index of the first one.
-    Entries(Index, &'a [Entry]),
-    /// A snapshot, and its last index.
-    Snapshot(Index),
-    /// A client's operation.
-    Operation(&'a Operation),
 }
 
 impl<'a> Moment<'a> {

@@ -130,6 +130,7 @@ fn load<'a>(sheet: &Sheet<'_>, message: &MessageState<'a>, detail: Detail) -> Ve
                 _ => one(Text::verbatim(text::range(first.0, last))),
             }
         }
+        Load::Range(first, last) => one(Text::verbatim(text::range(first.0, last.0))),
         Load::Snapshot(last) if detail == Detail::Load => one(text::snapshot(last)),
         Load::Snapshot(last) => one(Text::verbatim(text::range(1, last.0))),
         Load::Operation(operation) => Vec::from([(Caption::of_operation(operation), None)]),

@@ -1,0 +1,137 @@
+//! A message at a moment.
+
+use raft_core::{Entry, Index, Position, ServerId, Term, Time};
+use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::MessageKind;
+
+use super::from_world;
+
+/// A message in flight, or one that a stop looks back on.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct MessageState<'a> {
+    /// Its number.
+    pub id: u64,
+    /// Its kind.
+    pub kind: MessageKind,
+    /// Its JSON, if a program has sent it. The picture calls it by the type in this text.
+    pub body: Option<&'a str>,
+    /// The sender.
+    pub from: Place,
+    /// The receiver.
+    pub to: Place,
+    /// The sender's term; 0 for a client's messages.
+    pub term: Term,
+    /// The share of its flight that has passed.
+    pub share: f64,
+    /// Its content.
+    pub load: Load<'a>,
+    /// For a reply, true if it says yes.
+    pub agrees: Option<bool>,
+    /// True for a heartbeat, and for a reply that tells nothing new.
+    pub is_routine: bool,
+    /// True if it is held.
+    pub is_held: bool,
+    /// True if it will be lost.
+    pub is_lost: bool,
+    /// True if it plays no part in the story, so that it is only a sign without words.
+    #[doc(hidden)]
+    pub is_aside: bool,
+    /// True if the stop is about it, so that it has words even if it is routine.
+    #[doc(hidden)]
+    pub is_cause: bool,
+    /// True if its flight is over, and it comes from the records.
+    #[doc(hidden)]
+    pub has_ended: bool,
+    /// The entry before those that it carries, or the last entry of a candidate.
+    #[doc(hidden)]
+    pub position: Option<Position>,
+    /// The index that an accepting reply confirms.
+    #[doc(hidden)]
+    pub acknowledged: Option<Index>,
+    /// The share of its flight at which its link was cut, so that it will not arrive.
+    #[doc(hidden)]
+    pub cut_at: Option<f64>,
+}
+
+impl MessageState<'_> {
+    /// Creates an empty message that is halfway.
+    pub fn new(id: u64, kind: MessageKind, from: Place, to: Place) -> MessageState<'static> {
+        MessageState {
+            id,
+            kind,
+            body: None,
+            from,
+            to,
+            term: Term(0),
+            share: 0.5,
+            load: Load::Nothing,
+            agrees: None,
+            is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
+            is_held: false,
+            is_lost: false,
+            is_aside: false,
+            is_cause: false,
+            has_ended: false,
+            position: None,
+            acknowledged: None,
+            cut_at: None,
+        }
+    }
+
+    /// Puts it on its way between two shares of its flight, after a part of the time for that.
+    #[doc(hidden)]
+    pub fn travel(&mut self, shares: core::ops::Range<f64>, passed: Time, whole: Time) {
+        self.share = crate::geometry::mix(shares.start, shares.end, from_world::share(passed, whole));
+        self.is_held = false;
+    }
+
+    /// Returns true for a reply, which is hollow.
+    pub(crate) fn is_reply(&self) -> bool {
+        self.agrees.is_some() || request_of(self.kind) != self.kind
+    }
+}
+
+/// Returns the kind of request that a kind of reply answers, and any other kind itself.
+pub(crate) fn request_of(kind: MessageKind) -> MessageKind {
+    match kind {
+        MessageKind::PreVoteReply => MessageKind::PreVote,
+        MessageKind::VoteReply => MessageKind::Vote,
+        MessageKind::AppendReply => MessageKind::Append,
+        MessageKind::HeartbeatReply => MessageKind::Heartbeat,
+        MessageKind::SnapshotReply => MessageKind::Snapshot,
+        MessageKind::ReadIndexReply => MessageKind::ReadIndex,
+        MessageKind::StreamAck => MessageKind::Stream,
+        MessageKind::Answer => MessageKind::Request,
+        request => request,
+    }
+}
+
+/// The content of a message.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Load<'a> {
+    /// Nothing that the picture shows.
+    Nothing,
+    /// Entries, and the index of the first one.
+    Entries(Index, &'a [Entry]),
+    /// A snapshot, and its last index.
+    Snapshot(Index),
+    /// A client's operation.
+    Operation(&'a Operation),
+    /// The first and the last index of entries whose content is no longer known.
+    #[doc(hidden)]
+    Range(Index, Index),
+}
+
+/// The result of comparing the `prevLogIndex` and `prevLogTerm` of a request with its receiver's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ConsistencyCheck {
+    /// The receiver.
+    pub server: ServerId,
+    /// The `prevLogIndex`.
+    pub index: Index,
+    /// True if the receiver has that entry.
+    pub passes: bool,
+}
