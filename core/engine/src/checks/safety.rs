@@ -7,8 +7,11 @@
 //! In Multi-Paxos, an entry gets a new term from each new leader. Its entries are therefore compared by index and command,
 //! and Leader Append-Only and Log Matching do not apply.
 
+mod history;
+
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 use raft_core::compact::SortedMap;
 use raft_core::{
@@ -16,6 +19,7 @@ use raft_core::{
 };
 use raft_sim_scenario::protocol::Protocol;
 
+use self::history::History;
 use super::lemmas::{BrokenLemma, Lemmas};
 use super::read_freshness::Freshness;
 use crate::world::kv_store::{ClientId, Request};
@@ -144,9 +148,11 @@ pub struct Checker {
     leaders: Vec<(Term, ServerId)>,
     elections: Vec<Arc<ElectedLeader>>,
     /// For each index, the entries that leaders created, with the terms of their predecessors.
-    created: Chunked<EntriesAtIndex>,
+    created: History<EntriesAtIndex>,
     /// For each index, the entry that was applied first.
-    committed: Chunked<CommittedEntry>,
+    committed: History<CommittedEntry>,
+    /// The end of the last range that was forgotten although a server is behind it.
+    gaps_end: Index,
     /// For each last index of a snapshot, the digest of its first image.
     images: SortedMap<Index, u64>,
     /// For each client in order, the index at which each serial number took effect first; 0 if nowhere.
@@ -158,7 +164,19 @@ pub struct Checker {
     violations: Vec<Violation>,
 }
 
-clone_by_field!(Checker { protocol, leaders, elections, created, committed, images, done, fresh, lemmas, violations });
+clone_by_field!(Checker {
+    protocol,
+    leaders,
+    elections,
+    created,
+    committed,
+    gaps_end,
+    images,
+    done,
+    fresh,
+    lemmas,
+    violations
+});
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct ElectedLeader {
@@ -344,7 +362,7 @@ impl Checker {
                 let first = known.entry.term;
                 self.violate(now, Conflict::AppliedDifferently { index, server, first, second: entry.term });
             }
-            // Every server has a snapshot that contains this entry, and the snapshots were equal.
+            // Only snapshots still contain this entry, and they were equal.
             None if index <= self.committed() => {}
             None => {
                 self.committed.push(CommittedEntry { entry: entry.clone(), committed_in: term });
@@ -412,8 +430,12 @@ impl Checker {
     /// Records a server's snapshot with the digest of its image.
     pub(crate) fn imaged(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
         let first = *self.images.get_or_insert_with(last.index, || image);
-        let entry = self.committed_at(last.index).map(|committed| committed.entry.term);
-        if first != image || entry.is_none_or(|term| term != last.term && !self.terms_change()) {
+        let is_committed = match self.committed_at(last.index) {
+            Some(committed) => committed.entry.term == last.term || self.terms_change(),
+            // A delayed snapshot can end in a gap. Its last entry was checked when its sender stored it.
+            None => last.index < self.gaps_end,
+        };
+        if first != image || !is_committed {
             self.violate(now, Conflict::StatesDiffer { index: last.index, server });
         }
         if self.images.len() > KEPT_IMAGES {
@@ -465,19 +487,34 @@ impl Checker {
     pub fn begin_after(&mut self, last: Index) {
         let place = usize::try_from(last.0).unwrap_or(usize::MAX);
         if self.committed.end() == 0 {
-            self.committed = Chunked::starting_at(place);
+            self.committed = History::starting_at(place);
         }
         if self.created.end() == 0 {
-            self.created = Chunked::starting_at(place);
+            self.created = History::starting_at(place);
         }
     }
 
     /// Removes the data before an index. All disks have a snapshot of it, so no server can store or apply these entries
     /// again.
     pub(crate) fn forget(&mut self, before: Index) {
-        let before = usize::try_from(before.0).unwrap_or(0).saturating_sub(1);
-        self.created.forget(before);
-        self.committed.forget(before);
+        self.forget_range(Index(0)..before);
+    }
+
+    /// Removes the data of entries that are in no log and no message, although a server is still behind them.
+    pub(crate) fn forget_gap(&mut self, gap: Range<Index>) {
+        self.gaps_end = self.gaps_end.max(gap.end);
+        self.forget_range(gap);
+    }
+
+    fn forget_range(&mut self, range: Range<Index>) {
+        let offset = |index: Index| usize::try_from(index.0).unwrap_or(0).saturating_sub(1);
+        self.created.forget(offset(range.start)..offset(range.end));
+        self.committed.forget(offset(range.start)..offset(range.end));
+    }
+
+    /// Returns the offsets of the latest entries, of which none is forgotten.
+    pub(crate) fn latest_entries(&self) -> Range<usize> {
+        self.created.complete_from()..self.created.end()
     }
 
     fn violate(&mut self, at: Time, clash: Conflict) {

@@ -24,8 +24,8 @@ impl Histogram {
     /// Adds a time.
     pub(crate) fn add(&mut self, time: Time) {
         let (row, step) = place(time.0);
-        while self.rows.len() <= row {
-            self.rows.push(Arc::new([0; STEPS]));
+        if self.rows.len() <= row {
+            self.rows.resize(row + 1, Arc::new([0; STEPS]));
         }
         let count = &mut Arc::make_mut(&mut self.rows[row])[step];
         *count = count.saturating_add(1);
@@ -33,6 +33,24 @@ impl Histogram {
         self.most = self.most.max(time);
         self.count += 1;
         self.sum = self.sum.saturating_add(time.0);
+    }
+
+    /// Adds all times of another histogram.
+    pub(super) fn merge(&mut self, other: &Histogram) {
+        if other.count == 0 {
+            return;
+        }
+        let (first_row, _) = place(other.least.0);
+        for (own, added) in self.rows.iter_mut().zip(&other.rows).skip(first_row) {
+            for (count, more) in Arc::make_mut(own).iter_mut().zip(added.iter()) {
+                *count = count.saturating_add(*more);
+            }
+        }
+        self.rows.extend_from_slice(other.rows.get(self.rows.len()..).unwrap_or_default());
+        self.least = if self.count == 0 { other.least } else { self.least.min(other.least) };
+        self.most = self.most.max(other.most);
+        self.count += other.count;
+        self.sum = self.sum.saturating_add(other.sum);
     }
 
     /// Returns the number of times.

@@ -11,7 +11,9 @@ mod report;
 pub mod seeds;
 mod series;
 mod watch;
+mod writes;
 
+use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -23,6 +25,8 @@ pub use election_cost::ElectionCost;
 pub use histogram::Histogram;
 pub use report::{ColumnReport, MessageReport, Report, ServerReport, Shape};
 pub use series::{Column, Series, ServerColumn};
+#[doc(hidden)]
+pub use writes::{WriteFigures, Writes};
 
 use crate::world::network::{Flight, Parcel};
 use crate::world::standing::Standing;
@@ -39,6 +43,8 @@ pub struct Metrics {
     since: Time,
     tally: MetricCounts,
     series: Series,
+    /// `None` until the run has a load. A restart of the count does not affect it.
+    pub(crate) writes: Option<Box<Writes>>,
     /// The current state of the servers.
     servers: Vec<ServerObservations>,
     leaderless: Option<Time>,
@@ -141,6 +147,7 @@ impl Metrics {
             since: Time::ZERO,
             tally: MetricCounts::default(),
             series: Series::new(Time::ZERO, servers.len()),
+            writes: None,
             servers,
             leaderless: Some(Time::ZERO),
             awaits_commit: Some(Time::ZERO),
@@ -196,6 +203,19 @@ impl Metrics {
     /// Returns the changes over time.
     pub fn series(&self) -> &Series {
         &self.series
+    }
+
+    /// Returns the writes of the load over time, or `None` if the run has had no load so far.
+    #[doc(hidden)]
+    pub fn writes(&self) -> Option<&Writes> {
+        self.writes.as_deref()
+    }
+
+    /// Starts the series of the load, unless it has started before.
+    pub(crate) fn start_writes(&mut self, now: Time) {
+        if !self.off && self.writes.is_none() {
+            self.writes = Some(Box::new(Writes::new(now)));
+        }
     }
 
     /// Returns the listed spans without a leader. The last one may not be over.
@@ -354,6 +374,9 @@ impl Metrics {
         }
         if after.role == RoleName::Candidate && (before.role, before.term) != (after.role, after.term) {
             self.tally.campaigns += 1;
+            if let Some(writes) = &mut self.writes {
+                writes.count_election();
+            }
         }
         self.tally.failed_elections += u64::from(before.role == RoleName::Candidate && after.leads().is_none());
         if after.leads().is_some() {

@@ -1,6 +1,7 @@
 //! The observations from which a world computes its metrics.
 
 use raft_core::{Index, RoleName, Rules, ServerId, Time};
+use raft_sim_scenario::Protocol;
 
 use super::{Column, Metrics, ServerColumn};
 use crate::world::World;
@@ -54,6 +55,23 @@ impl World {
         while self.metrics.series.turns() <= until {
             self.turn_column();
         }
+        let committed = self.committed();
+        if let Some(writes) = &mut self.metrics.writes {
+            writes.advance(until, committed, self.setup.protocol != Protocol::MultiPaxos);
+        }
+    }
+
+    /// Returns the time that the busiest link needs for the messages that wait in front of it.
+    #[doc(hidden)]
+    pub fn longest_link_queue(&self) -> Time {
+        self.network.longest_queue(self.now)
+    }
+
+    /// Returns the time that the busiest disk needs for its incomplete writes.
+    #[doc(hidden)]
+    pub fn longest_disk_queue(&self) -> Time {
+        let last_writes = self.servers.iter().filter_map(|server| server.process()?.disk.unsynced.back());
+        last_writes.map(|write| write.due.since(self.now)).max().unwrap_or_default()
     }
 
     fn turn_column(&mut self) {

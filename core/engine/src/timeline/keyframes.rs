@@ -6,7 +6,9 @@
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
+use core::ops::Range;
 
+use crate::world::load::BYTES_PER_ENTRY;
 use crate::world::run::Run;
 
 /// The maximum number of keyframes. A long run keeps so many: each new one replaces an old one.
@@ -14,6 +16,9 @@ const MAX_KEYFRAMES: usize = 512;
 
 /// The approximate maximum of memory that only keyframes use, in bytes.
 const MAX_BYTES: usize = 24 << 20;
+
+/// The maximum number of entries that the run has compacted, and that only keyframes keep in memory.
+const MAX_COMPACTED_ENTRIES: usize = (64 << 20) / BYTES_PER_ENTRY as usize;
 
 /// The initial distance between keyframes, in events. Expensive events count more. A shorter distance costs a fifth of
 /// the simulation time with nine servers, and makes a seek faster by at most half a millisecond.
@@ -34,12 +39,20 @@ pub(super) struct Keyframe {
     pub(super) records: usize,
     bytes: usize,
     effort: u64,
+    /// The offsets of the entries that it keeps in memory.
+    entries: Range<usize>,
 }
 
 impl Keyframe {
     pub(super) fn new(run: &Run, records: usize) -> Keyframe {
         let world = run.world();
-        Keyframe { run: Box::new(run.clone()), records, bytes: world.bytes_of_a_clone(), effort: world.effort() }
+        Keyframe {
+            run: Box::new(run.clone()),
+            records,
+            bytes: world.bytes_of_a_clone(),
+            effort: world.effort(),
+            entries: world.checker().latest_entries(),
+        }
     }
 
     pub(super) fn events(&self) -> u64 {
@@ -77,12 +90,21 @@ impl Keyframes {
             let keyframe = Keyframe::new(run, records());
             self.bytes += keyframe.bytes;
             self.all.push(keyframe);
-            while self.all.len() > MAX_KEYFRAMES || (self.bytes > MAX_BYTES && self.all.len() > MAX_NEAR) {
+            while self.all.len() > MAX_KEYFRAMES || (self.is_too_large() && self.all.len() > MAX_NEAR) {
                 self.thin_out();
             }
         } else if self.spacing > FIRST_SPACING {
             self.add_near_if_due(run, records);
         }
+    }
+
+    fn is_too_large(&self) -> bool {
+        let compacted = |pair: &[Keyframe]| {
+            let Range { start, end } = pair[0].entries;
+            end.min(pair[1].entries.start).saturating_sub(start)
+        };
+        let is_long = self.all.last().is_some_and(|last| last.entries.start > MAX_COMPACTED_ENTRIES);
+        self.bytes > MAX_BYTES || (is_long && self.all.windows(2).map(compacted).sum::<usize>() > MAX_COMPACTED_ENTRIES)
     }
 
     /// Removes the first keyframe whose neighbours are close enough to each other. Without one, the distance doubles.

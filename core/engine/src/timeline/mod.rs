@@ -150,6 +150,13 @@ impl Timeline {
         self.end
     }
 
+    /// Returns the latest stored state of this branch. After a seek into the past, it is close to [`Timeline::end`].
+    #[doc(hidden)]
+    pub fn furthest(&self) -> &Run {
+        let stored = self.keyframes.last(|_| true);
+        if stored.events() > self.events() { &stored.run } else { &self.run }
+    }
+
     /// Returns the stored records. They end at the latest event of the last replay. [`Timeline::first_record`] returns
     /// the number of the first one.
     pub fn all_records(&self) -> &[Record] {

@@ -4,30 +4,40 @@
 //! clients. Each write is one entry, `load=1`, `load=2`, …, and no client waits for it. The event list leaves out
 //! single entries during a load.
 
-use raft_core::{Input, Note, ProposalId, ServerId, Time};
+use raft_core::{Answer, Index, Input, Note, Position, ProposalId, ServerId, Term, Time};
 use raft_sim_scenario::MessageKind;
 
 use super::event_log::{Trace, What};
 use super::event_queue::Event;
 use super::kv_store::{Operation, Request, Sessions};
 use super::node_host::Server;
+use crate::metrics::Writes;
 use crate::world::World;
 
 /// The maximum number of uncommitted entries. A leader with more takes no more of the load.
-const MAX_UNCOMMITTED: u64 = 4_096;
+pub const MAX_UNCOMMITTED: u64 = 4_096;
+
+/// The number of writes per second from which nobody can read single entries.
+pub const HEAVY_RATE: u32 = 100;
+
+/// The number of waiting writes up to which single entries can be read again after a heavy load.
+const READABLE_BACKLOG: u64 = 16;
+
+/// The key that the load writes.
+const KEY: &str = "load";
 
 /// The maximum memory for the entries of a run, in bytes. `raftlab run` and the comparison in the page keep two runs,
 /// and both together stay below 1 GB.
 const MAX_BYTES: u64 = if cfg!(test) { 700_000 } else { 400_000_000 };
 
 /// The memory of an entry that is on all servers: its command, and the data that the checks keep.
-const BYTES_PER_ENTRY: u64 = 256;
+pub(crate) const BYTES_PER_ENTRY: u64 = 256;
 
 /// The memory of each server's copy.
 const BYTES_PER_COPY: u64 = 32;
 
-/// The proposal number of every write of the load. No client waits for its answer.
-pub(crate) const PROPOSAL: ProposalId = ProposalId(u64::MAX);
+/// The proposal number of a write is this plus its serial number. The numbers of clients' requests are lower.
+pub(crate) const FIRST_PROPOSAL: u64 = 0xff << 56;
 
 /// The progress of the load.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -45,6 +55,10 @@ pub(crate) struct Load {
     is_full: bool,
     /// The last leader that refused the load because of its memory, and the length of its log.
     refused: Option<(ServerId, u64)>,
+    /// True from the end of a heavy load until a new write finds its backlog gone.
+    is_draining: bool,
+    /// The number of entries that the checks have forgotten although a server is behind them.
+    pub(super) entries_in_gaps: u64,
 }
 
 impl World {
@@ -57,8 +71,32 @@ impl World {
         if let Some(next) = self.load.next.take() {
             self.queue.remove(&next);
         }
-        self.load = Load { rate, since: self.now, nth: 0, ..self.load };
+        self.load = Load { rate, since: self.now, nth: 0, is_draining: self.is_under_heavy_load(), ..self.load };
+        self.metrics.start_writes(self.now);
         self.next_load();
+    }
+
+    /// Returns true if there are too many writes to read single entries. Only a change of the load makes it true, and it
+    /// stays true until the backlog is gone, so it does not flicker.
+    #[doc(hidden)]
+    pub fn is_under_heavy_load(&self) -> bool {
+        self.load.rate >= HEAVY_RATE || (self.load.is_draining && self.waiting_writes() > READABLE_BACKLOG)
+    }
+
+    /// Returns the time of the last change of the load.
+    #[doc(hidden)]
+    pub fn load_since(&self) -> Time {
+        self.load.since
+    }
+
+    /// Returns true if the load is refused because the entries use all the memory for entries.
+    #[doc(hidden)]
+    pub fn is_full_of_entries(&self) -> bool {
+        self.load.is_full
+    }
+
+    pub(super) fn waiting_writes(&self) -> u64 {
+        self.metrics.writes().map_or(0, Writes::waiting)
     }
 
     /// Schedules the next write. The nth write is due n / rate seconds after the start, rounded down.
@@ -75,10 +113,15 @@ impl World {
     /// Executes one write of the load.
     pub(crate) fn load_writes(&mut self, trace: &mut Trace) {
         self.next_load();
+        self.load.is_draining &= self.waiting_writes() > READABLE_BACKLOG;
         let Some(leader) = self.leading().filter(|leader| self.accepts_load(leader)) else {
-            return self.metrics.loaded(false);
+            let running = self.leading().filter(|leader| leader.runs());
+            let is_over_limit = running.and_then(uncommitted).is_some_and(|count| count >= MAX_UNCOMMITTED);
+            return self.refuse_write(is_over_limit);
         };
         let id = leader.id;
+        // A program does not say where it appends a command, so only a later term shows that the write is lost.
+        let entry = self.has_programs().then(|| Position { term: leader.term(), index: Index(u64::MAX) });
         let entries = leader.log().last_index().0 - leader.log().base().index.0;
         let is_full = self.bytes_of_entries() >= MAX_BYTES;
         let was_full = core::mem::replace(&mut self.load.is_full, is_full);
@@ -87,26 +130,51 @@ impl World {
                 self.load.refused = Some((id, entries));
                 self.record(&mut trace.recorder, || What::RefusesLoad(id, entries));
             }
-            return self.metrics.loaded(false);
+            return self.refuse_write(false);
         }
         self.load.serial += 1;
         let value = alloc::format!("{}", self.load.serial).as_str().into();
-        let operation = Operation::Set { key: "load".into(), value };
+        let operation = Operation::Set { key: KEY.into(), value };
         let command = Request { client: None, serial: 0, sessions: Sessions::All, operation }
             .encode(self.settings.all().entry_size);
-        self.feed(id, Input::Propose(PROPOSAL, command), trace);
+        if let Some(writes) = &mut self.metrics.writes {
+            writes.offer(self.now, self.load.serial, id, entry);
+        }
+        self.feed(id, Input::Propose(ProposalId(FIRST_PROPOSAL + self.load.serial), command), trace);
+    }
+
+    fn refuse_write(&mut self, is_over_limit: bool) {
+        self.metrics.loaded(false);
+        if let Some(writes) = &mut self.metrics.writes {
+            writes.refuse(is_over_limit);
+        }
+    }
+
+    /// Counts a server's answer to a write of the load.
+    pub(super) fn count_load_answer(&mut self, serial: u64, answer: Answer) {
+        let entry = if let Answer::Appended(at) = answer { Some(at) } else { None };
+        self.metrics.loaded(entry.is_some());
+        if let Some(writes) = &mut self.metrics.writes {
+            writes.answer(serial, entry);
+        }
+    }
+
+    /// Counts an entry that a server is the first to apply.
+    pub(super) fn count_commit(&mut self, term: Term, request: Option<&Request>) {
+        if let Some(writes) = &mut self.metrics.writes {
+            writes.commit(self.now, term, request.and_then(serial_of));
+        }
     }
 
     /// Returns true if a leader is running and has room for another uncommitted entry.
     fn accepts_load(&self, leader: &Server) -> bool {
         // With a broken rule, a leader can lack entries that it has committed. It takes no load.
-        let uncommitted = leader.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0));
-        let has_room = uncommitted.is_some_and(|count| count < MAX_UNCOMMITTED);
+        let has_room = uncommitted(leader).is_some_and(|count| count < MAX_UNCOMMITTED);
         // A program that does not report its log only seems to lack them.
         leader.runs() && (has_room || self.hides_log(leader.id))
     }
 
-    /// Returns about how much memory the entries take. The checks keep an entry until each server has it in a snapshot.
+    /// Returns about how much memory the entries take. See `forgetting.rs` for those that the checks keep.
     fn bytes_of_entries(&self) -> u64 {
         let mut copies = 0;
         let mut first = u64::MAX;
@@ -118,13 +186,25 @@ impl World {
             first = first.min(base);
             last = last.max(end);
         }
-        BYTES_PER_ENTRY * last.saturating_sub(first) + BYTES_PER_COPY * copies
+        BYTES_PER_ENTRY * last.saturating_sub(first.saturating_add(self.load.entries_in_gaps)) + BYTES_PER_COPY * copies
     }
 
     /// Returns the last leader that refused the load because of the memory that its entries need, and the length of its
     /// log.
     pub fn refused_load(&self) -> Option<(ServerId, u64)> {
         self.load.refused
+    }
+}
+
+fn uncommitted(leader: &Server) -> Option<u64> {
+    leader.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0))
+}
+
+/// Returns the serial number of a write of the load, or `None` for another request.
+fn serial_of(request: &Request) -> Option<u64> {
+    match &request.operation {
+        Operation::Set { key, value } if request.client.is_none() && &**key == KEY => value.parse().ok(),
+        _ => None,
     }
 }
 
@@ -179,7 +259,7 @@ mod tests {
         assert!(count == 1 && most * BYTES_PER_ENTRY < MAX_BYTES, "{count} {most}");
         let (count, entries) = refusals("set snapshot-every 500\n");
         assert!(count == 0 && entries > most, "snapshots make room: {entries}");
-        // The checks keep the entries that a crashed server lacks.
+        // The checks keep the first thousands of entries that a crashed server lacks.
         let (count, entries) = refusals("set snapshot-every 500\nat 0ms crash S3\n");
         assert!(count == 1 && entries * BYTES_PER_ENTRY < MAX_BYTES, "{count} {entries}");
     }

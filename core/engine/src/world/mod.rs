@@ -35,13 +35,15 @@ mod effects;
 mod timers;
 mod proposals;
 mod monitoring;
+mod forgetting;
 pub(crate) mod delivery;
 pub(crate) mod client_retry;
 pub(crate) mod expiry;
 pub(crate) mod reads;
 pub(crate) mod snapshots;
 pub(crate) mod log_sharing;
-pub(crate) mod load;
+#[doc(hidden)]
+pub mod load;
 pub(crate) mod operator;
 mod newcomers;
 pub(crate) mod participant;
@@ -181,7 +183,8 @@ impl World {
         const ENTRIES_PER_BYTE_OF_CHUNK_LIST: usize = 128;
         const BYTES_PER_SERVER: usize = 2_048;
         const BYTES_PER_EVENT: usize = 256;
-        let mut bytes = BYTES_PER_EVENT * self.queue.len();
+        const BYTES_PER_WAITING_WRITE: usize = 72;
+        let mut bytes = BYTES_PER_EVENT * self.queue.len() + BYTES_PER_WAITING_WRITE * self.waiting_writes() as usize;
         for log in self.servers.iter().map(Server::log) {
             let entries = (log.last_index().0 - log.base().index.0) as usize;
             // A server has its log twice: in memory and on disk.

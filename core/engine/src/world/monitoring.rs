@@ -30,9 +30,7 @@ impl World {
             Write::Snapshot { snapshot, .. } => {
                 // A snapshot's image is its serialised state machine. The checker needs only a hash of it.
                 self.checker.imaged(now, id, snapshot.last, Digest::of(&snapshot.image));
-                // The checker no longer needs the entries that every server has compacted.
-                let bases = self.servers.iter().map(|server| server.disk().log.base().index);
-                return self.checker.forget(bases.min().unwrap_or_default());
+                return self.forget_compacted_entries();
             }
             Write::State(_) => return,
         };

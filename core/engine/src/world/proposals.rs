@@ -59,8 +59,8 @@ impl World {
             // The server's own notes report the result.
             return;
         }
-        if proposal == load::PROPOSAL {
-            return self.metrics.loaded(matches!(answer, Answer::Appended(_)));
+        if let Some(serial) = proposal.0.checked_sub(load::FIRST_PROPOSAL) {
+            return self.count_load_answer(serial, answer);
         }
         let Some(AttemptId { client, tries, serial }) = AttemptId::unpack(proposal) else {
             // The proposal removes a key that expired, and its ID is the index of the write that set the key.
@@ -96,6 +96,9 @@ impl World {
             if let Payload::Membership(members) = &entry.payload {
                 let start = &self.setup.members;
                 self.checker.reconfigured(self.now, index, start, members);
+            }
+            if index > self.checker.committed() {
+                self.count_commit(entry.term, request.as_ref());
             }
             self.checker.applied(self.now, id, term, index, &entry);
             // No-ops and configurations do not concern the store or a client.

@@ -122,6 +122,9 @@ impl World {
         if self.settings.of_server(id).disk_blocks {
             self.queue.forget_waiting(id);
         }
+        if let Some(writes) = &mut self.metrics.writes {
+            writes.crash(id);
+        }
         self.record(&mut trace.recorder, || What::Crashed(id, disk.unsynced.len()));
         Ok(())
     }

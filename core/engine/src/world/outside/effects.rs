@@ -154,6 +154,9 @@ impl World {
         {
             self.measure_commit_since(arrival);
         }
+        if index > known_committed {
+            self.count_commit(term, Some(&request));
+        }
         // A program does not say where it appends a command, so the client's index is known only now.
         for proposal in asked {
             self.handle_proposal_answer(id, proposal, Answer::Appended(Position { term, index }));

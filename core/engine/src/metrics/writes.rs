@@ -1,0 +1,288 @@
+//! The writes of the load over time: how many were offered, what became of them, and how long their commits took.
+//!
+//! Each offered write is in exactly one state: committed, refused, lost or waiting. No-ops, configurations and the
+//! requests of clients do not count. Time is cut into *ticks*, and ticks are merged into a bounded number of columns.
+
+use alloc::collections::VecDeque;
+use alloc::format;
+use alloc::string::String;
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Index, Position, ServerId, Term, Time};
+
+use super::Histogram;
+
+/// The length of a tick, and the first width of a column.
+const TICK: Time = Time::millis(100);
+
+/// The number of columns at which each pair is merged.
+const MAX_COLUMNS: usize = 256;
+
+/// The number of latest ticks that are kept, however wide the columns are.
+const KEPT_TICKS: usize = 30;
+
+/// The figures of the load in a span of time.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[non_exhaustive]
+pub struct WriteFigures {
+    /// The start of the span.
+    pub from: Time,
+    /// Its end.
+    pub to: Time,
+    /// The writes that were due.
+    pub offered: u64,
+    /// The writes that were committed.
+    pub committed: u64,
+    /// The writes that no leader accepted.
+    pub refused: u64,
+    /// The part of the refused writes that met the simulator's limit of uncommitted entries.
+    pub over_limit: u64,
+    /// The writes that reached a leader, and can no longer be committed.
+    pub lost: u64,
+    /// The writes without a result at the end.
+    pub waiting: u64,
+    /// The elections that were started.
+    pub elections: u64,
+    /// The median time from the offer of a write to its commit; `None` without commits.
+    pub median: Option<Time>,
+    /// The 99th percentile of that time.
+    pub p99: Option<Time>,
+}
+
+impl WriteFigures {
+    /// Converts a count in this span to a rounded rate.
+    pub fn per_second(&self, count: u64) -> u64 {
+        let micros = self.to.since(self.from).0;
+        (count * 1_000_000 + micros / 2).checked_div(micros).unwrap_or(0)
+    }
+
+    /// Returns the rate of offered writes.
+    pub fn offered_per_second(&self) -> u64 {
+        self.per_second(self.offered)
+    }
+
+    /// Returns the rate of commits.
+    pub fn committed_per_second(&self) -> u64 {
+        self.per_second(self.committed)
+    }
+}
+
+/// A tick or a column. It keeps the distribution of its latencies, because quantiles cannot be merged.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+struct Span {
+    counts: WriteFigures,
+    latencies: Histogram,
+}
+
+impl Span {
+    fn empty(from: Time, to: Time) -> Span {
+        Span { counts: WriteFigures { from, to, ..WriteFigures::default() }, latencies: Histogram::default() }
+    }
+
+    /// Merges consecutive spans.
+    fn merged(spans: &[Arc<Span>]) -> Span {
+        let Some((first, rest)) = spans.split_first() else { return Span::default() };
+        let mut all = Span::clone(first);
+        for span in rest {
+            all.extend(span);
+        }
+        all
+    }
+
+    fn extend(&mut self, next: &Span) {
+        let counts = &mut self.counts;
+        counts.to = next.counts.to;
+        counts.offered += next.counts.offered;
+        counts.committed += next.counts.committed;
+        counts.refused += next.counts.refused;
+        counts.over_limit += next.counts.over_limit;
+        counts.lost += next.counts.lost;
+        counts.waiting = next.counts.waiting;
+        counts.elections += next.counts.elections;
+        self.latencies.merge(&next.latencies);
+    }
+
+    fn figures(&self) -> WriteFigures {
+        let quantile = |thousandths| self.latencies.quantile_if_any(thousandths).map(Time);
+        WriteFigures { median: quantile(500), p99: quantile(990), ..self.counts }
+    }
+}
+
+/// A write without a result.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct OpenWrite {
+    serial: u64,
+    offered: Time,
+    server: ServerId,
+    /// Its entry; `None` while it waits for the server's disk.
+    entry: Option<Position>,
+}
+
+/// The series of a run's load. Clones share the complete ticks and columns.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Writes {
+    width: Time,
+    /// All complete ticks since the start of the run. The last column can be narrower than the others.
+    columns: Arc<Vec<Arc<Span>>>,
+    latest_ticks: Arc<Vec<Arc<Span>>>,
+    tick: Span,
+    recent: WriteFigures,
+    /// In the order of their serial numbers.
+    open: VecDeque<OpenWrite>,
+    /// The term of the last committed entry.
+    committed_term: Term,
+}
+
+impl Writes {
+    /// Creates the series of a run whose first load starts now.
+    pub(super) fn new(now: Time) -> Writes {
+        let start = now.0 - now.0 % TICK.0;
+        let mut width = TICK.0;
+        while start > width * MAX_COLUMNS as u64 {
+            width *= 2;
+        }
+        let column = |number: u64| Arc::new(Span::empty(Time(number * width), Time(start.min((number + 1) * width))));
+        Writes {
+            width: Time(width),
+            columns: Arc::new((0..start.div_ceil(width)).map(column).collect()),
+            latest_ticks: Arc::default(),
+            tick: Span::empty(Time(start), Time(start) + TICK),
+            recent: Span::empty(Time(start), Time(start)).counts,
+            open: VecDeque::new(),
+            committed_term: Term(0),
+        }
+    }
+
+    /// Returns the figures of the second before the present tick.
+    pub fn recent(&self) -> WriteFigures {
+        self.recent
+    }
+
+    /// Returns the number of writes without a result.
+    pub fn waiting(&self) -> u64 {
+        self.open.len() as u64
+    }
+
+    /// Returns the figures of the whole run, including the present tick.
+    pub fn total(&self) -> WriteFigures {
+        let mut all = Span::merged(&self.columns);
+        all.extend(&self.tick);
+        WriteFigures { waiting: self.waiting(), ..all.figures() }
+    }
+
+    /// Returns the figures of the columns that lie within a range, or of the ticks if these are still known.
+    pub fn between(&self, from: Time, to: Time) -> WriteFigures {
+        let has_ticks = self.latest_ticks.first().is_some_and(|first| first.counts.from <= from);
+        let spans = if has_ticks { &self.latest_ticks } else { &self.columns };
+        let first = spans.partition_point(|span| span.counts.from < from);
+        let end = spans.partition_point(|span| span.counts.to <= to);
+        if first < end { Span::merged(&spans[first..end]).figures() } else { Span::empty(from, from).counts }
+    }
+
+    /// Returns the series before the present tick. All columns but the last are at least `min_width` wide.
+    pub fn columns(&self, min_width: Time) -> Vec<WriteFigures> {
+        let group = min_width.0.div_ceil(self.width.0).clamp(1, MAX_COLUMNS as u64);
+        self.columns.chunks(group as usize).map(|spans| Span::merged(spans).figures()).collect()
+    }
+
+    /// Writes one row for each column that ends after `since`. Times are in microseconds.
+    pub fn csv(&self, since: Time) -> String {
+        let mut out = String::from("from,to,offered,committed,refused,lost,waiting,p50,p99\n");
+        let cell = |time: Option<Time>| time.map(|time| format!("{}", time.0)).unwrap_or_default();
+        for column in self.columns(TICK).iter().filter(|column| column.to > since) {
+            let WriteFigures { from: Time(from), to: Time(to), offered, committed, refused, lost, waiting, .. } =
+                column;
+            let median = cell(column.median);
+            let p99 = cell(column.p99);
+            out.push_str(&format!("{from},{to},{offered},{committed},{refused},{lost},{waiting},{median},{p99}\n"));
+        }
+        out
+    }
+
+    /// Records a write that reaches no server.
+    pub(crate) fn refuse(&mut self, is_over_limit: bool) {
+        self.tick.counts.offered += 1;
+        self.tick.counts.refused += 1;
+        self.tick.counts.over_limit += u64::from(is_over_limit);
+    }
+
+    /// Records a write that goes to a server.
+    pub(crate) fn offer(&mut self, now: Time, serial: u64, server: ServerId, entry: Option<Position>) {
+        self.tick.counts.offered += 1;
+        self.open.push_back(OpenWrite { serial, offered: now, server, entry });
+    }
+
+    /// Records the entry of a write, or `None` if its server refuses it.
+    pub(crate) fn answer(&mut self, serial: u64, entry: Option<Position>) {
+        let Some(place) = self.place_of(serial) else { return };
+        if entry.is_some() {
+            self.open[place].entry = entry;
+        } else {
+            self.open.remove(place);
+            self.tick.counts.refused += 1;
+        }
+    }
+
+    /// Records the commit of an entry. It has a serial number if it is a write of the load.
+    pub(crate) fn commit(&mut self, now: Time, term: Term, serial: Option<u64>) {
+        self.committed_term = term;
+        if let Some(place) = serial.and_then(|serial| self.place_of(serial))
+            && let Some(write) = self.open.remove(place)
+        {
+            self.tick.counts.committed += 1;
+            self.tick.latencies.add(now.since(write.offered));
+        }
+    }
+
+    /// Records a crash, which loses the writes that the server has not appended yet.
+    pub(crate) fn crash(&mut self, server: ServerId) {
+        self.lose(|write| write.server == server && write.entry.is_none());
+    }
+
+    pub(super) fn count_election(&mut self) {
+        self.tick.counts.elections += 1;
+    }
+
+    /// Completes the ticks that end by a time. `terms_are_final` is false if a new leader can give an entry its term.
+    pub(super) fn advance(&mut self, until: Time, committed: Index, terms_are_final: bool) {
+        while self.tick.counts.to <= until {
+            // The terms in a log never decrease, so an entry cannot follow a committed entry of a later term.
+            let min_term = if terms_are_final { self.committed_term } else { Term(0) };
+            self.lose(|write| write.entry.is_some_and(|entry| entry.index <= committed || entry.term < min_term));
+            self.complete_tick();
+        }
+    }
+
+    fn complete_tick(&mut self) {
+        self.tick.counts.waiting = self.waiting();
+        let WriteFigures { from, to, .. } = self.tick.counts;
+        let tick = Arc::new(core::mem::replace(&mut self.tick, Span::empty(to, to + TICK)));
+        let columns = Arc::make_mut(&mut self.columns);
+        if from.0 == self.width.0 * MAX_COLUMNS as u64 {
+            *columns = columns.chunks(2).map(|pair| Arc::new(Span::merged(pair))).collect();
+            self.width = self.width + self.width;
+        }
+        match columns.last_mut() {
+            Some(last) if !from.0.is_multiple_of(self.width.0) => Arc::make_mut(last).extend(&tick),
+            _ => columns.push(tick.clone()),
+        }
+        let ticks = Arc::make_mut(&mut self.latest_ticks);
+        if ticks.len() == KEPT_TICKS {
+            ticks.remove(0);
+        }
+        ticks.push(tick);
+        let per_second = (Time::seconds(1).0 / TICK.0) as usize;
+        self.recent = Span::merged(&ticks[ticks.len().saturating_sub(per_second)..]).figures();
+    }
+
+    fn lose(&mut self, is_lost: impl Fn(&OpenWrite) -> bool) {
+        let before = self.waiting();
+        self.open.retain(|write| !is_lost(write));
+        self.tick.counts.lost += before - self.waiting();
+    }
+
+    fn place_of(&self, serial: u64) -> Option<usize> {
+        self.open.binary_search_by_key(&serial, |write| write.serial).ok()
+    }
+}
