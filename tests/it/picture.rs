@@ -6,6 +6,7 @@ mod reading;
 mod layout;
 mod truth;
 mod mechanisms;
+mod exchanges;
 mod crowd;
 mod clutter;
 mod stories;

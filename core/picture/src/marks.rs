@@ -75,7 +75,7 @@ impl Picture {
     }
 }
 
-fn visit<'p>(
+pub(crate) fn visit<'p>(
     marks: &'p [Mark],
     origin: Point,
     around: &mut Vec<Subject>,

@@ -14,7 +14,7 @@ use raft_sim_picture::Moment;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::mechanisms::{MechanismSet, lasting_key};
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::moment::Pointed;
+use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Predicate, Scenario};
 
@@ -292,14 +292,18 @@ impl Walk {
         }
     }
 
-    /// Keeps the records that the picture looks back for, and the last one that is no text.
+    /// Keeps the latest records, and of the older ones those that the picture looks back for.
     fn remember(&mut self, records: &[Record]) {
         for record in records.iter().filter(|record| !record.what.is_text()) {
-            self.recent.pop_if(|last| lasting_key(&last.what).is_none());
             if let Some(key) = lasting_key(&record.what) {
                 self.recent.retain(|earlier| lasting_key(&earlier.what) != Some(key));
             }
             self.recent.push(record.clone());
+            if let Some(old) = self.recent.len().checked_sub(EXCHANGE_RECORDS + 1)
+                && lasting_key(&self.recent[old].what).is_none()
+            {
+                self.recent.remove(old);
+            }
         }
     }
 }

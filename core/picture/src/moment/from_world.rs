@@ -35,10 +35,11 @@ impl<'a> Moment<'a> {
         let records = &records[records.len().saturating_sub(RECENT)..];
         let leader = world.leader().and_then(|id| world.server(id)).and_then(Server::view);
         let settings = world.settings();
+        let flights = world.flights();
         let mut moment = Moment {
             protocol: world.protocol(),
             servers: world.servers().iter().map(|server| server_state(world, server, leader.as_ref())).collect(),
-            messages: world.flights().into_iter().map(|flight| message_state(world, flight)).collect(),
+            messages: flights.iter().map(|flight| message_state(world, flight)).collect(),
             cuts: world.network().cuts.iter().copied().collect(),
             slow_links: settings.special_links().filter(|(from, to)| is_slow_link(settings, *from, *to)).collect(),
             has_load: settings.all().load > 0,
@@ -53,6 +54,7 @@ impl<'a> Moment<'a> {
         };
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
         moment.add_replaced(world, records);
+        moment.add_exchanges(world, &flights, records);
         moment
     }
 
@@ -99,6 +101,7 @@ impl<'a> Moment<'a> {
     pub fn hide_verdicts(&mut self) {
         self.clients.iter_mut().for_each(|client| client.is_wronged = false);
         self.mechanisms.hide_verdicts();
+        self.checks.clear();
     }
 
     fn add_replaced(&mut self, world: &'a World, records: &[Record]) {
@@ -281,8 +284,10 @@ fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &Worl
     match message {
         Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
             state.load = Load::Entries(previous.index.next(), entries);
+            state.position = Some(*previous);
             state.is_routine = entries.is_empty();
         }
+        Message::RequestVote { last, .. } | Message::RequestPreVote { last, .. } => state.position = Some(*last),
         Message::InstallSnapshot { last, .. } => state.load = Load::Snapshot(last.index),
         Message::RequestVoteReply { refused } | Message::PreVoteReply { refused, .. } => {
             state.agrees = Some(refused.is_none());
@@ -293,7 +298,10 @@ fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &Worl
             let followers = receiver.map_or(&[][..], |view| view.followers);
             let known = followers.iter().find(|progress| state.from.server() == Some(progress.server));
             state.agrees = Some(true);
-            state.is_routine = known.is_none_or(|progress| progress.matched >= *matched);
+            state.acknowledged = Some(*matched);
+            // This is a guess, for a reply whose request is not in the records.
+            let is_known = known.is_none_or(|progress| progress.matched >= *matched);
+            state.is_routine = is_known && world.settings().all().load == 0;
         }
         Message::AppendRefused { .. } | Message::StreamReset { .. } => state.agrees = Some(false),
         Message::ReadIndexReply { index, .. } => state.agrees = Some(index.is_some()),

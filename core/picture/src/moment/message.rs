@@ -29,7 +29,7 @@ pub struct MessageState<'a> {
     pub load: Load<'a>,
     /// For a reply, true if it says yes.
     pub agrees: Option<bool>,
-    /// True for a heartbeat, and for a reply that tells nothing new.
+    /// True for a heartbeat, and for the reply that accepts it.
     pub is_routine: bool,
     /// True if it is held.
     pub is_held: bool,

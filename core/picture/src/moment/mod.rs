@@ -5,6 +5,7 @@
 
 mod from_world;
 mod message;
+mod exchanges;
 mod shown;
 mod pointed;
 mod standing;
@@ -24,6 +25,8 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 
 use crate::mechanisms::Mechanisms;
+#[doc(hidden)]
+pub use exchanges::EXCHANGE_RECORDS;
 pub use from_world::members;
 #[doc(hidden)]
 pub use message::ConsistencyCheck;

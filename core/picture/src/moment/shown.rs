@@ -29,7 +29,7 @@ pub enum RaftPart {
     EntryTerms,
     /// The word "committed". Without it, the picture says "saved".
     Commits,
-    /// The paper's names of the messages, and the word "stale".
+    /// The paper's names of the messages, the signs of the consistency check, and the word "stale".
     Names,
 }
 
@@ -103,6 +103,10 @@ impl Moment<'_> {
     pub fn show_only(&mut self, parts: ShownParts) {
         self.parts = parts;
         self.messages.retain(|message| parts.has_message(message));
+        self.latest_request.take_if(|request| !parts.has_message(request));
+        if !parts.has(RaftPart::Names) {
+            self.checks.clear();
+        }
         for server in &mut self.servers {
             server.timer = server.timer.filter(|_| parts.has(RaftPart::Timers));
             if !parts.has(if server.role == RoleName::Leader { RaftPart::Roles } else { RaftPart::Terms }) {
@@ -111,7 +115,8 @@ impl Moment<'_> {
         }
         if !parts.has(RaftPart::Terms) {
             self.servers.iter_mut().for_each(|server| server.term = ONE_COLOUR);
-            let between_servers = self.messages.iter_mut().filter(|message| message.term > Term(0));
+            let messages = self.messages.iter_mut().chain(&mut self.latest_request);
+            let between_servers = messages.filter(|message| message.term > Term(0));
             between_servers.for_each(|message| message.term = ONE_COLOUR);
         }
     }

@@ -8,6 +8,7 @@ mod columns;
 mod logs;
 mod disks;
 mod entries;
+mod checks;
 mod facts;
 mod remarks;
 mod violation;
@@ -142,6 +143,7 @@ fn draw_rows(sheet: &mut Sheet<'_>, grid: &columns::Grid) {
     if rails::shown(sheet).is_none() && sheet.moment.mechanisms.violation.is_none() {
         facts::draw_counts(sheet, grid);
     }
+    checks::draw(sheet, grid);
 }
 
 /// Draws only the messages of a picture again, and returns their earlier layer. That is possible in a crowd, whose

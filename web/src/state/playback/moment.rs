@@ -23,6 +23,11 @@ impl Playback {
         };
         moment.sites = &self.scenario().sites;
         moment.pointed = self.pointed();
+        if self.is_by_hand() || self.level().is_some() {
+            // The cards of the messages name them, and show their checks.
+            moment.latest_request = None;
+            moment.checks.clear();
+        }
         if self.is_by_hand() {
             // The whiteboard shows waiting messages as cards, and no timer runs there.
             moment.messages.clear();

@@ -1,0 +1,179 @@
+//! The facts about messages that only the latest records know: which request a reply answers, when a link was cut, and
+//! what has just arrived.
+
+use alloc::vec::Vec;
+
+use raft_core::{AppendRefusal, Index, Note, Time};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, Trip, What};
+use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_scenario::{MessageKind, Protocol};
+
+use super::from_world::share;
+use super::{ConsistencyCheck, Load, MessageState, Moment, request_of};
+use crate::geometry::mix;
+
+/// The number of records that a search looks at. It covers a write to nine servers.
+pub const EXCHANGE_RECORDS: usize = 128;
+
+/// The share of its way at which a message waits if it is held from the start: near its receiver.
+const WAITING_SHARE: f64 = 0.8;
+
+/// The number of flight times after its arrival for which a request is the latest one.
+const REQUEST_STAYS: u64 = 2;
+
+impl Moment<'_> {
+    /// Adds what the records say about the messages, which are those of `flights` in the same order.
+    pub(super) fn add_exchanges(&mut self, world: &World, flights: &[&Flight], records: &[Record]) {
+        // In a crowd, no single message can be followed, and a search for each would slow the frames down.
+        let searched = if flights.len() > EXCHANGE_RECORDS { &[] } else { records };
+        for (message, flight) in self.messages.iter_mut().zip(flights) {
+            let since_sent = &searched[searched.partition_point(|record| record.at < flight.sent)..];
+            let is_on_wire = flight.lost.is_none() && flight.held.is_none() && !flight.waited;
+            if is_on_wire && world.network().is_cut(flight.from, flight.to) {
+                message.cut_at = Some(share_at_cut(flight, since_sent));
+            }
+            if was_held_halfway(flight, since_sent) {
+                message.share = after_waiting(message.share);
+                message.cut_at = message.cut_at.map(after_waiting);
+            }
+            if let Some(index) = message.acknowledged
+                && let Some(is_routine) = answers_heartbeat(world, flight, index, searched)
+            {
+                message.is_routine = is_routine;
+            }
+        }
+        let flight_time = world.settings().all().latency.end;
+        self.latest_request = latest_request(world, within(world, records, Time(flight_time.0 * REQUEST_STAYS)));
+        if !self.has_load && self.protocol == Protocol::Raft {
+            self.checks = unanswered_checks(within(world, records, flight_time));
+        }
+    }
+}
+
+impl ConsistencyCheck {
+    /// Returns the check of the request whose arrival is the first record, if it was refused or has added entries.
+    pub fn of(records: &[Record]) -> Option<ConsistencyCheck> {
+        let (arrival, later) = records.split_first()?;
+        let What::Arrived(trip) = &arrival.what else { return None };
+        let server = trip.to.server()?;
+        let is_effect = |record: &&Record| record.event == arrival.event && record.what.ended_trip().is_none();
+        for record in later.iter().take_while(is_effect) {
+            let What::Decided(_, note) = &record.what else { continue };
+            let (index, passes) = match note {
+                Note::Stores { .. } => (Index(trip.gist.first()?.0 - 1), true),
+                Note::RefusesAppend {
+                    reason: AppendRefusal::Missing { previous, .. } | AppendRefusal::Conflict { previous, .. },
+                    ..
+                } => (previous.index, false),
+                _ => continue,
+            };
+            // No entry comes before the first one.
+            return (index > Index(0)).then_some(ConsistencyCheck { server, index, passes });
+        }
+        None
+    }
+}
+
+/// Returns the share of its flight that a message had covered when its link was cut.
+fn share_at_cut(flight: &Flight, since_sent: &[Record]) -> f64 {
+    let Some((from, to)) = flight.from.server().zip(flight.to.server()) else { return 0.0 };
+    let cut = since_sent.iter().find(|record| match &record.what {
+        What::Cut(links) => links.contains(&(from, to)),
+        What::Partitioned(groups) => groups.iter().any(|group| group.contains(&from) != group.contains(&to)),
+        _ => false,
+    });
+    cut.map_or(0.0, |record| share(record.at.since(flight.sent), flight.due.since(flight.sent)))
+}
+
+/// Returns true if a message waits, or has waited, where the network stops those that it holds from the start. One that
+/// the user holds in flight stays where it is.
+fn was_held_halfway(flight: &Flight, since_sent: &[Record]) -> bool {
+    let halfway = flight.sent + Time(flight.due.since(flight.sent).0 / 2);
+    let later = &since_sent[since_sent.partition_point(|record| record.at < halfway)..];
+    let mut then = later.iter().take_while(|record| record.at == halfway);
+    flight.held == Some(halfway) || then.any(|it| matches!(it.what, What::Released(trip) if trip.id == flight.id))
+}
+
+/// Maps the second half of a flight to the way from the waiting place to the receiver.
+fn after_waiting(share: f64) -> f64 {
+    mix(WAITING_SHARE, 1.0, (2.0 * share - 1.0).max(0.0))
+}
+
+/// Returns whether a reply that confirms an index answers a heartbeat; `None` if its request is not in the records.
+fn answers_heartbeat(world: &World, reply: &Flight, index: Index, records: &[Record]) -> Option<bool> {
+    let earlier = &records[..records.partition_point(|record| record.at <= reply.sent)];
+    // A reply can wait for the disk write in progress and then for its own, so a heartbeat can arrive in between.
+    let disk_wait = Time(2 * world.settings().fsync(reply.from.server()?).0);
+    let mut has_heartbeat = false;
+    for record in earlier.iter().rev().take(EXCHANGE_RECORDS) {
+        if has_heartbeat && reply.sent.since(record.at) > disk_wait {
+            break;
+        }
+        let What::Arrived(trip) = &record.what else { continue };
+        let is_on_link = trip.from == reply.to && trip.to == reply.from;
+        if !is_on_link || trip.id > reply.id || trip.gist.last().index != index {
+            continue;
+        }
+        if is_heartbeat(trip) {
+            has_heartbeat = true;
+        } else if matches!(trip.kind, MessageKind::Append | MessageKind::Stream | MessageKind::Snapshot) {
+            return Some(false);
+        }
+    }
+    has_heartbeat.then_some(true)
+}
+
+fn is_heartbeat(trip: &Trip) -> bool {
+    trip.kind == MessageKind::Heartbeat || (trip.kind == MessageKind::Stream && trip.gist.first().is_none())
+}
+
+/// Returns the records of the last span of time. A script can do much in no time, so a new turn of events ends it too.
+fn within<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
+    let is_current = |record: &&Record| {
+        let is_new_turn = matches!(record.what, What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }));
+        world.now().since(record.at) <= span && !is_new_turn
+    };
+    let count = records.iter().rev().take(EXCHANGE_RECORDS).take_while(is_current).count();
+    &records[records.len() - count..]
+}
+
+fn latest_request(world: &World, records: &[Record]) -> Option<MessageState<'static>> {
+    let trip = records.iter().rev().find_map(|record| {
+        let What::Arrived(trip) = &record.what else { return None };
+        // The messages of clients and of programs have no term.
+        let is_of_raft = trip.gist.term().0 > 0;
+        (is_of_raft && request_of(trip.kind) == trip.kind && !is_heartbeat(trip)).then_some(trip)
+    })?;
+    let last = trip.gist.last();
+    let mut request = MessageState::new(trip.id, trip.kind, trip.from, trip.to);
+    request.term = trip.gist.term();
+    request.has_ended = true;
+    if let Some(first) = trip.gist.first() {
+        request.load = Load::Range(first, last.index);
+        let log = world.server(trip.from.server()?)?.log();
+        if log.holds(last) {
+            request.position = log.position(Index(first.0 - 1));
+        }
+    } else if trip.kind == MessageKind::Snapshot {
+        request.load = Load::Snapshot(last.index);
+    } else if matches!(trip.kind, MessageKind::Vote | MessageKind::PreVote) {
+        request.position = Some(last);
+    }
+    Some(request)
+}
+
+/// Returns the latest check of each server, unless its reply has reached the leader.
+fn unanswered_checks(records: &[Record]) -> Vec<ConsistencyCheck> {
+    let mut open: Vec<(ConsistencyCheck, Time)> = Vec::new();
+    for (place, record) in records.iter().enumerate() {
+        let What::Arrived(trip) = &record.what else { continue };
+        if matches!(trip.kind, MessageKind::AppendReply | MessageKind::StreamAck) {
+            open.retain(|(check, made)| Place::Server(check.server) != trip.from || trip.sent < *made);
+        } else if let Some(check) = ConsistencyCheck::of(&records[place..]) {
+            open.retain(|(earlier, _)| earlier.server != check.server);
+            open.push((check, record.at));
+        }
+    }
+    open.into_iter().map(|(check, _)| check).collect()
+}

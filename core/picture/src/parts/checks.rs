@@ -1,0 +1,78 @@
+//! The consistency check of AppendEntries: a frame around the receiver's entry at `prevLogIndex`, with a tick or a cross.
+
+use alloc::vec::Vec;
+
+use super::columns::Grid;
+use super::glyphs::{NO, YES};
+use super::{Layer, Sheet};
+use crate::geometry::{Point, Rect, bounded, point};
+use crate::marks::{Colour, Group, Mark, Pen, Shape, visit};
+
+/// The radius of a sign.
+const RADIUS: f64 = 7.5;
+
+/// The part of a line's height above and under its letters.
+const LEADING: f64 = 2.0;
+
+/// Draws the checks. The texts in and around the logs must be there already.
+pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
+    // The card of a message marks its own entry.
+    if sheet.moment.checks.is_empty() || sheet.view.deciding.is_some() {
+        return;
+    }
+    let letters = letters(sheet);
+    let is_free = |at: &Point| {
+        at.x + RADIUS < sheet.seating.width && letters.iter().all(|area| nearest(*area, *at).distance(*at) >= RADIUS)
+    };
+    let mut marks = Vec::new();
+    for check in sheet.moment.checks.iter().filter(|check| grid.shows(check.index.0)) {
+        let Some(server) = sheet.moment.server(check.server) else { continue };
+        let Some(seat) = sheet.seating.seat(check.server) else { continue };
+        let cell = grid.cell(check.index.0, seat.at.y);
+        let is_missing = server.entry(check.index.0).is_none();
+        let centre = is_missing.then(|| cell.centre());
+        let Some(at) = centre.into_iter().chain(places_around(cell)).find(is_free) else { continue };
+        // A remark can stand where the missing entry would be.
+        if !is_missing || !letters.iter().any(|area| area.overlaps(cell)) {
+            let frame = Shape::plate(cell.grown(1.0), (cell.width() / 5.0).min(9.0)).named("checked");
+            marks.push(frame.lined(Pen::new(Colour::Ink, 1.5)).into());
+        }
+        add_sign(&mut marks, at, check.passes);
+    }
+    sheet.add(Layer::Logs, Group::part("consistency-checks", marks).into());
+}
+
+/// Adds the tick or the cross. A refusal is no fault, so it is not red.
+pub fn add_sign(marks: &mut Vec<Mark>, at: Point, passes: bool) {
+    let (name, glyph) = if passes { ("check-passes", YES) } else { ("check-fails", NO) };
+    let disc = Shape::plate(Rect::around(at, 2.0 * RADIUS, 2.0 * RADIUS), RADIUS).named(name);
+    marks.push(disc.filled(Colour::Ink).into());
+    marks.push(glyph.lined(at, Colour::On, 1.7));
+}
+
+/// Returns the areas of the letters that are drawn so far.
+fn letters(sheet: &Sheet<'_>) -> Vec<Rect> {
+    let mut areas = Vec::new();
+    for layer in &sheet.layers {
+        visit(layer, Point::default(), &mut Vec::new(), &mut |mark, origin, _| {
+            if let Mark::Label(label) = mark
+                && !label.words.is_empty()
+            {
+                let line = label.area().moved(origin);
+                areas.push(Rect { top: line.top + LEADING, bottom: line.bottom - LEADING, ..line });
+            }
+        });
+    }
+    areas
+}
+
+/// Returns the places for a sign on the edge of an entry, the best one first.
+fn places_around(cell: Rect) -> impl Iterator<Item = Point> {
+    let heights = [cell.top, cell.top - 2.5, cell.top - 5.0, cell.bottom, cell.bottom + 2.5, cell.bottom + 5.0];
+    heights.into_iter().flat_map(move |y| [point(cell.left - 1.0, y), point(cell.right + 1.0, y)])
+}
+
+/// Returns the point of an area that is nearest to another point.
+fn nearest(area: Rect, to: Point) -> Point {
+    point(bounded(to.x, area.left, area.right), bounded(to.y, area.top, area.bottom))
+}
