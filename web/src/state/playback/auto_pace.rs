@@ -56,6 +56,8 @@ pub struct AutoPace {
     wait: Option<Wait>,
     /// The remainder of the last frame in fractions of a microsecond.
     carry: f64,
+    /// True while random faults add steps, which no look ahead can find.
+    expects_faults: bool,
 }
 
 /// A time in which nothing new happens.
@@ -68,6 +70,13 @@ struct Wait {
     to: Time,
     /// True if the next news is at this end.
     has_news: bool,
+}
+
+impl super::Playback {
+    /// Lets the automatic pace hurry through quiet times, because random faults will end them.
+    pub fn expect_faults(&mut self, expects: bool) {
+        self.auto_pace.expects_faults = expects;
+    }
 }
 
 impl AutoPace {
@@ -90,6 +99,9 @@ impl AutoPace {
             let is_between_servers = |flight: &Flight| flight.from.server().is_some() && flight.to.server().is_some();
             let pace = if news(world).any(is_between_servers) { slow } else { slow * CLIENT_SPEEDUP };
             return pace.max(shortest_flight.0 as f64 / MAX_FLIGHT_MICROS);
+        }
+        if self.expects_faults {
+            return world.settings().all().election_timeout.end.0 as f64 / MAX_WAIT_MICROS;
         }
         // Under load there is no quiet time to skip, so the pace is constant from one step to the next.
         if has_load(world) && world.leader().is_some() {
