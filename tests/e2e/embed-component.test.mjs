@@ -75,7 +75,8 @@ test("a plain page with five figures: each shows what its attributes say, and an
   assert.equal((await call(page, "#c", "state")).t, 300_000);
   assert.equal((await page.locator("#c").boundingBox()).height, 300);
   const d = await figureOf(page, "#d");
-  for (const name of ["Logs", "Time", "The cluster"]) await d.getByLabel(name, { exact: true }).first().waitFor();
+  for (const name of ["Time", "The cluster"]) await d.getByLabel(name, { exact: true }).first().waitFor();
+  await d.locator(".log-row").first().waitFor();
   await d.getByRole("heading", { level: 1 }).waitFor();
   await d.getByRole("button", { name: /^Crash/ }).waitFor();
   const e = await figureOf(page, "#e");

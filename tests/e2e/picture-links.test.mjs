@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { arrange, centreOf } from "./lib/picture.mjs";
+import { atRest, centreOf } from "./lib/picture.mjs";
 import { goTo, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -22,7 +22,7 @@ async function drawLine(page, from, to) {
 
 test("a line drawn across the ring parts it, and says so while it is drawn", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: RUN });
-  await arrange(page, "Ring");
+  await atRest(page);
   const [s2, s3, s4] = [await centreOf(page, "S2"), await centreOf(page, "S3"), await centreOf(page, "S4")];
   const y = (s3.y + s4.y) / 2;
   await drawLine(page, { x: s2.x - 90, y }, { x: s3.x + 70, y });
@@ -36,7 +36,7 @@ test("a line drawn across the ring parts it, and says so while it is drawn", asy
 
 test("a short line cuts the link that it goes through, and a click on a link chooses it", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: RUN });
-  await arrange(page, "Ring");
+  await atRest(page);
   const [s2, s4] = [await centreOf(page, "S2"), await centreOf(page, "S4")];
   const y = (s2.y + s4.y) / 2;
   await drawLine(page, { x: s2.x - 24, y }, { x: s2.x + 16, y });

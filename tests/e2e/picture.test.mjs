@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { arrange, arrangement, atRest, centreOf, wordsOf } from "./lib/picture.mjs";
+import { arrangement, atRest, centreOf, wordsOf } from "./lib/picture.mjs";
 import { button, goTo, play, scenario } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -55,10 +55,12 @@ test("a partition is a wall with a count on each side, and after it the minority
   assert.deepEqual(await texts(page, ".replaced .cmd"), ["x=7", "x=7"]);
 });
 
-test("the reader chooses ring or rows, the servers slide, and the browser remembers", async (t) => {
-  const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms") });
+const REORDERING = ["at 310ms partition S1 S3 | S2 S4 S5"];
+
+test("the servers slide to the sides of a partition, in one picture even for a reader who once chose the ring", async (t) => {
+  const prepare = (page) => page.addInitScript(() => localStorage.setItem("raft-playground.arrangement", "ring"));
+  const page = await openPage(t, { stored: ["panel"], hash: run(REORDERING, "300ms"), prepare });
   assert.equal(await arrangement(page), "rows");
-  assert.equal(await page.getByRole("region", { name: "Logs", exact: true }).count(), 0);
   const places = page.evaluate(async () => {
     const seen = new Set();
     while (!document.querySelector("[data-sliding]")) await new Promise(requestAnimationFrame);
@@ -68,25 +70,20 @@ test("the reader chooses ring or rows, the servers slide, and the browser rememb
     } while (document.querySelector("[data-sliding]"));
     return seen.add(document.querySelector("#server-3").getAttribute("transform")).size;
   });
-  await arrange(page, "Ring");
+  await goTo(page, 320_000);
   assert.ok((await places) > 1, "S3 is somewhere on its way");
-  assert.equal(await arrangement(page), "ring");
-  assert.equal(await page.locator(".picture .cell").count(), 0);
-  assert.equal(await page.getByRole("region", { name: "Logs", exact: true }).locator(".cell").count(), 10);
-  await axe(page);
-  await page.reload();
-  assert.equal(await arrangement(page), "ring");
 });
 
 test("with reduced motion, the servers jump to their places", async (t) => {
-  const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms"), reducedMotion: "reduce" });
+  const page = await openPage(t, { stored: ["panel"], hash: run(REORDERING, "300ms"), reducedMotion: "reduce" });
   await atRest(page);
   await page.evaluate(() => {
     globalThis.slid = false;
     new MutationObserver(() => (globalThis.slid = true)).observe(document.querySelector(".picture"), { attributeFilter: ["data-sliding"] });
   });
-  await arrange(page, "Ring");
-  assert.equal(await arrangement(page), "ring");
+  await goTo(page, 320_000);
+  await atRest(page);
+  assert.ok((await centreOf(page, "S3")).y < (await centreOf(page, "S2")).y);
   assert.equal(await page.evaluate(() => globalThis.slid), false);
 });
 
@@ -118,11 +115,11 @@ test("a question hides the facts of the cluster that would answer it", async (t)
   await count.waitFor();
 });
 
-test("the parts of a figure keep their meaning, and `rows` is the whole picture", async (t) => {
+test("the parts of a figure keep their meaning, and `rows` or `ring,logs` is the whole picture", async (t) => {
   const parts = {
     ring: { arrangement: "ring", cells: 0 },
-    "ring,logs": { arrangement: "ring", cells: 10 },
-    all: { arrangement: "ring", cells: 10 },
+    "ring,logs": { arrangement: "rows", cells: 10 },
+    all: { arrangement: "rows", cells: 10 },
     rows: { arrangement: "rows", cells: 10 },
   };
   for (const [view, expected] of Object.entries(parts)) {

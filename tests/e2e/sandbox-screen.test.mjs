@@ -5,8 +5,8 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { arrange, arrangement } from "./lib/picture.mjs";
-import { button, command, until } from "./lib/play.mjs";
+import { arrangement } from "./lib/picture.mjs";
+import { button, command, openSettings, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -16,12 +16,14 @@ const controls = (page, within = ".app") =>
     const all = [...document.querySelector(within).querySelectorAll("button, a[href], input, select, [role=slider]")];
     const shown = all.filter((control) => control.checkVisibility() && !control.closest(".picture"));
     const isWhole = (control) => {
-      control.closest(".pop, .menu") && control.scrollIntoView({ block: "nearest" });
+      control.closest(".pop, .menu, .settings-panel") && control.scrollIntoView({ block: "nearest" });
+      // The two sliders of a range share one track.
+      const area = control.closest(".thumbs") ?? control;
       const { left, top, right, bottom } = control.getBoundingClientRect();
       const [x, y] = [(left + right) / 2, (top + bottom) / 2];
       const edges = [left + 2, right - 2].map((x) => [x, y]).concat([top + 2, bottom - 2].map((y) => [x, y]));
       const fits = !control.matches("button") || control.scrollWidth <= control.clientWidth + 1;
-      return fits && edges.every(([x, y]) => control.contains(document.elementFromPoint(x, y)));
+      return fits && edges.every(([x, y]) => area.contains(document.elementFromPoint(x, y)));
     };
     const name = (control) => control.ariaLabel ?? control.textContent;
     return { all: shown.map(name), faulty: shown.filter((control) => !isWhole(control)).map(name) };
@@ -44,7 +46,8 @@ for (const [width, height] of [
     };
     await check("a link");
     const { all } = await controls(page);
-    assert.ok(all.length <= 16, all.join(", "));
+    assert.ok(all.length <= 17, all.join(", "));
+    assert.ok(all.includes("Add server"), all.join(", "));
     assert.ok(all.includes("Read from the start"), all.join(", "));
     await axe(page);
     await page.getByRole("button", { name: /^S1 / }).click();
@@ -52,17 +55,21 @@ for (const [width, height] of [
     await command(page, "seek", { t: 300_000 });
     await button(page, "Cut all its links").click();
     await check("with a way back, another branch and a cut");
-    for (const name of ["Change voters …", "Protocol …"]) {
-      await button(page, "Cluster settings").click();
-      await button(page, name).waitFor();
-      await check("the cluster's card", ".pop");
-      await button(page, name).click();
-      await check(name, ".pop");
-      await axe(page);
-      await page.keyboard.press("Escape");
-    }
+    await openSettings(page, "Leader, voters and regions");
+    await page.evaluate(() => scrollTo(0, 0));
+    const picture = await page.locator(".stage > .picture-box").boundingBox();
+    const panel = await page.locator(".side").boundingBox();
+    assert.ok(picture.x + picture.width <= panel.x || picture.y + picture.height <= panel.y, "the picture is covered");
+    for (const part of [".bar", ".settings-panel"]) await check("the settings", part);
+    await axe(page);
+    await button(page, "Change voters …").click();
+    await check("the voters", ".pop");
+    await axe(page);
+    await page.keyboard.press("Escape");
+    await button(page, /^Settings$/).click();
     await button(page, /^Tools$/).click();
-    await page.getByRole("tab", { name: "Details" }).waitFor();
+    await page.getByRole("tab", { name: "Details" }).click();
+    await page.evaluate(() => scrollTo(0, 0));
     for (const part of [".top", ".bar"]) await check("with the side panel", part);
   });
 }
@@ -98,9 +105,6 @@ test("a phone shows each server once, under a header of one line", async (t) => 
   assert.ok((await pictures.boundingBox()).height > 844 / 2);
   const title = await page.locator(".chooser b").boundingBox();
   assert.ok(title.height < 20 && title.width > 90, JSON.stringify(title));
-  await button(page, /^Tools$/).click();
-  await arrange(page, "Ring");
-  assert.equal(await pictures.count(), 1);
 });
 
 test("an exam and `caption=0` have no caption", async (t) => {
@@ -114,9 +118,9 @@ test("an exam and `caption=0` have no caption", async (t) => {
 
 test("with reduced motion, neither a new cluster nor the replication modes play by themselves", async (t) => {
   const page = await openPage(t, { reducedMotion: "reduce", hash: "#tools" });
-  for (const name of ["Cluster settings", "3 servers"]) await button(page, new RegExp(`^${name}$`)).click();
+  await openSettings(page, "New cluster", "3 servers");
   assert.equal((await until(page, "three servers", (now) => now.servers.length === 3)).playing, false);
-  for (const name of ["Cluster settings", "Compare replication modes"]) await button(page, name).click();
+  await openSettings(page, "Replication and snapshots", "Compare replication modes");
   await button(page, "Play all").waitFor();
 });
 

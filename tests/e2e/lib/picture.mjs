@@ -11,23 +11,16 @@ export async function atRest(page) {
   });
 }
 
-/** Chooses "Ring" or "Rows" in the layout with all tools. */
-export async function arrange(page, name) {
-  await page.getByRole("group", { name: "Arrangement of the servers" }).getByRole("button", { name }).click();
-  await atRest(page);
-}
-
 /** Returns the centre of a server in the window. */
 export async function centreOf(page, server) {
   const box = await page.locator(`#server-${server.slice(1)} .face`).boundingBox();
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Returns "ring" or "rows": in rows, all servers are above each other. */
+/** Returns "rows" if the picture has the logs, and "ring" if it has only the servers. */
 export async function arrangement(page) {
   await atRest(page);
-  const [first, second] = [await centreOf(page, "S1"), await centreOf(page, "S2")];
-  return Math.abs(first.x - second.x) < 1 ? "rows" : "ring";
+  return (await page.locator(".picture .log-row").count()) > 0 ? "rows" : "ring";
 }
 
 /** Returns the texts with a class in the element of a server, a client or a log. */

@@ -28,7 +28,6 @@ use crate::rules::first_difference;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationCard};
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
-use crate::state::embed_options::Part;
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
@@ -64,7 +63,7 @@ pub fn PictureArea() -> impl IntoView {
     let has_log_tools = layout == Layout::Answer || (page.is_embed && layout == Layout::Tools);
     view! {
         <ClusterPicture>
-            <When holds=move || has_log_tools && page.arrangement() == Arrangement::Rows>
+            <When holds=move || has_log_tools && page.arrangement() != Arrangement::Ring>
                 <LogTools ask=EntryQuestionButton />
             </When>
             <When holds=move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos)>
@@ -182,8 +181,8 @@ pub fn EmbedHalt() -> impl IntoView {
         None => page.embed_options.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
         _ if page.embed_options.exam => Some(view! { <ExamHalt /> }.into_any()),
         Some(false) => Some(view! { <HaltCard /> }.into_any()),
-        // The ring has this card under it.
-        Some(true) => (!page.embed_options.shows(Part::Ring)).then(|| view! { <ViolationCard /> }.into_any()),
+        // The picture has this card under it.
+        Some(true) => (!page.embed_options.has_picture()).then(|| view! { <ViolationCard /> }.into_any()),
     };
     react(move || {
         page.halt.track();

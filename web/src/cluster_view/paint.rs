@@ -1,10 +1,10 @@
-//! The drawing of the present moment: the page's choices become a view, and its screens show the result.
+//! The drawing of the present moment: the page's choices become a view, and its screen shows the result.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::mentions::Mention;
-use raft_sim_picture::{Arrangement, Moment, Picture, View};
+use raft_sim_picture::{Arrangement, Picture, View};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -27,9 +27,8 @@ const TARGETS: usize = 60;
 
 /// Draws the present moment. `anew` also updates the names for screen readers.
 pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, anew: bool) {
-    let Model { playback, cluster_screen, log_screen, emphasis, pointed_link, replies_with_news, .. } = model;
-    let mut moment = page.shown_moment(playback);
-    keep_forms(&mut moment, replies_with_news, playback.playing);
+    let Model { playback, cluster_screen, emphasis, pointed_link, .. } = model;
+    let moment = page.shown_moment(playback);
     let (chosen, focus) = (page.selection.get_untracked(), page.focus.get_untracked().shown());
     // In the viewer, the caption of a stop and its question lead together.
     let leading = if playback.reader().is_some() && playback.halt().is_some() { 2 } else { 1 };
@@ -48,19 +47,16 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     view.labels = playback.labels();
     view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
     (view.circled, view.links, view.message_notes) = (&emphasis.messages, &links, &message_notes);
-    for (screen, arrangement) in
-        [(&mut *cluster_screen, untrack(|| page.arrangement())), (&mut *log_screen, Arrangement::Logs)]
-    {
-        if screen.is_visible() && (pass.has_logs || arrangement != Arrangement::Logs) {
-            (view.width, view.height, view.arrangement) = (screen.size.0, screen.size.1, arrangement);
-            (view.is_phone, view.is_board) = (screen.is_phone, playback.is_board(view.width));
-            if playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
-                screen.shrink_to_fit(&moment, &mut view);
-            }
-            screen.show(&moment, &view, pass);
+    if cluster_screen.is_visible() {
+        (view.width, view.height) = cluster_screen.size;
+        view.is_phone = cluster_screen.is_phone;
+        view.is_board = playback.is_board(view.width);
+        if playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
+            cluster_screen.shrink_to_fit(&moment, &mut view);
         }
+        cluster_screen.show(&moment, &view, pass);
     }
-    let columns = if log_screen.is_visible() { log_screen.picture.columns } else { cluster_screen.picture.columns };
+    let columns = cluster_screen.picture.columns;
     page.columns.set_if_new(columns);
     if page.is_menu_open.get_untracked() || playback.is_lesson() {
         let seating = &cluster_screen.picture.seating;
@@ -80,26 +76,19 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     }
 }
 
-/// Lets a reply keep its label while time runs, although another reply has brought its news first.
-fn keep_forms(moment: &mut Moment<'_>, telling: &mut Vec<u64>, is_playing: bool) {
-    if is_playing {
-        moment.messages.iter_mut().for_each(|it| it.is_routine &= telling.binary_search(&it.id).is_err());
-    }
-    telling.clear();
-    telling.extend(moment.messages.iter().filter(|it| is_playing && !it.is_routine).map(|it| it.id));
-}
-
 /// Returns the parts of the picture that the page shows now.
 fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
-    let (layout, mut view) = (page.layout.get_untracked(), View::new(0.0, 0.0, Arrangement::Ring));
-    // An embed with rows is as calm as a lesson.
-    let has_tools = layout == Layout::Tools && !(page.is_embed && untrack(|| page.arrangement()) == Arrangement::Rows);
+    let layout = page.layout.get_untracked();
+    let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement()));
+    // An embed with rows is as calm as a lesson, unless it asks for the logs by name.
+    let is_calm = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
+    let has_tools = layout == Layout::Tools && !is_calm;
     let knower = page.highlight.with_untracked(|highlight| match highlight {
         Some(Highlight::Knowledge(id)) => Some(*id),
         _ => None,
     });
     view.has_key = page.embed_options.shows(Part::Legend) || page.embed_options.shows(Part::Logs);
-    view.has_key &= layout != Layout::Start || untrack(|| page.arrangement()) == Arrangement::Rows;
+    view.has_key &= layout != Layout::Start || view.arrangement == Arrangement::Rows;
     view.has_facts =
         !page.has_open_question(playback) && !page.embed_options.exam && knower.is_none() && !playback.is_won_level();
     view.has_progress =

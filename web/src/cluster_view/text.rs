@@ -19,13 +19,6 @@ use crate::text::common;
 /// The name of the picture with only the logs.
 pub const LOGS: &str = "Logs";
 
-/// The name of the choice between ring and rows.
-pub const ARRANGEMENT: &str = "Arrangement of the servers";
-/// The arrangement with the servers on a ring.
-pub const RING: &str = "Ring";
-/// The arrangement with a row for each server.
-pub const ROWS: &str = "Rows";
-
 /// The button that offers to draw a wall.
 pub const DRAW_WALL: &str = "Draw a wall";
 /// The same button while the page waits for the line.

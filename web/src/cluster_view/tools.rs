@@ -1,11 +1,9 @@
-//! The row under the picture with all tools: the arrangement, the wall, the logs and the highlights.
+//! The row under the picture with all tools: the wall, the logs and the highlights.
 
 use leptos::prelude::*;
-use raft_sim_picture::Arrangement;
 
 use super::log_tools::LogTools;
 use super::text as texts;
-use crate::dom::flow::When;
 use crate::dom::icons::HandIcon;
 use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
@@ -17,27 +15,10 @@ use crate::text::language::t;
 #[component]
 pub fn PictureTools(#[prop(into)] ask: ViewFn, highlights: &'static str) -> impl IntoView {
     let page = use_page();
-    let choice = move |arrangement, name: &'static str| {
-        view! {
-            <button
-                class="small"
-                aria-pressed=move || (page.arrangement() == arrangement).to_string()
-                on:click=move |_| page.choose_arrangement(arrangement)
-            >
-                {t(name)}
-            </button>
-        }
-    };
     view! {
         <div class="picture-tools">
-            <div class="arrangements" role="group" aria-label=t(texts::ARRANGEMENT)>
-                {choice(Arrangement::Ring, texts::RING)}
-                {choice(Arrangement::Rows, texts::ROWS)}
-            </div>
             <DrawWallButton />
-            <When holds=move || page.arrangement() == Arrangement::Rows>
-                <LogTools ask=ask.clone() />
-            </When>
+            <LogTools ask />
             <span class="space" />
             <span class="by-hand" hidden=move || !page.fixed_times.get() title=t(texts::FIXED_TIMES_MEAN)>
                 <HandIcon />

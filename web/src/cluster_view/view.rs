@@ -1,13 +1,13 @@
-//! The boxes of the picture: the one with the servers, and the one with the logs beside a ring.
+//! The box of the picture.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, MouseEvent};
 use leptos::{html, svg};
+use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::tenths;
 use raft_sim_scenario::text;
 
-use super::log_tools::LogTools;
 use super::menu::ActionMenu;
 use super::{text as texts, wall_gesture};
 use crate::dom::browser;
@@ -21,7 +21,7 @@ use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
 use crate::state::activity::Layout;
-use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, Selection, Target, use_page};
+use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, Target, use_page};
 use crate::state::embed_options::Part;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -34,7 +34,9 @@ pub const NEAR_MESSAGE: f64 = 10.0;
 pub fn ClusterPicture(children: Children) -> impl IntoView {
     let page = use_page();
     let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
-    attach(page, frame, group, Access::Everything, |model| &mut model.cluster_screen);
+    // An embed of the logs alone has no servers or links to act on.
+    let is_of_logs = untrack(|| page.arrangement()) == Arrangement::Logs;
+    attach(page, frame, group, if is_of_logs { Access::Logs } else { Access::Everything });
     // The picture shows these without a change of the run.
     react(move || {
         page.arrangement();
@@ -46,6 +48,9 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
         page.redraw_soon();
     });
     let label = move || {
+        if is_of_logs {
+            return t(texts::LOGS);
+        }
         t(page.roster.with(|roster| text!("Cluster of {servers}", servers = common::servers(roster.servers.len()))))
     };
     let is_level = page.layout.get_untracked() == Layout::Level;
@@ -56,7 +61,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
             // A lesson and a level have their own buttons, and their own description of the picture.
             <div class="picture-frame" inert=move || is_level || page.lesson.with(Option::is_some) node_ref=frame>
                 <svg
-                    class="picture"
+                    class=if is_of_logs { "logs-picture" } else { "picture" }
                     role="group"
                     aria-label=label
                     aria-describedby=move || (!page.playing.get()).then(|| PICTURE_SUMMARY.to_owned())
@@ -74,47 +79,21 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
     }
 }
 
-/// The rows without messages. `ask` creates the button with the question about the selected entry.
-#[component]
-pub fn LogsPicture(#[prop(into)] ask: ViewFn) -> impl IntoView {
-    let page = use_page();
-    let (frame, group) = (NodeRef::<html::Div>::new(), NodeRef::<svg::G>::new());
-    attach(page, frame, group, Access::Logs, |model| &mut model.log_screen);
-    view! {
-        <section class="logs" aria-label=t(texts::LOGS)>
-            <div class="logs-box" style=("--servers", move || server_count(page))>
-                <div class="picture-frame" node_ref=frame>
-                    <svg class="logs-picture">
-                        <g node_ref=group />
-                    </svg>
-                </div>
-            </div>
-            <LogTools ask />
-        </section>
-    }
-}
-
 /// Returns the number of servers, from which the stylesheet computes the height that they need.
 fn server_count(page: Page) -> String {
     page.roster.with(|roster| roster.servers.len().to_string())
 }
 
-/// Makes a group the canvas of a screen, which has the size of the frame.
-fn attach(
-    page: Page,
-    frame: NodeRef<html::Div>,
-    group: NodeRef<svg::G>,
-    access: Access,
-    screen: fn(&mut Model) -> &mut Screen,
-) {
+/// Makes a group the canvas of the screen, which has the size of the frame.
+fn attach(page: Page, frame: NodeRef<html::Div>, group: NodeRef<svg::G>, access: Access) {
     react(move || {
         let (Some(frame), Some(group)) = (frame.get(), group.get()) else { return };
-        page.try_update(|model| *screen(model) = Screen::new(group.into(), access));
+        page.try_update(|model| model.cluster_screen = Screen::new(group.into(), access));
         let watched = frame.clone();
         watch_box(&frame, move |width, height| {
             // An earlier frame reports its removal after the next one exists.
             if watched.is_connected() {
-                page.try_update(|model| screen(model).resize(width, height));
+                page.try_update(|model| model.cluster_screen.resize(width, height));
                 page.repaint();
             }
         });

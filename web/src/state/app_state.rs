@@ -24,7 +24,6 @@ use raft_core::{ServerId, Time};
 use raft_sim_engine::share_link::route::Overlay;
 use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_engine::world::kv_store::ClientId;
-use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::Rect;
 use raft_sim_picture::marks::Columns;
 use raft_sim_picture::mentions::Mention;
@@ -33,7 +32,7 @@ use raft_sim_scenario::text::Text;
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
 use super::embed_options::{EmbedOptions, Part};
 use super::highlight::Highlight;
-use super::layout::{stored_arrangement, was_diagram_open, was_panel_open};
+use super::layout::{was_diagram_open, was_panel_open};
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
 use super::playback::{Bookmark, Pace};
@@ -115,8 +114,6 @@ pub struct PageState {
     pub seats: RwSignal<Vec<Rect>>,
     /// The servers and clients of the present moment.
     pub roster: RwSignal<Roster>,
-    /// The arrangement that the user has chosen for the layout with all tools.
-    pub chosen_arrangement: RwSignal<Arrangement>,
     /// The visible sentences that emphasize parts of the picture: the id of each, and the things that it names.
     pub sentences: RwSignal<Vec<(u32, Vec<Mention>)>>,
     /// True if the user has asked to draw a partition. A finger then draws, and does not scroll.
@@ -215,7 +212,6 @@ impl Page {
             cluster: RwSignal::default(),
             columns: RwSignal::default(),
             roster: RwSignal::default(),
-            chosen_arrangement: RwSignal::new(stored_arrangement()),
             sentences: RwSignal::default(),
             seats: RwSignal::default(),
             is_drawing: RwSignal::new(false),

@@ -5,6 +5,7 @@
 //! visualization of Raft.
 
 use raft_sim_engine::share_link::route::Frame;
+use raft_sim_picture::Arrangement;
 use raft_sim_picture::mechanisms::{Mechanism, MechanismSet};
 use raft_sim_scenario::{Action, Scenario};
 
@@ -24,15 +25,15 @@ pub fn story_height(width: i32) -> i32 {
 /// A visible part of the page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Part {
-    /// The picture of the cluster, with the servers in a ring unless [`Part::Rows`] is shown too.
+    /// The servers with their messages.
     Ring,
-    /// The whole picture in rows, in place of the ring and the logs.
+    /// The whole picture: servers, messages and logs.
     Rows,
     /// The line that explains the signs of the picture.
     Legend,
     /// The scenario's title.
     Title,
-    /// The logs.
+    /// The logs, with the leader's `nextIndex` and `matchIndex`.
     Logs,
     /// The side panel.
     EventList,
@@ -190,13 +191,12 @@ impl EmbedOptions {
 
     /// Switches off everything that another option rules out.
     fn resolve_conflicts(&mut self) {
-        if self.parts == ALL {
-            // `all` is the ring with the logs beside it.
-            self.parts &= !Part::Rows.bit();
-        } else if self.shows(Part::Rows) {
-            // The rows are drawn in the area of the ring, and include the logs.
+        if self.shows(Part::Rows) && self.parts != ALL {
+            // The rows include the servers, and have plain logs of their own.
             self.parts |= Part::Ring.bit();
             self.parts &= !Part::Logs.bit();
+        } else if self.shows(Part::Ring) && self.shows(Part::Logs) {
+            self.parts |= Part::Rows.bit();
         }
         if self.exam {
             self.parts &= !(Part::Title.bit() | Part::EventList.bit());
@@ -229,6 +229,22 @@ impl EmbedOptions {
     /// Returns true if the embed shows this part.
     pub fn shows(self, part: Part) -> bool {
         self.parts & part.bit() != 0
+    }
+
+    /// Returns true if the embed shows the servers or their logs.
+    pub fn has_picture(self) -> bool {
+        self.shows(Part::Ring) || self.shows(Part::Logs)
+    }
+
+    /// Returns the arrangement of its picture.
+    pub fn arrangement(self) -> Arrangement {
+        if self.shows(Part::Rows) {
+            Arrangement::Rows
+        } else if self.shows(Part::Logs) {
+            Arrangement::Logs
+        } else {
+            Arrangement::Ring
+        }
     }
 
     /// Returns these options with the rows of logs added if the run needs them, unless they choose their own parts.
@@ -285,13 +301,13 @@ impl EmbedOptions {
     /// Returns the best height at this width, both in pixels.
     pub fn height(self, width: i32) -> i32 {
         let if_shown = |part, height| if self.shows(part) { height } else { 0 };
-        let side = if_shown(Part::Logs, 290) + if_shown(Part::EventList, 260);
+        let side = if_shown(Part::EventList, 260);
         let has_two_columns = width >= WIDE && side > 0 && self.shows(Part::Ring);
-        let ring_width = if has_two_columns { width / 2 } else { width };
+        let ring_width = if has_two_columns || self.shows(Part::Logs) { width / 2 } else { width };
         let ring = if_shown(Part::Ring, ring_width * 62 / 100) + if_shown(Part::Legend, 30);
         // Without `view`, the rows fit the iframes of 640×475 that other pages have for a ring.
         let rows = if_shown(Part::Rows, if self.follows_run { 426 } else { 440 });
-        let picture = ring.max(rows);
+        let picture = ring.max(rows).max(if_shown(Part::Logs, 290));
         let middle = if has_two_columns { picture.max(side) } else { picture + side };
         let bar = if self.has_bar() { 48 } else { 0 };
         if_shown(Part::Title, 40) + middle + if_shown(Part::Time, 220) + bar
@@ -319,7 +335,7 @@ pub fn rows_fit(servers: usize, height: f64) -> bool {
     servers <= 7 || height >= 240.0 + 24.0 * servers as f64
 }
 
-/// The width from which the logs are beside the ring. `styles/embed.css` has the same value.
+/// The width from which the events are beside the picture. `styles/embed.css` has the same value.
 const WIDE: i32 = 700;
 
 /// Returns the bit set for a list such as `ring,logs`. `names` has the bit of each known name.

@@ -1,14 +1,14 @@
 //! The user's choices about the layout, which the browser stores.
 //!
-//! The *arrangement* puts the servers in a ring, or in rows beside their logs. The *tools* are the sandbox's full set
-//! of controls, whose code loads on demand.
+//! The *arrangement* says whether the picture has the messages, the logs or both. The *tools* are the sandbox's full
+//! set of controls, whose code loads on demand.
 
 use leptos::prelude::*;
 use raft_sim_picture::Arrangement;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::embed_options::{EmbedOptions, Part};
+use super::embed_options::EmbedOptions;
 use crate::dom::browser;
 
 /// The name under which the browser stores that the user uses the tools; `loader/chunks.js` reads it.
@@ -20,15 +20,6 @@ const DIAGRAM_KEY: &str = "diagram";
 /// Returns true if the user had opened the space-time diagram.
 pub fn was_diagram_open() -> bool {
     browser::stored(DIAGRAM_KEY).as_deref() == Some("open")
-}
-
-/// The name under which the browser stores the arrangement that the user has chosen.
-const ARRANGEMENT_KEY: &str = "arrangement";
-
-/// Returns the arrangement that the user had chosen, or else the rows.
-pub fn stored_arrangement() -> Arrangement {
-    let is_ring = browser::stored(ARRANGEMENT_KEY).as_deref() == Some("ring");
-    if is_ring { Arrangement::Ring } else { Arrangement::Rows }
 }
 
 /// The name under which the browser stores that the user has opened the side panel.
@@ -48,12 +39,12 @@ impl Page {
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
         match self.layout.get() {
-            Layout::Tools | Layout::Viewer if self.is_embed => self.embed_arrangement(),
-            Layout::Tools => self.chosen_arrangement.get(),
+            Layout::Tools | Layout::Viewer if self.is_embed => self.fitted_embed_options().arrangement(),
             // The home page has no logs to show until the user writes.
             Layout::Start if self.tried.get().write => Arrangement::Rows,
             Layout::Start => Arrangement::Ring,
-            Layout::Whiteboard
+            Layout::Tools
+            | Layout::Whiteboard
             | Layout::Lesson
             | Layout::Level
             | Layout::Exercise
@@ -68,18 +59,6 @@ impl Page {
     /// Returns the embed's options, with the rows of logs added if its run needs them, and subscribes to them.
     pub fn fitted_embed_options(&self) -> EmbedOptions {
         self.embed_options.for_run(self.needs_rows.get())
-    }
-
-    /// Returns the arrangement of an embed, and subscribes to it.
-    pub fn embed_arrangement(&self) -> Arrangement {
-        if self.fitted_embed_options().shows(Part::Rows) { Arrangement::Rows } else { Arrangement::Ring }
-    }
-
-    /// Arranges the servers in the layout with all tools, now and at the next visit.
-    pub fn choose_arrangement(&self, arrangement: Arrangement) {
-        browser::store(ARRANGEMENT_KEY, if arrangement == Arrangement::Ring { "ring" } else { "rows" });
-        self.is_menu_open.set(false);
-        self.chosen_arrangement.set(arrangement);
     }
 
     /// Opens or closes the side panel, now and at the next visit.

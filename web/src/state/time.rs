@@ -52,10 +52,7 @@ impl Model {
 
     /// Returns true if the next frame shows another picture although the run may be the same.
     fn is_unsettled(&self) -> bool {
-        self.is_stale
-            || self.cluster_screen.is_sliding()
-            || self.log_screen.is_sliding()
-            || self.playback.is_preparing()
+        self.is_stale || self.cluster_screen.is_sliding() || self.playback.is_preparing()
     }
 
     /// Continues a seek or a search. Returns the result of a search that has ended.

@@ -27,11 +27,6 @@ pub struct Model {
     pub(crate) unedited: Option<Labelled>,
     /// The picture of the cluster.
     pub(crate) cluster_screen: Screen,
-    /// The picture of the logs, beside a ring.
-    pub(crate) log_screen: Screen,
-    /// The ids of the messages in flight that were drawn as news, not as routine traffic. They keep their label even if
-    /// another reply brings the same news first: see `cluster_view/paint.rs`.
-    pub(crate) replies_with_news: Vec<u64>,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,
     /// The network link under the pointer.

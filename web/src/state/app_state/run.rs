@@ -116,7 +116,6 @@ impl Page {
             model.unedited = Some(model.playback.labelled());
             model.painter.forget();
             model.cluster_screen.settle();
-            model.log_screen.settle();
             model.opened_runs += 1;
         });
         self.adapt_playback();

@@ -8,7 +8,7 @@ pub const OPTIONS: &[Row] = &[
     &[
         "view",
         "`ring`, `rows`, `legend`, `title`, `logs`, `events`, `time`, or `all`; several with commas",
-        "visible parts. `rows` replaces `ring` and `logs`, and `logs` is `rows` without messages. \"Why?\" needs `events`",
+        "visible parts. `ring` has no logs, and `logs` has no messages. `rows` and `ring,logs` have both in one picture, whose layout depends on the room. \"Why?\" needs `events`",
         "`rows,legend` for a drawn story or a run with given logs, requests, snapshots or membership changes; otherwise, and with `exam`, `ring,legend`",
     ],
     &[

@@ -28,14 +28,14 @@ fn a_query_selects_the_visible_parts() {
     let default = "step play clock scrub";
     check("embed=1", "ring legend", default);
     check("view=ring", "ring", default);
-    check("view=logs,ring", "ring logs", default);
+    check("view=logs,ring", "ring rows logs", default);
     check("view=ring+time", "ring time", default);
     check("view=events,hologram", "events", default);
-    check("view=all&controls=all", "ring legend title logs events time", "step play clock scrub speed next faults");
+    check("view=all&controls=all", "ring rows legend title logs events time", "step play clock scrub speed next faults");
     check("controls=0", "ring legend", "");
     check("controls=play", "ring legend", "play");
     check("controls=all&readonly", "ring legend", "step play clock scrub speed next");
-    check("view=all&exam=1", "ring legend logs time", default);
+    check("view=all&exam=1", "ring rows legend logs time", default);
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn switches_are_off_until_they_are_asked_for() {
 
 #[test]
 fn a_figure_like_raftscope_has_its_parts_and_no_poster() {
-    check("like=raftscope", "ring logs events", "step play clock scrub speed");
+    check("like=raftscope", "ring rows logs events", "step play clock scrub speed");
     check("like=raftscope&view=ring&controls=play", "ring", "play");
     check("like=something", "ring legend", "step play clock scrub");
     let like = embed("like=raftscope");
