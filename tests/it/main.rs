@@ -36,6 +36,7 @@ mod contrast;
 mod three_ways;
 mod time_travel;
 mod traces;
+mod trials;
 mod rules;
 mod searches;
 mod verdicts;

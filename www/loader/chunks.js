@@ -76,7 +76,7 @@ export async function startRelease(host, page) {
   // This guess only saves a round trip: the page asks for whatever it still lacks, and reports a failure then.
   async function preload() {
     if (isLocal(host) || (!host.embed && host.chosen("layout") === "tools")) return loadChunk("tools");
-    if (/^#library/.test(location.hash)) return loadChunk("tools");
+    if (/^#library|[#&]trial=/.test(location.hash)) return loadChunk("tools");
     if (/^#logs=|(^#|&in=)(white)?board/.test(location.hash)) return loadChunk("board");
     const [, original] = /&of=([\w-]+)/.exec(location.hash) ?? [];
     if (original) return loadScenario(original);

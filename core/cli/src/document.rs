@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use raft_core::Time;
+use raft_library::trials::Trial;
 use raft_library::variant::Variant;
 use raft_library::{levels, scenarios};
 use raft_sim_classroom::game::Game;
@@ -222,6 +223,7 @@ fn text_at(place: Place) -> Result<String, String> {
         Place::Demo(name) => scenarios::find(&name)
             .map(|shipped| shipped.text.into())
             .ok_or_else(|| format!("no scenario has the name `{name}`: try `raftlab find`")),
+        Place::Trial(name) => Trial::find(&name).map(|trial| trial.scenario.into()).map_err(|error| error.to_string()),
         Place::Level(name) => levels::source(&name).map(String::from).ok_or_else(|| {
             format!(
                 "the game has no level `{name}`: write a number from 1 to {}, or use the level's file",

@@ -7,6 +7,7 @@
 //! - [`catalogue`]: each scenario with its title, topic and sections of the paper.
 //! - `stories`: the order of the stories, their key stops and their related items.
 //! - `variant`: the plain run that a story becomes with another seed or size.
+//! - `trials`: the questions about performance of *Try this*, and their measurements.
 //! - [`symptoms`]: the words with which people look for a scenario.
 //! - [`answers`]: the answers to frequent questions, each with the moment of a run that shows it.
 //! - [`search`]: what fits a question, the best first.
@@ -23,6 +24,8 @@ pub mod catalogue;
 pub mod stories;
 #[doc(hidden)]
 pub mod variant;
+#[doc(hidden)]
+pub mod trials;
 pub mod symptoms;
 pub mod answers;
 pub mod search;

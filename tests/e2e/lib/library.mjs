@@ -23,12 +23,12 @@ export async function openLibrary(page, section = "Start here") {
 }
 
 /**
- * Waits until each card has its picture.
+ * Waits until the card of each story has its picture.
  * @param {Page} page
  */
 export const picturesDrawn = (page) =>
   page.waitForFunction(
-    () => [...document.querySelectorAll(".library-card")].every((card) => card.querySelector(".key-stop svg text")),
+    () => [...document.querySelectorAll("[data-story]")].every((card) => card.querySelector(".key-stop svg text")),
     undefined,
     { timeout: 60_000 },
   );

@@ -4,6 +4,7 @@
 //! Linking a chunk makes its tables available to their callers.
 
 use leptos::prelude::*;
+use raft_library::trials::Trial;
 
 use super::bars::OpenCard;
 use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
@@ -32,6 +33,7 @@ split_functions! {
         command = commands::tool_command;
         open_overlay = dialogs::open_overlay;
         find_answer = answers::view::find;
+        find_trial = Trial::find;
         compare_protocols = compare::view::protocols;
         first_difference = || rules::first_difference::FirstDifferenceCard().into_any();
         open_files = dropped_file::open;

@@ -8,9 +8,11 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File};
+use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_engine::timeline::compare::Contrast;
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text::Text;
 
 use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;
@@ -36,6 +38,7 @@ split_points! {
         command: fn(Page, Command);
         open_overlay: fn(Page, &Overlay, bool) -> bool;
         find_answer: fn(&str, Option<&'static str>) -> Option<ShownAnswer>;
+        find_trial: fn(&str) -> Result<&'static Trial, Text>;
         compare_protocols: fn(Page, Option<Contrast>);
         first_difference: fn() -> AnyView;
         open_files: fn(Page, Vec<File>);

@@ -1,6 +1,7 @@
 //! The strip of a lesson under the picture: the text of a stop, and the button or the answers that go on.
 
 use leptos::prelude::*;
+use raft_library::trials::{TRIALS, Trial};
 use raft_sim_classroom::lesson::{Button, Detour, LessonStop};
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario::Quiz;
@@ -126,8 +127,30 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
             </div>
             <p class="stop-rule">{after(rule)}</p>
             <p class="stop-price">{after(price)}</p>
+            {(!page.is_embed).then(|| view! { <TrialLinks /> })}
         </div>
     }
+}
+
+/// The links from the end of a chapter to the trials on its topic.
+#[component]
+fn TrialLinks() -> impl IntoView {
+    let page = use_page();
+    let link = |trial: &'static Trial| {
+        view! {
+            <PlaceLink route=Place::Trial(trial.name.into()).into() class="related">
+                {t(trial.title)}
+            </PlaceLink>
+        }
+    };
+    let links = move || {
+        let lesson = page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.playing.get())?;
+        let course = Course::first();
+        let chapter = course.chapter(lesson.number?)?;
+        let links: Vec<_> = TRIALS.iter().filter(|trial| trial.lesson == chapter.scenario).map(link).collect();
+        (!links.is_empty()).then(|| view! { <p class="chapter-trials">{t("Try this:")} {links}</p> })
+    };
+    view! { <Anew view=links /> }
 }
 
 /// The latest events on the way to the next stop.

@@ -12,6 +12,8 @@ pub(crate) mod search_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod story_card_view;
 #[cfg(target_arch = "wasm32")]
+mod trial_card_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 
 use raft_library::answers::{Answer, answers};
@@ -38,6 +40,8 @@ pub enum Section {
     Start,
     /// The stories of a topic, and all that relates to them.
     Topic(Topic),
+    /// The trials of *Try this*.
+    Trials,
     /// The levels and exercises of all topics.
     Exercises,
     /// The saved runs, and the ways to a new one.
@@ -47,7 +51,8 @@ pub enum Section {
 impl Section {
     /// Returns all sections in their order.
     pub fn all() -> impl Iterator<Item = Section> {
-        [Section::Start].into_iter().chain(TOPICS.map(Section::Topic)).chain([Section::Exercises, Section::SavedWork])
+        let after_topics = [Section::Trials, Section::Exercises, Section::SavedWork];
+        [Section::Start].into_iter().chain(TOPICS.map(Section::Topic)).chain(after_topics)
     }
 
     /// Returns the section of `#library=NAME`.
@@ -60,6 +65,7 @@ impl Section {
         match self {
             Section::Start => "",
             Section::Topic(topic) => topic.name,
+            Section::Trials => "trials",
             Section::Exercises => EXERCISES_SECTION,
             Section::SavedWork => "your-runs",
         }
@@ -75,6 +81,7 @@ impl Section {
         match self {
             Section::Start => texts::START_HERE,
             Section::Topic(topic) => (topic.title, topic.about),
+            Section::Trials => texts::TRIALS,
             Section::Exercises => texts::EXERCISES,
             Section::SavedWork => texts::SAVED_WORK,
         }

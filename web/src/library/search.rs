@@ -3,6 +3,7 @@
 
 use raft_library::answers::Answer;
 use raft_library::search::Library;
+use raft_library::trials::{self, Trial};
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
@@ -47,6 +48,8 @@ pub enum Opens {
     Answer(&'static str),
     /// A scenario of the page.
     Scenario(&'static str),
+    /// A trial, by its name.
+    Trial(&'static str),
     /// A link, or the text of a scenario.
     Given(String),
     /// The check of a log.
@@ -85,7 +88,9 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         return vec![of_reader(texts::OPEN, Opens::Given(text.into()))];
     }
     let mut offers: Vec<Offer> = Vec::new();
-    for hit in library.search(text).into_iter().take(MAX_RESULTS) {
+    let hits = library.search(text);
+    let has_answer = hits.first().is_some_and(|hit| hit.fits);
+    for hit in hits.into_iter().take(MAX_RESULTS) {
         let is_first = offers.is_empty();
         if let Some(diagnosis) = &hit.diagnosis {
             offers.push(Offer {
@@ -110,6 +115,9 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         };
         offers.push(Offer { title: title.to_owned().into(), text, line: None, advice: None, opens });
     }
+    // Trials follow an answer, and come before scenarios that have only some of the words.
+    let position = usize::from(has_answer);
+    offers.splice(position..position, trials::search(text).into_iter().map(trial_offer));
     if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
         offers.insert(0, of_reader(texts::OWN_RAFT, Opens::Program));
     }
@@ -117,6 +125,11 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         offers.push(of_reader(texts::CHECK_LOG, Opens::Log(text.into())));
     }
     offers
+}
+
+fn trial_offer(trial: &'static Trial) -> Offer {
+    let title = scenario::text!("Try this: {title}", title = trial.title);
+    Offer { title, text: trial.about.into(), line: None, advice: None, opens: Opens::Trial(trial.name) }
 }
 
 #[cfg(test)]
@@ -148,6 +161,19 @@ mod tests {
         assert!(rows[0].text.starts_with("A server has one vote in each term"), "{:?}", rows[0]);
         assert_eq!(rows[0].opens, Opens::Answer("vote-on-disk"));
         assert!(rows[1..].iter().all(|row| row.text.is_empty()));
+    }
+
+    #[test]
+    fn a_trial_is_found_by_its_title_and_by_an_engineers_question() {
+        let library = Library::new();
+        let questions = [
+            ("does one slow follower slow down writes?", "slow-followers"),
+            ("where should the leader of three regions be?", "far-leader"),
+            ("how many messages should be in flight?", "pipelining"),
+        ];
+        for (query, name) in trials::TRIALS.iter().map(|trial| (trial.title, trial.name)).chain(questions) {
+            assert!(offers(&library, query).iter().any(|row| row.opens == Opens::Trial(name)), "{query}");
+        }
     }
 
     #[test]

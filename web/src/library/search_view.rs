@@ -194,6 +194,7 @@ pub(super) fn open(page: Page, asked: RwSignal<Inquiry>, opens: Opens) {
             .filter(|answer| answer.name == name)
             .for_each(|answer| _ = page.go(answer_link::route(answer))),
         Opens::Scenario(name) => _ = page.go(Place::Demo(name.into())),
+        Opens::Trial(name) => _ = page.go(Place::Trial(name.into())),
         Opens::Given(given) => _ = page.dispatch(Task::OpenGiven(given)),
         Opens::Log(text) => _ = page.dispatch(Task::OpenLog(text)),
         Opens::Program => {

@@ -9,6 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use super::search_view::SearchField;
 use super::story_card_view::StoryCards;
+use super::trial_card_view::TrialCards;
 use super::{FIRST_STORIES, Section};
 use super::{search_text, text as texts};
 use crate::components::done_sign::DoneSign;
@@ -52,11 +53,12 @@ pub fn LibraryPage(
             // The log of a cluster says more than a symptom.
             Section::Topic(OPERATION) => Some(log_button.run()),
             Section::Topic(topic) => Some(view! { <LearnLink topic /> }.into_any()),
-            Section::Start | Section::Exercises | Section::SavedWork => None,
+            Section::Start | Section::Trials | Section::Exercises | Section::SavedWork => None,
         };
         let body = match section {
             Section::Start => view! { <StartHere courses=courses.clone() /> }.into_any(),
             Section::Topic(topic) => view! { <TopicContent topic /> }.into_any(),
+            Section::Trials => view! { <TrialCards /> }.into_any(),
             Section::Exercises => view! { <AllExercises /> }.into_any(),
             Section::SavedWork => saved_work.run(),
         };

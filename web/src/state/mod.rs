@@ -41,6 +41,8 @@ pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
 mod open_story;
 #[cfg(target_arch = "wasm32")]
+mod open_trial;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod own_cluster;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod popover;

@@ -174,7 +174,7 @@ impl Page {
     pub(super) fn keep_way_to_origin(&self) {
         let Some(Origin { mut route, scenario }) = self.update(|model| model.origin.take()) else { return };
         match route.place {
-            Place::Home | Place::FreePlay | Place::Board(_) => return,
+            Place::Home | Place::FreePlay | Place::Board(_) | Place::Trial(_) => return,
             // The back link contains the scenario itself, so the file is not fetched again.
             Place::Src(_) => route.place = Place::Scenario(self.labelled().with_scenario(scenario)),
             _ => {}

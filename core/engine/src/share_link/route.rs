@@ -38,6 +38,8 @@ pub struct Route {
     pub frame: Option<Frame>,
     /// The scenario of the library from which a changed run began: `&of=majority`.
     pub library_scenario: Option<String>,
+    /// The trial from which a changed run began: `&trial=batch`.
+    pub trial: Option<String>,
     /// The name of the answer beside the run: `&answer=NAME`.
     pub answer: Option<String>,
     /// The rule that the user has typed in "Write Raft", also an unfinished one: `&rule=HEX`.
@@ -73,6 +75,8 @@ pub enum Place {
     Text(String),
     /// `#demo=NAME`: a scenario of the library.
     Demo(String),
+    /// `#trial=NAME`: a trial of *Try this*, before its change.
+    Trial(String),
     /// `#src=URL`: a file. Its URL can have any parameters, so only a [`View`] and a stop can follow.
     Src(String),
     /// `#lesson=NAME`: a lesson of the course, by its name or an earlier number.
@@ -180,12 +184,13 @@ const OVERLAYS: &[(&str, Overlay)] = &[
 ];
 
 /// The parts that follow a [`View`], in their order, each with an example.
-pub(super) const PARTS: [(&str, &str); 11] = [
+pub(super) const PARTS: [(&str, &str); 12] = [
     ("try", "deputy"),
     ("stop", "3"),
     ("moves", "t1s12"),
     ("in", "tools"),
     ("of", "majority"),
+    ("trial", "batch"),
     ("answer", "about"),
     ("rule", "74727565"),
     ("program", "missing"),
@@ -304,6 +309,7 @@ impl Route {
             "#level=" => Route::from(Place::Level(name)).with_parts(parts),
             "#library=" => Route::from(Place::Library(name)).with_parts(parts),
             "#whiteboard=" | "#board=" => Route::with_view(Place::Board(name), parts),
+            "#trial=" => Route::with_view(Place::Trial(name), parts),
             "#large=" => Route::with_view(Place::Large(name), parts),
             "#recording=" => Route::with_view(Place::Recording(name), parts),
             SOLVED_LINK => Ok(Overlay::Solved(whole).into()),
@@ -330,6 +336,7 @@ impl Route {
                 "moves" => self.moves = Some(word(value).into()),
                 "in" => self.frame = Some(named(FRAMES, value).ok_or_else(invalid)?),
                 "of" => self.library_scenario = Some(value.into()),
+                "trial" => self.trial = Some(word(value).into()),
                 "answer" => self.answer = Some(value.into()),
                 "rule" => self.typed_rule = Some(from_hex(value).map_err(|_| invalid())?),
                 "program" => self.needs_program = true,
@@ -374,6 +381,7 @@ impl fmt::Display for Route {
             }
             Place::Text(text) => f.write_str(&super::deflated(text)),
             Place::Demo(name) => write!(f, "#demo={name}"),
+            Place::Trial(name) => write!(f, "#trial={name}"),
             Place::Lesson(name) => write!(f, "#lesson={name}"),
             Place::Level(name) => write!(f, "#level={name}"),
             Place::Large(id) => write!(f, "#large={id}"),
@@ -389,6 +397,7 @@ impl fmt::Display for Route {
             self.moves.as_deref(),
             name_in(FRAMES, self.frame.as_ref()),
             self.library_scenario.as_deref(),
+            self.trial.as_deref(),
             self.answer.as_deref(),
             rule.as_deref(),
             self.needs_program.then_some("missing"),

@@ -12,7 +12,7 @@ use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::Labelled;
 
 use super::refusal::Refusal;
-use super::request::{Download, Obstacle, Request, require_chunk, require_scenario};
+use super::request::{Download, Obstacle, Request, require_chunk, require_scenario, require_trial};
 use super::run;
 use crate::app::chunks::{COURSE, DETAILS, GAME, TOOLS, WHITEBOARD};
 use crate::app::history::{self, Arrival};
@@ -117,6 +117,7 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Label
     let found = match &route.place {
         Place::Text(text) => parse_run(page, text)?,
         Place::Demo(name) => parse_run(page, require_scenario(page, name)?.text)?,
+        Place::Trial(name) => parse_run(page, require_trial(name)?.scenario)?,
         Place::Src(url) => return Err(Obstacle::Needs(Download::File(url.clone()))),
         Place::Board(name) => {
             let unknown = || LinkError::View { name: "board".into(), found: name.clone() };

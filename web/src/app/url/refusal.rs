@@ -18,6 +18,8 @@ pub(super) enum Refusal {
     Stop { found: String, stops: usize },
     /// The library has no topic with this name.
     Topic(String),
+    /// No trial has this name.
+    Trial { found: String, advice: Text },
     /// A linked file did not arrive.
     File { url: String, reason: Text },
     /// The code of another chunk has shown its own error.
@@ -40,6 +42,9 @@ impl Refusal {
             Refusal::Topic(found) => {
                 let advice = text!("The library has no such topic. Open #library to see all topics.");
                 page.show_error("This link could not be opened.", advice, ["library=", &found].concat());
+            }
+            Refusal::Trial { found, advice } => {
+                page.show_error("This link could not be opened.", advice, ["trial=", &found].concat());
             }
             Refusal::AlreadyShown => {}
         }

@@ -1,9 +1,11 @@
 //! A request to open a route (a parsed URL fragment), and the downloads and errors that can hold it up.
 
+use raft_library::trials::Trial;
 use raft_sim_engine::share_link::LinkError;
 use raft_sim_engine::share_link::route::Route;
 
 use super::refusal::Refusal;
+use crate::app::chunks::TOOLS;
 use crate::app::history::{Arrival, LeftRun};
 use crate::dom::loading::{Chunk, Lazy};
 use crate::state::app_state::Page;
@@ -47,6 +49,12 @@ impl From<LinkError> for Obstacle {
 /// Returns the functions of a chunk of code, or asks for its download.
 pub(super) fn require_chunk<T: Sync>(table: &Lazy<T>) -> Result<&'static T, Obstacle> {
     table.get().ok_or(Obstacle::Needs(Download::Code(table.chunk())))
+}
+
+/// Returns a trial, or asks for the chunk that has it.
+pub(super) fn require_trial(name: &str) -> Result<&'static Trial, Obstacle> {
+    let trial = (require_chunk(&TOOLS)?.find_trial)(name);
+    trial.map_err(|advice| Obstacle::Refused(Refusal::Trial { found: name.into(), advice }))
 }
 
 /// Returns a scenario of the library, or asks for its download.

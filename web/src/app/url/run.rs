@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_library::trials;
 use raft_library::variant::{Variant, name_by_title};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
@@ -18,7 +19,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
 use super::refusal::Refusal;
-use super::request::{Obstacle, require_chunk, require_scenario};
+use super::request::{Obstacle, require_chunk, require_scenario, require_trial};
 use crate::app::chunks::{TOOLS, WHITEBOARD};
 use crate::app::history::LeftRun;
 use crate::dom::browser;
@@ -149,6 +150,10 @@ fn sandbox_of(page: Page, route: &Route) -> Result<Sandbox, Obstacle> {
     if let Some(name) = library_scenario(route) {
         sandbox.library_scenario = Some(require_scenario(page, name)?.name);
     }
+    let trial = if let Place::Trial(name) = &route.place { Some(name) } else { route.trial.as_ref() };
+    if let Some(name) = trial {
+        sandbox.trial = Some(require_trial(name)?);
+    }
     if let Some(name) = &route.answer {
         let unknown = || LinkError::View { name: "answer".into(), found: name.clone() };
         sandbox.answer =
@@ -171,7 +176,8 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
     go_to_event(page, &view, is_drawn);
     // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
-    let seek_target = page.with(|model| model.seek_target);
+    let starts_trial = matches!(route.place, Place::Trial(_)) && !has_moment(&view);
+    let seek_target = if starts_trial { Some(trials::OPENING_TIME) } else { page.with(|model| model.seek_target) };
     restore_branches(page, left);
     if let Some(speed) = view.speed {
         page.set_pace(Some(Pace::of_speed(speed)));
@@ -182,7 +188,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     page.update(|model| {
         model.seek_target = seek_target;
         let is_fresh_template = matches!(route.place, Place::Board(_)) && !has_moment(&view);
-        model.is_untouched = is_first_run || is_fresh_template;
+        model.is_untouched = is_first_run || is_fresh_template || starts_trial;
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
 }

@@ -87,6 +87,9 @@ impl Activity {
             // An empty name says that there is none, although the place would imply one.
             route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
         }
+        if !matches!(route.place, Place::Trial(_)) {
+            route.trial = sandbox.trial.map(|trial| trial.name.into());
+        }
         route.saved_story = sandbox.saved_story;
         Route { answer: sandbox.answer.map(|it| it.name), typed_rule: sandbox.typed_rule, back: sandbox.back, ..route }
     }

@@ -4,6 +4,7 @@
 //! viewer, and edits it on the whiteboard. An experiment works on a copy, so it drops the id of the saved story and
 //! gets a link back to the original.
 
+use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::Route;
 
 /// The way in which the user moves through the run of a sandbox.
@@ -42,6 +43,8 @@ pub struct Sandbox {
     pub mode: Mode,
     /// The scenario of the library from which the run began.
     pub library_scenario: Option<&'static str>,
+    /// The trial from which the run began.
+    pub trial: Option<&'static Trial>,
     /// The answer that the run shows.
     pub answer: Option<ShownAnswer>,
     /// The rule that the user has typed in a step of "Write Raft".

@@ -32,7 +32,8 @@ impl Page {
     pub fn link_at(&self, at: Time, digest: Option<u64>) -> String {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.read(Playback::is_drawn_story_live).then_some(Frame::Tools);
-        browser::published() + &Route { frame, ..route_to(&self.labelled(), at, digest) }.to_string()
+        let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
+        browser::published() + &Route { frame, trial, ..route_to(&self.labelled(), at, digest) }.to_string()
     }
 
     /// Returns the link to the open exercise of the library, without the steps of the user.

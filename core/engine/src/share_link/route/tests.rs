@@ -37,7 +37,7 @@ fn any_view(chance: &mut Chance) -> View {
 
 /// Returns a route with a place that takes all parts, and without a way back.
 fn any_plain_route(chance: &mut Chance) -> Route {
-    let place = match chance.below(9) {
+    let place = match chance.below(10) {
         0 => Place::Home,
         1 => Place::FreePlay,
         // Packing a scenario is slow.
@@ -46,6 +46,7 @@ fn any_plain_route(chance: &mut Chance) -> Route {
             Place::Scenario(Labelled::plain(parse(&text).expect("a scenario").scenario))
         }
         2 | 3 => Place::Text(any_text(chance)),
+        9 => Place::Trial(any_name(chance)),
         kind => [Place::Demo, Place::Lesson, Place::Level, Place::Large, Place::Recording][kind as usize - 4](
             any_name(chance),
         ),
@@ -58,6 +59,7 @@ fn any_plain_route(chance: &mut Chance) -> Route {
         moves: maybe(chance, any_name),
         frame: maybe(chance, |it| it.pick(FRAMES).1),
         library_scenario: maybe(chance, any_name),
+        trial: maybe(chance, any_name),
         answer: maybe(chance, any_name),
         typed_rule: maybe(chance, any_text),
         saved_story: maybe(chance, |_| "1f3a".into()),

@@ -1,0 +1,186 @@
+//! The trials of *Try this*: each is a running cluster, a question, and a control with which the user finds the answer.
+//!
+//! They are not among the [`scenarios`](crate::scenarios), because they have no captions and no end, and most have a
+//! heavy load.
+
+mod measurement;
+
+use raft_core::{ServerId, Time};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::words::words;
+
+pub use measurement::{Measurement, Periods};
+
+/// The time at which a trial opens. The cluster has run long enough by then for the figures before the change.
+pub const OPENING_TIME: Time = Time::seconds(3);
+
+/// A question about performance, with the run that answers it.
+#[derive(PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Trial {
+    /// Its name in `#trial=NAME`.
+    pub name: &'static str,
+    /// The title of its scenario.
+    pub title: &'static str,
+    /// The situation at the start, and the question.
+    pub about: &'static str,
+    /// The reason for the result. It states a rule, because the user can choose any value.
+    pub why: &'static str,
+    /// The controls for the change.
+    pub controls: &'static [Control],
+    /// The figures that answer the question.
+    pub figures: &'static [Figure],
+    /// The lesson of the chapter that links to it.
+    pub lesson: &'static str,
+    /// The text of its scenario, which ends before the change.
+    pub scenario: &'static str,
+    /// The words that find it, besides those of its title and question.
+    keywords: &'static str,
+}
+
+/// A control of a trial.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Control {
+    /// A setting of the whole cluster, by its name.
+    Setting(&'static str),
+    /// The latency between two servers, in both directions.
+    Latency(ServerId, ServerId),
+    /// The transfer of the leadership.
+    MoveLeader,
+}
+
+/// A figure that a trial compares.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Figure {
+    /// Committed writes per second.
+    Throughput,
+    /// The median commit latency.
+    Median,
+    /// The 99th percentile of the commit latency.
+    P99,
+    /// Elections started per second.
+    Elections,
+}
+
+/// All trials, in the order of the menu.
+pub static TRIALS: [Trial; 8] = [
+    Trial {
+        name: "pipelining",
+        title: "Pipelining",
+        about: "With stop-and-wait, this cluster cannot keep up with 3,000 writes per second. Can another mode?",
+        why: "Stop-and-wait sends one batch per round trip, and 64 entries per 30 ms are 2,133 per second. Pipelining and streaming send more batches without waiting for the reply.",
+        controls: &[Control::Setting("replication")],
+        figures: &[Figure::Throughput, Figure::Median],
+        lesson: "round-trips",
+        scenario: include_str!("../trials/pipelining.raft"),
+        keywords: "throughput replication window many messages in flight",
+    },
+    Trial {
+        name: "batch",
+        title: "Batch size",
+        about: "1,000 writes arrive per second, and a round trip takes 20 ms. How many entries must a message carry?",
+        why: "Stop-and-wait commits at most one batch per round trip. With 50 round trips per second, 1,000 writes need batches of 20, and only larger ones clear a backlog.",
+        controls: &[Control::Setting("batch")],
+        figures: &[Figure::Throughput, Figure::Median],
+        lesson: "round-trips",
+        scenario: include_str!("../trials/batch.raft"),
+        keywords: "throughput backlog",
+    },
+    Trial {
+        name: "slow-followers",
+        title: "Slow followers",
+        about: "S1 starts as the leader of three servers. Does one slow follower slow down writes? Do two?",
+        why: "A commit waits for the fastest majority. Among three servers, that is the leader and its faster follower, so the slower one adds no delay.",
+        controls: &[Control::Latency(ServerId(1), ServerId(2)), Control::Latency(ServerId(1), ServerId(3))],
+        figures: &[Figure::Throughput, Figure::Median],
+        lesson: "a-majority",
+        scenario: include_str!("../trials/slow-followers.raft"),
+        keywords: "latency straggler",
+    },
+    Trial {
+        name: "group-commit",
+        title: "Group commit",
+        about: "A disk write takes 2 ms at first. Does a disk that is ten times slower commit fewer writes?",
+        why: "All entries that arrive during one disk write share the next one. A slower disk therefore adds latency, but costs throughput only once it fills the window or causes elections.",
+        controls: &[Control::Setting("fsync")],
+        figures: &[Figure::Throughput, Figure::Median],
+        lesson: "write-and-commit",
+        scenario: include_str!("../trials/group-commit.raft"),
+        keywords: "slow fsync flush latency throughput",
+    },
+    Trial {
+        name: "far-leader",
+        title: "A distant leader",
+        about: "S1 is in Asia, S2 and S3 are in the western US, and S4 and S5 in the eastern US. Where should the leader be?",
+        why: "Among five servers, a commit takes one round trip to the leader's second-nearest follower. On the initial network, that is 160 ms from Asia, and 60 ms from either US region.",
+        controls: &[Control::MoveLeader],
+        figures: &[Figure::Throughput, Figure::Median],
+        lesson: "write-and-commit",
+        scenario: include_str!("../trials/far-leader.raft"),
+        keywords: "three regions far placement latency geo wan",
+    },
+    Trial {
+        name: "late-heartbeats",
+        title: "Late heartbeats",
+        about: "Followers wait 150 to 300 ms for a heartbeat. How long can the leader pause between heartbeats?",
+        why: "A follower starts an election when the gap between two messages exceeds its timeout. The interval plus the variation in latency must therefore stay below the shortest timeout.",
+        controls: &[Control::Setting("heartbeat")],
+        figures: &[Figure::Elections],
+        lesson: "silent-leader",
+        scenario: include_str!("../trials/late-heartbeats.raft"),
+        keywords: "interval election timeout",
+    },
+    Trial {
+        name: "large-entries",
+        title: "Large entries",
+        about: "Each entry occupies a link for 400 ms, which is longer than an election timeout. Which mode still commits writes?",
+        why: "With stop-and-wait and pipelining, heartbeats queue behind a large entry, so followers time out before it arrives. Streaming sends heartbeats separately.",
+        controls: &[Control::Setting("replication")],
+        figures: &[Figure::Throughput, Figure::Elections],
+        lesson: "large-entry",
+        scenario: include_str!("../trials/large-entries.raft"),
+        keywords: "streaming bandwidth replication big",
+    },
+    Trial {
+        name: "fifteen-thousand",
+        title: "15,000 writes per second",
+        about: "A round trip takes 2 ms, and a disk write 1 ms. Which mode commits 99 % of the writes within 5 ms?",
+        why: "A commit needs a round trip and a disk write. With stop-and-wait, a write first waits for the previous batch, which can take as long again. Computation takes no time here.",
+        controls: &[Control::Setting("replication")],
+        figures: &[Figure::Throughput, Figure::P99],
+        lesson: "round-trips",
+        scenario: include_str!("../trials/fifteen-thousand.raft"),
+        keywords: "p99 tail latency throughput pipelining benchmark",
+    },
+];
+
+/// The words that find all trials.
+const COMMON_KEYWORDS: &str = "trial experiment performance slider tuning";
+
+impl Trial {
+    /// Returns the trial with this name, or an error that lists all names.
+    pub fn find(name: &str) -> Result<&'static Trial, Text> {
+        TRIALS.iter().find(|trial| trial.name == name).ok_or_else(|| {
+            let names = Text::verbatim(TRIALS.each_ref().map(|trial| trial.name).join(", "));
+            text!("No trial has this name. Write one of: {names}.", names)
+        })
+    }
+
+    /// Returns true if its cluster is under load, which the charts need.
+    pub fn has_load(&self) -> bool {
+        self.figures.contains(&Figure::Throughput)
+    }
+}
+
+/// Returns the trials that have at least three quarters of a query's words.
+pub fn search(query: &str) -> Vec<&'static Trial> {
+    let asked = words(query);
+    let fits = |trial: &&Trial| {
+        let known = words(&[trial.title, trial.about, trial.keywords, COMMON_KEYWORDS].join(" "));
+        let shared = asked.iter().filter(|word| known.contains(word)).count();
+        shared > 0 && shared * 4 >= asked.len() * 3
+    };
+    TRIALS.iter().filter(fits).collect()
+}
