@@ -82,7 +82,7 @@ impl Outline {
             longest_log: 0,
             extent,
             ending: None,
-            draft: Draft::opening(scout.world()),
+            draft: Draft::new(scout.world()),
             scout,
             last_records: VecDeque::new(),
             open_question: None,

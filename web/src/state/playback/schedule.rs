@@ -1,15 +1,15 @@
 //! The timing of the viewer's animation for one *stretch*: the way from one stop of a story to the next.
 //!
 //! Simulated time is a poor guide: a scripted delivery takes none, and a wait can take minutes. So each *move* (an
-//! event, an action or a delivery) gets the time that the eye needs for it, and the whole stretch is then fitted into a
-//! few seconds. Most of it goes to *news*: actions, and messages that change their receiver. All lengths are real
+//! event, an action or a delivery) gets the time that the eye needs for it, and a long stretch hurries through its
+//! beginning. Most of the time goes to *news*: actions, and messages that change their receiver. All lengths are real
 //! seconds.
 
 use std::ops::Range;
 
-use raft_core::Time;
+use raft_core::{Note, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Loss;
 use raft_sim_explain::storyboard::{Line, Move};
 use raft_sim_picture::Moment;
@@ -17,10 +17,16 @@ use raft_sim_picture::Moment;
 use super::auto_pace::news;
 
 /// The flight of a message with news.
-const FLIGHT: f64 = 1.1;
+const FLIGHT: f64 = 1.0;
 
-/// The pause after an action. A message of a manual network needs it for each half of its way.
-const PAUSE: f64 = FLIGHT / 2.0;
+/// The pause after an action. In it, a message of a manual network travels to where it waits.
+const PAUSE: f64 = 0.7;
+
+/// The rest of this message's way, when the script delivers it.
+const DELIVERY: f64 = 0.35;
+
+/// The pause in which the rows slide to their places, after links were cut or healed.
+const SLIDE: f64 = 0.75;
 
 /// The time between two deliveries whose messages travel together.
 const STAGGER: f64 = 0.14;
@@ -28,17 +34,20 @@ const STAGGER: f64 = 0.14;
 /// The real seconds for a simulated second without news.
 const QUIET_PACE: f64 = 8.0;
 
-/// The most time for the news of a stretch.
-const MAX_NEWS: f64 = 6.5;
+/// The time before a stop in which news is never hurried.
+const UNHURRIED_NEWS: f64 = 9.0;
+
+/// The most time for the news before that.
+const MAX_EARLY_NEWS: f64 = 5.0;
+
+/// The most time for the slides of a stretch.
+const MAX_SLIDES: f64 = 3.0 * SLIDE;
 
 /// The most time for the quiet parts of a stretch. The time for news is subtracted from it.
 const MAX_QUIET: f64 = 3.0;
 
 /// The time that the quiet parts may take however much news there is.
 const RESERVED_QUIET: f64 = 1.0;
-
-/// The share of its time that an opening election keeps if the first stop is about something later.
-const OPENING_SHARE: f64 = 0.4;
 
 /// The number of legs before and after the present one that can be under way.
 const NEAR_LEGS: usize = 64;
@@ -48,8 +57,10 @@ const NEAR_LEGS: usize = 64;
 enum Tempo {
     /// Only timers run and heartbeats travel.
     Quiet,
-    /// News of the election with which most stories begin.
-    Opening,
+    /// The rows slide, and the messages wait.
+    Slide,
+    /// News long before the stop.
+    EarlyNews,
     /// Any other news.
     News,
 }
@@ -58,16 +69,17 @@ enum Tempo {
 #[derive(Clone, Copy, Debug, Default)]
 struct Scales {
     quiet: f64,
-    opening: f64,
-    news: f64,
+    slide: f64,
+    early_news: f64,
 }
 
 impl Scales {
     fn of(self, tempo: Tempo) -> f64 {
         match tempo {
             Tempo::Quiet => self.quiet,
-            Tempo::Opening => self.opening,
-            Tempo::News => self.news,
+            Tempo::Slide => self.slide,
+            Tempo::EarlyNews => self.early_news,
+            Tempo::News => 1.0,
         }
     }
 }
@@ -85,7 +97,7 @@ pub(super) struct Cue {
     pub has_move: bool,
 }
 
-/// Half the way of messages that the script delivers: from the sender to where they wait, or on to the receiver.
+/// A part of the way of messages that the script delivers: from the sender to where they wait, or on to the receiver.
 #[derive(Clone, Debug)]
 struct Leg {
     /// The ids of the messages.
@@ -128,16 +140,21 @@ impl Schedule {
         let first = self.legs.partition_point(|leg| leg.cue < index).saturating_sub(NEAR_LEGS);
         for leg in self.legs[first..].iter().take(2 * NEAR_LEGS) {
             let cue = self.cues[leg.cue];
+            let length = if leg.is_arrival { DELIVERY } else { PAUSE };
             // The time since the sending, or until the arrival, in lengths of a leg.
-            let distance = (cue.ends - clock).abs() / (PAUSE * self.scales.of(cue.tempo));
+            let distance = (cue.ends - clock).abs() / (length * self.scales.of(cue.tempo));
             // An arrival counts earlier, so that a message does not look held just before it travels on.
-            let reach = if leg.is_arrival { 2.0 } else { 1.0 };
+            let reach = if leg.is_arrival { (PAUSE + DELIVERY) / DELIVERY } else { 1.0 };
             let is_near = distance < reach;
             if !is_near {
                 continue;
             }
             let distance = distance.min(1.0);
             for message in moment.messages.iter_mut().filter(|it| leg.messages.contains(&it.id)) {
+                let link = message.from.server().zip(message.to.server());
+                if leg.is_arrival && message.is_held && link.is_some_and(|link| moment.cuts.contains(&link)) {
+                    message.cut_at = Some(message.share);
+                }
                 message.share =
                     if leg.is_arrival { 1.0 - (1.0 - message.share) * distance } else { message.share * distance };
                 message.is_held = false;
@@ -150,8 +167,10 @@ impl Schedule {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Draft {
     schedule: Schedule,
-    /// True until the first leader, if no stop comes before it.
-    is_opening: bool,
+    /// The messages of the latest campaign or write, which are worth watching even if they will be lost.
+    broadcast: Range<u64>,
+    /// True if the last move has cut or healed links.
+    needs_slide: bool,
     /// The shortest flight of the messages with news, before the next move.
     flight: Option<Time>,
     /// True if the last move has yet to get its pause.
@@ -176,11 +195,6 @@ impl Draft {
         draft
     }
 
-    /// Starts the first stretch of a story.
-    pub fn opening(world: &World) -> Draft {
-        Draft { is_opening: world.leader().is_none(), ..Draft::new(world) }
-    }
-
     /// Adds a move, which has led to this world.
     pub fn add(&mut self, step: &Move, world: &World) {
         let delivered = delivery(step);
@@ -188,6 +202,11 @@ impl Draft {
             (Some(wave), Some(id)) => wave.line == step.line && id < wave.first_caused,
             _ => false,
         };
+        let changes_links = step.records.iter().any(changes_links);
+        // Changes of links at one time share one slide.
+        if changes_links && step.at == self.now() {
+            self.needs_slide = false;
+        }
         if !joins_wave {
             self.add_pending_pause();
             self.wave = delivered.is_some().then_some(Wave { line: step.line, first_caused: step.sent.start });
@@ -195,16 +214,18 @@ impl Draft {
         // One cue for the simulated time before the move, and a second one if the move is an action to watch.
         let passed = step.at.since(self.now()).0 as f64;
         match self.flight {
-            Some(flight) => self.push(self.news_tempo(), FLIGHT * passed / flight.0.max(1) as f64, step.at),
+            Some(flight) => self.push(Tempo::News, FLIGHT * passed / flight.0.max(1) as f64, step.at),
             None => self.push(Tempo::Quiet, QUIET_PACE * passed / 1e6, step.at),
         }
-        if is_visible_action(step) {
+        if changes_links {
+            self.needs_slide = true;
+        } else if is_visible_action(step) {
             let length = match delivered {
                 Some(_) if joins_wave => STAGGER,
-                Some(_) => PAUSE,
+                Some(_) => DELIVERY,
                 None => 0.0,
             };
-            self.push(self.news_tempo(), length, step.at);
+            self.push(Tempo::News, length, step.at);
             let cue = self.schedule.cues.len() - 1;
             if let Some(id) = delivered {
                 self.schedule.legs.push(Leg { messages: id..id + 1, cue, is_arrival: true });
@@ -214,6 +235,9 @@ impl Draft {
             self.needs_pause = !news(world).any(|flight| step.sent.contains(&flight.id) && flight.due > step.at);
         }
         self.schedule.cues.last_mut().expect("each move adds a cue").has_move = true;
+        if world.settings().all().load == 0 && step.records.iter().any(starts_broadcast) {
+            self.broadcast = step.sent.clone();
+        }
         self.observe(world);
     }
 
@@ -221,12 +245,19 @@ impl Draft {
     pub fn finish(mut self) -> Schedule {
         self.add_pending_pause();
         let mut schedule = self.schedule;
+        let mut news = 0.0;
+        for cue in schedule.cues.iter_mut().rev().filter(|cue| cue.tempo == Tempo::News) {
+            news += cue.length;
+            if news > UNHURRIED_NEWS {
+                cue.tempo = Tempo::EarlyNews;
+            }
+        }
         let total = |tempo| schedule.cues.iter().filter(|cue| cue.tempo == tempo).map(|cue| cue.length).sum::<f64>();
-        let opening_share = if total(Tempo::News) > 2.0 * FLIGHT { OPENING_SHARE } else { 1.0 };
-        let news = total(Tempo::Opening) * opening_share + total(Tempo::News);
-        let news_scale = scale_to_fit(news, MAX_NEWS);
-        let quiet_scale = scale_to_fit(total(Tempo::Quiet), (MAX_QUIET - news).max(RESERVED_QUIET));
-        schedule.scales = Scales { quiet: quiet_scale, opening: opening_share * news_scale, news: news_scale };
+        schedule.scales = Scales {
+            quiet: scale_to_fit(total(Tempo::Quiet), (MAX_QUIET - news).max(RESERVED_QUIET)),
+            slide: scale_to_fit(total(Tempo::Slide), MAX_SLIDES),
+            early_news: scale_to_fit(total(Tempo::EarlyNews), MAX_EARLY_NEWS),
+        };
         let mut clock = 0.0;
         for cue in &mut schedule.cues {
             cue.length *= schedule.scales.of(cue.tempo);
@@ -237,22 +268,21 @@ impl Draft {
     }
 
     fn observe(&mut self, world: &World) {
-        self.is_opening &= world.leader().is_none();
-        self.flight = news(world).map(|flight| flight.due.since(flight.sent)).min();
+        let broadcast = world.arrivals().filter(|flight| self.broadcast.contains(&flight.id) && !flight.waited);
+        self.flight = news(world).chain(broadcast).map(|flight| flight.due.since(flight.sent)).min();
     }
 
     fn add_pending_pause(&mut self) {
+        if std::mem::take(&mut self.needs_slide) {
+            self.push(Tempo::Slide, SLIDE, self.now());
+        }
         if std::mem::take(&mut self.needs_pause) {
-            self.push(self.news_tempo(), PAUSE, self.now());
+            self.push(Tempo::News, PAUSE, self.now());
         }
     }
 
     fn push(&mut self, tempo: Tempo, length: f64, until: Time) {
         self.schedule.cues.push(Cue { tempo, length, ends: 0.0, until, has_move: false });
-    }
-
-    fn news_tempo(&self) -> Tempo {
-        if self.is_opening { Tempo::Opening } else { Tempo::News }
     }
 
     fn now(&self) -> Time {
@@ -275,6 +305,14 @@ fn delivery(step: &Move) -> Option<u64> {
 fn is_visible_action(step: &Move) -> bool {
     let is_action = step.line.is_some() && !step.is_remark;
     is_action && step.records.iter().any(|record| !matches!(record.what, What::Changed(_) | What::HoldRule(_)))
+}
+
+fn changes_links(record: &Record) -> bool {
+    matches!(record.what, What::Cut(_) | What::Partitioned(_) | What::Healed(_))
+}
+
+fn starts_broadcast(record: &Record) -> bool {
+    matches!(record.what, What::Decided(_, Note::Campaigns { .. } | Note::AppendsCommand { .. }))
 }
 
 fn scale_to_fit(length: f64, max_length: f64) -> f64 {

@@ -2,7 +2,7 @@
 
 use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
 use raft_sim_explain::storyboard::Ending;
-use raft_sim_scenario::{Action, Scenario, parse};
+use raft_sim_scenario::{Action, MessageKind, Scenario, parse};
 
 use super::*;
 use crate::state::activity::END;
@@ -45,6 +45,48 @@ fn texts_of(scenario: &Scenario) -> Vec<String> {
     scenario.steps.iter().flat_map(|step| &step.actions).filter_map(text).collect()
 }
 
+/// Plays a story, and shows each frame in motion to a function.
+fn watch(name: &str, mut look: impl FnMut(&Playback)) {
+    let mut playback = told(find(name).expect("a story").text);
+    rest(&mut playback);
+    while playback.turn(StoryCommand::Next) {
+        while playback.playing {
+            playback.tick_story(FRAME, &mut || true);
+            look(&playback);
+        }
+    }
+}
+
+#[test]
+fn each_request_that_arrives_flies_long_enough_to_be_followed() {
+    for name in ["figure-8", "split-vote", "figure-7", "streaming-stuck"] {
+        let mut flown = std::collections::BTreeMap::<u64, u64>::new();
+        let mut at_end = Vec::new();
+        watch(name, |playback| {
+            at_end.clear();
+            for flight in crate::state::playback::auto_pace::news(playback.world()) {
+                if matches!(flight.kind(), MessageKind::Vote | MessageKind::Append | MessageKind::Stream) {
+                    *flown.entry(flight.id).or_default() += FRAME;
+                    at_end.push(flight.id);
+                }
+            }
+        });
+        flown.retain(|id, _| !at_end.contains(id));
+        assert!(flown.values().min().is_some_and(|real| *real >= 700_000), "{name}: {flown:?}");
+    }
+}
+
+#[test]
+fn messages_wait_while_the_rows_slide_to_a_partition() {
+    let mut times = Vec::new();
+    watch("figure-8", |playback| {
+        if !playback.world().network().cuts.is_empty() {
+            times.push(playback.world().now());
+        }
+    });
+    assert_eq!(times[0], times[(700_000 / FRAME) as usize]);
+}
+
 #[test]
 fn every_shipped_story_is_read_to_its_end_and_back() {
     let mut stories = 0;
@@ -58,7 +100,7 @@ fn every_shipped_story_is_read_to_its_end_and_back() {
         let (mut texts, mut digests) = (Vec::new(), Vec::new());
         let mut predictions: Vec<Option<bool>> = Vec::new();
         loop {
-            assert!(rest(&mut playback) <= 8_000_000, "{name}: a stretch takes more than eight seconds");
+            assert!(rest(&mut playback) <= 17_500_000, "{name}: a stretch is too long to watch");
             let walk = reader(&playback).walk();
             if let Some(asked) = reader(&playback).outcome() {
                 assert_eq!(asked.prediction.map(|it| it.yes), predictions.pop().flatten(), "{name}");
