@@ -8,6 +8,7 @@
 //! - `stories`: the order of the stories, their key stops and their related items.
 //! - `variant`: the plain run that a story becomes with another seed or size.
 //! - `trials`: the questions about performance of *Try this*, and their measurements.
+//! - `random_faults`: faults and their repairs for a live run.
 //! - [`symptoms`]: the words with which people look for a scenario.
 //! - [`answers`]: the answers to frequent questions, each with the moment of a run that shows it.
 //! - [`search`]: what fits a question, the best first.
@@ -26,6 +27,8 @@ pub mod stories;
 pub mod variant;
 #[doc(hidden)]
 pub mod trials;
+#[doc(hidden)]
+pub mod random_faults;
 pub mod symptoms;
 pub mod answers;
 pub mod search;
