@@ -13,6 +13,7 @@ use super::{
     captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
 };
 use crate::answers::chunks::AnswerTools;
+use crate::controls::random_faults_view;
 use crate::course::chunks::{CourseCards, CourseTools};
 use crate::dom::loading::split_functions;
 use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
@@ -40,6 +41,7 @@ split_functions! {
         grade_drop = grade::view::take_drop;
         start_program = own_program::start;
         follow_program = own_program::follow;
+        follow_faults = random_faults_view::follow;
         draw_highlight = highlights::view::draw_highlight;
     }
 }

@@ -45,6 +45,7 @@ split_points! {
         grade_drop: fn(Page, &Event);
         start_program: fn(Page);
         follow_program: fn(Page);
+        follow_faults: fn(Page, u64);
         draw_highlight: fn(&mut Model, Page, Option<&Frame>, bool) -> HighlightNotes;
     }
 }

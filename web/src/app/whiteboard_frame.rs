@@ -102,6 +102,6 @@ fn NetworkTools() -> impl IntoView {
         <When holds=move || page.cluster.with(|cluster| !cluster.cuts.is_empty())>
             <button on:click=move |_| page.heal()>{t("Heal links")}</button>
         </When>
-        <PopoverButton popover=Popover::Cluster>{t("More …")}</PopoverButton>
+        <PopoverButton popover=Popover::More>{t("More …")}</PopoverButton>
     }
 }

@@ -50,7 +50,7 @@ pub fn close_outside(page: Page, target: Option<Element>) {
     let Some(popover) = page.popover.get_untracked() else { return };
     // The author of captions moves through the run and acts on it while their card is open.
     let stays_open = popover == Popover::Captions;
-    let is_on_card_or_button = browser::closest(&element, ".pops, #open-goto, #open-cluster").is_some();
+    let is_on_card_or_button = browser::closest(&element, ".pops, .fault[aria-haspopup]").is_some();
     if !stays_open && !is_on_card_or_button {
         page.popover.set(None);
     }

@@ -21,7 +21,7 @@ pub fn PopoverButton(
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
-    let is_open = move || page.popover.get().is_some_and(|open| open == popover || open.entrance() == popover);
+    let is_open = move || page.popover.get() == Some(popover);
     let press = move |_| {
         page.popover.set((!untrack(is_open)).then_some(popover));
         if page.popover.get_untracked().is_some() {

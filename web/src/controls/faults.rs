@@ -1,4 +1,4 @@
-//! The cards for requests, partitions and network settings.
+//! The cards for requests and partitions.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -9,9 +9,8 @@ use raft_sim_scenario::{Action, Change, Who, text};
 
 use super::text as texts;
 use crate::components::popover::PopoverCard;
-use crate::components::range_fields::range_fields;
 use crate::dom::events::on_enter;
-use crate::dom::fields::{Choice, NumberField};
+use crate::dom::fields::Choice;
 use crate::dom::flow::When;
 use crate::drawing::partition::minority;
 use crate::state::app_state::use_page;
@@ -187,58 +186,5 @@ fn SideButton(id: ServerId, group_b: RwSignal<Vec<ServerId>>, is_first: bool) ->
             {t(Text::from(id))}
             <small>{move || t(if in_b() { "B" } else { "A" })}</small>
         </button>
-    }
-}
-
-/// The card with the settings of the network.
-#[component]
-pub fn NetworkCard() -> impl IntoView {
-    let page = use_page();
-    let latency = page.setting(|settings| settings.all().latency.clone());
-    let loss = page.setting(|settings| settings.all().loss_percent);
-    let twice = page.setting(|settings| settings.all().duplicate_percent);
-    let rate = page.setting(|settings| settings.all().bandwidth.div_ceil(1_000));
-    let change = move |change: Change| _ = page.set(change);
-    let names = ["Minimum latency in milliseconds".into(), "Maximum latency in milliseconds".into()];
-    let [least, greatest] = range_fields(latency, names, Some("first"), move |range| change(Change::Latency(range)));
-    view! {
-        <PopoverCard popover=Popover::Network title="Network settings (apply from now on)">
-            <div class="row">
-                <label>{t("Latency ")} {least}</label>
-                <label>{t("to ")} {greatest} {t(" ms")}</label>
-            </div>
-            <div class="row">
-                <label>
-                    {t("Lost ")}
-                    <NumberField
-                        name="Lost messages, in percent"
-                        most=100
-                        value=move || loss.get().into()
-                        set=move |n| change(Change::Loss(n as u32))
-                    /> " %"
-                </label>
-                <label>
-                    {t("Duplicated ")}
-                    <NumberField
-                        name="Duplicated messages, in percent"
-                        most=100
-                        value=move || twice.get().into()
-                        set=move |n| change(Change::Duplicate(n as u32))
-                    /> " %"
-                </label>
-            </div>
-            <div class="row">
-                <label>
-                    {t("A link carries ")}
-                    <NumberField
-                        name=texts::BANDWIDTH
-                        most=1_000_000
-                        value=move || rate.get().into()
-                        set=move |n| change(Change::Bandwidth(n as u32 * 1_000))
-                    /> {t(common::RATE)}
-                </label>
-            </div>
-            <p>{t(texts::ONE_LINK)}</p>
-        </PopoverCard>
     }
 }

@@ -1,12 +1,21 @@
-//! The controls of the bar: requests, faults, protocol settings and election timing.
+//! The controls that change the run: the Settings panel, and the cards for requests, partitions and voters.
 
+pub mod groups;
+pub mod new_cluster;
 pub mod timing;
+pub mod text;
+
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod timing_view;
+pub(crate) mod settings_view;
+#[cfg(target_arch = "wasm32")]
+mod new_cluster_view;
+#[cfg(target_arch = "wasm32")]
+mod servers_view;
+#[cfg(target_arch = "wasm32")]
+mod timing_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod random_faults_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod faults;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod protocol;
-pub mod text;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod cluster;
+pub(crate) mod voters;

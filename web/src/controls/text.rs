@@ -1,10 +1,11 @@
-//! The texts of the cards for the network and for election timing.
+//! The texts of the Settings panel and of the card for partitions.
 
 use raft_sim_engine::timeline::election_sampling::RUNS;
-use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::groups::Group;
+use super::new_cluster::Location;
 use super::timing::{Bar, Scale, Summary, Warning};
 use crate::text::common::length;
 
@@ -12,57 +13,62 @@ use crate::text::common::length;
 pub const DRAW: &str = "Draw a wall between the servers";
 /// The instruction for drawing a line.
 pub const HOW_TO_DRAW: &str = "A line between the servers partitions the network. With a mouse, you can always draw. With a finger, press this button first.";
-/// The label of the bandwidth of all links.
-pub const BANDWIDTH: &str = "Bandwidth per link in kB/s (0 = unlimited)";
 /// The instruction for a single link.
 pub const ONE_LINK: &str = "To change one direction of one link, click its line or press the comma key.";
 
-/// The label of a switch: its setting, and the effect of the setting if its name does not say it.
-pub fn switch(setting: &Setting) -> Text {
-    match setting.hint {
-        "" => setting.title.into(),
-        effect => text!("{setting}: {effect}", setting = setting.title, effect),
+/// The tooltip of the switch for random faults.
+pub const ABOUT_FAULTS: &str =
+    "Crashes, pauses or partitions a minority of the servers, and repairs each fault before the next.";
+/// The remark while the run has a future, which a new step would replace.
+pub const FAULTS_AT_END: &str = "New faults start at the end of the run.";
+/// The remark while no fault is possible.
+pub const FAULTS_WAIT: &str = "The next fault waits for a leader, and for a majority with a server to spare.";
+/// The remark after a violation.
+pub const FAULTS_VIOLATED: &str = "Stopped, because a safety property is violated.";
+/// The heading of the notice about a full link.
+pub const FAULTS_STOPPED: &str = "Random faults have stopped.";
+/// The remark about a full link.
+pub const FAULTS_FULL: &str = "More steps would not fit into a share link. Start a new cluster to go on.";
+/// The choice of the default settings.
+pub const NO_PRESET: &str = "None";
+
+/// Returns the name of a folded group.
+pub fn group(group: Group) -> &'static str {
+    match group {
+        Group::OneServer => "Slow down one server",
+        Group::Placement => "Leader, voters and regions",
+        Group::Elections => "Elections",
+        Group::Replication => "Replication and snapshots",
+        Group::Network => "Network and disks",
+        Group::Clients => "Clients and reads",
     }
 }
 
-/// The button that opens the comparison of protocol settings.
-pub const OPEN_PROTOCOLS: &str = "Compare protocols …";
-/// The title of the card for election timing.
-pub const TITLE: &str = "Timeouts and their effect";
-/// The button that opens the card.
-pub const OPEN: &str = "Timeouts and their effect …";
+/// Returns the name of a new cluster's location.
+pub fn location(location: Location) -> &'static str {
+    match location {
+        Location::Paper => "The paper's network",
+        Location::DataCentre => "One data centre",
+        Location::Regions => "Three regions",
+    }
+}
+
+/// Returns the settings of a location in words.
+pub fn about_location(location: Location, has_preset: bool) -> Text {
+    const REGIONS: &str = "A message between east, west and asia takes 30 to 100 ms, and a disk write 1 ms.";
+    const LONG_LINKS: &str = "To suit these links, timeouts are longer and replication is pipelined.";
+    match location {
+        Location::Paper => "A message takes 10 to 20 ms.".into(),
+        Location::DataCentre => "A message takes 0.2 to 0.5 ms, and a disk write 1 ms.".into(),
+        Location::Regions if has_preset => REGIONS.into(),
+        Location::Regions => Text::sentences([REGIONS.into(), LONG_LINKS.into()]),
+    }
+}
+
 /// The explanation of the histogram.
 pub const ABOUT: &str = "The leader crashes right after a heartbeat to every follower. How long until there is a new leader? Each run has the current servers and settings, and another random seed.";
-/// The label of the election timeout.
-pub const TIMEOUT: &str = "Election timeout";
-/// The label of the latency.
-pub const LATENCY: &str = "Latency";
 /// The label of the histogram.
 pub const BARS: &str = "Runs by election time";
-/// The button that applies the settings.
-pub const USE: &str = "Apply from now on";
-/// The text if the settings are already in use.
-pub const IN_USE: &str = "These settings are in use";
-
-/// Returns a range: `150 ms to 300 ms`.
-pub fn range(low: u64, high: u64) -> Text {
-    if low == high { Text::verbatim(value(low)) } else { text!("{low} ms to {high} ms", low, high) }
-}
-
-/// Returns the name of the lower thumb of a range.
-pub fn least(name: &'static str) -> Text {
-    text!("{name}, minimum", name)
-}
-
-/// Returns the name of the upper thumb of a range.
-pub fn most(name: &'static str) -> Text {
-    text!("{name}, maximum", name)
-}
-
-/// Returns the value of a thumb.
-pub fn value(ms: u64) -> String {
-    format!("{ms} ms")
-}
 
 /// Returns the progress or the result of the sampled elections.
 pub fn summary(all: &Summary) -> Text {

@@ -1,67 +1,23 @@
-//! The card for election timing. Its controls change the timeouts and the latency, and its histogram shows a thousand
-//! elections with these settings. The runs are simulated in slices after each frame, so that the controls react at
-//! once.
-
-use std::ops::Range;
+//! The histogram of a thousand elections with the present settings. The runs are simulated in slices after each
+//! frame, so that the controls react at once.
 
 use leptos::prelude::*;
-use raft_core::Time;
-use raft_sim_engine::timeline::election_sampling;
-use raft_sim_engine::timeline::election_sampling::{Election, Elections};
-use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, Scenario};
+use raft_sim_engine::timeline::election_sampling::{self, Election, Elections};
+use raft_sim_scenario::{Protocol, Scenario};
 
 use super::text as texts;
-use super::timing;
-use super::timing::{BARS, Bar, Scale, Timing, Warning};
-use crate::components::popover::PopoverCard;
+use super::timing::{self, BARS, Bar, Scale, Timing, Warning};
 use crate::dom::charts::Histogram;
-use crate::dom::events::on_number;
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler::{self, Job};
 use crate::dom::signal::WithSome as _;
-use crate::state::actions::whole_milliseconds;
+use crate::dom::widgets::Expander;
 use crate::state::app_state::use_page;
-use crate::state::popover::Popover;
 use crate::text::common::length;
 use crate::text::language::t;
 
-/// The runs with the tried settings. New settings end the runs of the old ones.
+/// The runs with the present settings. New settings end the runs of the old ones.
 static RUNS: Job = Job::idle();
-
-/// The ends of a range, in milliseconds.
-#[derive(Clone, Copy)]
-struct Dial {
-    low: RwSignal<u64>,
-    high: RwSignal<u64>,
-    /// The highest value.
-    reach: u64,
-    least: u64,
-}
-
-impl Dial {
-    fn new(range: &Range<Time>, least: u64, default: u64) -> Dial {
-        let low = (range.start.0 / 1_000).max(least);
-        let high = (range.end.0.saturating_sub(1)).div_ceil(1_000).max(low);
-        let reach = if high * 4 > default * 3 { high * 2 } else { default };
-        Dial { low: RwSignal::new(low), high: RwSignal::new(high), reach, least }
-    }
-
-    fn range(self) -> Range<Time> {
-        whole_milliseconds(self.low.get(), self.high.get())
-    }
-
-    /// Moves one thumb. It pushes the other thumb if necessary.
-    fn set(self, upper: bool, to: u64) {
-        let to = to.clamp(self.least, self.reach);
-        let (own, other) = if upper { (self.high, self.low) } else { (self.low, self.high) };
-        own.set(to);
-        let pushed = if upper { other.get_untracked() > to } else { other.get_untracked() < to };
-        if pushed {
-            other.set(to);
-        }
-    }
-}
 
 /// The results so far.
 #[derive(Clone, PartialEq)]
@@ -72,73 +28,51 @@ struct Known {
     over: bool,
 }
 
-/// The card for election timing.
+/// The warnings about the timeouts, and the button that measures their effect.
 #[component]
-pub fn TimingCard() -> impl IntoView {
+pub fn ElectionTiming() -> impl IntoView {
     let page = use_page();
-    let setup = page.read(|playback| election_sampling::setup(playback.scenario(), playback.run().steps_done()));
-    let in_use = move || page.world(|world| Timing::of(world.settings().all()));
-    let timing = in_use();
-    let timeout = Dial::new(&timing.timeout, 1, 600);
-    let latency = Dial::new(&timing.latency, 0, 100);
-    let setup = StoredValue::new_local(setup);
-    let wanted = Memo::new({
-        let timing = timing.clone();
-        move |_| Timing { timeout: timeout.range(), latency: latency.range(), ..timing.clone() }
-    });
-    let known: RwSignal<Option<Known>> = RwSignal::new(None);
-    Effect::new(move |_| {
-        let timing = wanted.get();
-        begin(setup.with_value(|setup| changed(setup, &timing)), Scale::of(&timing), known);
-    });
-    on_cleanup(|| RUNS.end());
-    let used = RwSignal::new(timing);
-    let same = move || used.get() == wanted.get();
-    let take = move |_| {
-        let (now, wanted) = (used.get_untracked(), wanted.get_untracked());
-        let timeout = (now.timeout != wanted.timeout).then_some(Change::ElectionTimeout(wanted.timeout));
-        let latency = (now.latency != wanted.latency).then_some(Change::Latency(wanted.latency));
-        timeout.into_iter().chain(latency).for_each(|change| _ = page.set(change));
-        used.set(in_use());
-    };
-    let open = move |election: Election| {
-        let scenario = setup.with_value(|setup| changed(setup, &wanted.get_untracked()));
-        page.popover.set(None);
-        page.load_variant(
-            election_sampling::of_seed(&scenario, election.seed),
-            election.took.unwrap_or(election_sampling::PATIENCE),
-            false,
-        );
-    };
+    let timing = page.setting(|settings| Timing::of(settings.all()));
+    let can_split_votes = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::Raft));
     let warnings = move || {
-        let mut all = wanted.with(Timing::warnings);
-        let votes_split = page.cluster.with_untracked(|cluster| cluster.protocol == raft_sim_scenario::Protocol::Raft);
-        all.retain(|warning| votes_split || !matches!(warning, Warning::Splits(..)));
+        let mut all = timing.with(Timing::warnings);
+        all.retain(|warning| can_split_votes.get() || !matches!(warning, Warning::Splits(..)));
         (!all.is_empty()).then(|| view! { <TimingWarnings all /> })
     };
+    let open = RwSignal::new(false);
     view! {
-        <PopoverCard popover=Popover::Timing title=texts::TITLE>
-            <RangeSlider name=texts::TIMEOUT dial=timeout />
-            <RangeSlider name=texts::LATENCY dial=latency />
-            <Anew view=warnings />
-            <ElectionHistogram known open />
-            <ElectionSummary known />
-            <div class="row">
-                <button class="primary" disabled=same on:click=take>
-                    {move || t(if same() { texts::IN_USE } else { texts::USE })}
-                </button>
-            </div>
-            <p class="why">{t(texts::ABOUT)}</p>
-        </PopoverCard>
+        <Anew view=warnings />
+        <div class="settings-tools">
+            <Expander name="Measure 1,000 elections" open />
+        </div>
+        <When holds=move || open.get()>
+            <MeasuredElections timing />
+        </When>
     }
 }
 
-fn changed(setup: &Scenario, timing: &Timing) -> Scenario {
-    let setup = election_sampling::with(setup.clone(), Change::ElectionTimeout(timing.timeout.clone()));
-    election_sampling::with(setup, Change::Latency(timing.latency.clone()))
+#[component]
+fn MeasuredElections(timing: Memo<Timing>) -> impl IntoView {
+    let page = use_page();
+    let position = Memo::new(move |_| page.watch(|playback| (playback.version(), playback.run().steps_done())));
+    let setup = Memo::new(move |_| {
+        let (_, steps_done) = position.get();
+        election_sampling::setup(&page.scenario(), steps_done)
+    });
+    let known: RwSignal<Option<Known>> = RwSignal::new(None);
+    Effect::new(move |_| begin(setup.get(), timing.with(Scale::of), known));
+    on_cleanup(|| RUNS.end());
+    let open = move |election: Election| {
+        let scenario = election_sampling::of_seed(&setup.get_untracked(), election.seed);
+        page.popover.set(None);
+        page.load_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), false);
+    };
+    view! {
+        <ElectionHistogram known open />
+        <ElectionSummary known />
+        <p class="setting-meaning">{t(texts::ABOUT)}</p>
+    }
 }
-
-// ---- The runs ----------------------------------------------------------------------------------------
 
 /// Continues the runs for a slice after every frame.
 fn begin(setup: Scenario, scale: Scale, known: RwSignal<Option<Known>>) {
@@ -153,48 +87,7 @@ fn begin(setup: Scenario, scale: Scale, known: RwSignal<Option<Known>>) {
     });
 }
 
-// ---- What is shown -----------------------------------------------------------------------------------
-
-/// A range with a thumb at each end. Each thumb is its own slider, so that the keyboard can move it.
-#[component]
-fn RangeSlider(name: &'static str, dial: Dial) -> impl IntoView {
-    let share = move |of: RwSignal<u64>| (of.get() * 1_000 / dial.reach.max(1)).to_string();
-    let thumb = move |upper: bool| {
-        let own = if upper { dial.high } else { dial.low };
-        let label = if upper { texts::most(name) } else { texts::least(name) };
-        view! {
-            <input
-                type="range"
-                min=dial.least.to_string()
-                max=dial.reach.to_string()
-                aria-label=t(label)
-                aria-valuetext=move || t(Text::verbatim(texts::value(own.get())))
-                prop:value=move || own.get().to_string()
-                on:input=on_number(move |to| dial.set(upper, to))
-            />
-        }
-    };
-    view! {
-        <div class="dial" role="group" aria-label=t(name)>
-            <div class="ends-of">
-                <b>{t(name)}</b>
-                <span>{move || t(texts::range(dial.low.get(), dial.high.get()))}</span>
-            </div>
-            <div class="thumbs">
-                <span
-                    class="between"
-                    aria-hidden="true"
-                    style=("--from", move || share(dial.low))
-                    style=("--to", move || share(dial.high))
-                />
-                {thumb(false)}
-                {thumb(true)}
-            </div>
-        </div>
-    }
-}
-
-/// The problems that the tried times can cause.
+/// The problems that the present times can cause.
 #[component]
 fn TimingWarnings(all: Vec<Warning>) -> impl IntoView {
     let line = |warning| {

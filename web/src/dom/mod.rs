@@ -12,6 +12,7 @@ mod rows;
 pub(crate) mod flow;
 pub(crate) mod icons;
 pub(crate) mod widgets;
+pub(crate) mod dropdown;
 pub(crate) mod fields;
 pub(crate) mod charts;
 pub(crate) mod take_away;

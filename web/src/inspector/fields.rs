@@ -1,6 +1,6 @@
 //! The fields of a server or a message, each with its name, its value and its meaning.
 
-use raft_core::{Index, RoleName, State, Time};
+use raft_core::{Index, RoleName, ServerId, State, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::network::{Flight, Loss};
@@ -18,6 +18,23 @@ pub fn of_server(world: &World, server: &Server, now: Time) -> Vec<Field> {
     let mut fields = if world.has_programs() { program_fields::reported(world, server) } else { state(server) };
     add_timers(server, now, &mut fields);
     fields
+}
+
+/// The state of Figure 2, as the columns of the table of all servers.
+pub const OVERVIEW: [&str; 7] =
+    ["currentTerm", "votedFor", "last entry", "commitIndex", "lastApplied", "nextIndex", "matchIndex"];
+
+/// Returns a server's values for [`OVERVIEW`], with a dash for each that it lacks.
+pub fn overview(world: &World, id: ServerId) -> [Text; OVERVIEW.len()] {
+    let mut fields = world.server(id).map(|server| of_server(world, server, world.now())).unwrap_or_default();
+    if let Some(leader) = world.leading().and_then(Server::view)
+        && let Some(progress) = leader.followers.iter().find(|progress| progress.server == id)
+    {
+        fields.push(field("nextIndex", progress.next, ""));
+        fields.push(field("matchIndex", progress.matched, ""));
+    }
+    OVERVIEW
+        .map(|name| fields.iter().find(|field| field.name == name).map_or("–".into(), |field| field.value.clone()))
 }
 
 fn state(server: &Server) -> Vec<Field> {

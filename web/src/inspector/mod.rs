@@ -14,5 +14,7 @@ pub(crate) mod clients_view;
 #[cfg(target_arch = "wasm32")]
 mod proof_view;
 #[cfg(target_arch = "wasm32")]
+mod overview;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;

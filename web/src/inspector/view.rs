@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 use super::clients_view::{ClientCard, StoreContents};
 use super::fields;
 use super::link_panel::LinkCard;
+use super::overview::ServerOverview;
 use super::program_view::ProgramVariables;
 use crate::components::board::mark_deciding;
 use crate::dom::flow::{Anew, Repeat, When};
@@ -42,7 +43,7 @@ fn Inspector() -> impl IntoView {
     view! {
         <div class="inspect">
             <When holds=move || page.selection.get().is_none()>
-                <p class="empty">{t("To see details here, click a server or a message, or press a digit.")}</p>
+                <ServerOverview />
             </When>
             <ServerCard />
             <MessageCard />

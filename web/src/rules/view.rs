@@ -87,7 +87,6 @@ pub fn RulesPanel<V: IntoView + 'static>(
             />
             <p hidden=move || searched.get() || is_paxos.get()>{t(texts::ABOUT)}</p>
             <RulesStatus off />
-            {children(searched)}
             <ExpressionList search is_hidden=move || !has_expression.get() || is_paxos.get() />
             <When holds=move || is_paxos.get()>
                 <ul>{of_paxos()}</ul>
@@ -98,6 +97,7 @@ pub fn RulesPanel<V: IntoView + 'static>(
                 </p>
             </When>
             {(0..TOPICS.len()).map(|topic| view! { <RuleTopic topic off found /> }).collect_view()}
+            {children(searched)}
         </div>
     }
 }

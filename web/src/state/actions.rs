@@ -31,15 +31,22 @@ use crate::text::language::Say;
 impl Page {
     /// Executes an action now. Returns false if it is impossible.
     pub fn act(&self, action: Action) -> bool {
+        self.act_all(vec![action])
+    }
+
+    /// Executes actions now, as one step. Returns false and changes nothing if one of them is impossible.
+    pub fn act_all(&self, actions: Vec<Action>) -> bool {
         if self.embed_options.readonly {
             return false;
         }
         self.experiment_here();
-        if let Err(reason) = self.make_move(&|playback| playback.act(action.clone())) {
+        if let Err(reason) = self.make_move(&|playback| playback.act_all(actions.clone())) {
             self.refuse(reason);
             return false;
         }
-        let cuts_links = matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. });
+        let cuts_links = actions
+            .iter()
+            .any(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
         self.tried.update(|tried| tried.wall |= cuts_links);
         self.keep_way_to_origin();
         // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.

@@ -19,6 +19,7 @@ pub mod open_lesson;
 pub mod playback;
 pub mod quiz;
 pub mod quiz_text;
+pub mod tuning;
 
 pub use raft_library::{rule_topics, scenarios};
 

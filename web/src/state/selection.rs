@@ -13,7 +13,7 @@ use raft_sim_scenario::text::Text;
 use super::app_state::Page;
 use super::highlight::Highlight;
 use super::quiz::Halt;
-use super::side_panel::DETAILS;
+use super::side_panel::{DETAILS, SETTINGS};
 use super::tasks::Task;
 use crate::dom::{browser, scheduler};
 use crate::drawing::emphasis::{Fact, Focus};
@@ -91,7 +91,11 @@ impl Page {
             Selection::Client(_) | Selection::Link(..) => self.open_side_panel(),
         }
         self.selection.set(Some(selection));
-        self.panel.set(DETAILS);
+        // A click on a server opens its menu, and must not take the sliders away.
+        let keeps_settings = selection.server().is_some() && menu == Menu::Open && self.shows_panel(SETTINGS);
+        if !keeps_settings {
+            self.panel.set(DETAILS);
+        }
         self.is_menu_open.set(menu == Menu::Open && self.has_menu(selection));
         self.refresh();
     }

@@ -1,7 +1,8 @@
-//! The settings of the run as signals, which follow the present moment.
+//! The settings of the run at the present moment: their signals, and their changes.
 
 use leptos::prelude::*;
-use raft_sim_scenario::Scoped;
+use raft_library::random_faults::fits_link;
+use raft_sim_scenario::{Action, Scoped, Set, Step, Trigger, text};
 
 use super::app_state::Page;
 
@@ -12,5 +13,18 @@ impl Page {
         read: impl Fn(&Scoped) -> T + Send + Sync + 'static,
     ) -> Memo<T> {
         Memo::new(move |_| self.watch(|playback| read(playback.world().settings())))
+    }
+
+    /// Changes settings now, in one step. Returns false if that is impossible, or if the run would outgrow its link.
+    pub fn set_all(&self, sets: Vec<Set>) -> bool {
+        let actions: Vec<Action> = sets.into_iter().map(Action::Set).collect();
+        let mut longer = self.read(|playback| playback.run().scenario_until_now());
+        longer.steps.push(Step { trigger: Trigger::At(self.now()), actions: actions.clone() });
+        // A run from a large file has no link to lose.
+        if !fits_link(&longer, 0) && fits_link(&self.scenario(), 0) {
+            self.refuse(text!("a share link has no room for another step, so go back in time or start a new cluster"));
+            return false;
+        }
+        self.act_all(actions)
     }
 }

@@ -13,6 +13,8 @@ const MIN_SIDE_BY_SIDE_WIDTH: f64 = 900.0;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PanelId(pub &'static str);
 
+/// The panel with the settings.
+pub const SETTINGS: PanelId = PanelId("settings");
 /// The panel with the event list.
 pub const EVENT_LIST: PanelId = PanelId("story");
 /// The panel with the details of the selected object.
@@ -89,7 +91,8 @@ impl Page {
             self.is_menu_open.set(false);
             self.is_panel_open.set(true);
         }
-        if !self.is_embed && browser::width() < MIN_SIDE_BY_SIDE_WIDTH {
+        // The settings share the screen with the picture.
+        if !self.is_embed && !self.shows_panel(SETTINGS) && browser::width() < MIN_SIDE_BY_SIDE_WIDTH {
             browser::reveal(".tale");
         }
     }

@@ -5,3 +5,4 @@ pub mod table;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod language;
 pub mod common;
+pub mod setting_text;

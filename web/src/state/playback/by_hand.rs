@@ -32,21 +32,23 @@ impl Playback {
         !self.scenario().goals.is_empty()
     }
 
-    /// Adds the step for an action, with the settings that the mode needs.
-    pub(super) fn add_step(&mut self, action: Action) -> Result<(), Refused> {
+    /// Adds the step for some actions, with the settings that the mode needs.
+    pub(super) fn add_step(&mut self, wanted: Vec<Action>) -> Result<(), Refused> {
         if self.is_solution() {
-            return self.timeline.act(action);
+            return self.add_after_due_steps(wanted);
         }
         let is_manual = self.world().settings().network() == Network::Manual;
-        let handles_messages = matches!(
-            action,
-            Action::Deliver(_)
-                | Action::Drop(_)
-                | Action::Duplicate(_)
-                | Action::Hold(_)
-                | Action::Release(_)
-                | Action::Set(_)
-        );
+        let handles_messages = wanted.iter().all(|action| {
+            matches!(
+                action,
+                Action::Deliver(_)
+                    | Action::Drop(_)
+                    | Action::Duplicate(_)
+                    | Action::Hold(_)
+                    | Action::Release(_)
+                    | Action::Set(_)
+            )
+        });
         let mut actions = Vec::new();
         if self.is_by_hand() {
             // Only the first move makes the network manual, so that switching the mode alone changes nothing.
@@ -57,10 +59,16 @@ impl Playback {
             // Nobody would deliver the messages that the action causes, so the network becomes automatic first.
             actions = self.world().way_to_auto(self.scenario());
         } else if self.caption_here().is_none() {
-            return self.timeline.act(action);
+            return self.add_after_due_steps(wanted);
         }
-        // Unlike `act`, `act_here` also drops the later steps of the same time, such as the next stops of a story.
-        actions.push(action);
+        // This also drops the later steps of the same time, such as the next stops of a story.
+        actions.extend(wanted);
+        self.timeline.act_here(actions)
+    }
+
+    /// Adds a step after all steps of the present time.
+    fn add_after_due_steps(&mut self, actions: Vec<Action>) -> Result<(), Refused> {
+        while self.run().next_due().is_some_and(|due| due <= self.timeline.now()) && self.timeline.step() {}
         self.timeline.act_here(actions)
     }
 

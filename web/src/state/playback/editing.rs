@@ -15,7 +15,12 @@ use crate::state::quiz::Halt;
 impl Playback {
     /// Executes an action now. In the past this starts a new branch, and the old one is kept.
     pub fn act(&mut self, action: Action) -> Result<(), Text> {
-        self.change_run(|playback| playback.add_step(action))
+        self.act_all(vec![action])
+    }
+
+    /// Like [`Playback::act`], for several actions in one step.
+    pub fn act_all(&mut self, actions: Vec<Action>) -> Result<(), Text> {
+        self.change_run(|playback| playback.add_step(actions))
     }
 
     /// Adds to the scenario at the present moment, and forgets what the old run had after it.

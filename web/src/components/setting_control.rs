@@ -1,0 +1,200 @@
+//! The control of one setting. It shows the value of the present moment, and a change adds a step to the run.
+
+use leptos::prelude::*;
+use raft_sim_scenario::settings::{Setting, Takes};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, Network, Scope, Set};
+
+use super::setting_slider::SettingSlider;
+use crate::dom::events::on_number;
+use crate::dom::widgets::Prose;
+use crate::state::app_state::{Page, use_page};
+use crate::state::playback::Pace;
+use crate::state::tuning::{load, remarks, value_in};
+use crate::text::language::{t, verbatim};
+use crate::text::{common, setting_text};
+
+/// The connection of a control to the run.
+#[derive(Clone, Copy)]
+pub(super) struct Binding {
+    page: Page,
+    pub setting: &'static Setting,
+    /// The scopes that a change sets; never empty.
+    scopes: StoredValue<Vec<Scope>>,
+    /// The value in the first scope.
+    value: Memo<Change>,
+    /// Fires after each attempt at a change, so that a field returns to the real value after a refusal.
+    attempted: Trigger,
+}
+
+impl Binding {
+    /// Returns the value, and subscribes to it.
+    pub fn get(self) -> Change {
+        self.attempted.track();
+        self.value.get()
+    }
+
+    /// Adds one step that sets the value, unless all scopes already have it.
+    pub fn set(self, change: Change) {
+        let page = self.page;
+        let scopes = self.scopes.get_value();
+        self.attempted.notify();
+        if page.world(|world| scopes.iter().all(|on| value_in(world.settings(), self.setting, *on) == change)) {
+            return;
+        }
+        let mut sets: Vec<Set> = scopes.into_iter().map(|on| Set { change: change.clone(), on }).collect();
+        match change {
+            // The setting alone would leave the waiting messages where they are.
+            Change::Network(Network::Auto) => return page.let_flow(),
+            Change::Load(1..) => sets.extend(page.read(|playback| load::companions(playback.run()))),
+            _ => {}
+        }
+        page.set_all(sets);
+    }
+
+    fn choose(self, word: usize) {
+        if let Some(change) = self.setting.choice(word) {
+            self.set(change);
+        }
+    }
+
+    fn is_chosen(self, word: usize) -> bool {
+        self.setting.choice(word) == Some(self.get())
+    }
+
+    fn is_refused(self, word: usize) -> bool {
+        let protocol = self.page.cluster.with(|cluster| cluster.protocol);
+        self.setting.choice(word).is_some_and(|change| protocol.refuses_setting(&change).is_some())
+    }
+}
+
+/// The control that suits a setting, with its remarks.
+#[component]
+pub fn SettingControl(
+    setting: &'static Setting,
+    /// The links or servers that it changes. Without any, it changes the whole cluster.
+    #[prop(optional)]
+    on: Vec<Scope>,
+    /// A label instead of the setting's own.
+    #[prop(optional, into)]
+    label: Option<Text>,
+    /// True to show the meaning of the setting.
+    #[prop(optional)]
+    explains: bool,
+) -> impl IntoView {
+    let page = use_page();
+    let name = label.unwrap_or_else(|| setting_text::label(setting).into());
+    let scopes = if on.is_empty() { vec![Scope::All] } else { on };
+    let first = scopes[0];
+    let scopes = StoredValue::new(scopes);
+    let value = page.setting(move |settings| value_in(settings, setting, first));
+    let binding = Binding { page, setting, scopes, value, attempted: Trigger::new() };
+    let remarks =
+        Memo::new(move |_| page.watch(|playback| remarks::all(playback.run(), setting, &scopes.read_value())));
+    let is_disabled = move || {
+        page.embed_options.readonly || page.watch(|playback| remarks::refusal(playback.world(), setting).is_some())
+    };
+    let control = match setting.takes {
+        Takes::Switch(_) => view! { <Switch binding name /> }.into_any(),
+        Takes::OneOf(_) if setting.name == "replication" => view! { <ReplicationModes binding name /> }.into_any(),
+        Takes::OneOf(_) => view! { <WordChoice binding name /> }.into_any(),
+        Takes::Speed(_) => view! { <PaceChoice name /> }.into_any(),
+        takes => {
+            // One drag should make a link slow, so its latency has a single thumb. A range can still be typed.
+            let is_range = matches!(takes, Takes::Span(..)) && !matches!(first, Scope::Link { .. });
+            view! { <SettingSlider binding name is_range /> }.into_any()
+        }
+    };
+    let tooltip = (!explains).then(|| t(setting.does).replace('`', ""));
+    view! {
+        <fieldset class="setting" data-setting=setting.name disabled=is_disabled>
+            <div title=tooltip>{control}</div>
+            {explains.then(|| view! { <Meaning setting /> })}
+            <p class="setting-remark" hidden=move || remarks.with(|text| text.is_empty())>
+                {move || t(remarks.get())}
+            </p>
+        </fieldset>
+    }
+}
+
+#[component]
+fn Meaning(setting: &'static Setting) -> impl IntoView {
+    view! {
+        <p class="setting-meaning">
+            <Prose words=setting.does />
+            " "
+            <span class="ref" hidden=setting.section.is_empty()>{t(common::section(setting.section))}</span>
+        </p>
+    }
+}
+
+#[component]
+fn Switch(binding: Binding, name: Text) -> impl IntoView {
+    view! {
+        <label class="setting-switch">
+            <input
+                type="checkbox"
+                prop:checked=move || binding.is_chosen(1)
+                on:change=move |event| binding.choose(event_target_checked(&event).into())
+            />
+            {t(name)}
+        </label>
+    }
+}
+
+#[component]
+fn ReplicationModes(binding: Binding, name: Text) -> impl IntoView {
+    let button = |(word, mode): (usize, &'static str)| {
+        view! {
+            <button
+                aria-pressed=move || binding.is_chosen(word).to_string()
+                disabled=move || binding.is_refused(word)
+                on:click=move |_| binding.choose(word)
+            >
+                {t(mode)}
+            </button>
+        }
+    };
+    view! {
+        <div class="segments" role="group" aria-label=t(name)>
+            {setting_text::REPLICATION_MODES.into_iter().enumerate().map(button).collect_view()}
+        </div>
+    }
+}
+
+#[component]
+fn WordChoice(binding: Binding, name: Text) -> impl IntoView {
+    let option = |word: usize| {
+        view! {
+            <option value=word prop:selected=move || binding.is_chosen(word) disabled=move || binding.is_refused(word)>
+                {t(binding.setting.label(word))}
+            </option>
+        }
+    };
+    view! {
+        <label class="setting-head">
+            <span>{t(name)}</span>
+            <select on:change=on_number(move |word| binding.choose(word as usize))>
+                {(0..binding.setting.words.len()).map(option).collect_view()}
+            </select>
+        </label>
+    }
+}
+
+/// The speed belongs to the playback, so a change adds no step.
+#[component]
+fn PaceChoice(name: Text) -> impl IntoView {
+    let page = use_page();
+    let choose =
+        move |event| page.set_pace(Pace::ALL.into_iter().find(|pace| pace.name() == event_target_value(&event)));
+    let option = |pace: Pace| view! { <option prop:selected=move || page.pace.get() == Some(pace)>{verbatim(pace.name())}</option> };
+    view! {
+        <label class="setting-head">
+            <span>{t(name)}</span>
+            <select on:change=choose>
+                <option prop:selected=move || page.pace.get().is_none()>{t("Automatic")}</option>
+                {Pace::ALL.map(option).collect_view()}
+            </select>
+        </label>
+    }
+}

@@ -1,0 +1,160 @@
+//! The slider of a setting, with a field for an exact value. A drag or a burst of keys makes one change, at its end.
+
+use leptos::prelude::*;
+use leptos::web_sys::{HtmlInputElement, KeyboardEvent};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, text};
+
+use super::setting_control::Binding;
+use crate::dom::events::{on_number, select_all};
+use crate::dom::fields::for_code;
+use crate::dom::flow::When;
+use crate::dom::scheduler;
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::state::tuning::scale::{self, Thumb};
+use crate::state::tuning::typed;
+use crate::text::language::t;
+use crate::text::{common, setting_text};
+
+/// The pause that ends a burst of keys. It is longer than the usual delay before a held key repeats.
+const KEY_PAUSE_MILLIS: u64 = 700;
+
+#[derive(Clone, Copy)]
+struct Slider {
+    binding: Binding,
+    steps: StoredValue<Vec<u64>>,
+    /// The value under a moving thumb, which the run does not have yet.
+    draft: RwSignal<Option<Change>>,
+    /// The number of keys in the present burst.
+    keys: StoredValue<u32>,
+}
+
+impl Slider {
+    fn shown(self) -> Change {
+        self.draft.get().unwrap_or_else(|| self.binding.get())
+    }
+
+    fn end(self, thumb: Thumb) -> u64 {
+        scale::ends(&self.shown())[usize::from(thumb == Thumb::Upper)]
+    }
+
+    fn position(self, thumb: Thumb) -> usize {
+        scale::nearest(&self.steps.read_value(), self.end(thumb))
+    }
+
+    fn last_position(self) -> usize {
+        self.steps.with_value(Vec::len) - 1
+    }
+
+    fn move_to(self, thumb: Thumb, position: usize) {
+        let to = self.steps.read_value()[position.min(self.last_position())];
+        self.draft.set(Some(scale::moved(&self.binding.get(), thumb, to)));
+    }
+
+    fn note_key(self) {
+        let keys = self.keys.get_value() + 1;
+        self.keys.set_value(keys);
+        scheduler::later(KEY_PAUSE_MILLIS, move || {
+            if self.keys.try_get_value() == Some(keys) {
+                self.commit();
+            }
+        });
+    }
+
+    fn commit(self) {
+        // A slider that is removed from the page still loses the focus.
+        let Some(draft) = self.draft.try_get_untracked() else { return };
+        self.keys.set_value(0);
+        if let Some(change) = draft {
+            self.draft.set(None);
+            self.binding.set(change);
+        }
+    }
+}
+
+/// A slider with one thumb, or with one for each end of a range.
+#[component]
+pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> impl IntoView {
+    let steps = StoredValue::new(scale::steps(binding.setting));
+    let slider = Slider { binding, steps, draft: RwSignal::new(None), keys: StoredValue::new(0) };
+    let error = RwSignal::new(None::<Text>);
+    // Another value replaces the refused text in the field.
+    react(move || {
+        slider.shown();
+        error.set_if_new(None);
+    });
+    let shown = move || t(setting_text::value(&slider.shown()));
+    let read = move |event| match typed::read(binding.setting, &event_target_value(&event)) {
+        Ok(change) => binding.set(change),
+        Err(mistake) => {
+            let unchanged = text!("The value stays {value}.", value = setting_text::value(&binding.get()));
+            error.set(Some(Text::sentences([common::mistake(&mistake), unchanged])));
+        }
+    };
+    let escape = move |event: KeyboardEvent| {
+        let field: HtmlInputElement = event_target(&event);
+        if event.key() == "Escape" && field.value() != shown() {
+            event.stop_propagation();
+            field.set_value(&shown());
+            error.set(None);
+        }
+    };
+    let thumbs: &[Thumb] = if is_range { &[Thumb::Lower, Thumb::Upper] } else { &[Thumb::Single] };
+    let thousandths = move |thumb| slider.position(thumb) * 1_000 / slider.last_position();
+    let from = move || if is_range { thousandths(Thumb::Lower) } else { 0 };
+    let to = move || thousandths(if is_range { Thumb::Upper } else { Thumb::Single });
+    let inputs = thumbs.iter().map(|&thumb| view! { <ThumbInput slider thumb name=name.clone() /> }).collect_view();
+    view! {
+        <label class="setting-head">
+            <span>{t(&name)}</span>
+            <input
+                use:for_code
+                aria-label=t(text!("{name}, value", name = &name))
+                aria-invalid=move || error.with(Option::is_some).to_string()
+                prop:value=shown
+                on:focus=select_all
+                on:keydown=escape
+                on:change=read
+            />
+        </label>
+        <div class="thumbs" style=("--from", move || from().to_string()) style=("--to", move || to().to_string())>
+            {inputs}
+        </div>
+        <When holds=move || error.with(Option::is_some)>
+            <p class="warm" role="alert">{move || error.get().map(t)}</p>
+        </When>
+    }
+}
+
+/// One thumb. Each is a slider of its own, so that the keyboard can move it.
+#[component]
+fn ThumbInput(slider: Slider, thumb: Thumb, name: Text) -> impl IntoView {
+    let name = match thumb {
+        Thumb::Lower => text!("{name}, minimum", name),
+        Thumb::Upper => text!("{name}, maximum", name),
+        Thumb::Single => name,
+    };
+    // A browser reports a change at the end of a drag, but also after every key.
+    let end_drag = move |_| {
+        if slider.keys.get_value() == 0 {
+            slider.commit();
+        }
+    };
+    view! {
+        <input
+            type="range"
+            min="0"
+            max=slider.last_position()
+            aria-label=t(name)
+            aria-valuetext=move || t(setting_text::value(&slider.shown()))
+            prop:value=move || slider.position(thumb).to_string()
+            on:input=on_number(move |position| slider.move_to(thumb, position as usize))
+            on:keydown=move |_| slider.note_key()
+            on:change=end_drag
+            on:pointerdown=move |_| slider.commit()
+            // A drag that returns to its start ends without a change event.
+            on:pointerup=move |_| slider.commit()
+            on:blur=move |_| slider.commit()
+        />
+    }
+}

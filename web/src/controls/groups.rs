@@ -1,0 +1,46 @@
+//! The place of each setting in the Settings panel.
+
+use raft_sim_scenario::settings::{Setting, TABLE};
+
+/// The settings that are always in view, in blocks.
+pub const ON_TOP: [&[&str]; 3] =
+    [&["load"], &["latency", "loss", "fsync", "election-timeout"], &["replication", "batch", "window"]];
+
+/// A folded group of the panel.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Group {
+    /// The settings of one server and its links.
+    OneServer,
+    /// The leader, the voters, and the latency between sites.
+    Placement,
+    /// Elections, and their histogram.
+    Elections,
+    /// Replication and snapshots.
+    Replication,
+    /// The network and the disks.
+    Network,
+    /// Clients and reads.
+    Clients,
+}
+
+impl Group {
+    /// All groups in their order.
+    pub const ALL: [Group; 6] =
+        [Group::OneServer, Group::Placement, Group::Elections, Group::Replication, Group::Network, Group::Clients];
+
+    /// Returns its rows of the table. Each row that is not on top is in exactly one group.
+    pub fn settings(self) -> impl Iterator<Item = &'static Setting> {
+        let is_on_top = |name| ON_TOP.iter().any(|block| block.contains(&name));
+        TABLE.iter().filter(move |setting| !is_on_top(setting.name) && Group::of(setting) == self)
+    }
+
+    fn of(setting: &Setting) -> Group {
+        match setting.name {
+            "heartbeat" | "no-op" | "pre-vote" | "check-quorum" | "never-leads" => Group::Elections,
+            "entry-size" | "client-timeout" | "sessions" | "sessions-kept" | "reads" | "clock-drift" => Group::Clients,
+            // The other settings of Raft itself are about replication, and the rest describes its surroundings.
+            name if setting.is_own || name == "snapshot-every" => Group::Replication,
+            _ => Group::Network,
+        }
+    }
+}

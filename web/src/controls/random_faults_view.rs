@@ -1,0 +1,136 @@
+//! The switch *Random faults*, and the work of each frame while it is on. `raft_library` chooses the faults.
+
+use std::cell::{Cell, RefCell};
+
+use leptos::prelude::*;
+use raft_library::random_faults::{Next, RandomFaults};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::text as texts;
+use crate::dom::signal::SetIfNew as _;
+use crate::state::app_state::{Page, use_page};
+use crate::state::playback::{Pace, Playback};
+use crate::text::language::t;
+
+/// The least real time between two steps, so that the user can follow them.
+const GAP_MICROS: u64 = 2_500_000;
+
+/// The same at a high speed, at which the user wants many faults instead.
+const FAST_GAP_MICROS: u64 = 250_000;
+
+/// The state of the faults, which go on while the panel is closed.
+#[derive(Default)]
+struct State {
+    is_on: RwSignal<bool>,
+    status: RwSignal<Text>,
+    faults: RefCell<RandomFaults>,
+    /// The visit and the run for which the user has switched them on.
+    run: Cell<(u32, u64)>,
+    /// The real time for which the run has played since the last step.
+    played_micros: Cell<u64>,
+}
+
+impl State {
+    fn switch(&self, page: Page, is_on: bool) {
+        self.is_on.set_if_new(is_on);
+        page.update(|model| model.playback.expect_faults(is_on));
+    }
+
+    fn report(&self, remark: Option<&'static str>) {
+        let count = text!("Faults survived: {count}.", count = self.faults.borrow().survived());
+        self.status.set_if_new(Text::sentences([count].into_iter().chain(remark.map(Text::from))));
+    }
+}
+
+/// The switch, with the number of faults that the cluster has survived.
+#[component]
+pub fn RandomFaultsSwitch() -> impl IntoView {
+    let page = use_page();
+    let State { is_on, status, .. } = *page.state::<State>();
+    let toggle = move |event| if event_target_checked(&event) { start(page) } else { stop(page) };
+    view! {
+        <div class="setting random-faults">
+            <label class="setting-switch" title=t(texts::ABOUT_FAULTS)>
+                <input type="checkbox" prop:checked=move || is_on.get() on:change=toggle />
+                {t("Random faults")}
+            </label>
+            <p class="setting-remark" role="status">{move || t(status.get())}</p>
+        </div>
+    }
+}
+
+fn start(page: Page) {
+    let state = page.state::<State>();
+    state.faults.take();
+    state.run.set(open_run(page));
+    state.played_micros.set(GAP_MICROS);
+    state.switch(page, true);
+    state.report(None);
+    page.play();
+}
+
+fn stop(page: Page) {
+    let state = page.state::<State>();
+    state.switch(page, false);
+    state.report(None);
+    // In the past, a repair would start a branch.
+    if page.read(is_at_end)
+        && let Some(repair) = page.read(|playback| state.faults.borrow_mut().repair(playback.run()))
+    {
+        page.act(repair);
+    }
+}
+
+/// Appends the next fault or repair after a frame, if it is due.
+pub fn follow(page: Page, real_micros: u64) {
+    let state = page.state::<State>();
+    if state.run.replace(open_run(page)) != open_run(page) {
+        state.switch(page, false);
+        state.status.set_if_new(Text::default());
+    }
+    if !state.is_on.get_untracked() {
+        return;
+    }
+    // A violation pauses the run, and must still end the faults.
+    let is_violated = page.world(|world| !world.checker().violations().is_empty());
+    if !is_violated {
+        if !page.read(is_at_end) {
+            return state.report(Some(texts::FAULTS_AT_END));
+        }
+        if !page.read(|playback| playback.playing) || page.read(Playback::needs_program) {
+            return;
+        }
+        let gap = if page.pace.get_untracked().is_some_and(Pace::is_fast) { FAST_GAP_MICROS } else { GAP_MICROS };
+        state.played_micros.update(|played| played + real_micros);
+        if state.played_micros.get() < gap {
+            return;
+        }
+    }
+    match page.read(|playback| state.faults.borrow_mut().next(playback.run())) {
+        Next::Wait => {}
+        Next::WaitForMajority => state.report(Some(texts::FAULTS_WAIT)),
+        Next::Step(actions) => {
+            state.played_micros.set(0);
+            state.switch(page, page.act_all(actions));
+            state.report(None);
+        }
+        Next::Violated => {
+            state.switch(page, false);
+            state.report(Some(texts::FAULTS_VIOLATED));
+        }
+        Next::LinkFull => {
+            state.switch(page, false);
+            state.report(Some(texts::FAULTS_FULL));
+            page.inform(texts::FAULTS_STOPPED, texts::FAULTS_FULL);
+        }
+    }
+}
+
+fn open_run(page: Page) -> (u32, u64) {
+    (page.visit.get_untracked(), page.with(|model| model.opened_runs))
+}
+
+fn is_at_end(playback: &Playback) -> bool {
+    playback.run().is_over() && playback.now() >= playback.end()
+}

@@ -1,0 +1,135 @@
+//! The Settings panel: the main controls on top, and all other settings in folded groups.
+//!
+//! Embeds and the whiteboard have no side panel for it, and show the same view in a card.
+
+use leptos::prelude::*;
+use raft_sim_scenario::settings::Setting;
+
+use super::groups::{Group, ON_TOP};
+use super::new_cluster_view::NewClusterMenu;
+use super::random_faults_view::RandomFaultsSwitch;
+use super::servers_view::{OneServerSettings, SiteLatencies};
+use super::text as texts;
+use super::timing_view::ElectionTiming;
+use crate::components::move_leader::MoveLeader;
+use crate::components::popover::PopoverButton;
+use crate::components::setting_control::SettingControl;
+use crate::dom::flow::When;
+use crate::dom::widgets::Expander;
+use crate::state::activity::Layout;
+use crate::state::app_state::{Page, use_page};
+use crate::state::keymap::Command;
+use crate::state::popover::Popover;
+use crate::state::side_panel::{Panel, SETTINGS, scroll_to_top};
+use crate::state::tasks::Task;
+use crate::text::language::t;
+
+/// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`SettingsPanel`].
+pub const fn panel(view: fn() -> AnyView) -> Panel {
+    Panel { id: SETTINGS, title: "Settings", view, open: |_| scroll_to_top(), needs: None }
+}
+
+/// The groups that the user has unfolded.
+#[derive(Default)]
+struct OpenGroups([RwSignal<bool>; Group::ALL.len()]);
+
+/// Unfolds a group.
+pub(super) fn unfold(page: Page, group: Group) {
+    page.state::<OpenGroups>().0[group as usize].set(true);
+}
+
+/// All settings of the run.
+#[component]
+pub fn SettingsPanel(
+    /// Another menu beside *New cluster*.
+    #[prop(optional)]
+    menu: Option<fn() -> AnyView>,
+    /// A card above the controls.
+    #[prop(optional)]
+    card: Option<fn() -> AnyView>,
+) -> impl IntoView {
+    let page = use_page();
+    let has_menus = page.embed_options.allows(Command::Scenarios) && !is_whiteboard(page);
+    let block = |names: &[&str]| {
+        let settings = names.iter().map(|name| row(name)).filter(|setting| is_offered(page, setting));
+        let controls = settings.map(|setting| view! { <SettingControl setting /> }).collect_view();
+        (!controls.is_empty()).then(|| view! { <div class="settings-block">{controls}</div> })
+    };
+    view! {
+        <div class="settings-panel">
+            {has_menus.then(|| view! { <div class="settings-menus"><NewClusterMenu /> {menu.map(|menu| menu())}</div> })}
+            {card.map(|card| card())}
+            {ON_TOP.map(block).collect_view()}
+            {(!is_whiteboard(page)).then(|| view! { <div class="settings-block"><RandomFaultsSwitch /></div> })}
+            {Group::ALL.map(|group| view! { <FoldedGroup group /> }).collect_view()}
+        </div>
+    }
+}
+
+#[component]
+fn FoldedGroup(group: Group) -> impl IntoView {
+    let page = use_page();
+    let open = page.state::<OpenGroups>().0[group as usize];
+    let controls = move || {
+        let settings = group.settings().filter(|setting| is_offered(page, setting));
+        settings.map(|setting| view! { <SettingControl setting explains=true /> }).collect_view()
+    };
+    view! {
+        <Expander name=texts::group(group) open class="settings-fold" />
+        <When holds=move || open.get()>
+            <div class="settings-block settings-group" role="group" aria-label=t(texts::group(group))>
+                <GroupTools group />
+                {controls()}
+            </div>
+        </When>
+    }
+}
+
+/// The parts of a group that are not rows of the table of settings.
+#[component]
+fn GroupTools(group: Group) -> impl IntoView {
+    let page = use_page();
+    let button = move |name: &'static str, task: fn() -> Task| {
+        view! { <button aria-haspopup="dialog" on:click=move |_| _ = page.dispatch(task())>{t(name)}</button> }
+    };
+    match group {
+        Group::OneServer => view! { <OneServerSettings /> }.into_any(),
+        Group::Placement => view! {
+            <MoveLeader />
+            <SiteLatencies />
+            <div class="settings-tools">
+                <PopoverButton popover=Popover::Voters>{t("Change voters …")}</PopoverButton>
+            </div>
+        }
+        .into_any(),
+        Group::Elections => view! { <ElectionTiming /> }.into_any(),
+        Group::Replication => view! {
+            <div class="settings-tools">
+                {(!is_whiteboard(page)).then(|| button("Compare replication modes", || Task::CompareModes))}
+                {button("Compare protocols …", || Task::CompareProtocols)}
+                {button("Raft beside Paxos …", || Task::CompareWithPaxos)}
+            </div>
+        }
+        .into_any(),
+        Group::Network => ().into_any(),
+        Group::Clients => view! {
+            <div class="settings-tools">
+                <PopoverButton popover=Popover::Write>{t("Write or read …")}</PopoverButton>
+            </div>
+        }
+        .into_any(),
+    }
+}
+
+pub(super) fn row(name: &str) -> &'static Setting {
+    Setting::find(name).expect("the panel names only rows of the table")
+}
+
+/// Returns false for the settings that need a running clock, on the whiteboard.
+fn is_offered(page: Page, setting: &Setting) -> bool {
+    !is_whiteboard(page) || !matches!(setting.name, "load" | "network" | "speed")
+}
+
+fn is_whiteboard(page: Page) -> bool {
+    page.layout.get_untracked() == Layout::Whiteboard
+}

@@ -1,0 +1,77 @@
+//! The names and values of the settings, as their controls show them.
+
+use raft_core::Time;
+use raft_sim_scenario::settings::{Setting, Takes};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, text};
+
+/// The names of the replication modes, in the order of the setting's words.
+pub const REPLICATION_MODES: [&str; 3] = ["Stop-and-wait", "Pipelined", "Streaming"];
+
+/// Returns the label of a setting's control.
+pub fn label(setting: &Setting) -> &'static str {
+    match setting.name {
+        "election-timeout" => "Election timeout",
+        "heartbeat" => "Heartbeat interval",
+        "latency" => "Network latency",
+        "loss" => "Lost messages",
+        "duplicate" => "Duplicated messages",
+        "bandwidth" => "Bandwidth per link",
+        "load" => "Writes per second",
+        "entry-size" => "Entry size",
+        "fsync" => "Disk write",
+        "fsync-jitter" => "Disk jitter",
+        "fsync-slow" => "Slow disk write",
+        "latency-slow" => "Latency of a slow message",
+        "slow-share" => "Share of slow writes and messages",
+        "never-leads" => "Never start an election",
+        "network" => "Message delivery",
+        "client-timeout" => "Client timeout",
+        "batch" => "Entries per message",
+        "batch-bytes" => "Bytes per message",
+        "window" => "Messages in flight",
+        "window-bytes" => "Bytes in flight",
+        "adaptive-batch" => "Adaptive batching",
+        "eager-commit" => "Announce commits at once",
+        "sessions" => "Client sessions",
+        "sessions-kept" => "Sessions kept",
+        "snapshot-every" => "Entries per snapshot",
+        "snapshot-margin" => "Entries kept after a snapshot",
+        "snapshot-piece" => "Snapshot chunk size",
+        "clock-drift" => "Tolerated clock drift",
+        "speed" => "Playback speed",
+        name if setting.title.is_empty() => name,
+        _ => setting.title,
+    }
+}
+
+/// Returns an exact value: `10 to 20 ms`, `3,000`, `64 KiB`. Times are always in milliseconds, which is also the unit
+/// of a typed number.
+pub fn value(change: &Change) -> Text {
+    let written = change.to_string();
+    if let Change::Latency(range) | Change::ElectionTimeout(range) = change
+        && range.end > range.start + Time(1)
+    {
+        return text!("{low} to {high} ms", low = milliseconds(range.start), high = milliseconds(range.end));
+    }
+    if let Some(time) = raft_sim_scenario::parse_time(&written) {
+        return Text::verbatim([&milliseconds(time), "ms"].join(" "));
+    }
+    let unit = written.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let number = grouped(written[..written.len() - unit.len()].parse().unwrap_or(0));
+    match change.setting().takes {
+        Takes::Rate(_) if *change == Change::Bandwidth(0) => text!("unlimited"),
+        Takes::Load(_) | Takes::Count(..) => Text::verbatim(number),
+        Takes::Percent(_) | Takes::Bytes(..) | Takes::Rate(_) => Text::verbatim([&number, unit].join(" ")),
+        _ => Text::verbatim(written),
+    }
+}
+
+fn milliseconds(time: Time) -> String {
+    let exact = format!("{}.{:03}", grouped(time.0 / 1_000), time.0 % 1_000);
+    exact.trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+fn grouped(number: u64) -> String {
+    if number < 1_000 { number.to_string() } else { format!("{},{:03}", grouped(number / 1_000), number % 1_000) }
+}
