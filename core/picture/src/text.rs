@@ -356,3 +356,8 @@ pub(crate) const SAMPLES: [&str; 14] = [
     "cut link, or the place where a message is lost",
     "partition: no message crosses this wall",
 ];
+
+/// Returns a number with its thousands separated: `14,084`.
+pub fn grouped(number: u64) -> String {
+    if number < 1_000 { format!("{number}") } else { format!("{},{:03}", grouped(number / 1_000), number % 1_000) }
+}
