@@ -9,6 +9,18 @@ use crate::tidy::files;
 const LESSON: &str = "raft 1\nservers 3\nonly 1 bug double-vote\nshow roles logs\nat 5ms\n  stop Look.\n  only 1 switch Vote once\nonly 2 at 1.5s crash S1\n";
 const LEVEL: &str = "raft 1\nlevel mine\ncard write x=1 by C1\ngoal a saved write is lost\nbest 4\ngive-up\nguide timeout S1: Go: #1.\nwon Done.\n";
 
+fn any_message_choice(chance: &mut Chance) -> String {
+    let parts = [
+        ["", "", " first"],
+        ["", " lost", " refused"],
+        [" vote", " append-reply", " timeout-now"],
+        ["", " from S1", " from C1 S1"],
+        ["", " to C1", " to S1"],
+    ];
+    let words: String = parts.iter().map(|words| words[chance.below(3)]).collect();
+    format!("point messages{}\n", if chance.one_in(8) { " none" } else { &words })
+}
+
 fn any_lesson(chance: &mut Chance) -> String {
     let runs = 1 + chance.below(4);
     let mut text = String::new();
@@ -28,6 +40,7 @@ fn any_lesson(chance: &mut Chance) -> String {
         }
     }
     text += "after 1ms stop The end.\nonly 1 expect safe\n";
+    text += &(only(chance) + &any_message_choice(chance));
     text.extend((1..runs).rev().map(|run| format!("only {run} switch {}\n", any_text(chance))));
     for name in ["deputy", "same-wait"].into_iter().take(chance.below(3)) {
         text = text.replacen("The end.\n", &format!("The end.\nonly 1 option {name}: {}\n", any_text(chance)), 1);
@@ -73,6 +86,9 @@ fn any_document_reads_back() {
         let (_, labels) = check_reads_back(&labelled).labelled().unwrap();
         assert_eq!((labels.name(raft_core::ServerId(1)), labels.first_index()), (name.into(), first as u64));
         assert!(labels.says_drawn);
+        let choice = any_message_choice(chance);
+        let story = check_reads_back(&format!("{text}after 1ms note Look.\n{choice}"));
+        assert!(scenario::format(&story.plain().unwrap().scenario).ends_with(&choice), "{choice}");
         for (text, kind) in [(any_lesson(chance), DocumentKind::Lesson), (any_level(chance), DocumentKind::Level)] {
             let document = check_reads_back(&text);
             assert_eq!((document.kind(), document.plain()), (kind, None), "{text}");
@@ -159,6 +175,7 @@ fn the_editor_completes_and_colours_every_statement() {
         (LESSON, "sw", &["switch"][..]),
         (LESSON, "show t", &["timers", "terms"]),
         (LESSON, "only 1 2 cr", &["crash"]),
+        (LESSON, "point messages lost snapshot-", &["snapshot-reply"]),
         (LEVEL, "hi", &["hint"]),
         (LEVEL, "card wr", &["write"]),
         (LEVEL, "guide timeout l", &["leader"]),

@@ -10,6 +10,8 @@ mod exchanges;
 mod crowd;
 mod clutter;
 mod stories;
+mod stops;
+mod causes;
 
 use std::collections::BTreeMap;
 

@@ -292,7 +292,7 @@ impl Exercise {
 /// Returns a step with empty texts. Solutions of an exercise stay valid when its texts change.
 fn without_texts(step: &Step) -> Step {
     let mut step = step.clone();
-    step.actions.retain(|action| action.reason().is_none());
+    step.actions.retain(|action| action.reason().is_none() && action.message_choice().is_none());
     for action in &mut step.actions {
         if let Action::Note(text) | Action::Stop(text) | Action::Mark(text) = action {
             text.clear();

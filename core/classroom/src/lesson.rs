@@ -40,6 +40,8 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{Operation, Outcome, Request};
 use raft_sim_explain::storyboard::{Ending, Walk};
 use raft_sim_picture::Moment;
+use raft_sim_picture::cause::Cause;
+use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
@@ -113,6 +115,24 @@ pub struct LessonRun {
     timeouts: Vec<(Time, ServerId)>,
     /// The event from which no order of the requests explains the answers.
     broken_at: Option<u64>,
+    pictures: StopPictures,
+}
+
+/// The facts about the stops of a run that their pictures need.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct StopPictures {
+    /// The time, the event and the cause of each stop.
+    causes: Vec<(Time, u64, Cause)>,
+    extent: Extent,
+    longest_log: u64,
+}
+
+impl StopPictures {
+    fn add(&mut self, world: &World, cause: &Cause) {
+        self.causes.push((world.now(), world.events(), cause.clone()));
+        let logs = world.servers().iter().map(|server| server.log().last_index().0);
+        self.longest_log = logs.fold(self.longest_log, u64::max);
+    }
 }
 
 impl LessonScript {
@@ -155,9 +175,9 @@ impl LessonScript {
     }
 
     /// Plays a run, and records its false claims.
-    fn play(&mut self, DocumentRun { scenario, lines, .. }: &DocumentRun, wrong: Wrong<'_>) -> Played {
-        let played = Played::of(scenario);
-        for failure in played.walk.failures() {
+    fn play(&mut self, DocumentRun { scenario, lines, extras, .. }: &DocumentRun, wrong: Wrong<'_>) -> Played {
+        let played = Played::of(scenario, extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default());
+        for failure in played.walk.failures().iter().chain(played.walk.unmet_choices()) {
             let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
             self.false_claims.push((failure.at, wrong(line, failure.text.clone())));
         }
@@ -166,11 +186,12 @@ impl LessonScript {
 
     fn add_run(&mut self, written: &DocumentRun, is_last: bool, wrong: Wrong<'_>) -> Result<(), LineMistake> {
         let DocumentRun { scenario, lines, extras, .. } = written.clone();
-        let Played { ends, broken_at, is_cut, .. } = self.play(written, wrong);
+        let Played { ends, broken_at, is_cut, pictures, .. } = self.play(written, wrong);
         let parts = extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default();
         let mechanisms = MechanismSet::named(extras.shown_parts.as_deref().unwrap_or_default());
         let timeouts = timeouts(&scenario, &ends);
-        let (run, first) = (Arc::new(LessonRun { scenario, parts, mechanisms, timeouts, broken_at }), self.stops.len());
+        let run = Arc::new(LessonRun { scenario, parts, mechanisms, timeouts, broken_at, pictures });
+        let first = self.stops.len();
         let mut buttons = extras.buttons.iter().peekable();
         for place in 0..run.scenario.steps.len() {
             let line = lines.trigger(place);
@@ -248,12 +269,14 @@ struct Played {
     broken_at: Option<u64>,
     /// True if it has ended at the limit of events.
     is_cut: bool,
+    pictures: StopPictures,
 }
 
 impl Played {
-    fn of(scenario: &Scenario) -> Played {
+    fn of(scenario: &Scenario, parts: ShownParts) -> Played {
         let is_read = |record: &Record| matches!(&record.what, What::Ended { operation, .. } if operation.is_read());
-        let mut walk = lesson_walk(scenario);
+        let mut walk = lesson_walk(scenario).with_parts(parts);
+        let mut pictures = StopPictures::default();
         let mut ends = Vec::new();
         let mut broken_at = None;
         let mut checks = 0..MOST_CHECKS;
@@ -261,6 +284,12 @@ impl Played {
         while !walk.is_script_over()
             && let Some(step) = walk.next()
         {
+            if step.line.is_some() {
+                pictures.extent.include(walk.world());
+            }
+            if let Some(cause) = walk.cause() {
+                pictures.add(walk.world(), cause);
+            }
             has_read |= step.records.iter().any(is_read);
             let Some(event) = walk.event() else { continue };
             // Only a read can reveal the harm, and a check is expensive.
@@ -270,7 +299,7 @@ impl Played {
             }
             ends.resize(walk.steps_done(), (step.at, event));
         }
-        Played { is_cut: walk.ending() == Some(Ending::TooLong), walk, ends, broken_at }
+        Played { is_cut: walk.ending() == Some(Ending::TooLong), walk, ends, broken_at, pictures }
     }
 }
 
@@ -335,6 +364,18 @@ impl LessonRun {
         self.parts
     }
 
+    /// Returns the room that it needs in the picture.
+    #[doc(hidden)]
+    pub fn extent(&self) -> Extent {
+        self.pictures.extent
+    }
+
+    /// Returns the highest index in the logs of its stops.
+    #[doc(hidden)]
+    pub fn longest_log(&self) -> u64 {
+        self.pictures.longest_log
+    }
+
     /// Returns a moment of this run as the lesson shows it: with its parts, and always with the value of one key.
     pub fn moment<'a>(&'a self, world: &'a World, records: &[Record]) -> Moment<'a> {
         let mut moment = Moment::of(world, records);
@@ -366,6 +407,10 @@ impl LessonRun {
             moment.show_votes(world);
         }
         moment.show_mechanisms(world, records, self.mechanisms);
+        let mut causes = self.pictures.causes.iter();
+        if let Some((.., cause)) = causes.find(|(at, event, _)| *at == world.now() && *event == world.events()) {
+            moment.show_cause(world, cause);
+        }
         moment.show_only(self.parts);
         moment
     }

@@ -12,10 +12,13 @@ use raft_library::variant::Variant;
 use raft_sim_classroom::game::Game;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_classroom::mistake::LineMistake;
+use raft_sim_engine::world::event_log::Failure;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
+use raft_sim_explain::storyboard::Walk;
 use raft_sim_explain::verdict::Unexpected;
 use raft_sim_scenario::document::DocumentKind;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Lines, Parsed};
 use serde::Serialize;
 
@@ -156,6 +159,7 @@ fn check_scenario(open: &OpenDocument, loaded: Loaded) -> (FileVerdict, Vec<Warn
     let (run, is_over) = Run::played(loaded.scenario(), MOST_EVENTS);
     let lines = loaded.lines;
     let (world, mut failures) = (run.world(), failures(&run, &lines));
+    failures.extend(unmet_choices(&loaded.labelled, &lines));
     if !is_over {
         let text = format!("not at its last step after {MOST_EVENTS} events");
         failures.push(CheckFailure { line: None, text, at_us: world.now().0 });
@@ -244,20 +248,32 @@ fn texts_that_name_servers(parsed: &Parsed) -> impl Iterator<Item = Warning> {
 }
 
 fn failures(run: &Run, lines: &Lines) -> Vec<CheckFailure> {
-    let expected = run.failures().iter().map(|failure| CheckFailure {
-        line: Some(match failure.action {
-            Some(action) => lines.action(failure.step, action),
-            None => lines.trigger(failure.step),
-        }),
-        text: failure.what.clone(),
-        at_us: failure.at.0,
-    });
+    let expected = run.failures().iter().map(|failure| on_its_line(failure, lines));
     let violations = run.unexpected_violations().into_iter().map(|Unexpected { property, at, facts }| {
         let (title, name) = (title(property), property.name());
         let text = format!("{title} is violated: {facts} If the scenario is about this, add: expect violated {name}");
         CheckFailure { line: None, text, at_us: at.0 }
     });
     expected.chain(violations).collect()
+}
+
+/// Returns the lines `point messages` that find no message.
+fn unmet_choices(story: &Labelled, lines: &Lines) -> Vec<CheckFailure> {
+    let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
+    if !actions.any(|action| action.message_choice().is_some()) {
+        return Vec::new();
+    }
+    let mut walk = Walk::new(story);
+    while walk.next_stop().is_some() && walk.next().is_some() {}
+    walk.unmet_choices().iter().map(|failure| on_its_line(failure, lines)).collect()
+}
+
+fn on_its_line(failure: &Failure, lines: &Lines) -> CheckFailure {
+    let line = match failure.action {
+        Some(action) => lines.action(failure.step, action),
+        None => lines.trigger(failure.step),
+    };
+    CheckFailure { line: Some(line), text: failure.what.clone(), at_us: failure.at.0 }
 }
 
 fn warnings_of(run: &Run, lines: &Lines) -> Vec<Warning> {

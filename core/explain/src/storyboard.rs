@@ -18,6 +18,7 @@
 
 mod script;
 mod walk;
+mod cause;
 mod aftermath;
 mod picture;
 

@@ -137,7 +137,7 @@ fn with_rules(text: &str, own: Option<&str>, rules: &[EditedRule]) -> Scenario {
         step.actions.retain(|action| match action {
             Action::Ask(_) | Action::Stop(_) => false,
             Action::Note(_) => is_same,
-            _ => true,
+            _ => action.message_choice().is_none(),
         });
     }
     run

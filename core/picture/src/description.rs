@@ -8,7 +8,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
 use crate::mechanisms::remark::{about, joined};
-use crate::moment::{Moment, RaftPart, ServerState};
+use crate::moment::{MessageState, Moment, RaftPart, ServerState};
 use crate::text as drawn;
 
 /// The most entries that a description names for each log. Nobody listens to thousands, and [`listed`] needs memory
@@ -52,7 +52,7 @@ pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
         .collect()
 }
 
-/// Returns the sentences about the mechanisms in the picture.
+/// Returns the sentences about the mechanisms in the picture, and about the cause of a stop.
 #[doc(hidden)]
 pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
     let mut facts = moment.mechanisms.in_words();
@@ -62,7 +62,25 @@ pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
         let link = server.link_speed.clone().map(|speed| listed(vec![drawn::SLOW_LINK.into(), speed]));
         facts.extend(clock.into_iter().chain(link).map(|fact| about(server.id, fact)));
     }
+    for message in moment.messages.iter().filter(|message| message.is_cause) {
+        facts.push(message_in_words(drawn::message(message, moment.parts), message));
+    }
     facts.into_iter().map(|fact| text!("{fact}.", fact)).collect()
+}
+
+/// Returns the name of a message with its sender, its receiver and its fate.
+#[doc(hidden)]
+pub fn message_in_words(name: Text, state: &MessageState<'_>) -> Text {
+    let message = text!("{message}, from {from} to {to}", message = name.capital(), from = state.from, to = state.to);
+    if state.is_lost {
+        text!("{message}, lost", message)
+    } else if state.is_held {
+        text!("{message}, held", message)
+    } else if state.has_ended {
+        text!("{message}, arrived", message)
+    } else {
+        message
+    }
 }
 
 /// Joins texts with commas, and leaves empty ones out.

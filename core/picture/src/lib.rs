@@ -44,6 +44,8 @@ extern crate raft_sim_scenario;
 
 pub mod moment;
 #[doc(hidden)]
+pub mod cause;
+#[doc(hidden)]
 pub mod mechanisms;
 pub mod view;
 #[doc(hidden)]

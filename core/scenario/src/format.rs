@@ -221,6 +221,7 @@ pub fn format_action(action: &Action) -> String {
         }
         Action::Stop(text) => f!("stop {}", clean_text(text, MAX_TEXT)).trim_end().to_string(),
         Action::Ask(quiz) => f!("ask {quiz}"),
+        Action::Mark(_) if let Some(choice) = action.message_choice() => f!("{choice}"),
         Action::Mark(name) => f!("mark {}", clean_text(name, MAX_TITLE)),
         Action::Expect { predicate, within } => f!("expect {}", awaited(predicate, within)),
     }

@@ -73,6 +73,8 @@ pub mod document;
 pub mod labels;
 #[doc(hidden)]
 pub mod pointer;
+#[doc(hidden)]
+pub mod message_choice;
 pub mod repair;
 pub mod format;
 pub mod highlighting;

@@ -18,6 +18,7 @@ use super::characters::shown;
 use super::document::statements::STATEMENTS;
 use super::error::{ParseError, Problem};
 use super::lex::{CURSOR, Line, Result, Roster, Word};
+use super::message_choice::{MessageChoice, ends_in_stop};
 use super::protocol::Protocol;
 use super::settings::Setting;
 use super::{MAX_ACTIONS, MAX_BYTES, MAX_STEPS, MAX_TIME, parse_time};
@@ -263,6 +264,9 @@ impl Parser {
             let trigger = (trigger.parse)(&mut line)?;
             return self.step(trigger, start, line);
         }
+        if word.text == "point" && line.take_if("messages") {
+            return self.message_choice(word, line);
+        }
         let header = Statement::find(HEADER, word.text);
         let action = Statement::find(ACTIONS, word.text);
         if self.parsed.scenario.steps.is_empty() {
@@ -366,20 +370,31 @@ impl Parser {
             if let Some(reason) = protocol.refuses(&action, bugs) {
                 return Err(line.error_from(word, Problem::OtherProtocol(reason)));
             }
-            if self.actions == MAX_ACTIONS {
-                return Err(line.error_here(Problem::TooMany("actions", MAX_ACTIONS)));
-            }
-            self.actions += 1;
-            self.push(action, line.number);
+            self.push(action, &line)?;
         }
         Ok(())
     }
 
-    fn push(&mut self, action: Action, line: u32) {
+    fn message_choice(&mut self, word: Word<'_>, mut line: Line<'_>) -> Result<()> {
+        if !self.parsed.scenario.steps.last().is_some_and(|step| ends_in_stop(&step.actions)) {
+            return Err(line.error(word, Problem::Expected("a \"stop\", \"note\" or \"ask\" above \"point messages\"")));
+        }
+        self.takes_reason = false;
+        let choice = MessageChoice::parse(&mut line)?;
+        line.end()?;
+        self.push(choice.action(), &line)
+    }
+
+    fn push(&mut self, action: Action, line: &Line<'_>) -> Result<()> {
+        if self.actions == MAX_ACTIONS {
+            return Err(line.error_here(Problem::TooMany("actions", MAX_ACTIONS)));
+        }
+        self.actions += 1;
         let step = self.parsed.scenario.steps.last_mut().expect("actions come after a trigger");
         step.actions.push(action);
         let (_, lines) = self.parsed.lines.steps.last_mut().expect("every step has its lines");
-        lines.push(line);
+        lines.push(line.number);
+        Ok(())
     }
 }
 

@@ -59,14 +59,17 @@ pub(crate) fn sets(sets: &[Set], sites: &[Site]) -> Vec<String> {
 }
 
 /// Returns the text of each action: one line for those that all servers of a site have in common. A program can have
-/// removed a question: then its reason is left out, because only a question can have one.
+/// removed a question: then its reason is left out, because only a question can have one. The same holds for a caption
+/// and its choice of messages.
 pub(crate) fn actions(actions: &[Action], sites: &[Site]) -> Vec<String> {
     let mut lines = Vec::new();
     let mut rest = actions;
     let mut is_asked = false;
     while let Some(first) = rest.first() {
         let is_after_question = core::mem::replace(&mut is_asked, matches!(first, Action::Ask(_)));
-        if first.reason().is_some() && !is_after_question {
+        let before = &actions[..actions.len() - rest.len()];
+        let lacks_stop = first.message_choice().is_some() && !crate::message_choice::ends_in_stop(before);
+        if lacks_stop || first.reason().is_some() && !is_after_question {
             rest = &rest[1..];
             continue;
         }

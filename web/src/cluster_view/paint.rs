@@ -3,10 +3,9 @@
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
+use raft_sim_picture::description::message_in_words;
 use raft_sim_picture::mentions::Mention;
-use raft_sim_picture::{Arrangement, Picture, View};
-use raft_sim_scenario::text;
-use raft_sim_scenario::text::Text;
+use raft_sim_picture::{Arrangement, Moment, Picture, View};
 
 use super::{names, text as texts};
 use crate::components::board::BoardState;
@@ -19,6 +18,7 @@ use crate::state::app_state::{Model, Page, Selection, Target};
 use crate::state::embed_options::Part;
 use crate::state::highlight::{Highlight, HighlightNotes};
 use crate::state::playback::Playback;
+use crate::state::shown_moment::OtherMessages;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -67,7 +67,8 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         let rows = if view.is_board { cluster_screen.picture.seating.board_rows() } else { Vec::new() };
         page.state::<BoardState>().rows.set_if_new(rows);
     }
-    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(playback, &cluster_screen.picture) });
+    page.state::<OtherMessages>().count.set_if_new(moment.other_messages);
+    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(&moment, &cluster_screen.picture) });
     if cluster_screen.is_visible() && (anew || pass.has_servers) {
         names::name_controls(&mut model.painter, &moment, &cluster_screen.picture);
     }
@@ -102,6 +103,10 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     view.is_moving = playback.playing;
     view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
+    if let Some(run) = playback.lesson_run() {
+        view.final_index = run.longest_log();
+        view.extent = run.extent();
+    }
     if let Some(reader) = playback.reader() {
         view.has_facts = !reader.has_open_question();
         // Clients are visible from the beginning, so that no request moves the rows.
@@ -140,18 +145,10 @@ fn message_notes(playback: &Playback, chosen: Option<Selection>, focus: Option<F
 }
 
 /// Returns the messages that keyboard and pointer can select while time is paused.
-fn targets(playback: &Playback, picture: &Picture) -> Vec<Target> {
-    let flights = playback.world().flights();
+fn targets(moment: &Moment<'_>, picture: &Picture) -> Vec<Target> {
     let target = |(id, area): &(u64, _)| {
-        let flight = flights.iter().find(|flight| flight.id == *id)?;
-        let message = Text::from(common::kind(flight.kind())).capital();
-        let name = text!("{message}, from {from} to {to}", message, from = flight.from, to = flight.to);
-        let name = match (flight.lost, flight.held) {
-            (Some(_), _) => text!("{message}, lost", message = name),
-            (None, Some(_)) => text!("{message}, held", message = name),
-            (None, None) => name,
-        };
-        Some(Target { id: *id, name, area: *area })
+        let message = moment.messages.iter().find(|message| message.id == *id)?;
+        Some(Target { id: *id, name: message_in_words(common::kind(message.kind).into(), message), area: *area })
     };
     picture.messages.iter().take(TARGETS).filter_map(target).collect()
 }

@@ -8,6 +8,9 @@ use raft_sim_scenario::text::Text;
 
 use super::sentence::Words;
 use crate::dom::flow::{Each, Repeat};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::state::app_state::use_page;
+use crate::state::shown_moment::OtherMessages;
 use crate::text::language::t;
 
 /// The number of dashes beyond which each one stands for several stops.
@@ -24,7 +27,46 @@ pub fn StopWords(said: Memo<String>) -> impl IntoView {
         </p>
         <p>
             <Words said=rest />
+            <OtherMessagesButton said />
         </p>
+    }
+}
+
+/// The button for the messages that a stop tucks away. Its words are an attribute, so a copied caption lacks them.
+#[component]
+fn OtherMessagesButton(said: Memo<String>) -> impl IntoView {
+    let page = use_page();
+    let OtherMessages { count, are_shown } = *page.state::<OtherMessages>();
+    let show = move |is_wanted| {
+        are_shown.set_if_new(is_wanted);
+        page.redraw_soon();
+    };
+    // Each stop begins with only its cause.
+    react(move || {
+        said.track();
+        show(false);
+    });
+    on_cleanup(move || _ = are_shown.try_set(false));
+    let words = move || t(other_messages_label(count.get(), are_shown.get()));
+    view! {
+        <button
+            class="other-messages"
+            hidden=move || count.get() == 0
+            aria-live="off"
+            aria-label=words
+            on:click=move |_| show(!are_shown.get_untracked())
+        />
+    }
+}
+
+/// Returns the words of the button for the other messages.
+pub fn other_messages_label(count: usize, are_shown: bool) -> Text {
+    if are_shown {
+        text!("Hide other messages")
+    } else if count == 1 {
+        text!("Show 1 other message")
+    } else {
+        text!("Show {count} other messages", count)
     }
 }
 

@@ -22,7 +22,10 @@ pub fn is_arranged(scenario: &Scenario) -> bool {
 /// Returns true if a section can start after the present moment.
 pub fn sections_ahead(run: &Run) -> bool {
     let steps = run.scenario().steps.get(run.steps_done()..).unwrap_or_default();
-    steps.iter().flat_map(|step| &step.actions).any(|action| matches!(action, Action::Mark(_)))
+    steps
+        .iter()
+        .flat_map(|step| &step.actions)
+        .any(|action| matches!(action, Action::Mark(_)) && action.message_choice().is_none())
 }
 
 #[cfg(test)]

@@ -56,7 +56,7 @@ pub(crate) mod settings;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod share_form;
 #[cfg(target_arch = "wasm32")]
-mod shown_moment;
+pub(crate) mod shown_moment;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;
 #[cfg(target_arch = "wasm32")]

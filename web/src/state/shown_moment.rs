@@ -11,6 +11,13 @@ use super::open_lesson::OpenLesson;
 use super::playback::Playback;
 use super::quiz::Halt;
 
+/// The messages in flight that are not the cause of the present stop.
+#[derive(Default)]
+pub(crate) struct OtherMessages {
+    pub count: RwSignal<usize>,
+    pub are_shown: RwSignal<bool>,
+}
+
 impl Page {
     /// Returns true during a question, whose answer the picture must not give away.
     pub(crate) fn has_open_question(self, playback: &Playback) -> bool {
@@ -35,6 +42,9 @@ impl Page {
             if wanted != moment.mechanism_set() {
                 moment.show_mechanisms(playback.world(), playback.records(), wanted);
             }
+        }
+        if self.state::<OtherMessages>().are_shown.get_untracked() {
+            moment.show_other_messages();
         }
         if self.has_open_question(playback) {
             moment.hide_verdicts();

@@ -4,7 +4,7 @@
 //! points at has its fields, but no checks.
 
 use leptos::prelude::*;
-use raft_sim_explain::figure_2::on_arrival;
+use raft_sim_explain::figure_2::{fields, on_arrival};
 use raft_sim_scenario::text::Text;
 
 use super::contents_view::read_story;
@@ -26,7 +26,11 @@ pub fn ChecksCard() -> impl IntoView {
             return None;
         }
         page.watch(|playback| {
-            let world = playback.world();
+            let walk = playback.reader()?.walk();
+            let world = walk.world();
+            if let Some(flight) = walk.cause().and_then(|cause| cause.ended_flight(id)) {
+                return Some(fields(world, flight));
+            }
             let flight = world.flights().into_iter().find(|flight| flight.id == id)?;
             Some(on_arrival(world, flight))
         })
@@ -45,6 +49,8 @@ pub fn ChecksCard() -> impl IntoView {
         selected.get().or(of_story)
     });
     mark_deciding(page, move || card.with(|card| card.as_ref()?.deciding));
+    // A message whose flight is over has only its fields.
+    let is_forecast = move || selected.with(|card| card.as_ref().is_some_and(|card| !card.verdict.is_empty()));
     let is_open = RwSignal::new(false);
     react(move || is_open.set(card.with(Option::is_some) && selected.with(Option::is_some)));
     let close = move || {
@@ -68,7 +74,7 @@ pub fn ChecksCard() -> impl IntoView {
                 <h2 id="story-card">{t(card.name)} " · " {t(card.route)}</h2>
                 <CloseButton name="Close" close />
                 <p class="story-fields">{card.fields.into_iter().map(field).collect_view()}</p>
-                <p hidden=move || selected.with(Option::is_none)>{t("If it arrives now (Figure 2)")}</p>
+                <p hidden=move || !is_forecast()>{t("If it arrives now (Figure 2)")}</p>
                 <CheckList checks=card.checks />
                 <p class="check-verdict">{t(card.verdict)}</p>
             </section>

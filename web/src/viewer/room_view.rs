@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 
 use super::contents_view::{broken_rule, read_story};
 use super::text as texts;
+use crate::components::stop_view::other_messages_label;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
 use crate::state::app_state::{Page, use_page};
@@ -132,7 +133,12 @@ fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
         if has_open_guess {
             text.push(Paragraph::note(t(texts::open_guess(t(quiz_text::YES)))));
         }
-        let caption = padded(stop.map(|stop| texts::caption(stop, is_past)).unwrap_or_default());
+        let mut caption = padded(stop.map(|stop| texts::caption(stop, is_past)).unwrap_or_default());
+        let others = if is_past { walk.world().network().held.len() } else { walk.moment().other_messages };
+        if others > 0 && !caption.is_empty() {
+            // The button wraps as a whole.
+            caption.extend([" ", &t(other_messages_label(others, false)).replace(' ', "\u{a0}")]);
+        }
         let violation = texts::violation(walk).map(Paragraph::warning);
         if !is_past
             && let Some(stop) = stop

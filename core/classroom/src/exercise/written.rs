@@ -42,7 +42,7 @@ pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str
 fn explanations(actions: &[Action]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     let mut is_marked = false;
-    for action in actions.iter().filter(|action| action.reason().is_none()) {
+    for action in actions.iter().filter(|action| action.reason().is_none() && action.message_choice().is_none()) {
         match (action, all.last_mut()) {
             (Action::Mark(name), _) => all.push(name.clone()),
             (Action::Note(text), Some(last)) if is_marked => last.extend([": ", text]),

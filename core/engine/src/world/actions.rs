@@ -105,6 +105,7 @@ impl World {
             Action::Note(text) => self.record(&mut trace.recorder, || What::Says(text.clone())),
             Action::Stop(text) => self.record(&mut trace.recorder, || What::Stops(text.clone())),
             Action::Ask(quiz) => self.record(&mut trace.recorder, || What::Poses(quiz.clone())),
+            Action::Mark(_) if action.message_choice().is_some() => {}
             Action::Mark(name) => self.record(&mut trace.recorder, || What::Marks(name.clone())),
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}

@@ -163,6 +163,7 @@ impl World {
 
     /// Ends a flight: the message is lost, waits for a paused or blocked receiver, or is received.
     pub(crate) fn arrive(&mut self, flight: Arc<Flight>, trace: &mut Trace) {
+        trace.end_flight(&flight);
         let kind = flight.kind();
         // A message that waits at a paused server has already crossed the network. A later cut does not affect it.
         let cut = (!flight.waited && self.network.is_cut(flight.from, flight.to)).then_some(Loss::Cut);

@@ -19,7 +19,7 @@ use raft_sim_scenario::{MessageKind, Quiz};
 use super::client::Verdict;
 use super::kv_store::{ClientId, Operation};
 pub use super::message_summary::MessageSummary;
-use super::network::{Loss, Place};
+use super::network::{Flight, Loss, Place};
 use crate::checks::safety::Violation;
 
 /// One line of the transcript.
@@ -266,6 +266,9 @@ pub struct Trace {
     /// The number of messages that were delivered manually.
     #[doc(hidden)]
     pub delivered: u64,
+    /// The messages whose flights have ended, with their content. They are collected only into an existing list.
+    #[doc(hidden)]
+    pub ended_flights: Option<Vec<Arc<Flight>>>,
 }
 
 /// The decisions of servers in their order.
@@ -323,6 +326,12 @@ impl Trace {
     pub fn marking() -> Trace {
         let marks = Marks { listening: true, made: Vec::new() };
         Trace { outbox: Outbox::default(), marks, ..Trace::silent() }
+    }
+
+    pub(crate) fn end_flight(&mut self, flight: &Arc<Flight>) {
+        if let Some(flights) = &mut self.ended_flights {
+            flights.push(flight.clone());
+        }
     }
 
     /// Removes and returns the events since the last call.

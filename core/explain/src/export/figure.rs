@@ -22,7 +22,10 @@ pub fn figure<'b>(board: &'b Storyboard, stops: &[&'b Stop], translate: fn(Text)
         if stop.text.question.is_some() {
             moment.hide_verdicts();
         }
-        let message = stop.at.pointed_card().map(|card| story.labels.named(in_words(card)));
+        let message = match stop.at.pointed_card() {
+            Some(card) => Some(story.labels.named(in_words(card))),
+            None => moment.name_of_arrows().map(|message| text!("(Arrows: {message}.)", message)),
+        };
         let caption = Text::sentences([stop_caption(&stop.text)].into_iter().chain(message));
         Panel::new(moment, translate(caption), warning.into_iter().collect())
     };

@@ -103,7 +103,7 @@ impl Film {
 
     /// Returns the content of the picture.
     pub fn moment(&self) -> Moment<'_> {
-        let mut moment = self.walk.moment();
+        let mut moment = self.walk.moment_in_motion();
         if !self.beats.is_empty() {
             // A timer would seem to run during the beats.
             moment.servers.iter_mut().for_each(|server| server.timer = None);

@@ -7,6 +7,7 @@ use raft_core::Time;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::message_choice::MessageChoice;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Select, Step, Trigger, Which};
@@ -25,6 +26,8 @@ pub struct StopText {
     pub reason: String,
     /// The thing that it points at.
     pub pointer: Option<Pointer>,
+    /// Its lines `point messages`.
+    pub(super) message_choices: Vec<(Line, MessageChoice)>,
 }
 
 impl StopText {
@@ -65,10 +68,18 @@ pub fn stops_in(story: &Labelled) -> Vec<StopText> {
             // A text after a question can give its answer away.
             stops.extend(open.take_if(|stop| !action.is_remark() || is_text && stop.question.is_some()));
             if is_text && open.is_none() {
-                open = Some(StopText { line, texts: Vec::new(), question: None, reason: String::new(), pointer: None });
+                open = Some(StopText {
+                    line,
+                    texts: Vec::new(),
+                    question: None,
+                    reason: String::new(),
+                    pointer: None,
+                    message_choices: Vec::new(),
+                });
             }
             let Some(stop) = open.as_mut().filter(|stop| is_text || stop.line.step == step) else { continue };
             stop.line = line;
+            stop.message_choices.extend(action.message_choice().map(|choice| (line, choice)));
             if let (Action::Stop(_), Some(pointer)) = (action, story.pointer(step)) {
                 stop.pointer = Some(pointer.clone());
             }

@@ -12,9 +12,10 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_engine::world::run::by_move::{Line, Moved, RunByMove};
 use raft_sim_picture::Moment;
 use raft_sim_picture::card::MessageFacts;
+use raft_sim_picture::cause::{Candidates, Cause, PastMessages};
 use raft_sim_picture::mechanisms::{MechanismSet, lasting_key};
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed};
+use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed, ShownParts};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{Action, Predicate, Scenario};
 
@@ -49,6 +50,12 @@ pub struct Walk {
     pointed: Option<Pointed>,
     /// The card of this target, if it is a message.
     pointed_card: Option<MessageFacts>,
+    past_messages: PastMessages,
+    /// The parts of Raft whose messages can be a cause.
+    parts: ShownParts,
+    /// The messages that the present stop is about.
+    cause: Option<Cause>,
+    unmet_choices: Vec<Failure>,
 }
 
 /// An event of the queue, an action, or one delivery of an action such as `settle`.
@@ -126,6 +133,10 @@ impl Walk {
             coming_card: None,
             pointed: None,
             pointed_card: None,
+            past_messages: PastMessages::default(),
+            parts: ShownParts::default(),
+            cause: None,
+            unmet_choices: Vec::new(),
         };
         walk.find_end();
         walk
@@ -135,6 +146,12 @@ impl Walk {
     #[must_use]
     pub fn with_max_events(self, max_events: u64) -> Walk {
         Walk { max_events, ..self }
+    }
+
+    /// Returns a walk whose stops choose only among the messages of these parts.
+    #[must_use]
+    pub fn with_parts(self, parts: ShownParts) -> Walk {
+        Walk { parts, ..self }
     }
 
     /// Returns a walk that goes on after the story's end, up to its limit of events.
@@ -166,6 +183,7 @@ impl Walk {
         self.run.pass_time(time);
         if self.world().now() > before {
             self.card = None;
+            self.cause = None;
         }
     }
 
@@ -220,8 +238,27 @@ impl Walk {
         self.run.run().failures()
     }
 
-    /// Returns the content of the picture, in the story's look.
+    /// Returns the lines `point messages` that have found no message so far.
+    pub fn unmet_choices(&self) -> &[Failure] {
+        &self.unmet_choices
+    }
+
+    /// Returns the messages that the present stop is about.
+    pub fn cause(&self) -> Option<&Cause> {
+        self.cause.as_ref()
+    }
+
+    /// Returns the content of a still picture, in the story's look. A stop shows its cause.
     pub fn moment(&self) -> Moment<'_> {
+        let mut moment = self.moment_in_motion();
+        if let Some(cause) = &self.cause {
+            moment.show_cause(self.world(), cause);
+        }
+        moment
+    }
+
+    /// Returns the content of a moving picture, which has the messages in flight.
+    pub fn moment_in_motion(&self) -> Moment<'_> {
         let mut moment = Moment::of(self.world(), &self.recent);
         moment.read_labelled(&self.story.scenario, &self.story.labels);
         moment.show_mechanisms(self.world(), &self.recent, self.mechanisms);
@@ -280,6 +317,21 @@ impl Walk {
         self.pointed_card = self.pointed.and_then(Pointed::message).and_then(flight).map(|it| fields(world, it));
     }
 
+    fn find_cause(&mut self, stop: usize) {
+        let stop = &self.stops[stop];
+        let world = self.run.run().world();
+        // A drawn story keeps the waiting messages that its author saw on the whiteboard.
+        if !self.story.is_drawn() || !stop.message_choices.is_empty() {
+            let candidates = Candidates::new(&self.past_messages, world, self.parts);
+            let mut cause = stop.cause(&candidates, world.now(), &mut self.unmet_choices);
+            if let Some(Pointed::Message(id)) = self.pointed {
+                cause.add_flight(id);
+            }
+            self.cause = Some(cause);
+        }
+        self.past_messages.pass_stop(world);
+    }
+
     fn find_end(&mut self) {
         let run = self.run.run();
         match self.last_event {
@@ -322,6 +374,7 @@ impl Iterator for Walk {
         }
         let before = self.world().now();
         let first_sent = self.world().flights_sent() + 1;
+        self.trace.ended_flights = Some(Vec::new());
         let moved = self.run.advance(&mut self.trace)?;
         self.moves_made += 1;
 
@@ -338,12 +391,18 @@ impl Iterator for Walk {
             _ => self.card = None,
         }
         self.remember(&records);
+        let ended = self.trace.ended_flights.take().unwrap_or_default();
+        self.past_messages.add(self.run.run().world(), &records, &ended, first_sent);
         self.find_end();
 
         let is_at_stop = self.next_stop().is_some_and(|stop| stop.line < self.run.next_line());
         let stop = is_at_stop.then_some(self.stops_reached);
         self.stops_reached += usize::from(is_at_stop);
         self.point(stop);
+        self.cause = None;
+        if let Some(stop) = stop {
+            self.find_cause(stop);
+        }
         Some(Move { at, line, records, sent: first_sent..self.world().flights_sent() + 1, is_remark, stop })
     }
 }

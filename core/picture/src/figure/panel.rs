@@ -13,7 +13,7 @@ use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape, hue};
 use crate::mentions::{Mention, stressed};
-use crate::moment::{Moment, Pointed, ServerState, sides};
+use crate::moment::{MessageState, Moment, Pointed, ServerState, sides};
 use crate::parts::glyphs::PAUSE;
 use crate::parts::{conflict_frame, plate, ring};
 use crate::{View, text};
@@ -183,9 +183,8 @@ impl<'v> Grid<'v> {
         self.names + CELL + self.terms + column as f64 * self.step
     }
 
-    /// Returns the arrow of the message that the author points at, between the rows at these heights.
-    fn pointed_message(&self, moment: &Moment<'_>, rows: &[(ServerId, f64)]) -> Option<Mark> {
-        let message = moment.messages.iter().find(|message| moment.pointed == Some(Pointed::Message(message.id)))?;
+    /// Returns the arrow of a message, between the rows at these heights.
+    fn arrow(message: &MessageState<'_>, rows: &[(ServerId, f64)]) -> Option<Mark> {
         let height = |server| rows.iter().find(|(id, _)| Some(*id) == server).map(|(_, y)| *y);
         let steps = [("M-1 ", height(message.from.server())?), ("h-8V", height(message.to.server())?)];
         let arrow = Shape::path(path(&steps, "h8m-4-4l4 4l-4 4")).named("pointer");
@@ -212,7 +211,7 @@ impl<'v> Grid<'v> {
                 top += self.pitch;
             }
         }
-        sheet.marks.extend(self.pointed_message(&panel.moment, &rows));
+        sheet.marks.extend(panel.moment.figure_arrows().into_iter().filter_map(|message| Self::arrow(message, &rows)));
         sheet.marks
     }
 }

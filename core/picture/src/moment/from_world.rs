@@ -10,8 +10,9 @@ use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
-use raft_sim_engine::world::network::{Flight, Parcel, Reply};
+use raft_sim_engine::world::network::{Flight, Parcel, Place, Reply};
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::operation::FILLER;
 
 use super::{ClientState, Load, MessageState, Moment, Replaced, ServerState, is_slow_link};
@@ -53,6 +54,7 @@ impl<'a> Moment<'a> {
             ..Moment::default()
         };
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
+        moment.blocked_streams = moment.streams.iter().copied().filter(|stream| is_blocked(world, *stream)).collect();
         moment.add_replaced(world, records);
         moment.add_exchanges(world, &flights, records);
         moment
@@ -207,6 +209,15 @@ fn streams(world: &World, leader: &View<'_>) -> Vec<(ServerId, ServerId)> {
     open.map(|progress| (leader.id, progress.server)).collect()
 }
 
+/// Returns true if the network holds entries of a stream, or will hold the next ones.
+fn is_blocked(world: &World, (from, to): (ServerId, ServerId)) -> bool {
+    let link = (Place::Server(from), Place::Server(to));
+    let mut rules = world.network().holds.iter().filter(|hold| hold.link.is_none_or(|own| own == link));
+    let mut held = world.network().held.iter().filter(|flight| (flight.from, flight.to) == link);
+    rules.any(|hold| hold.kind.is_none_or(|kind| kind == MessageKind::Stream))
+        || held.any(|flight| flight.kind() == MessageKind::Stream)
+}
+
 fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record]) -> ClientState<'a> {
     let call = client.last_call();
     let result = call.and_then(|call| call.result.as_ref());
@@ -252,7 +263,7 @@ fn is_write_lost(moment: &Moment<'_>, client: ClientId, serial: u64) -> bool {
         && !moment.servers.iter().filter_map(|server| server.log).any(|log| log.iter().any(is_its))
 }
 
-fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageState<'a> {
+pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageState<'a> {
     let mut state = MessageState::new(flight.id, flight.kind(), flight.from, flight.to);
     let (passed, whole) = (flight.held.unwrap_or(world.now()).since(flight.sent), flight.ends().since(flight.sent));
     if whole > Time::ZERO {

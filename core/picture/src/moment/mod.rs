@@ -28,6 +28,7 @@ use crate::mechanisms::Mechanisms;
 #[doc(hidden)]
 pub use exchanges::EXCHANGE_RECORDS;
 pub use from_world::members;
+pub(crate) use from_world::message_state;
 #[doc(hidden)]
 pub use message::ConsistencyCheck;
 pub(crate) use message::request_of;
@@ -52,6 +53,8 @@ pub struct Moment<'a> {
     /// The number of messages in flight that are not the cause of the stop.
     #[doc(hidden)]
     pub other_messages: usize,
+    /// These messages, while they are hidden.
+    pub(crate) tucked_away: Vec<MessageState<'a>>,
     /// The latest request between servers that was no heartbeat, for as long as the heading names it.
     #[doc(hidden)]
     pub latest_request: Option<MessageState<'a>>,
@@ -72,6 +75,8 @@ pub struct Moment<'a> {
     pub entries_per_second: u64,
     /// The open streams of entries, from leader to follower.
     pub streams: Vec<(ServerId, ServerId)>,
+    /// The streams among them whose entries the network holds.
+    pub(crate) blocked_streams: Vec<(ServerId, ServerId)>,
     /// The sites of the servers. A world does not know them, so they come from its scenario.
     pub sites: &'a [Site],
     /// The thing that the author of a stop points at.

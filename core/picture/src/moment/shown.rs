@@ -81,7 +81,7 @@ impl ShownParts {
         }
     }
 
-    fn has_message(self, message: &MessageState<'_>) -> bool {
+    pub(crate) fn has_message(self, message: &MessageState<'_>) -> bool {
         let is_between_servers = message.from.server().and(message.to.server()).is_some();
         let needs = match (request_of(message.kind), message.agrees) {
             _ if !is_between_servers => return true,
@@ -107,6 +107,8 @@ impl Moment<'_> {
         if !parts.has(RaftPart::Names) {
             self.checks.clear();
         }
+        self.tucked_away.retain(|message| parts.has_message(message));
+        self.other_messages = self.tucked_away.len();
         for server in &mut self.servers {
             server.timer = server.timer.filter(|_| parts.has(RaftPart::Timers));
             if !parts.has(if server.role == RoleName::Leader { RaftPart::Roles } else { RaftPart::Terms }) {
@@ -115,7 +117,7 @@ impl Moment<'_> {
         }
         if !parts.has(RaftPart::Terms) {
             self.servers.iter_mut().for_each(|server| server.term = ONE_COLOUR);
-            let messages = self.messages.iter_mut().chain(&mut self.latest_request);
+            let messages = self.messages.iter_mut().chain(&mut self.tucked_away).chain(&mut self.latest_request);
             let between_servers = messages.filter(|message| message.term > Term(0));
             between_servers.for_each(|message| message.term = ONE_COLOUR);
         }

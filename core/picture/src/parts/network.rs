@@ -7,7 +7,6 @@ use alloc::vec::Vec;
 use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
-use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
@@ -167,14 +166,7 @@ pub fn draw_links(sheet: &mut Sheet<'_>) {
 
 /// Returns the streams whose entries are held. On the whiteboard, all messages wait, and that is no fault.
 pub fn blocked_streams(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
-    let is_blocked = |&(_, to): &(ServerId, ServerId)| {
-        sheet
-            .moment
-            .messages
-            .iter()
-            .any(|it| it.is_held && it.kind == MessageKind::Stream && it.to == Place::Server(to))
-    };
-    sheet.moment.streams.iter().copied().filter(|stream| !sheet.view.is_whiteboard && is_blocked(stream)).collect()
+    if sheet.view.is_whiteboard { Vec::new() } else { sheet.moment.blocked_streams.clone() }
 }
 
 fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {

@@ -168,7 +168,9 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<Doc
         }
         let problem = match row.parse.kinds {
             [DocumentKind::Level] => Problem::Expected("the line \"level NAME\" above a statement of a level"),
-            _ if row.word == "point" => Problem::Expected("no \"point\" in a lesson or a level"),
+            _ if row.word == "point" => {
+                Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
+            }
             [DocumentKind::Scenario] => {
                 Problem::Expected("no \"drawn\", \"name\" or \"first-index\" in a lesson or a level")
             }

@@ -69,7 +69,7 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
     Statement {
         word: "point",
         takes: "TARGET",
-        does: "Under a `stop`: marks a server (`S1`), an entry, or a waiting message (`S1->S2 append`) in its picture.",
+        does: "Under a `stop`: marks a server (`S1`), an entry, or a waiting message (`S1->S2 append`) in its picture. `point messages` chooses the messages that the stop shows.",
         example: "point entry 3 term 2",
         parse: of_scenario(point),
     },
@@ -232,6 +232,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
 pub(crate) fn find(mut line: Line<'_>) -> Option<(&'static Statement<ParseExtra>, Line<'_>)> {
     let row = Statement::find(STATEMENTS, line.take()?.text)?;
     let mut ahead = line;
+    if row.word == "point" && ahead.take_if("messages") {
+        return None;
+    }
     // `a` alone can be a key: `goal a = 1`.
     (row.word != "goal" || ahead.take()?.text == "a" && ahead.take_if("saved")).then_some((row, line))
 }

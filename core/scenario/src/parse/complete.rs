@@ -19,6 +19,7 @@ use super::{ACTIONS, HEADER, PREDICATES, Parser, Statement, TRIGGERS, header, is
 use crate::bugs;
 use crate::document::parse::{after_only, first_word};
 use crate::document::{DocumentKind, Extras, statements as further};
+use crate::message_choice::MessageChoice;
 use crate::property::SafetyProperty;
 
 /// The possible continuations at the cursor.
@@ -156,6 +157,8 @@ impl CursorContext<'_> {
                 Some(word) => action(word.text, &mut line),
                 None => Ok(()),
             })
+        } else if first.text == "point" && line.take_if("messages") {
+            MessageChoice::parse(&mut line).map(drop)
         } else if in_steps {
             action(first.text, &mut line)
         } else {

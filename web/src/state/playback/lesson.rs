@@ -56,6 +56,11 @@ impl Playback {
         if let Drive::Lesson { stop, .. } = &self.drive { Some(stop) } else { None }
     }
 
+    /// Returns the run of the open lesson.
+    pub fn lesson_run(&self) -> Option<&LessonRun> {
+        self.next_stop().map(|stop| &*stop.run)
+    }
+
     /// Returns true if the run is a lesson.
     pub fn is_lesson(&self) -> bool {
         self.next_stop().is_some()

@@ -28,9 +28,6 @@ const SLICE: usize = 25;
 /// The number of sentences about the latest events.
 const MAX_NEWS: usize = 3;
 
-/// The number of waiting messages that all have room for their names.
-const FEW_MESSAGES: usize = 2;
-
 #[derive(Clone, Copy, PartialEq, Debug)]
 enum Phase {
     /// The outline has not reached the position yet.
@@ -252,21 +249,21 @@ impl Reader {
     }
 
     pub(super) fn moment(&self) -> Moment<'_> {
-        let mut moment = self.walk.moment();
+        let is_moving = matches!(self.phase, Phase::Moving { .. });
+        let mut moment = if is_moving { self.walk.moment_in_motion() } else { self.walk.moment() };
         if self.is_outlined() {
             // A client that never asks is no part of the story.
             let end = self.outline.scout.world();
             moment.clients.retain(|client| end.client(client.id).is_some_and(|it| it.last_call().is_some()));
         }
-        // The messages that a script never delivers pile up, and would hide those that it is about.
-        if self.is_outlined() && moment.messages.len() > FEW_MESSAGES {
-            let left_over = &self.outline.scout.world().network().held;
-            for message in &mut moment.messages {
-                message.is_aside = left_over.iter().any(|flight| flight.id == message.id);
-            }
-        }
         if let Phase::Moving { cue, clock } = self.phase {
             self.outline.stations[self.position].schedule.place_messages(&mut moment, cue, clock);
+        }
+        // The messages that a script does not deliver pile up, and would hide those that it is about.
+        if !self.walk.story().is_drawn()
+            && let Some(station) = self.outline.stations.get(self.position)
+        {
+            moment.tuck_away(&|message| message.is_held && is_left_over(message.id, &station.walk));
         }
         moment
     }
@@ -367,4 +364,10 @@ impl Reader {
     pub fn asked(&self, quiz: &Quiz) -> Asked {
         Asked::new(Box::new(quiz.clone()), &self.walk.story().scenario)
     }
+}
+
+/// Returns true if a message is still held at a position, which is not about it.
+fn is_left_over(id: u64, position: &Walk) -> bool {
+    let is_held = position.world().network().held.binary_search_by_key(&id, |flight| flight.id).is_ok();
+    is_held && !position.cause().is_some_and(|cause| cause.has(id))
 }

@@ -108,6 +108,7 @@ impl World {
     pub(super) fn drop_flights(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         for id in self.selected(select)? {
             if let Some(flight) = self.take_flight(id) {
+                trace.end_flight(&flight);
                 self.metrics.lost(flight.kind());
                 self.record(&mut trace.recorder, || What::Lost(flight.trip(), Loss::Dropped));
             }

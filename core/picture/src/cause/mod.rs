@@ -1,0 +1,153 @@
+//! The messages that a stop shows: those that caused it, although most of them have arrived.
+//!
+//! - `past` remembers the latest messages of each link while a story runs.
+//! - `choice` selects among them as the author's `point messages` says.
+//! - `guess` selects for a stop without such a line.
+
+mod past;
+mod choice;
+mod guess;
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::Position;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
+
+use crate::moment::{MessageState, Moment, Pointed, message_state, request_of};
+pub use choice::Candidates;
+pub use past::PastMessages;
+
+/// The messages that a stop is about. The default has none.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Cause {
+    ended: Vec<EndedMessage>,
+    in_flight: Vec<u64>,
+    /// The last entries of the candidates. A vote does not repeat them.
+    last_entries: Vec<(Place, Position)>,
+}
+
+/// A message whose flight is over.
+#[derive(Clone, PartialEq, Debug)]
+struct EndedMessage {
+    flight: Arc<Flight>,
+    is_lost: bool,
+    is_refusal: bool,
+    /// True if it told its receiver nothing new.
+    is_routine: bool,
+}
+
+impl EndedMessage {
+    fn state(&self, world: &World) -> MessageState<'_> {
+        MessageState {
+            share: 1.0,
+            has_ended: true,
+            is_held: false,
+            is_lost: self.is_lost,
+            is_routine: self.is_routine,
+            cut_at: None,
+            ..message_state(world, &self.flight)
+        }
+    }
+}
+
+impl MessageState<'_> {
+    /// Returns the sender of a request, or the receiver of a reply.
+    fn asker(&self) -> Place {
+        if self.is_reply() { self.to } else { self.from }
+    }
+}
+
+impl Cause {
+    /// Adds a message that is in flight.
+    pub fn add_flight(&mut self, id: u64) {
+        self.in_flight.push(id);
+    }
+
+    /// Returns true if a message belongs to it.
+    pub fn has(&self, id: u64) -> bool {
+        self.in_flight.contains(&id) || self.ended_flight(id).is_some()
+    }
+
+    /// Returns one of its messages that has arrived or was lost.
+    pub fn ended_flight(&self, id: u64) -> Option<&Flight> {
+        self.ended.iter().map(|message| &*message.flight).find(|flight| flight.id == id)
+    }
+}
+
+impl<'a> Moment<'a> {
+    /// Shows the cause of a stop, and tucks the other messages away.
+    #[doc(hidden)]
+    pub fn show_cause(&mut self, world: &World, cause: &'a Cause) {
+        self.tuck_away(&|message| !cause.has(message.id));
+        for message in &cause.ended {
+            self.insert_message(message.state(world));
+        }
+        for message in &mut self.messages {
+            message.is_cause = true;
+            if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply) {
+                let last = cause.last_entries.iter().rfind(|(candidate, _)| *candidate == message.to);
+                message.position = last.map(|(_, position)| *position);
+            }
+        }
+        self.latest_request = None;
+        self.checks.retain(|check| self.messages.iter().any(|it| checker_of(it) == Some(Place::Server(check.server))));
+    }
+
+    /// Hides some messages until the reader asks for them.
+    #[doc(hidden)]
+    pub fn tuck_away(&mut self, is_other: &dyn Fn(&MessageState<'_>) -> bool) {
+        self.tucked_away.extend(self.messages.iter().filter(|message| is_other(message)));
+        self.messages.retain(|message| !is_other(message));
+        self.other_messages = self.tucked_away.len();
+    }
+
+    /// Shows the messages that are tucked away, in the background.
+    #[doc(hidden)]
+    pub fn show_other_messages(&mut self) {
+        for message in core::mem::take(&mut self.tucked_away) {
+            self.insert_message(MessageState { is_aside: true, ..message });
+        }
+    }
+
+    /// Returns the messages that the small panel of a figure draws as arrows on one line: the one that the stop points
+    /// at, or else those of its cause that have the same name and the same asker.
+    pub(crate) fn figure_arrows(&self) -> Vec<&MessageState<'a>> {
+        let mut arrows: Vec<_> = self.messages.iter().collect();
+        if let Some(Pointed::Message(id)) = self.pointed {
+            arrows.retain(|it| it.id == id);
+            return arrows;
+        }
+        arrows.retain(|it| it.is_cause && !it.is_lost && request_of(it.kind) != MessageKind::Request);
+        let sort = |it: &MessageState<'_>| (it.kind, it.agrees, it.asker());
+        let count = |of: &&MessageState<'_>| arrows.iter().filter(|it| sort(it) == sort(of)).count();
+        let commonest = arrows.iter().copied().max_by_key(count).map(sort);
+        arrows.retain(|it| Some(sort(it)) == commonest);
+        arrows
+    }
+
+    /// Returns the name of the arrows in the panel of a figure.
+    #[doc(hidden)]
+    pub fn name_of_arrows(&self) -> Option<Text> {
+        self.figure_arrows().first().map(|message| crate::text::message(message, self.parts))
+    }
+
+    fn insert_message(&mut self, message: MessageState<'a>) {
+        let index = self.messages.partition_point(|earlier| earlier.id < message.id);
+        self.messages.insert(index, message);
+    }
+}
+
+/// Returns the follower that has made the consistency check of this message's exchange.
+fn checker_of(message: &MessageState<'_>) -> Option<Place> {
+    if !matches!(request_of(message.kind), MessageKind::Append | MessageKind::Heartbeat | MessageKind::Stream) {
+        return None;
+    }
+    if message.is_reply() {
+        return Some(message.from);
+    }
+    (message.has_ended && !message.is_lost).then_some(message.to)
+}

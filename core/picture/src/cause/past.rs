@@ -1,0 +1,144 @@
+//! The past messages that a stop can show. Their number depends on the links, and not on the length of the run.
+
+use alloc::sync::Arc;
+use alloc::vec::Vec;
+
+use raft_core::{Note, ServerId};
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::network::{Flight, Place};
+use raft_sim_scenario::MessageKind;
+
+use super::EndedMessage;
+use crate::moment::{MessageState, message_state, request_of};
+
+/// The part of a story in which a message travelled.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Period {
+    BeforeStop,
+    SinceStop,
+    /// Since the previous stop, and since the latest fault or new request, which changes the subject.
+    Latest,
+}
+
+/// The start of a server's latest election or pre-vote.
+#[derive(Clone, Copy, Debug)]
+struct Round {
+    candidate: ServerId,
+    is_pre_vote: bool,
+    first_message: u64,
+}
+
+/// The messages of a story so far: of each sort on each link, the latest one and the first since the previous stop.
+#[derive(Clone, Debug, Default)]
+pub struct PastMessages {
+    pub(super) ended: Vec<(EndedMessage, Period)>,
+    rounds: Vec<Round>,
+    first_since_stop: u64,
+    first_of_latest: u64,
+    /// The winner of an election in the latest period.
+    pub(super) winner: Option<ServerId>,
+    /// The leader that has committed an entry in the latest period.
+    pub(super) committer: Option<ServerId>,
+}
+
+impl PastMessages {
+    /// Adds a move that has led to this world. `first_sent` is the number of its first new message, and `flights` has
+    /// the messages that its records name.
+    pub fn add(&mut self, world: &World, records: &[Record], flights: &[Arc<Flight>], first_sent: u64) {
+        let has_progress = records.iter().any(|record| matches!(record.what, What::Decided(_, Note::Matches { .. })));
+        for Record { what, .. } in records {
+            match what {
+                What::Arrived(trip) | What::Waits(trip) | What::Lost(trip, _) => {
+                    let Some(flight) = flights.iter().find(|flight| flight.id == trip.id) else { continue };
+                    let state = message_state(world, flight);
+                    self.keep(EndedMessage {
+                        flight: flight.clone(),
+                        is_lost: matches!(what, What::Lost(..)),
+                        is_refusal: state.agrees == Some(false),
+                        // By now, the leader knows what the reply says.
+                        is_routine: state.is_routine && !has_progress,
+                    });
+                }
+                What::Decided(id, note @ (Note::Campaigns { .. } | Note::AsksFirst { .. })) => {
+                    let is_pre_vote = matches!(note, Note::AsksFirst { .. });
+                    self.rounds.retain(|round| round.candidate != *id || round.is_pre_vote != is_pre_vote);
+                    self.rounds.push(Round { candidate: *id, is_pre_vote, first_message: first_sent });
+                }
+                What::Decided(id, Note::Leads { .. }) => self.winner = Some(*id),
+                What::Decided(id, Note::Commits { .. }) => self.committer = Some(*id),
+                What::Asks { tries: 1, .. }
+                | What::Wants(..)
+                | What::Crashed(..)
+                | What::Restarted(_)
+                | What::Paused(_)
+                | What::Cut(_)
+                | What::Partitioned(_)
+                | What::Healed(_) => self.age(Period::SinceStop, first_sent),
+                _ => {}
+            }
+        }
+    }
+
+    /// Begins the way to the next stop.
+    pub fn pass_stop(&mut self, world: &World) {
+        self.first_since_stop = world.flights_sent() + 1;
+        self.age(Period::BeforeStop, self.first_since_stop);
+    }
+
+    fn age(&mut self, at_most: Period, next_message: u64) {
+        for (_, period) in &mut self.ended {
+            *period = at_most.min(*period);
+        }
+        self.first_of_latest = next_message;
+        self.winner = None;
+        self.committer = None;
+    }
+
+    fn keep(&mut self, new: EndedMessage) {
+        let link = |it: &EndedMessage| (it.flight.from, it.flight.to);
+        let sort = |it: &EndedMessage| (it.flight.kind(), it.is_lost, it.is_refusal, it.is_routine);
+        let mut has_first = false;
+        self.ended.retain(|(old, period)| {
+            // A message that has waited at a paused server ends a second time.
+            if old.flight.id == new.flight.id {
+                return false;
+            }
+            if link(old) != link(&new) || sort(old) != sort(&new) {
+                return true;
+            }
+            let is_first = !has_first && *period > Period::BeforeStop;
+            has_first |= is_first;
+            is_first
+        });
+        self.ended.push((new, Period::Latest));
+    }
+
+    /// Returns true if a message on its way only repeats entries that have just arrived.
+    pub(super) fn is_repetition(&self, flight: &Flight) -> bool {
+        if flight.kind() != MessageKind::Append || flight.held.is_some() {
+            return false;
+        }
+        let arrived = self.ended.iter().filter(|(message, period)| *period == Period::Latest && !message.is_lost);
+        let mut trips = arrived.map(|(message, _)| message.flight.trip());
+        trips.any(|trip| trip.from == flight.from && trip.to == flight.to && trip.gist == flight.trip().gist)
+    }
+
+    pub(super) fn period_of(&self, flight: &Flight) -> Period {
+        if flight.held.is_none() || flight.id >= self.first_of_latest {
+            Period::Latest
+        } else if flight.id >= self.first_since_stop {
+            Period::SinceStop
+        } else {
+            Period::BeforeStop
+        }
+    }
+
+    /// Returns true if the server that asks has begun another election since this message was sent.
+    pub(super) fn is_outdated(&self, message: &MessageState<'_>) -> bool {
+        let asker = message.asker();
+        let is_pre_vote = request_of(message.kind) == MessageKind::PreVote;
+        let mut rounds = self.rounds.iter().filter(|round| round.is_pre_vote == is_pre_vote);
+        rounds.any(|round| Place::Server(round.candidate) == asker && message.id < round.first_message)
+    }
+}

@@ -1,0 +1,144 @@
+//! The statement `point messages`: the author's choice of the messages that a stop shows.
+//!
+//! The stories of the library have such lines, and released programs read them with [`parse`](crate::parse()). So the
+//! choice is an action, unlike the other forms of `point`. [`Action`] can get no new variant, and stores it as a mark
+//! that starts with a line break, which no written mark does.
+
+use alloc::format;
+use alloc::vec::Vec;
+use core::fmt;
+
+use raft_core::ServerId;
+
+use crate::keywords::{self, KINDS};
+use crate::lex::{Line, Result};
+use crate::operation::ClientId;
+use crate::units::named;
+use crate::{Action, End, MessageKind, Problem, Who};
+
+/// One line `point messages`. It chooses one message on each link that has a matching one.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct MessageChoice {
+    /// The kind of the messages; `None` chooses no message.
+    pub kind: Option<MessageKind>,
+    /// True for the first message since the previous stop, instead of the latest.
+    pub is_first: bool,
+    /// The fate that the messages must have.
+    pub fate: Option<Fate>,
+    /// The senders; empty for all.
+    pub from: Vec<End>,
+    /// The receivers; empty for all.
+    pub to: Vec<End>,
+}
+
+/// The state of a message at a stop.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Fate {
+    /// It has reached its receiver.
+    Arrived,
+    /// It is lost, or will be.
+    Lost,
+    /// It waits in the network.
+    Held,
+    /// It is a reply that says no.
+    Refused,
+}
+
+const FATES: [(Fate, &str); 4] =
+    [(Fate::Arrived, "arrived"), (Fate::Lost, "lost"), (Fate::Held, "held"), (Fate::Refused, "refused")];
+
+impl MessageChoice {
+    /// Parses the words after `point messages`.
+    pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageChoice> {
+        if line.take_if("none") {
+            return Ok(MessageChoice::default());
+        }
+        let is_first = line.take_if("first");
+        let fate = FATES.iter().find(|(_, word)| line.take_if(word)).map(|(fate, _)| *fate);
+        let word = line.want("a kind of message such as \"point messages vote-reply to S1\", or \"none\"")?;
+        let Some(kind) = keywords::find(KINDS, word.text) else {
+            return Err(line.unknown(word, Problem::Unknown("kind of message"), keywords::names(KINDS)));
+        };
+        let from = ends_after("from", line)?;
+        let to = ends_after("to", line)?;
+        Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to })
+    }
+
+    /// Returns the action that stores it.
+    pub(crate) fn action(&self) -> Action {
+        Action::Mark(format!("\n{self}"))
+    }
+}
+
+/// Parses a keyword with its servers and clients, if it is next.
+fn ends_after(keyword: &str, line: &mut Line<'_>) -> Result<Vec<End>> {
+    let mut ends = Vec::new();
+    if !line.take_if(keyword) {
+        return Ok(ends);
+    }
+    while ends.is_empty() || line.peek().is_some_and(|word| word.text != "to") {
+        if let Some(word) = line.peek()
+            && let Some(client) = line.client_of(word, word.text)?
+        {
+            line.take();
+            ends.push(End::Client(client));
+        } else {
+            ends.push(End::Server(Who::Server(line.server()?)));
+        }
+    }
+    Ok(ends)
+}
+
+/// Returns true if these actions of a step end in a stop, so that a choice can follow them.
+pub(crate) fn ends_in_stop(actions: &[Action]) -> bool {
+    let mut remarks = actions.iter().rev().take_while(|action| action.is_remark());
+    remarks.any(|it| matches!(it, Action::Note(_) | Action::Stop(_) | Action::Ask(_)) && it.reason().is_none())
+}
+
+impl Action {
+    /// Returns the choice, if this is the action `point messages`.
+    #[doc(hidden)]
+    pub fn message_choice(&self) -> Option<MessageChoice> {
+        let Action::Mark(text) = self else { return None };
+        let text = text.strip_prefix("\npoint messages ")?;
+        let (text, to) = text.split_once(" to ").unwrap_or((text, ""));
+        let (text, from) = text.split_once(" from ").unwrap_or((text, ""));
+        Some(MessageChoice {
+            kind: text.split(' ').find_map(|word| keywords::find(KINDS, word)),
+            is_first: text.starts_with("first "),
+            fate: FATES.iter().find(|(_, word)| text.contains(word)).map(|(fate, _)| *fate),
+            from: from.split(' ').filter_map(stored_end).collect(),
+            to: to.split(' ').filter_map(stored_end).collect(),
+        })
+    }
+}
+
+fn stored_end(word: &str) -> Option<End> {
+    match named(word, 'S') {
+        Some(number) => Some(End::Server(Who::Server(ServerId(number)))),
+        None => Some(End::Client(ClientId(named(word, 'C')?))),
+    }
+}
+
+impl fmt::Display for MessageChoice {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("point messages")?;
+        let Some(kind) = self.kind else { return f.write_str(" none") };
+        if self.is_first {
+            f.write_str(" first")?;
+        }
+        if let Some((_, word)) = FATES.iter().find(|(fate, _)| Some(*fate) == self.fate) {
+            write!(f, " {word}")?;
+        }
+        write!(f, " {kind}")?;
+        for (keyword, ends) in [(" from", &self.from), (" to", &self.to)] {
+            if !ends.is_empty() {
+                f.write_str(keyword)?;
+            }
+            for end in ends {
+                write!(f, " {end}")?;
+            }
+        }
+        Ok(())
+    }
+}
