@@ -52,11 +52,16 @@ test("an entry that changes the cluster says whom it names", async (t) => {
   throw new Error("no configuration among the entries");
 });
 
-test("of ten thousand entries only the visible ones are drawn, and all can be reached", async (t) => {
+test("a heavy load has bars; of its ten thousand entries only the chosen ones are drawn", async (t) => {
   const text = "raft 1\nservers 5\nset latency 1ms\nset replication pipelined\nset load 15000/s\nat 0ms timeout S1\n";
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=1.2s` });
   const end = await until(page, "there", (now) => now.t >= 1_200_000, 30_000);
   assert.ok(Math.max(...end.servers.map(({ log }) => log.length)) >= 10_000);
+  await page.locator(".picture .lag").getByText(/^[\d,]+ waiting$/).waitFor();
+  await page.getByRole("img", { name: /^S2: ends at \d+, [\d,]+ entr(y|ies) behind$/ }).waitFor();
+  assert.equal(await page.locator(".cell").count(), 0);
+  await button(page, "Earlier entries").click();
+  await page.locator(".cell").first().waitFor();
   assert.ok((await page.locator(".cell").count()) <= 5 * 40, "only what is shown is drawn");
   // Pointing at an entry changes only the elements that show the old or the new entry.
   const changed = await page.evaluate(async () => {
@@ -84,6 +89,8 @@ test("of ten thousand entries only the visible ones are drawn, and all can be re
   assert.ok((await first()) < latest);
   await button(page, "Later entries").click();
   assert.equal(await first(), latest);
+  await button(page, "Later entries").click();
+  await page.locator(".picture .lag").first().waitFor();
 });
 
 test("Figure 7: all entries are in view, and a log says where it ends when its entries are not", async (t) => {

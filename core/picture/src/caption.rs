@@ -1,6 +1,8 @@
 //! The text inside a log entry or on a message, such as `x=7`, and its short form for narrow spaces.
 
-use raft_core::{Entry, Index};
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Index, Payload};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::text::Text;
 
@@ -15,6 +17,8 @@ pub struct Caption<'a> {
 
 enum Source<'a> {
     Entry(&'a Entry),
+    /// A configuration, with the words for its difference from the previous one.
+    Change(&'a Entry, Vec<Text>),
     Operation(&'a Operation),
     LoggedValue,
     Plain,
@@ -29,31 +33,42 @@ impl<'a> Caption<'a> {
     /// Returns the content of an entry. It is empty if the author has given only the entry's term.
     pub fn of_entry(moment: &Moment<'_>, entry: &'a Entry) -> Self {
         let text = moment.caption_of(entry);
-        if text.is_empty() { Caption::plain(text) } else { Caption { text, source: Source::Entry(entry) } }
+        if text.is_empty() {
+            return Caption::plain(text);
+        }
+        if let Payload::Membership(new) = &entry.payload
+            && let Some(old) = moment.members_before(new)
+        {
+            return Caption { text, source: Source::Change(entry, text::single_change(old, new)) };
+        }
+        Caption { text, source: Source::Entry(entry) }
     }
 
     /// Returns the content of an entry, or its index if the author has given only its term.
     pub fn of_entry_or_index(moment: &Moment<'_>, index: Index, entry: &'a Entry) -> Self {
-        let source = if moment.is_drawn(entry) { Source::Plain } else { Source::Entry(entry) };
-        Caption { text: moment.name_of(index, entry), source }
+        if moment.is_drawn(entry) { Caption::plain(text::entry(index.0)) } else { Caption::of_entry(moment, entry) }
+    }
+
+    /// Returns the content of an entry in a log, which can be that of another implementation.
+    pub fn in_log(moment: &Moment<'_>, entry: &'a Entry) -> Self {
+        match moment.caption {
+            Some(logged) => Caption { text: Text::verbatim(logged(&entry.payload)), source: Source::LoggedValue },
+            None => Caption::of_entry(moment, entry),
+        }
     }
 
     pub fn of_operation(operation: &'a Operation) -> Self {
         Caption { text: Text::verbatim(operation), source: Source::Operation(operation) }
     }
 
-    /// Returns the value of an entry as another implementation has printed it.
-    pub fn of_logged_value(value: &str) -> Self {
-        Caption { text: Text::verbatim(value), source: Source::LoggedValue }
-    }
-
-    /// Returns a short form if the first letters of the text alone would say nothing.
-    pub fn short_form(&self) -> Option<Text> {
-        match self.source {
+    /// Returns the short forms, the best one first. The first letters of the text alone would often say nothing.
+    pub fn short_forms(&self) -> Vec<Text> {
+        match &self.source {
             Source::Entry(entry) => text::short_entry(entry),
-            Source::Operation(operation) => text::short_operation(operation),
+            Source::Change(entry, change) => [change.clone(), text::short_entry(entry)].concat(),
+            Source::Operation(operation) => text::short_operation(operation).into_iter().collect(),
             Source::LoggedValue => text::short_logged_value(&self.text),
-            Source::Plain => None,
+            Source::Plain => Vec::new(),
         }
     }
 }

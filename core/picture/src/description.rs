@@ -18,18 +18,9 @@ const MAX_ENTRIES: usize = 20;
 /// Returns a sentence for each server and for each client with a request, with only the parts that the picture shows.
 pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
     let part = |part, words: Text| if moment.parts.has(part) { words } else { Text::default() };
-    let entry = |entry: &Entry| match moment.parts.has(RaftPart::EntryTerms) {
-        true if moment.is_drawn(entry) => drawn::term(entry.term),
-        true => text!("{entry} of term {term}", entry = drawn::caption(entry), term = entry.term),
-        false => drawn::caption(entry),
-    };
     let server = |server: &ServerState<'_>| {
         let role = Text::from(server.role_word());
-        let log = || server.log.into_iter().flat_map(|log| log.iter());
-        let length = log().count();
-        let omitted = if length > MAX_ENTRIES { length - MAX_ENTRIES / 2 } else { 0 };
-        let earlier = (omitted > 0).then(|| text!("{count} earlier entries", count = omitted));
-        let entries = listed(earlier.into_iter().chain(log().skip(omitted).map(entry)).collect());
+        let entries = log_bar_in_words(moment, server).unwrap_or_else(|| entries_in_words(moment, server));
         listed(vec![
             server.id.into(),
             if server.condition == Condition::Up { part(RaftPart::Roles, role) } else { role },
@@ -50,6 +41,34 @@ pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
         .map(|fact| text!("{fact}.", fact))
         .chain(mechanisms_in_words(moment))
         .collect()
+}
+
+fn entries_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Text {
+    let Some(log) = server.log else { return Text::default() };
+    let length = log.iter().count();
+    let omitted = if length > MAX_ENTRIES { length - MAX_ENTRIES / 2 } else { 0 };
+    let mut parts = Vec::new();
+    if omitted > 0 {
+        parts.push(text!("{count} earlier entries", count = omitted));
+    }
+    parts.extend(log.iter().skip(omitted).map(|entry| entry_in_words(moment, entry)));
+    listed(parts)
+}
+
+fn entry_in_words(moment: &Moment<'_>, entry: &Entry) -> Text {
+    if !moment.parts.has(RaftPart::EntryTerms) {
+        drawn::caption(entry)
+    } else if moment.is_drawn(entry) {
+        drawn::term(entry.term)
+    } else {
+        text!("{entry} of term {term}", entry = drawn::caption(entry), term = entry.term)
+    }
+}
+
+/// Returns the words for the bar that stands for a log under heavy load; `None` if the picture shows entries.
+#[doc(hidden)]
+pub fn log_bar_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Option<Text> {
+    moment.has_log_bars().then(|| joined(drawn::ends_at(server.last().index.0), moment.lag(server).wording().long))
 }
 
 /// Returns the sentences about the mechanisms in the picture, and about the cause of a stop.

@@ -3,6 +3,7 @@
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 use raft_core::{Entry, Index, Membership, Payload, RoleName, ServerId, Tally, Term};
 use raft_sim_engine::world::client::Verdict;
@@ -139,16 +140,36 @@ fn shows_learner(members: &Membership) -> bool {
     !members.is_joint() && members.voters.len() > 1 && members.learners.len() == 1
 }
 
-/// Returns the short form of an entry's [`caption`].
-pub(crate) fn short_entry(entry: &Entry) -> Option<Text> {
-    Some(match &entry.payload {
-        Payload::Noop if entry.term == Term(0) => return None,
-        Payload::Noop => Text::verbatim("noop"),
-        Payload::Membership(members) if members.is_joint() => text!("joint"),
-        Payload::Membership(members) if shows_learner(members) => Text::verbatim(format!("{}+1", members.voters.len())),
-        Payload::Membership(members) => text!("cfg {n}", n = members.voters.len()),
-        Payload::Command(command) => short_operation(&Request::decode(command)?.operation)?,
-    })
+/// Returns the short forms of an entry's [`caption`], the best one first.
+pub(crate) fn short_entry(entry: &Entry) -> Vec<Text> {
+    match &entry.payload {
+        Payload::Noop if entry.term == Term(0) => Vec::new(),
+        Payload::Noop => [Text::verbatim("noop")].into(),
+        Payload::Membership(members) if members.is_joint() => [text!("joint")].into(),
+        Payload::Membership(_) => any_configuration(),
+        Payload::Command(command) => {
+            Request::decode(command).and_then(|request| short_operation(&request.operation)).into_iter().collect()
+        }
+    }
+}
+
+fn any_configuration() -> Vec<Text> {
+    [text!("config"), NEW.into()].into()
+}
+
+/// Returns the short forms of a configuration that adds, promotes or removes a single server.
+pub(crate) fn single_change(old: &Membership, new: &Membership) -> Vec<Text> {
+    let mut changed = [old.all(), new.all()].concat();
+    changed.retain(|id| seat(*id, old) != seat(*id, new));
+    changed.dedup();
+    match changed[..] {
+        _ if old.is_joint() || new.is_joint() => Vec::new(),
+        [server] if !new.contains(server) => [text!("−{server}", server)].into(),
+        [server] if !old.contains(server) => [text!("+{server}", server)].into(),
+        // The entry that added the learner says "+S4" already.
+        [server] if new.votes(server) => [text!("voter"), text!("+{server}", server)].into(),
+        _ => Vec::new(),
+    }
 }
 
 pub(crate) fn short_operation(operation: &Operation) -> Option<Text> {
@@ -164,20 +185,20 @@ pub(crate) fn short_operation(operation: &Operation) -> Option<Text> {
     Some(Text::verbatim([verb, " ", key].concat()))
 }
 
-/// Guesses a short form for a value from the log file of another implementation, which exists only as text.
-pub(crate) fn short_logged_value(logged: &str) -> Option<Text> {
+/// Guesses short forms for a value from the log file of another implementation, which exists only as text.
+pub(crate) fn short_logged_value(logged: &str) -> Vec<Text> {
     let (first, rest) = logged.split_once(' ').unwrap_or((logged, ""));
     let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
-    Some(match (first, key) {
+    let short = match (first, key) {
         (NO_OP, _) => Text::verbatim("noop"),
         ("old", "+") => text!("joint"),
         ("append", _) => Text::verbatim([key, "+", value].concat()),
         ("read", _) => Text::verbatim(["get ", key].concat()),
         ("cas" | "delete" | "expire", _) => Text::verbatim([&first[..3], " ", key].concat()),
-        (_, "voters") if !value.is_empty() => Text::verbatim([first, "+1"].concat()),
-        (_, "voter" | "voters") => text!("cfg {n}", n = first.parse::<usize>().ok()?),
-        _ => return None,
-    })
+        (_, "voter" | "voters") if first.parse::<usize>().is_ok() => return any_configuration(),
+        _ => return Vec::new(),
+    };
+    [short].into()
 }
 
 pub(crate) fn entry(index: u64) -> Text {
@@ -190,6 +211,9 @@ pub(crate) fn range(first: u64, last: u64) -> String {
 }
 
 pub(crate) fn entries(first: u64, last: u64) -> Text {
+    if first == last {
+        return entry(first);
+    }
     text!("entries {range}", range = Text::verbatim(range(first, last)))
 }
 
@@ -197,9 +221,10 @@ pub(crate) fn snapshot(last: Index) -> Text {
     text!("snapshot 1–{last}", last)
 }
 
-/// Returns a size of at least 1,000 bytes in the units of the scenario language.
+/// Returns a size of at least 1,000 bytes in the units of the scenario language. Without the parentheses, a number
+/// before it would read as its thousands.
 pub(crate) fn size(bytes: usize) -> String {
-    if bytes < 10_000_000 { format!("{} KB", bytes / 1_000) } else { format!("{} MB", bytes / 1_000_000) }
+    if bytes < 10_000_000 { format!("({} KB)", bytes / 1_000) } else { format!("({} MB)", bytes / 1_000_000) }
 }
 
 /// Returns the words for the end of a log that no column shows.

@@ -132,13 +132,17 @@ impl View<'_> {
 
     /// Returns the text of an entry or an operation in the reader's language, in its short form if it is too wide.
     pub(crate) fn say_within(&self, caption: Caption<'_>, font: Font, width: f64) -> String {
-        let whole = self.say(&caption.text);
-        if font.width(&whole) > width
-            && let Some(short) = caption.short_form()
-        {
-            return self.say(short);
+        let mut words = self.say(&caption.text);
+        if font.width(&words) <= width {
+            return words;
         }
-        whole
+        for short in caption.short_forms() {
+            words = self.say(short);
+            if font.width(&words) <= width {
+                break;
+            }
+        }
+        words
     }
 
     /// Returns a text in the reader's language.

@@ -92,7 +92,7 @@ fn a_narrow_entry_has_a_short_form_instead_of_half_a_word() {
         seen.extend(words(&rows(run, width.into(), ""), "cmd").into_iter().map(String::from));
     }
     assert_eq!(seen.iter().find(|it| it.contains('…')), None);
-    for short in ["x+a", "del x", "cfg 4"] {
+    for short in ["x+a", "del x", "+S4"] {
         assert!(seen.iter().any(|it| it == short), "{short}");
     }
 }

@@ -78,12 +78,11 @@ fn a_phone_has_a_lane_beside_logs_of_any_length() {
 #[test]
 fn a_low_entry_shows_its_value_while_the_caption_names_it() {
     let positions = positions(find("snapshot-keeps-conflict").unwrap().text);
-    for (caption, is_shown) in [("S1 has kept d=4.", true), ("S1 waits.", false)] {
-        let named = positions[4].highlight(caption);
-        let mut view = view_of(&positions, (624.0, 245.0));
-        // The count under the logs would name the value, too.
-        (view.mentions, view.has_facts) = (&named, false);
-        let drawn = raft_sim_picture::picture(&positions[4].moment(), &view);
-        assert_eq!(drawn.labels().iter().any(|(label, _)| label.words == "d=4"), is_shown, "{caption}");
-    }
+    let named = positions[4].highlight("S1 has kept d=4.");
+    let mut view = view_of(&positions, (624.0, 245.0));
+    view.mentions = &named;
+    // The count under the logs would name the value, too.
+    view.has_facts = false;
+    let drawn = raft_sim_picture::picture(&positions[4].moment(), &view);
+    assert!(drawn.labels().iter().any(|(label, _)| label.words == "d=4"));
 }

@@ -2,6 +2,7 @@
 
 mod servers;
 mod logs;
+mod bars;
 mod facts;
 mod clients;
 mod messages;
@@ -76,7 +77,9 @@ fn check_moment(findings: &mut Findings, chance: &mut Chance, name: &str, played
         clients::check(findings, &case);
         messages::check(findings, &case);
         facts::check_islands(findings, &case);
-        if view.arrangement != Arrangement::Ring {
+        if drawn.labels().iter().any(|(label, _)| label.name == "lag") {
+            bars::check(findings, case.world, &drawn);
+        } else if view.arrangement != Arrangement::Ring {
             let ruler = logs::check(findings, &case);
             facts::check_under_logs(findings, &case, &ruler);
         }

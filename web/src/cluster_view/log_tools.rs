@@ -5,9 +5,13 @@ use leptos::prelude::*;
 use super::log_keys;
 use crate::dom::flow::When;
 use crate::drawing::emphasis::Fact;
+use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
 use crate::text::common;
 use crate::text::language::t;
+
+/// The length up to which a folded log has controls only beside the tools. In a story they would cover the legend.
+const SHORT_LOG: u64 = 12;
 
 /// The controls that the logs need now. `ask` creates the button with the question about the selected entry.
 #[component]
@@ -16,7 +20,10 @@ pub fn LogTools(#[prop(into)] ask: ViewFn) -> impl IntoView {
     let is_long = move || {
         // The author of an embed has folded these entries on purpose, and the controls would cover its legend.
         let folded = if page.is_embed { page.labels().first_index() - 1 } else { 0 };
-        page.columns.with(|columns| columns.count > 0 && folded + columns.count < columns.last)
+        let columns = page.columns.get();
+        let has_tools = page.layout.get() == Layout::Tools && !page.is_embed;
+        let hides_entries = columns.count > 0 && folded + columns.count < columns.last;
+        hides_entries && (has_tools || columns.last > SHORT_LOG)
     };
     view! {
         <div class="log-tools">

@@ -6,7 +6,7 @@ use raft_sim_engine::world::kv_store::caption;
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::narration::{members, vote_content};
-use raft_sim_picture::description::listed;
+use raft_sim_picture::description::{listed, log_bar_in_words};
 use raft_sim_picture::marks::Columns;
 use raft_sim_picture::moment::{ClientState, ServerState, ShownParts};
 use raft_sim_picture::{Moment, text as drawn};
@@ -84,6 +84,10 @@ pub fn log_name(moment: &Moment<'_>, server: &ServerState<'_>, columns: Columns)
         server.id.into(),
         snapshot.map(|last| text!("entries 1 to {last} are in a snapshot", last)).unwrap_or_default(),
     ]);
+    let shows_latest = columns.first + columns.count > columns.last;
+    if shows_latest && let Some(entries) = log_bar_in_words(moment, server) {
+        return text!("{row}: {entries}", row = head, entries);
+    }
     let shown =
         (columns.first..columns.first + columns.count).filter_map(|index| Some((index, log.entry(Index(index))?)));
     let committed = shown.clone().filter(|(index, _)| *index <= server.commit.0).count();

@@ -8,6 +8,7 @@
 //! and Leader Append-Only and Log Matching do not apply.
 
 mod history;
+mod overwritten;
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -20,6 +21,7 @@ use raft_core::{
 use raft_sim_scenario::protocol::Protocol;
 
 use self::history::History;
+use self::overwritten::LogEnds;
 use super::lemmas::{BrokenLemma, Lemmas};
 use super::read_freshness::Freshness;
 use crate::world::kv_store::{ClientId, Request};
@@ -162,6 +164,7 @@ pub struct Checker {
     /// Changes only with terms, votes and configurations.
     lemmas: Arc<Lemmas>,
     violations: Vec<Violation>,
+    log_ends: Vec<LogEnds>,
 }
 
 clone_by_field!(Checker {
@@ -175,7 +178,8 @@ clone_by_field!(Checker {
     done,
     fresh,
     lemmas,
-    violations
+    violations,
+    log_ends
 });
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

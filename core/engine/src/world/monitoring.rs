@@ -20,6 +20,7 @@ impl World {
             self.checker.stored(self.now, id, at, previous_term, &entry.payload);
             previous_term = entry.term;
         }
+        self.checker.wrote_log(id, Index(1), disk.log.last());
     }
 
     /// Tells the checker about the data that a server stores.
@@ -45,6 +46,8 @@ impl World {
             self.checker.stored(now, id, at, previous_term, &entry.payload);
             previous_term = entry.term;
         }
+        let last = Position { term: previous_term, index: Index(first.previous().0 + entries.len() as u64) };
+        self.checker.wrote_log(id, *first, last);
     }
 
     /// Tells the checker and the metrics about a step of a server. A new leader also starts timing the keys that

@@ -15,7 +15,7 @@ use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape, hue};
 use crate::mentions::{Mention, stressed};
 use crate::moment::{MessageState, Moment, Pointed, ServerState, sides};
 use crate::parts::glyphs::PAUSE;
-use crate::parts::{conflict_frame, plate, ring};
+use crate::parts::{STRIP, conflict_frame, plate, ring, struck_out};
 use crate::{View, text};
 
 /// The size of a server's circle and of an entry, and the distance between two rows.
@@ -65,7 +65,7 @@ impl<'a> Panel<'a> {
 
     /// Returns the indexes that have a column.
     fn indexes(&self, view: &View<'_>, max_columns: u64) -> Range<u64> {
-        let last = self.moment.last_index();
+        let last = self.moment.servers.iter().map(ServerState::last_with_removed).max().unwrap_or(0);
         let first = view.labels.first_index().min(last).max(last.saturating_sub(max_columns) + 1);
         let first = self.moment.pointed.and_then(Pointed::entry).map_or(first, |at| first.min(at.index.0));
         first..(last + 1).min(first + max_columns)
@@ -91,6 +91,7 @@ pub(super) enum Sign {
     Entry,
     Committed,
     Unsaved,
+    Removed,
     Snapshot,
     Leader,
     Candidate,
@@ -107,6 +108,7 @@ impl Sign {
             Sign::Entry => text!("A box shows an entry's term."),
             Sign::Committed => text!("Filled box: the server knows that it is committed."),
             Sign::Unsaved => text!("Dotted box: not on disk yet."),
+            Sign::Removed => text!("Struck-out box: just removed."),
             Sign::Snapshot => text!("Empty box: in a snapshot."),
             Sign::Leader => text!("Filled circle: leader."),
             Sign::Candidate => text!("Double circle: candidate."),
@@ -131,7 +133,8 @@ pub(super) struct Grid<'v> {
     /// The distance between two rows.
     pitch: f64,
     columns: u64,
-    rows: usize,
+    /// The room under each row, for the removed entries of any panel.
+    strips: Vec<f64>,
     /// True if an entry shows its content under its term.
     has_content: bool,
 }
@@ -166,7 +169,7 @@ impl<'v> Grid<'v> {
             step,
             pitch: if has_content { PITCH + 8.0 } else { PITCH },
             columns: columns.max().unwrap_or(0) as u64,
-            rows: panels.iter().map(|panel| panel.moment.servers.len()).max().unwrap_or(0),
+            strips: strips(panels),
             has_content,
         }
     }
@@ -176,7 +179,7 @@ impl<'v> Grid<'v> {
     }
 
     pub(super) fn height(&self) -> f64 {
-        HEAD + self.rows as f64 * self.pitch
+        HEAD + self.strips.iter().map(|strip| self.pitch + strip).sum::<f64>()
     }
 
     fn left_of(&self, column: u64) -> f64 {
@@ -206,14 +209,29 @@ impl<'v> Grid<'v> {
             for server in side.into_iter().filter_map(|id| panel.moment.server(id)) {
                 sheet.server(server, top + self.pitch / 2.0);
                 sheet.log(server, top + self.pitch / 2.0);
+                sheet.removed(server, top + self.pitch / 2.0);
                 sheet.conflict(server.id, top + self.pitch / 2.0);
                 rows.push((server.id, top + self.pitch / 2.0));
-                top += self.pitch;
+                top += self.pitch + self.strips[rows.len() - 1];
             }
         }
         sheet.marks.extend(panel.moment.figure_arrows().into_iter().filter_map(|message| Self::arrow(message, &rows)));
         sheet.marks
     }
+}
+
+/// Returns the room under each row. It is the same in all panels, so that their rows line up.
+fn strips(panels: &[Panel<'_>]) -> Vec<f64> {
+    let rows = panels.iter().map(|panel| panel.moment.servers.len()).max().unwrap_or(0);
+    let mut strips = alloc::vec![0.0; rows];
+    for panel in panels {
+        for (strip, id) in strips.iter_mut().zip(panel.sides().concat()) {
+            if panel.moment.server(id).is_some_and(|server| server.replaced.is_some()) {
+                *strip = STRIP;
+            }
+        }
+    }
+    strips
 }
 
 /// A panel in the making.
@@ -307,6 +325,28 @@ impl PanelSheet<'_> {
         }
     }
 
+    /// Strikes out each removed entry in its column, under its successor if it has one.
+    fn removed(&mut self, server: &ServerState<'_>, y: f64) {
+        for (index, entry) in self.panel.moment.removed_entries(server) {
+            if !self.indexes.contains(&index.0) {
+                continue;
+            }
+            let mut area = self.cell(index.0, y);
+            let mut font = TERM;
+            if index <= server.last().index {
+                area = Rect { top: area.bottom, bottom: area.bottom + STRIP, ..area };
+                font = NAME;
+            }
+            let term = Label::new("removed", area.centre(), entry.term.0.to_string(), font, Colour::Fault);
+            self.marks.extend(struck_out(area, term));
+            self.signs.insert(Sign::Removed);
+        }
+    }
+
+    fn cell(&self, index: u64, y: f64) -> Rect {
+        Rect::around(point(self.middle_of(index), y), self.grid.step - 3.0, self.grid.pitch - (PITCH - CELL))
+    }
+
     fn log(&mut self, server: &ServerState<'_>, y: f64) {
         let grid = self.grid;
         let last = server.last().index.0;
@@ -318,7 +358,7 @@ impl PanelSheet<'_> {
         }
         for index in self.indexes.start..self.indexes.end.min(last + 1) {
             let centre = point(self.middle_of(index), y);
-            let area = Rect::around(centre, grid.step - 3.0, grid.pitch - (PITCH - CELL));
+            let area = self.cell(index, y);
             let Some(entry) = server.entry(index) else {
                 self.shape(plate(area, 0, EntryState::InSnapshot, true), Some(Sign::Snapshot));
                 continue;

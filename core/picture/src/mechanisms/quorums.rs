@@ -47,6 +47,16 @@ pub struct Quorum {
 }
 
 impl Quorum {
+    /// Counts the copies of a later entry among the same voters.
+    pub fn recount(&mut self, index: Index, stores: &dyn Fn(ServerId) -> bool) {
+        for rail in &mut self.rails {
+            rail.agreeing = rail.voters.iter().copied().filter(|id| stores(*id)).collect();
+        }
+        self.column = Some(index);
+        self.basis = Wording::same(text!("copies of entry {index}", index));
+        self.verdict = lack_in_words(&self.rails);
+    }
+
     pub fn in_words(&self, is_asked: bool) -> Vec<Text> {
         let rail = |rail: &Rail| {
             let counted = if rail.agreeing.is_empty() { text!("none") } else { Text::list(&rail.agreeing) };
@@ -254,10 +264,17 @@ fn own_sets(world: &World, view: &View<'_>, other: Option<&View<'_>>) -> Quorum 
         let basis = column.map(|_| Wording::same(basis(view, column))).unwrap_or_default();
         return Quorum { rails, basis, column, ..Quorum::default() };
     }
+    let verdict = match column {
+        Some(index) if index <= view.commit => Wording::same(text!("committed")),
+        None if view.role == RoleName::Leader => Wording::same(text!("elected")),
+        _ => lack_in_words(&rails),
+    };
+    Quorum { rails, basis: Wording::same(basis(view, column)), verdict, column, ..Quorum::default() }
+}
+
+fn lack_in_words(rails: &[Rail]) -> Wording {
     let lacking: Vec<_> = rails.iter().filter(|rail| rail.lack() > 0).collect();
-    let verdict = match lacking[..] {
-        _ if column.is_some_and(|index| index <= view.commit) => Wording::same(text!("committed")),
-        _ if column.is_none() && view.role == RoleName::Leader => Wording::same(text!("elected")),
+    match lacking[..] {
         [] => Wording::same(text!("a majority")),
         [rail] => {
             let missing: Vec<_> = rail.voters.iter().filter(|id| !rail.agreeing.contains(id)).collect();
@@ -269,6 +286,5 @@ fn own_sets(world: &World, view: &View<'_>, other: Option<&View<'_>>) -> Quorum 
             Wording { long: named, short: text!("needs {n} more", n = rail.lack()) }
         }
         _ => Wording { long: text!("needs both majorities"), short: text!("needs both") },
-    };
-    Quorum { rails, basis: Wording::same(basis(view, column)), verdict, column, ..Quorum::default() }
+    }
 }

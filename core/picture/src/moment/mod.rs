@@ -9,6 +9,8 @@ mod exchanges;
 mod shown;
 mod pointed;
 mod standing;
+mod lag;
+mod past_entries;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -29,6 +31,7 @@ use crate::mechanisms::Mechanisms;
 pub use exchanges::EXCHANGE_RECORDS;
 pub use from_world::members;
 pub(crate) use from_world::message_state;
+pub(crate) use lag::Lag;
 #[doc(hidden)]
 pub use message::ConsistencyCheck;
 pub(crate) use message::request_of;
@@ -70,9 +73,6 @@ pub struct Moment<'a> {
     /// True if the load is too high to show single entries and messages.
     #[doc(hidden)]
     pub is_heavy_load: bool,
-    /// The rate at which the cluster commits entries under a heavy load.
-    #[doc(hidden)]
-    pub entries_per_second: u64,
     /// The open streams of entries, from leader to follower.
     pub streams: Vec<(ServerId, ServerId)>,
     /// The streams among them whose entries the network holds.
@@ -97,6 +97,8 @@ pub struct Moment<'a> {
     /// The parts of Raft that the picture shows: see [`Moment::show_only`].
     pub parts: ShownParts,
     pub(crate) mechanisms: Mechanisms,
+    /// The configuration before the first entry, if it is known.
+    pub(crate) members_at_start: Option<&'a Membership>,
     /// True if entries travel in streams, and heartbeats beside them.
     pub(crate) is_streaming: bool,
 }
@@ -257,6 +259,8 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
+        // Bars and flows would hide the subject of such a story.
+        self.is_heavy_load = self.is_heavy_load && !is_about_snapshots(scenario);
         let is_filler = |operation: &Operation| &**operation.key() == FILLER;
         let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
         let has_requests = self.clients.iter().any(|client| client.operation.is_some_and(|it| !is_filler(it)))
@@ -316,6 +320,11 @@ impl<'a> Moment<'a> {
     pub(crate) fn last_index(&self) -> u64 {
         self.servers.iter().map(|server| server.last().index.0).max().unwrap_or(0)
     }
+}
+
+fn is_about_snapshots(scenario: &Scenario) -> bool {
+    let mut captions = scenario.steps.iter().filter_map(raft_sim_scenario::pointer::caption_of);
+    captions.any(|caption| caption.contains(crate::text::SNAPSHOT))
 }
 
 fn has_no_keys(store: &Store) -> bool {

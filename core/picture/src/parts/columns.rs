@@ -1,25 +1,39 @@
-//! The columns of the logs: one for each index, narrower in fixed steps. Entries that do not fit fold into a bar on the
-//! left.
+//! The columns of the logs: one for each index, narrower in fixed steps. Before entries get too narrow for their
+//! content, the earlier ones fold into a bar on the left.
 
 use alloc::string::ToString;
 
-use raft_core::Term;
+use raft_core::{Payload, Term};
 
-use super::Sheet;
+use super::entries::PADDING;
+use super::{Sheet, focus, removed, retries};
+use crate::caption::Caption;
 use crate::geometry::{Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::Columns;
 use crate::mechanisms::Mechanism;
-use crate::moment::Moment;
+use crate::moment::{Moment, RaftPart};
 
 /// The widths of a column.
-const WIDTHS: [f64; 13] = [120.0, 88.0, 64.0, 52.0, 44.0, 41.0, 37.0, 33.0, 28.0, 23.0, 18.0, 15.0, 12.5];
+const WIDTHS: [f64; 15] = [120.0, 88.0, 64.0, ROOMY, 51.0, 47.0, 44.0, 41.0, 37.0, 33.0, 28.0, 23.0, 18.0, 15.0, 12.5];
 
 /// The width of the logs below which they get the narrowest columns before they fold, so that a phone shows Figure 7.
 const CRAMPED: f64 = 300.0;
 
-/// The width from which a column shows the content of its entries.
+/// The width below which no column shows the content of its entries.
 const READABLE: f64 = 41.0;
+
+/// The width from which an entry has room for "term 1".
+const ROOMY: f64 = 55.0;
+
+/// The height from which an entry has two lines.
+pub const TWO_LINES: f64 = 34.0;
+
+/// The width of the logs in a file that has grown to show all entries.
+const POSTER: f64 = 1_300.0;
+
+/// The number of latest entries whose content decides the width of a column.
+const MEASURED: u64 = 8;
 
 /// The room after the last column, for the signs at the end of a log.
 const END: f64 = 12.0;
@@ -39,84 +53,33 @@ pub struct Grid {
     pub width: f64,
     /// The height of an entry.
     pub height: f64,
-    /// The width of the highest term as a number.
-    digits: f64,
+    /// The width from which a column shows content.
+    readable: f64,
 }
 
 impl Grid {
     pub fn of(sheet: &Sheet<'_>) -> Grid {
-        let (seating, last) = (sheet.seating, sheet.moment.last_index());
-        let (left, right) = seating.logs;
-        // On the whiteboard, only a configuration needs a wide entry.
-        let mut entries = sheet.moment.servers.iter().filter_map(|server| server.log).flat_map(|log| log.iter());
-        let is_square = sheet.view.is_whiteboard
-            && !entries.any(|entry| matches!(entry.payload, raft_core::Payload::Membership(_)));
-        let has_end = sheet.view.has_progress || sheet.view.first_column.is_some();
-        let room = right - left - if has_end { END } else { 0.0 };
-        // A replaced entry falls out after the end of its log.
-        let fallen = sheet.moment.servers.iter().filter(|server| server.replaced.is_some());
-        let needed = fallen.map(|server| server.last().index.0 + 1).fold(last, u64::max);
-        let pointed = sheet.moment.pointed.and_then(|pointed| Some(pointed.entry()?.index.0));
-        let deciding = pointed.or(sheet.view.deciding.map(|entry| entry.index.0));
-        let needed = needed.max(deciding.unwrap_or(0));
-        let start = sheet.view.labels.first_index().min(deciding.unwrap_or(u64::MAX)).min(needed.max(1));
-        let hidden = if start > 1 { (room * 0.25).min(96.0) } else { 0.0 };
-        // In a lesson about snapshots, the entries that all servers have dropped give up their columns.
-        let bases = sheet.moment.servers.iter().filter_map(|server| Some(server.log?.base().index.0));
-        let (start, hidden) = match bases.min().filter(|_| sheet.moment.mechanisms.set.is_about(Mechanism::Snapshots)) {
-            Some(dropped @ 4..) => (dropped + 1, (room * 0.55).min(130.0)),
-            _ => (start, hidden),
+        let (left, right) = sheet.seating.logs;
+        let space = Space::of(sheet);
+        let (step, mut fold) = match space.step_for_whole_logs() {
+            Some(step) => (step, space.hidden),
+            None => space.step_and_fold(),
         };
-        let highest = if room < CRAMPED { 44.0 } else { 54.0 };
-        let height = bounded(seating.pitch - 12.0, (seating.pitch - 5.0).min(35.0), highest);
-        // The copies of a request have words above and under them.
-        let between_lines = seating.pitch - 2.0 * super::retries::LINE;
-        let has_lines = sheet.moment.mechanisms.set.is_about(Mechanism::Sessions) && between_lines >= 35.0;
-        let height = if has_lines { height.min(between_lines) } else { height };
-        // Wide columns leave room for remarks, but the content of the entries comes first.
-        let narrowest_with_remarks = match () {
-            () if height < 34.0 => 88.0,
-            () if sheet.view.is_phone => 44.0,
-            () => 52.0,
-        };
-        let leaves_remarks = |step: f64| {
-            step <= narrowest_with_remarks
-                || seating.reserved.remarks == 0.0
-                || step * (needed.max(sheet.view.final_index) + 1 - start).max(2) as f64
-                    <= right - left + END - hidden - seating.reserved.remarks
-        };
-        let digits = Font::regular(sheet.view.smallest()).width(&highest_term(sheet.moment).0.to_string());
-        let is_allowed = |step: f64| {
-            (step < 100.0 || height >= 44.0)
-                && leaves_remarks(step)
-                && (step < 80.0 || !is_square)
-                // Only bare terms gain from a column that is still too narrow for a value.
-                && (is_square || !(30.0..READABLE).contains(&step))
-                && (step > 20.0 || room < CRAMPED)
-                && entry_width(step) >= digits + 2.0
-        };
-        let whole = WIDTHS
-            .into_iter()
-            .find(|step| is_allowed(*step) && step * (needed + 1 - start).max(2) as f64 <= room - hidden);
-        let (step, fold) = match whole {
-            Some(step) => (step, hidden),
-            None if room >= 480.0 && height >= 34.0 => (52.0_f64.max(digits + 8.0), 150.0),
-            None => ((digits + 6.0).max(if room < 200.0 { 23.0 } else { 28.0 }), (room * 0.34).min(150.0)),
-        };
-        let height = if step < 20.0 { height.min(24.0) } else { height };
-        let count = (((room - fold) / step) as u64).max(1);
-        let latest = (needed + 1).saturating_sub(count).max(start);
-        let first = sheet.view.first_column.or(deciding).unwrap_or(latest).min(latest).max(1);
-        let (fold, count) = if first == 1 { (0.0, count.max((room / step) as u64)) } else { (fold, count) };
+        let mut count = (((space.room - fold) / step) as u64).max(1);
+        let first = space.first_column(count);
+        if first == 1 {
+            fold = 0.0;
+            count = count.max((space.room / step) as u64);
+        }
         Grid {
-            columns: Columns { first, count, last },
+            columns: Columns { first, count, last: sheet.moment.last_index() },
             left,
             right,
             fold,
             step,
             width: entry_width(step),
-            height,
-            digits,
+            height: if step < 20.0 { space.height.min(24.0) } else { space.height },
+            readable: space.readable,
         }
     }
 
@@ -152,8 +115,172 @@ impl Grid {
 
     /// Returns true if an entry has room for its content beside its term.
     pub fn shows_content(&self) -> bool {
-        self.step >= READABLE && (self.height >= 34.0 || self.width >= 40.0 + 2.0 * self.digits)
+        self.step >= self.readable
     }
+}
+
+/// The room for the columns, and the demands on it.
+struct Space<'s> {
+    sheet: &'s Sheet<'s>,
+    room: f64,
+    /// The first index that is not folded in any case.
+    start: u64,
+    /// The width for the entries before `start`.
+    hidden: f64,
+    /// The last index that needs a column.
+    end: u64,
+    /// The height of an entry.
+    height: f64,
+    /// The width of the highest term as a number.
+    digits: f64,
+    /// The width from which a column shows content.
+    readable: f64,
+    /// True if it is better to show only terms than to fold.
+    prefers_terms: bool,
+}
+
+impl<'s> Space<'s> {
+    fn of(sheet: &'s Sheet<'s>) -> Space<'s> {
+        let Sheet { moment, view, seating, .. } = sheet;
+        let has_end = view.has_progress || view.first_column.is_some();
+        let room = seating.logs.1 - seating.logs.0 - if has_end { END } else { 0.0 };
+        let ringed = focus::ringed(sheet);
+        let ends = moment.servers.iter().map(|server| removed::last_column(sheet, server));
+        let end = ends.chain(ringed).max().unwrap_or(0);
+        let mut start = view.labels.first_index().min(ringed.unwrap_or(u64::MAX)).min(end.max(1));
+        let mut hidden = if start > 1 { (room * 0.25).min(96.0) } else { 0.0 };
+        // In a lesson about snapshots, the entries that all servers have dropped give up their columns.
+        let dropped = moment.servers.iter().filter_map(|server| Some(server.log?.base().index.0)).min().unwrap_or(0);
+        if dropped >= 4 && moment.mechanisms.set.is_about(Mechanism::Snapshots) {
+            start = dropped + 1;
+            hidden = (room * 0.55).min(130.0);
+        }
+        let height = entry_height(sheet, room);
+        let digits = Font::regular(view.smallest()).width(&highest_term(moment).0.to_string());
+        let readable = readable_step(sheet, height, digits);
+        let has_no_room = room < readable + narrowest_fold(room);
+        let prefers_terms =
+            view.is_whiteboard || view.is_board || room >= POSTER || has_no_room || has_bare_terms(moment);
+        Space { sheet, room, start, hidden, end, height, digits, readable, prefers_terms }
+    }
+
+    /// Returns the widest step at which nothing more has to fold.
+    fn step_for_whole_logs(&self) -> Option<f64> {
+        // On the whiteboard, only a configuration needs a wide entry.
+        let mut entries = self.sheet.moment.servers.iter().filter_map(|server| server.log).flat_map(|log| log.iter());
+        let is_square =
+            self.sheet.view.is_whiteboard && !entries.any(|it| matches!(it.payload, Payload::Membership(_)));
+        let count = (self.end + 1 - self.start).max(2) as f64;
+        let fits = |step: f64| step * count <= self.room - self.hidden;
+        WIDTHS
+            .into_iter()
+            .find(|step| fits(*step) && self.suits_entries(*step, is_square) && self.leaves_remarks(*step))
+    }
+
+    fn suits_entries(&self, step: f64, is_square: bool) -> bool {
+        let is_too_wide = step >= 100.0 && self.height < 44.0 || step >= 80.0 && is_square;
+        let is_too_narrow = step <= 20.0 && self.room >= CRAMPED || entry_width(step) < self.digits + 2.0;
+        let hides_content = step < self.readable && !self.prefers_terms;
+        // Only the large digits of a square gain from a column that is still too narrow for a value.
+        let wastes_room = !is_square && (30.0..READABLE).contains(&step);
+        !(is_too_wide || is_too_narrow || hides_content || wastes_room)
+    }
+
+    /// Returns true if a step leaves room for remarks, or if the content of the entries needs it.
+    fn leaves_remarks(&self, step: f64) -> bool {
+        let Sheet { view, seating, .. } = self.sheet;
+        let for_content = if self.height < TWO_LINES {
+            88.0
+        } else if view.is_phone {
+            44.0
+        } else {
+            ROOMY
+        };
+        if step <= self.readable.max(for_content) || seating.reserved.remarks == 0.0 {
+            return true;
+        }
+        let count = (self.end.max(view.final_index) + 1 - self.start).max(2) as f64;
+        step * count <= seating.logs.1 - seating.logs.0 + END - self.hidden - seating.reserved.remarks
+    }
+
+    /// Returns the step and the width of the fold, for logs that do not fit.
+    fn step_and_fold(&self) -> (f64, f64) {
+        if self.room >= 480.0 && self.height >= TWO_LINES {
+            return (self.readable.max(ROOMY), 150.0);
+        }
+        if self.prefers_terms {
+            let narrowest = if self.room < 200.0 { 23.0 } else { 28.0 };
+            return ((self.digits + 6.0).max(narrowest), (self.room * 0.34).min(150.0));
+        }
+        // A snapshot needs room for its name.
+        let has_snapshot = self.sheet.moment.servers.iter().filter_map(|it| it.log).any(|log| log.base().index.0 > 0);
+        let for_snapshot = if has_snapshot { self.room * 0.3 } else { 0.0 };
+        let for_columns = self.room - narrowest_fold(self.room).max(for_snapshot);
+        let count = libm::floor(for_columns / self.readable).max(1.0);
+        let step = libm::floor(for_columns / count).min(ROOMY).max(self.readable);
+        (step, libm::floor(self.room - count * step))
+    }
+
+    /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that leave the
+    /// focus in view.
+    fn first_column(&self, count: u64) -> u64 {
+        let latest = (self.end + 1).saturating_sub(count).max(self.start);
+        if let Some(chosen) = self.sheet.view.first_column {
+            let wanted = if chosen > self.end { focus::ringed(self.sheet).unwrap_or(chosen) } else { chosen };
+            return wanted.min(latest).max(1);
+        }
+        if latest == self.start {
+            return latest;
+        }
+        let mut lowest = u64::MAX;
+        let mut highest = 0;
+        for index in focus::indexes(self.sheet) {
+            if highest.max(index) - lowest.min(index) < count {
+                lowest = lowest.min(index);
+                highest = highest.max(index);
+            }
+        }
+        lowest.min(latest).max(self.start).max(1)
+    }
+}
+
+fn narrowest_fold(room: f64) -> f64 {
+    (room * 0.14).max(14.0)
+}
+
+fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
+    let pitch = sheet.seating.pitch;
+    let highest = if room < CRAMPED { 44.0 } else { 54.0 };
+    let height = bounded(pitch - 12.0, (pitch - 5.0).min(35.0), highest);
+    // The copies of a request have words above and under them.
+    let between_lines = pitch - 2.0 * retries::LINE;
+    let has_lines = sheet.moment.mechanisms.set.is_about(Mechanism::Sessions) && between_lines >= 35.0;
+    if has_lines { height.min(between_lines) } else { height }
+}
+
+/// Returns the narrowest step at which the latest entries show their content, at least in its short form.
+fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
+    let font = Font::regular(sheet.view.smallest());
+    let mut content = font.width("noop");
+    if let Some(server) = sheet.moment.servers.iter().max_by_key(|server| server.last().index) {
+        let last = server.last().index.0;
+        for entry in (last.saturating_sub(MEASURED)..=last).filter_map(|index| server.entry(index)) {
+            let shortest = sheet.view.say_within(Caption::in_log(sheet.moment, entry), font, content);
+            content = content.max(font.width(&shortest));
+        }
+    }
+    // A long value is cut, so that it does not fold all others.
+    content = content.min(entry_width(ROOMY) - PADDING);
+    let is_beside_term = height < TWO_LINES && sheet.moment.parts.has(RaftPart::EntryTerms);
+    let needed = PADDING + if is_beside_term { content + digits + 9.0 } else { content.max(digits) };
+    WIDTHS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
+}
+
+/// Returns true if a log consists mainly of entries that have only a term, as in Figure 7.
+fn has_bare_terms(moment: &Moment<'_>) -> bool {
+    let middle = moment.last_index() / 2 + 1;
+    let mut entries = moment.servers.iter().filter_map(|server| server.entry(middle));
+    entries.any(|entry| Caption::in_log(moment, entry).text.is_empty())
 }
 
 /// Returns the width of an entry in a column.

@@ -3,9 +3,10 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Payload, Position, ServerId, Tally, Term};
+use raft_core::{Index, Payload, Position, ServerId, Tally};
 
 use super::columns::Grid;
+use super::focus::{self, Held};
 use super::glyphs::{self, MOST_PIPS};
 use super::{Layer, Line, Sheet};
 use crate::caption::Caption;
@@ -42,13 +43,19 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
     if !sheet.view.has_facts || moment.history.is_none() || !moment.parts.has(RaftPart::Counts) {
         return;
     }
+    let named = focus::named(sheet);
     let mut counted = Vec::new();
     let led = |has_leader: bool| {
         seating.islands.iter().filter(move |it| guide(moment, it).is_some_and(ServerState::leads) == has_leader)
     };
     for island in led(true).chain(led(false)).filter(|island| island.has_foot()) {
-        let Some((holder, at, entry)) = worth_counting(sheet, grid, island) else { continue };
-        let Some(members) = holder.members.or(moment.members).filter(|_| !counted.contains(&at)) else { continue };
+        let mut uncounted = named.iter().filter(|held| grid.shows(held.at.index.0) && !counted.contains(&held.at));
+        let mut chosen = uncounted.find_map(|held| copy_in(moment, island, held.at));
+        if chosen.is_none() && !focus::limits_counts(sheet) {
+            chosen = next_to_commit(sheet, grid, island).filter(|held| !counted.contains(&held.at));
+        }
+        let Some(Held { holder, at, entry }) = chosen else { continue };
+        let Some(members) = holder.members.or(moment.members) else { continue };
         counted.push(at);
         let (copies, standing) = moment.standing(members, at.index, entry);
         let caption = Caption::of_entry_or_index(moment, at.index, entry);
@@ -62,36 +69,36 @@ fn guide<'m>(moment: &'m crate::Moment<'m>, island: &Island) -> Option<&'m Serve
     servers.max_by_key(|server| (server.leads().then_some(server.term), server.last()))
 }
 
-/// Returns the entry whose copies are counted in an island, with a server that has it: an entry that the sentence
-/// names, or the first one that is not committed, or the latest write.
-fn worth_counting<'s>(
-    sheet: &Sheet<'s>,
-    grid: &Grid,
-    island: &Island,
-) -> Option<(&'s ServerState<'s>, Position, &'s Entry)> {
-    let (moment, guide) = (sheet.moment, guide(sheet.moment, island)?);
+/// Returns the copy of an entry in an island, if possible that of its [`guide`].
+fn copy_in<'m>(moment: &'m crate::Moment<'m>, island: &Island, at: Position) -> Option<Held<'m>> {
+    let others = island.servers.iter().filter_map(|id| moment.server(*id));
+    let servers = guide(moment, island).into_iter().chain(others);
+    servers.filter_map(|server| Held::of(server, at.index.0)).find(|held| held.at == at)
+}
+
+/// Returns the first entry of an island that is not committed, or else the latest write.
+fn next_to_commit<'s>(sheet: &Sheet<'s>, grid: &Grid, island: &Island) -> Option<Held<'s>> {
+    let moment = sheet.moment;
+    let guide = guide(moment, island)?;
     let is_writing = moment.messages.iter().any(|it| matches!(it.load, Load::Operation(_)));
-    let mut best = None;
-    let others = island.servers.iter().filter_map(|id| moment.server(*id)).filter(|_| !sheet.mentions.is_empty());
-    for server in [guide].into_iter().chain(others) {
-        for index in grid.columns.first..=grid.last_shown() {
-            let Some(entry) = server.entry(index).filter(|entry| entry.term > Term(0)) else { continue };
-            let at = Position { term: entry.term, index: Index(index) };
-            let is_named = sheet.mentions.iter().any(|mention| mention.names_entry(at, &text::caption(entry)));
-            let (is_open, is_write) = (!moment.is_committed(at.index, entry), entry.payload != Payload::Noop);
-            let is_guide = server.id == guide.id;
-            let rank = (is_named, is_guide, is_open, is_write, if is_open { u64::MAX - index } else { index });
-            // A count of the no-op would pass for the count of a write that is still on its way.
-            let is_due = if is_write { is_open || index == server.last().index.0 } else { is_open && !is_writing };
-            // Nobody has asked for an entry that was only drawn.
-            let is_due = is_due && !moment.is_drawn(entry);
-            let is_worth = is_named || (is_guide && is_due);
-            if is_worth && best.is_none_or(|(known, _)| known < rank) {
-                best = Some((rank, (server, at, entry)));
-            }
+    let mut fallback = None;
+    for held in (grid.columns.first..=grid.last_shown()).filter_map(|index| Held::of(guide, index)) {
+        // Nobody has asked for an entry that was only drawn.
+        if moment.is_drawn(held.entry) {
+            continue;
+        }
+        let is_open = !moment.is_committed(held.at.index, held.entry);
+        let is_write = held.entry.payload != Payload::Noop;
+        if is_open && is_write {
+            return Some(held);
+        }
+        // A count of the no-op would pass for the count of a write that is still on its way.
+        let is_due = if is_write { held.at == guide.last() } else { is_open && !is_writing };
+        if is_due && fallback.is_none() {
+            fallback = Some(held);
         }
     }
-    best.map(|(_, found)| found)
+    fallback
 }
 
 /// The copies of an entry.

@@ -10,7 +10,7 @@ use raft_sim_scenario::text::Text;
 
 use super::columns::Grid;
 use super::glyphs::{MORE, NEXT, NO, YES};
-use super::{Layer, Sheet, entries, snapshots};
+use super::{Layer, Sheet, entries, removed, snapshots};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
@@ -68,8 +68,12 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
         add("col", grid.middle(index), Anchor::Middle, words);
     }
     if grid.fold > 0.0 {
-        add("", grid.left, Anchor::Start, view.say(text::entries(1, columns.first - 1)));
-        add("", grid.left, Anchor::Start, text::range(1, columns.first - 1));
+        let words = view.say(text::entries(1, columns.first - 1));
+        let middle = grid.left + grid.fold / 2.0;
+        if font.width(&words) <= grid.fold {
+            add("", middle, Anchor::Middle, words);
+        }
+        add("", middle, Anchor::Middle, text::range(1, columns.first - 1));
     }
     sheet.taken.truncate(known);
     let left = headings.iter().filter_map(|mark| if let Mark::Label(it) = mark { Some(it.area().left) } else { None });
@@ -85,11 +89,11 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     let hit = Shape::plate(Rect::new(grid.left - 2.0, -half, grid.right + 2.0, half), 8.0).named("hit");
     let mut signs = Vec::new();
     let mut end = grid.edge(last);
+    let ends_in_fold = last > 0 && last + 1 < grid.columns.first && server.replaced.is_none();
     let words = match server.log {
-        None => Some(Text::from(text::NO_LOG)),
-        Some(_) => (last > 0 && last + 1 < grid.columns.first).then(|| text::ends_at(last)),
+        None => Some(sheet.view.say(text::NO_LOG)),
+        Some(_) => ends_in_fold.then(|| sheet.view.say(text::ends_at(last))),
     };
-    let words = words.filter(|_| server.replaced.is_none()).map(|words| sheet.view.say(words));
     if let Some(words) = words.filter(|words| end + 8.0 + font.width(words) <= grid.right) {
         let label = Label::new("end", point(end + 8.0, 0.0), words, font, Colour::Soft).anchored(Anchor::Start);
         end = label.area().right;
@@ -97,9 +101,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     }
     if last > grid.last_shown() {
         signs.push(MORE.lined(point(end + 5.0, 0.0), Colour::Soft, 1.8));
-    } else if let Some(replaced) = &server.replaced {
-        signs.extend(entries::replaced(sheet, grid, replaced, end));
-    } else if sheet.row_ends.iter().all(|(id, _)| *id != server.id) {
+    } else if server.replaced.is_none() && sheet.row_ends.iter().all(|(id, _)| *id != server.id) {
         let guide = Shape::path(path(&[("M", (end + 6.0).min(grid.right)), (" 0H", grid.right)], ""));
         signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
     }
@@ -109,6 +111,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
         signs.extend(progress(sheet, grid, server));
     }
     signs.extend(deciding(sheet, grid, server).into_iter().flatten());
+    signs.extend(removed::marks(sheet, grid, server));
     let folded = server.log.filter(|log| grid.columns.first > 1 || log.base().index > Index(0));
     Vec::from([
         hit.into(),
@@ -119,36 +122,48 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
 }
 
 fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
-    match () {
-        // A hole of Multi-Paxos.
-        () if server.entry(index).is_some_and(|entry| entry.term == Term(0)) => EntryState::Unsaved,
-        () if index <= server.commit.0 => EntryState::Committed,
-        () if index <= server.durable.0 => EntryState::Stored,
-        () => EntryState::Unsaved,
+    // Only Multi-Paxos has holes.
+    let is_hole = server.entry(index).is_some_and(|entry| entry.term == Term(0));
+    if is_hole {
+        EntryState::Unsaved
+    } else if index <= server.commit.0 {
+        EntryState::Committed
+    } else if index <= server.durable.0 {
+        EntryState::Stored
+    } else {
+        EntryState::Unsaved
     }
 }
 
 fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     let needs_caption = grid.shows_content() || !sheet.mentions.is_empty();
-    let cell = |index: u64| {
-        let entry = server.entry(index)?;
+    let removed = removed::in_columns(sheet, server);
+    let mut marks = Vec::new();
+    for index in grid.columns.first..=grid.last_shown() {
+        let Some(entry) = server.entry(index) else { continue };
         let at = Position { term: entry.term, index: Index(index) };
-        let caption = match sheet.moment.caption {
-            _ if !needs_caption => Caption::plain(Text::default()),
-            Some(foreign) => Caption::of_logged_value(&foreign(&entry.payload)),
-            None => Caption::of_entry(sheet.moment, entry),
-        };
-        let is_lit = match sheet.mentions {
-            // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
-            [] if sheet.view.is_whiteboard => at.index > server.commit && server.condition != Condition::Down,
-            [] => at.index >= server.commit && server.condition != Condition::Down,
-            mentions => mentions.iter().any(|mention| mention.names_entry(at, &caption.text)),
-        };
-        let clash = sheet.moment.mechanisms.violation.as_ref();
-        let is_lit = is_lit || clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index))));
-        Some(entries::entry(sheet, grid, at, caption, state_at(server, index), is_lit).into())
-    };
-    (grid.columns.first..=grid.last_shown()).filter_map(cell).collect()
+        let caption =
+            if needs_caption { Caption::in_log(sheet.moment, entry) } else { Caption::plain(Text::default()) };
+        let is_successor = removed.iter().any(|(other, _)| *other == at.index);
+        let area = if is_successor { removed::split_cell(sheet, grid, index).0 } else { grid.cell(index, 0.0) };
+        let is_lit = is_lit(sheet, server, at, &caption.text);
+        let cell = entries::Cell { sheet, grid, area, at, state: state_at(server, index), is_lit };
+        marks.push(cell.draw(caption).into());
+    }
+    marks
+}
+
+fn is_lit(sheet: &Sheet<'_>, server: &ServerState<'_>, at: Position, caption: &str) -> bool {
+    let clash = sheet.moment.mechanisms.violation.as_ref();
+    if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
+        return true;
+    }
+    if !sheet.mentions.is_empty() {
+        return sheet.mentions.iter().any(|mention| mention.names_entry(at, caption));
+    }
+    // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
+    let first = if sheet.view.is_whiteboard { server.commit.next() } else { server.commit };
+    at.index >= first && server.condition != Condition::Down
 }
 
 /// Returns the snapshot of a log, and its folded entries as one stripe for each term.
@@ -160,7 +175,8 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         Rect::new(left, -half, (grid.edge(last) - 1.0).max(left + 2.0), half)
     };
     let fitting = |area: Rect, choices: [String; 2], colour| {
-        let words = choices.into_iter().find(|words| !words.is_empty() && font.width(words) + 5.0 <= area.width());
+        let words =
+            choices.into_iter().find(|words| !words.is_empty() && font.width(words) + entries::PADDING <= area.width());
         words.map(|words| Mark::from(Label::new("", area.centre(), words, font, colour)))
     };
     let (mut marks, mut terms) = (Vec::new(), Vec::new());

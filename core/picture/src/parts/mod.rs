@@ -5,7 +5,10 @@ mod servers;
 mod names;
 mod clients;
 mod columns;
+mod focus;
 mod logs;
+mod bars;
+mod removed;
 mod disks;
 mod entries;
 mod checks;
@@ -47,6 +50,7 @@ pub(crate) use capsules::{Token, TokenPaths};
 pub(crate) use entries::plate;
 pub use key::samples;
 pub(crate) use pointer::ring;
+pub(crate) use removed::{STRIP, struck_out};
 pub(crate) use violation::frame as conflict_frame;
 
 /// A layer of the picture. The order is that of [`Picture::marks`].
@@ -88,6 +92,8 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     let mut sheet = Sheet::new(moment, view, &seating);
     let has_rows = view.arrangement != Arrangement::Ring;
     let columns = (has_rows && moment.parts.has(RaftPart::Logs)).then(|| columns::Grid::of(&sheet));
+    let has_bars = columns.is_some() && bars::are_shown(&sheet);
+    let entry_grid = if has_bars { None } else { columns.as_ref() };
     servers::draw(&mut sheet);
     if has_rows && has_logs && columns.is_none() && moment.parts.has(RaftPart::Disks) {
         disks::draw(&mut sheet);
@@ -96,7 +102,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     leases::draw(&mut sheet);
     network::draw_ground(&mut sheet);
     open_links::draw(&mut sheet);
-    if let Some(grid) = columns.as_ref().filter(|_| has_logs) {
+    if has_logs && has_bars {
+        bars::draw(&mut sheet);
+    } else if has_logs && let Some(grid) = entry_grid {
         draw_rows(&mut sheet, grid);
     } else if columns.is_none() {
         violation::draw_without_logs(&mut sheet);
@@ -107,10 +115,13 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
         rails::draw_reads(&mut sheet);
     }
     network::draw_majorities(&mut sheet);
-    if let Some(grid) = columns.as_ref().filter(|_| has_logs && rails::shown(&sheet).is_none()) {
+    if has_logs
+        && rails::shown(&sheet).is_none()
+        && let Some(grid) = entry_grid
+    {
         facts::draw_bracket(&mut sheet, grid);
     }
-    key::draw(&mut sheet, columns.as_ref());
+    key::draw(&mut sheet, entry_grid);
     let (mut messages, mut obstacles) = (Vec::new(), Obstacles::default());
     if view.arrangement != Arrangement::Logs {
         network::draw_links(&mut sheet);

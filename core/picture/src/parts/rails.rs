@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use super::columns::Grid;
 use super::glyphs::{WAIT, YES};
-use super::{Layer, Sheet};
+use super::{Layer, Sheet, focus};
 use crate::geometry::{Rect, circle, draw as add_steps, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
@@ -14,9 +14,35 @@ use crate::mechanisms::quorums::{Quorum, Rail};
 use crate::seating::reserved::RAIL;
 use crate::wording::Wording;
 
+/// The room after the title of a rail, so that no index reads as a part of it.
+const AFTER_TITLE: f64 = 12.0;
+
 /// Returns the quorum that the picture has room for.
 pub fn shown<'s>(sheet: &Sheet<'s>) -> Option<&'s Quorum> {
     sheet.moment.mechanisms.quorum.as_ref().filter(|_| sheet.seating.reserved.rails > 0.0)
+}
+
+/// Returns the quorum with a count that suits the caption; `None` if the rails only show who votes.
+fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
+    let moment = sheet.moment;
+    let mut quorum = shown(sheet)?.clone();
+    let Some(column) = quorum.column else { return Some(quorum) };
+    if !focus::limits_counts(sheet) {
+        return Some(quorum);
+    }
+    let named = focus::named(sheet);
+    // During a change of the voters, a caption without an entry is about this change.
+    let is_about_change = named.is_empty() && quorum.rails.len() > 1;
+    if is_about_change || named.iter().any(|held| held.at.index == column) {
+        return Some(quorum);
+    }
+    // Other voters may have committed an earlier entry.
+    let log = moment.leader()?.log?;
+    let at = named.iter().find(|held| held.at.index > column && log.holds(held.at))?.at;
+    let stores =
+        |id| moment.server(id).is_some_and(|it| it.durable >= at.index && it.log.is_some_and(|log| log.holds(at)));
+    quorum.recount(at.index, &stores);
+    Some(quorum)
 }
 
 /// Returns each rail with its position. The new voters keep their place when the old ones go.
@@ -28,21 +54,30 @@ fn placed<'q>(sheet: &Sheet<'_>, quorum: &'q Quorum) -> impl Iterator<Item = (&'
 }
 
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
-    let Some(quorum) = shown(sheet) else { return };
-    let (seating, font) = (sheet.seating, Font::bold(sheet.view.smallest()));
+    let counted = counted(sheet);
+    let Some(quorum) = counted.as_ref().or(shown(sheet)) else { return };
+    let seating = sheet.seating;
+    let font = Font::bold(sheet.view.smallest());
+    // A long title reaches over the words of the servers, and not over the logs.
+    let mut limit = grid.left - seating.reserved.trays - AFTER_TITLE / 2.0;
     for (rail, x) in placed(sheet, quorum) {
-        let mut marks = track(sheet, rail, x);
+        let mut marks = track(sheet, rail, x, counted.is_some());
         let title = sheet.view.say(&rail.title);
-        // A long title reaches over the words of the servers, and not over the logs.
-        let at = point(x.min(x + RAIL / 2.0 - font.width(&title) * 0.55), sheet.heading_height());
+        let width = font.width(&title);
+        if width > RAIL {
+            limit -= AFTER_TITLE / 2.0;
+        }
+        let at = point(x.min(limit - width / 2.0), sheet.heading_height());
         let title = Label::new("rail-title", at, title, font, Colour::Ink);
-        if sheet.is_free(title.area()) {
-            sheet.taken.push(title.area());
+        let area = title.area();
+        if sheet.is_free(area) {
+            sheet.taken.push(Rect { right: area.right + AFTER_TITLE, ..area });
             marks.push(title.into());
+            limit = area.left - 5.0;
         }
         sheet.add(Layer::Facts, Group::part("rail", marks).into());
     }
-    let Some(index) = quorum.column.filter(|index| grid.shows(index.0)) else { return };
+    let Some(index) = counted.and_then(|quorum| quorum.column).filter(|index| grid.shows(index.0)) else { return };
     for island in &seating.islands {
         let top = if island.top == 0.0 { island.rows_top - 23.0 } else { island.rows_top };
         let band = Rect::new(grid.edge(index.0) - grid.step, top, grid.edge(index.0), island.rows_bottom + 2.0);
@@ -50,8 +85,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     }
 }
 
-/// Returns a capsule around each run of neighbouring voters, a line between the capsules, and the pips.
-fn track(sheet: &Sheet<'_>, rail: &Rail, x: f64) -> Vec<Mark> {
+/// Returns a capsule around each run of neighbouring voters, a line between the capsules, and the pips. Without a
+/// count they are small dots, because empty pips would read as missing copies.
+fn track(sheet: &Sheet<'_>, rail: &Rail, x: f64, has_count: bool) -> Vec<Mark> {
     let seating = sheet.seating;
     let half = (seating.pitch / 2.0 - 1.0).min(14.0);
     let [mut line, mut filled, mut empty] = <[String; 3]>::default();
@@ -61,7 +97,8 @@ fn track(sheet: &Sheet<'_>, rail: &Rail, x: f64) -> Vec<Mark> {
         for seat in island.servers.iter().filter_map(|id| seating.seat(*id)) {
             let (at, is_voter) = (point(x, seat.at.y), rail.voters.contains(&seat.id));
             if is_voter {
-                circle(if rail.agreeing.contains(&seat.id) { &mut filled } else { &mut empty }, at, 5.5);
+                let pips = if has_count && rail.agreeing.contains(&seat.id) { &mut filled } else { &mut empty };
+                circle(pips, at, if has_count { 5.5 } else { 2.5 });
                 match capsules.last_mut().filter(|_| is_joined) {
                     Some(capsule) => capsule.bottom = at.y + half,
                     None => capsules.push(Rect::around(at, 22.0, 2.0 * half)),
@@ -78,6 +115,10 @@ fn track(sheet: &Sheet<'_>, rail: &Rail, x: f64) -> Vec<Mark> {
     let mut marks = Vec::from([Shape::path(line).lined(pen).into()]);
     marks
         .extend(capsules.into_iter().map(|area| Mark::from(Shape::plate(area, 11.0).filled(Colour::Faint).lined(pen))));
+    if !has_count {
+        marks.push(Shape::path(empty).named("voters").filled(Colour::Edge).into());
+        return marks;
+    }
     marks.push(Shape::path(filled).named("agreeing").filled(colour).lined(Pen::new(colour, 1.2)).into());
     marks.push(Shape::path(empty).named("not-agreeing").filled(Colour::Card).lined(pen).into());
     marks
@@ -94,11 +135,11 @@ pub fn room_of_counts(sheet: &Sheet<'_>) -> Option<Rect> {
 /// Writes the count under each rail, and its meaning under the logs.
 pub fn draw_counts(sheet: &mut Sheet<'_>) {
     let (seating, size) = (sheet.seating, sheet.view.smallest());
-    let Some((quorum, island)) = shown(sheet).zip(seating.islands.last()) else { return };
+    let Some((quorum, island)) = counted(sheet).zip(seating.islands.last()) else { return };
     let has_verdict = sheet.view.has_facts && !sheet.moment.mechanisms.is_asked;
     let (upper, lower) = (island.rows_bottom + 13.0, island.rows_bottom + island.foot - 15.0);
     let has_two_lines = island.foot > 40.0;
-    for (rail, x) in placed(sheet, quorum).filter(|(rail, _)| has_verdict && rail.need.is_some()) {
+    for (rail, x) in placed(sheet, &quorum).filter(|(rail, _)| has_verdict && rail.need.is_some()) {
         let count = format!("{}/{}", rail.agreeing.len(), rail.voters.len());
         let label = Label::new("rail-count", point(x, upper), count, Font::bold(size), Colour::Ink);
         if sheet.is_free(label.area()) {

@@ -6,7 +6,7 @@ use raft_core::ServerId;
 
 use super::columns::Grid;
 use super::glyphs::NO;
-use super::{Layer, Sheet, Solid};
+use super::{Layer, Sheet, Solid, removed};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Shape, Subject};
@@ -32,17 +32,20 @@ fn chosen<'s>(sheet: &Sheet<'s>) -> Vec<(&'s Remark, &'s Seat)> {
 pub fn row_end(sheet: &Sheet<'_>, grid: &Grid, id: ServerId) -> f64 {
     let Some(server) = sheet.moment.server(id) else { return grid.right };
     let last = server.last().index.0;
-    let after_log = match () {
-        () if server.log.is_none() => 130.0,
-        () if last > grid.last_shown() => grid.right,
-        () if server.replaced.is_some() => grid.width.max(84.0) + 6.0,
-        () if last > 0 && last + 1 < grid.columns.first => 110.0,
-        () => 0.0,
-    };
+    let mut end = grid.edge(last);
+    if server.log.is_none() {
+        end += 130.0;
+    } else if last > grid.last_shown() {
+        end += grid.right;
+    } else if server.replaced.is_some() {
+        end = removed::right_edge(sheet, grid, server);
+    } else if last > 0 && last + 1 < grid.columns.first {
+        end += 110.0;
+    }
     let has_pointer = sheet.view.has_progress || sheet.moment.mechanisms.next_index(id).is_some();
     let pointer = server.progress.filter(|_| has_pointer).map_or(0.0, |(next, _)| grid.edge(next.0.max(1) - 1) + 8.0);
     let others = sheet.row_ends.iter().filter(|(other, _)| *other == id).map(|(_, end)| *end);
-    others.fold(pointer.max(grid.edge(last) + after_log), f64::max)
+    others.fold(pointer.max(end), f64::max)
 }
 
 /// Draws the remarks that fit after their logs, and returns the others.

@@ -19,7 +19,7 @@ const WIDEST: f64 = 170.0;
 /// Returns the marks of a snapshot that replaces the entries in an area.
 pub fn marks(sheet: &Sheet<'_>, grid: &Grid, snapshot: &SnapshotContent, replaced: Rect) -> Vec<Mark> {
     let SnapshotContent { last, values, sessions, .. } = snapshot;
-    let (font, room) = (Font::regular(sheet.view.smallest()), replaced.width().min(WIDEST) - 5.0);
+    let (font, room) = (Font::regular(sheet.view.smallest()), replaced.width().min(WIDEST) - entries::PADDING);
     let names = [text::snapshot(last.index), text::SNAPSHOT.into(), Text::verbatim(text::range(1, last.index.0))];
     let content = joined(values.clone(), sessions.clone());
     let details = [

@@ -21,8 +21,7 @@ pub fn roomy_rows(moment: &Moment<'_>, has_messages: bool) -> View<'static> {
 pub fn roomy_rows_from(moment: &Moment<'_>, has_messages: bool, first_index: u64) -> View<'static> {
     let ids: Vec<_> = moment.servers.iter().map(|server| server.id).collect();
     let (rows, islands) = (ids.len() as f64, sides(&moment.cuts, &ids).len() as f64);
-    // A replaced entry falls into the column after its log.
-    let ends = moment.servers.iter().map(|server| server.last().index.0 + u64::from(server.replaced.is_some()));
+    let ends = moment.servers.iter().map(crate::moment::ServerState::last_with_removed);
     // The folded entries take up to two columns.
     let columns = ends.max().unwrap_or(0).saturating_sub(first_index.saturating_sub(3)) as f64;
     let logs = (columns * 88.0).min(704.0).max(columns * 64.0);

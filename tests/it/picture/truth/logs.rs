@@ -1,6 +1,6 @@
 //! The row of a server shows its log, and what this server knows about it.
 
-use raft_core::{Index, Note, Term};
+use raft_core::{Index, Note, Payload, ServerId, Term};
 use raft_sim::world::event_log::What;
 use raft_sim::world::node_host::Server;
 use raft_sim_picture::marks::{Colour, EntryState, Group, Mark, Shape, Subject};
@@ -105,7 +105,23 @@ fn check_cells(findings: &mut Findings, case: &Case<'_>, server: &Server, cells:
         let is_right = term.is_some_and(|words| is_term(words, entry.term))
             && content.is_none_or(|words| abbreviates(words, &caption(entry)));
         findings.check("an entry says its term and content", is_right, &(term, content, about));
+        if let Some((sign @ ("+" | "−"), number)) = content.and_then(|words| words.split_once('S')) {
+            check_change(findings, case, server, index, sign == "+", ServerId(number.parse().unwrap()));
+        }
     }
+}
+
+fn check_change(findings: &mut Findings, case: &Case<'_>, server: &Server, index: u64, is_added: bool, id: ServerId) {
+    let mut configurations = (1..=index).rev().filter_map(|n| match &server.log().entry(Index(n))?.payload {
+        Payload::Membership(members) => Some(&**members),
+        _ => None,
+    });
+    let new = configurations.next().unwrap();
+    let at_start = (server.log().base().index == Index(0)).then(|| case.world.members_at_start());
+    let Some(old) = configurations.next().or(at_start) else { return };
+    let has_joined = new.contains(id) && !old.contains(id) || new.votes(id) && !old.votes(id);
+    let has_left = old.contains(id) && !new.contains(id);
+    findings.check("a configuration names its change", if is_added { has_joined } else { has_left }, &(id, old, new));
 }
 
 fn check_fold(findings: &mut Findings, case: &Case<'_>, server: &Server, fold: &Group, ruler: &mut Ruler) {
@@ -162,13 +178,19 @@ fn check_signs(findings: &mut Findings, case: &Case<'_>, server: &Server, signs:
     for fallen in subgroups(signs) {
         let Subject::Replaced(at) = fallen.subject else { continue };
         let is_removed = case.records.iter().rev().any(|record| {
-            matches!(record.what, What::Decided(id, Note::Truncates { from, .. }) if id == server.id && from == at)
+            matches!(record.what, What::Decided(id, Note::Truncates { from, last, .. })
+                if id == server.id && (from == at || from.index < at.index && at.index <= last))
         });
         let entry =
             case.world.checker().created_payload(at).map(|it| raft_core::Entry { term: at.term, payload: it.clone() });
         let words = reading::text(fallen, "cmd").unwrap();
         let is_named = is_term(words, at.term) || entry.is_some_and(|entry| abbreviates(words, &caption(&entry)));
         findings.see("a replaced entry");
+        if fallen.turn == 0.0
+            && let Some(column) = ruler.index_at(fallen.at.x)
+        {
+            findings.check("a removed entry is in its column", column.round() == at.index.0 as f64, &(at, column));
+        }
         findings.check(
             "a falling entry has left its log",
             is_removed && is_named && !server.log().holds(at),

@@ -34,7 +34,8 @@ impl Page {
         let tail = self.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
         let first = first.max(1);
         let shows_latest = first >= tail;
-        self.logs_from.set(if shows_latest { None } else { Some(first) });
+        // `None` would return to the entries that the caption names.
+        self.logs_from.set(Some(if shows_latest { u64::MAX } else { first }));
         self.refresh();
     }
 }

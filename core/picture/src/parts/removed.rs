@@ -1,0 +1,127 @@
+//! The entries that a server has removed a moment ago. Each is struck out in its column, under its successor if it has
+//! one. In a row that is too low for both, they fall out after the end of the log.
+
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Index, Position, Term};
+use raft_sim_scenario::text::Text;
+
+use super::Sheet;
+use super::columns::{Grid, TWO_LINES};
+use super::entries::{self, PADDING};
+use crate::caption::Caption;
+use crate::geometry::{Point, Rect, bounded, path, point};
+use crate::lettering::Font;
+use crate::marks::{Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::moment::{Replaced, ServerState};
+use crate::text;
+
+/// The height of a removed entry under its successor.
+pub const STRIP: f64 = 17.0;
+
+/// The width of an entry that falls out of a log with narrow columns.
+const FALLING: f64 = 84.0;
+
+/// Returns the removed entries of a server if they stay in their columns.
+pub fn in_columns(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
+    let Some(replaced) = server.replaced else { return Vec::new() };
+    // A single removed entry is not worth the content of its successor.
+    let has_content = server.entry(replaced.at.index.0).is_some_and(|entry| !sheet.moment.is_drawn(entry));
+    let keeps_two_lines = has_content && replaced.count == 1 && !sheet.view.is_whiteboard;
+    let needed = STRIP + if keeps_two_lines { TWO_LINES } else { STRIP };
+    if needed <= sheet.seating.pitch - 3.0 { sheet.moment.removed_entries(server) } else { Vec::new() }
+}
+
+/// Returns the last column that a log needs with its removed entries.
+pub fn last_column(sheet: &Sheet<'_>, server: &ServerState<'_>) -> u64 {
+    let last = server.last().index.0;
+    match in_columns(sheet, server).last() {
+        Some((index, _)) => last.max(index.0),
+        None => last + u64::from(server.replaced.is_some()),
+    }
+}
+
+/// Returns the right edge of a log that has removed entries.
+pub fn right_edge(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> f64 {
+    let end = grid.edge(server.last().index.0);
+    match in_columns(sheet, server).last() {
+        Some((index, _)) => end.max(grid.edge(index.0)),
+        None => end + grid.width.max(FALLING) + 6.0,
+    }
+}
+
+/// Divides a column of a row between an entry and the removed one under it.
+pub fn split_cell(sheet: &Sheet<'_>, grid: &Grid, index: u64) -> (Rect, Rect) {
+    let cell = grid.cell(index, 0.0);
+    let half_row = (sheet.seating.pitch - 3.0) / 2.0;
+    let bottom = (cell.bottom + STRIP).min(half_row);
+    let border = bottom - STRIP;
+    let top = cell.top.min(border - grid.height.min(TWO_LINES + 1.0)).max(-half_row);
+    (Rect { top, bottom: border, ..cell }, Rect { top: border, bottom, ..cell })
+}
+
+/// Returns the removed entries of a row.
+pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
+    let Some(replaced) = &server.replaced else { return Vec::new() };
+    let last = server.last().index;
+    let removed = in_columns(sheet, server);
+    let mut marks = Vec::new();
+    if removed.is_empty() && last.0 <= grid.last_shown() {
+        marks.extend(falling(sheet, grid, replaced, grid.edge(last.0)));
+    }
+    for (index, entry) in removed.iter().filter(|(index, _)| grid.shows(index.0)) {
+        let area = if *index <= last { split_cell(sheet, grid, index.0).1 } else { grid.cell(index.0, 0.0) };
+        let face = Rect::around(Point::default(), grid.width, area.height());
+        let content = if grid.shows_content() { Some(entry) } else { None };
+        let label = label(sheet, entry.term, content, face, 0.0);
+        let subject = Subject::Replaced(Position { term: entry.term, index: *index });
+        marks.push(Group::new(subject, area.centre(), struck_out(face, label)).into());
+    }
+    marks
+}
+
+/// Returns the first removed entry with the number of the others. `left` is the end of the log.
+fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -> Option<Mark> {
+    let small = Font::regular(sheet.view.smallest());
+    let width = (grid.right - left - 4.0).min(grid.width.max(FALLING));
+    if width < small.width(&Text::from(replaced.at.term)) + 4.0 {
+        return None;
+    }
+    let face = Rect::around(Point::default(), width, grid.height);
+    let word = sheet.view.say(text::replaced(replaced.count));
+    let has_word = grid.height >= TWO_LINES && small.width(&word) <= width - PADDING;
+    let lift = if has_word { bounded(grid.height * 0.2, 8.2, 10.5) } else { 0.0 };
+    let entry = replaced.payload.map(|payload| Entry { term: replaced.at.term, payload: payload.clone() });
+    let content = if width >= 36.0 { entry.as_ref() } else { None };
+    let mut marks = struck_out(face, label(sheet, replaced.at.term, content, face, -lift));
+    if has_word {
+        marks.push(Label::new("", point(0.0, lift + 0.5), word, small, Colour::Fault).into());
+    }
+    // It falls as far as the next row allows.
+    let depth = bounded((sheet.seating.pitch - grid.height) / 2.0 - 4.0, 0.0, 14.0);
+    let turn = bounded(sheet.seating.pitch / 8.0 - 2.0, 0.0, 9.0);
+    let at = point(left + 3.0 + width / 2.0, depth * replaced.fallen);
+    let group = Group::new(Subject::Replaced(replaced.at), at, marks);
+    Some(Group { turn: turn * (0.4 + 0.6 * replaced.fallen), ..group }.into())
+}
+
+/// Returns the content of a removed entry, or else its term.
+fn label(sheet: &Sheet<'_>, term: Term, entry: Option<&Entry>, face: Rect, y: f64) -> Label {
+    let font = Font::bold(bounded(face.height() * 0.37, sheet.view.smallest(), 19.0));
+    let caption = entry.map(|entry| Caption::of_entry(sheet.moment, entry)).filter(|caption| !caption.text.is_empty());
+    let room = if caption.is_some() { face.width() - PADDING } else { face.width() };
+    let caption = caption.unwrap_or(Caption::plain(term.into()));
+    entries::content(sheet, caption, point(0.0, y), font, room, Colour::Fault)
+}
+
+/// Returns a red entry whose text is struck out. The stroke slants, so that a single digit stays legible.
+pub fn struck_out(area: Rect, label: Label) -> Vec<Mark> {
+    let pen = Pen::new(Colour::Fault, 1.2);
+    let corner = (area.height().min(area.width()) / 5.0).min(8.0);
+    let plate = Shape::plate(area.grown(-0.75), corner).named("face").filled(Colour::FaultTint).lined(pen);
+    let width = (label.area().width() + 12.0).min(area.width() - 4.0);
+    let struck = Rect::around(label.at, width, label.font.size * 0.5);
+    let stroke =
+        Shape::path(path(&[("M", struck.left), (" ", struck.bottom), ("L", struck.right), (" ", struck.top)], ""));
+    Vec::from([plate.into(), label.into(), stroke.lined(pen).into()])
+}
