@@ -51,7 +51,7 @@ fn has_effect(command: &str, argument: &str, given: &ArgMatches) -> bool {
             ("run", "json") if has("seeds") => !has("csv"),
             ("run", "from") if has("seeds") => true,
             ("run", "jobs" | "url") => has("seeds"),
-            ("run", "csv") => has("seeds") || has("metrics"),
+            ("run", "csv") => has("seeds") || has("metrics") || has("writes"),
             ("run", "state") => !has("metrics") && !has("json"),
             ("run", "json") => !has("metrics"),
             ("run", "all") => !has("metrics") && !has("json") && !has("state"),

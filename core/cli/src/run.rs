@@ -54,6 +54,9 @@ pub struct Run {
     /// Print the metrics as JSON
     #[arg(long)]
     metrics: bool,
+    /// Print the load's writes and their commit latency over time, as CSV
+    #[arg(long, conflicts_with_all = ["metrics", "seeds", "state", "json", "all"])]
+    writes: bool,
     /// Run with each seed from A to B (exclusive), and print a table of the metrics
     #[arg(
         long,
@@ -110,6 +113,20 @@ impl Run {
             let to = loaded.time(until);
             return print_metrics(loaded.scenario(), from, to, self.csv, out);
         }
+        if self.writes {
+            let to = loaded.time(until);
+            let run = measure(loaded.scenario(), Time::ZERO, to);
+            let no_load =
+                || format!("{}: --writes needs a load: add a line such as \"set load 1000/s\"", self.input.file);
+            let writes = run.world().metrics().writes().ok_or_else(no_load)?;
+            let now = run.world().now();
+            if to.map_or(!run.is_over(), |to| now < to.min(LONGEST)) {
+                note(format!("the series ends at {now}: the run is longer than {MOST_EVENTS} events"));
+            }
+            note_late_start(from, now);
+            out.write_all(writes.csv(from).as_bytes())?;
+            return Ok(verdict(run.failures().is_empty()));
+        }
         if self.json {
             let to = loaded.time(until);
             let excerpt = export::Excerpt::of(loaded.labelled.scenario, from, to, MOST_EVENTS)
@@ -130,7 +147,8 @@ impl Run {
     }
 }
 
-fn print_metrics(scenario: Scenario, from: Time, to: Option<Time>, csv: bool, out: &mut Output) -> Outcome {
+/// Plays a scenario without records. Its metrics count from `from`.
+fn measure(scenario: Scenario, from: Time, to: Option<Time>) -> Simulation {
     let mut trace = Trace::silent();
     let mut run = Simulation::new(Arc::new(scenario), &mut trace);
     if from > Time::ZERO {
@@ -141,6 +159,11 @@ fn print_metrics(scenario: Scenario, from: Time, to: Option<Time>, csv: bool, ou
         Some(to) => run.advance(to.min(LONGEST), MOST_EVENTS, &mut trace),
         None => run.finish(MOST_EVENTS, &mut trace),
     };
+    run
+}
+
+fn print_metrics(scenario: Scenario, from: Time, to: Option<Time>, csv: bool, out: &mut Output) -> Outcome {
+    let run = measure(scenario, from, to);
     let report = Report::of(run.world());
     if csv {
         out.write_all(report.csv().as_bytes())?;
