@@ -125,8 +125,10 @@ test("its figures are those of the command line", async (t) => {
   const { commits, elections } = JSON.parse(raftlab("run", "--metrics", "--until", "760ms", "core/library/scenarios/slow-follower.raft"));
   const told = ({ p50, p99, max, count }, what) =>
     `p50 ${length(p50)}, p99 ${length(p99)}, maximum ${length(max)}, ${what}: ${count}`;
-  await page.getByRole("img", { name: `Commit latency: ${told(commits, "writes")}`, exact: true }).waitFor();
+  await page.getByRole("img", { name: `Commit latency: ${told(commits, "entries including no-ops")}`, exact: true }).waitFor();
   await page.getByRole("img", { name: `Election time: ${told(elections, "elections")}`, exact: true }).waitFor();
+  assert.equal(await page.getByRole("img", { name: /^Messages waiting at paused/ }).count(), 0, "it has no data");
+  assert.equal(await page.getByRole("group", { name: "Writes over time" }).count(), 0, "the run has no load");
 });
 
 test("the page simulates fifteen thousand writes a second", async (t) => {
@@ -136,4 +138,34 @@ test("the page simulates fifteen thousand writes a second", async (t) => {
   const from = (await state(page)).t;
   const { servers } = await goTo(page, from + 2_000_000);
   assert.ok(Math.max(...servers.map(({ commit }) => commit)) > 20_000, "the writes are committed");
+});
+
+test("the charts of a load lead to its changes, and have the figures of the command line", async (t) => {
+  const text = "raft 1\nset load 200/s\nat 0ms timeout S1\nat 2s set load 500/s\nat 4s crash S1\n";
+  const hash = `#text=${encodeURIComponent(text)}`;
+  const page = await openPage(t, { stored: ["panel"], hash: `${hash}&at=6s` });
+  const charts = page.getByRole("region", { name: "Time" }).getByRole("group", { name: "Writes over time" });
+  await charts.getByText("500 offered").waitFor();
+  const rows = raftlab("run", "--writes", "--from", "5s", "--until", "6s", hash).trim().split("\n").slice(1);
+  const committed = rows.reduce((sum, row) => sum + Number(row.split(",")[3]), 0);
+  await charts.getByText(`${committed} committed`).waitFor();
+  await axe(page);
+
+  await charts.getByRole("button", { name: "500 writes/s: go to 2.0 s" }).press("Enter");
+  await charts.getByText("200 offered").waitFor();
+  const mark = await charts.getByRole("button", { name: /^S1 crashes/ }).boundingBox();
+  await page.mouse.click(mark.x - 3, mark.y + 60);
+  await until(page, "the crash", (now) => now.t === 4_000_000);
+  const knob = await page.locator("#scrub .knob").boundingBox();
+  assert.ok(Math.abs(knob.x + knob.width / 2 - mark.x) < 2, "the charts and the scrub bar have one axis");
+});
+
+test("a link to a late moment of a busy run shows its progress, and can play from the start", async (t) => {
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(LOAD)}&at=3600s` });
+  const progress = page.getByRole("progressbar", { name: "Replaying the run up to 3600.0 s …" });
+  await progress.waitFor();
+  await until(page, "some progress", (now) => now.t > 5_000_000, 60_000);
+  await page.getByRole("button", { name: "Play from the start" }).click();
+  await until(page, "the start", (now) => now.playing && now.t < 5_000_000);
+  await progress.waitFor({ state: "detached" });
 });

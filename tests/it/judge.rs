@@ -16,6 +16,7 @@ mod paxos;
 mod answers;
 mod briefs;
 mod situations;
+mod load;
 mod captions;
 mod runs;
 mod former;

@@ -20,6 +20,7 @@ mod judge;
 mod language;
 mod library;
 mod liveness;
+mod load;
 mod locks;
 mod lost_disks;
 mod paxos;

@@ -6,6 +6,7 @@
 
 mod cluster;
 mod elections;
+mod load;
 mod members;
 mod replication;
 
@@ -44,6 +45,15 @@ pub enum Situation {
     Elected,
     /// Nothing is under way.
     Calm,
+    /// The cluster is under load, and the numbers of the caption change all the time.
+    Measured,
+}
+
+impl Caption {
+    /// Returns true if a reader of the earlier caption need not start again: at most the measurements have changed.
+    pub fn continues(&self, earlier: &Caption) -> bool {
+        self.situation == earlier.situation && (self.situation == Situation::Measured || self.text == earlier.text)
+    }
 }
 
 impl Situation {
@@ -66,6 +76,9 @@ pub fn caption<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) ->
 /// Returns the caption of a moment about which its author says nothing.
 pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> Caption {
     let cluster = Cluster::of(world);
+    if let Some(caption) = cluster.repeated_elections() {
+        return caption;
+    }
     match cluster.leader_or_caption() {
         Ok(leader) => cluster.replication(leader, past),
         Err(caption) => caption,

@@ -19,7 +19,7 @@ use raft_sim_picture::moment::{RaftPart, ShownParts};
 use super::moment::{History, Moment};
 use super::sentence::{Sentence, sentences};
 use super::situations::PastEntries;
-use super::{Judge, MOMENTS, briefs, kinds_in, runs, situations};
+use super::{Judge, MOMENTS, briefs, kinds_in, load, runs, situations};
 use crate::tidy;
 
 /// The number of random runs.
@@ -114,6 +114,14 @@ impl Judge {
         }
     }
 
+    fn captions_under_load(&mut self) {
+        for (text, expected) in load::RUNS {
+            let scenario = parse(&format!("raft 1\nservers 3\nset latency 10ms\n{text} mark end")).unwrap().scenario;
+            let last = Played::to_end(&scenario, |played| self.caption(played, &scenario)).caption();
+            assert!(last.contains(expected), "{text}: {last}");
+        }
+    }
+
     fn captions_of_seed(&mut self, seed: u64) {
         let mut chance = Chance::new(seed);
         let header = runs::header(seed, &mut chance);
@@ -155,6 +163,7 @@ fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
     for scenario in shipped.chain(former_mistakes().into_iter().map(|(scenario, ..)| scenario)) {
         Played::to_end(&scenario, |played| judge.caption(played, &scenario));
     }
+    judge.captions_under_load();
     for text in RARE {
         let mut scenario = parse(text).unwrap().scenario;
         let mut actions = scenario.steps.remove(0).actions.into_iter();
@@ -169,6 +178,13 @@ fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
     if effort::is_thorough() {
         assert_eq!(Vec::from_iter(all.difference(&judge.kinds)), [""; 0], "no run has these sentences");
     }
+}
+
+#[test]
+fn the_captions_under_load_state_true_measurements() {
+    let mut judge = Judge::default();
+    judge.captions_under_load();
+    judge.must_be_silent();
 }
 
 /// Returns runs, each with a false caption that its end once had, and with the true one.

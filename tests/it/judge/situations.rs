@@ -169,7 +169,6 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{leader} is the only member, so it is a majority by itself." => {
             view()?.members.all() == [view()?.id] && has_majority("leader")?
         }
-        "{leader} receives {rate} writes per second." => s.says("rate", world.settings().all().load),
 
         // Membership changes.
         "Joint consensus: a decision needs a majority of the old servers ({old}) and a majority of the new servers ({new})." => {
@@ -199,7 +198,7 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
             let Payload::Membership(members) = &leader.log().entry(leader.commit())?.payload else { return None };
             s.numbers("voters")? == [members.voters.len() as u64]
         }
-        _ => return holds_of_logs(s, m, past),
+        _ => return super::load::holds(s, world).or_else(|| holds_of_logs(s, m, past)),
     })
 }
 

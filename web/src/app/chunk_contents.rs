@@ -13,6 +13,7 @@ use super::{
     captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
 };
 use crate::answers::chunks::AnswerTools;
+use crate::components::load_charts::LoadCharts;
 use crate::controls::random_faults_view;
 use crate::course::chunks::{CourseCards, CourseTools};
 use crate::dom::loading::split_functions;
@@ -76,6 +77,7 @@ split_functions! {
 split_functions! {
     DETAILS: Details {
         panel = inspector::view::PANEL.view;
+        load_charts = || LoadCharts().into_any();
         impossible_start = || rules::violation_card::ImpossibleStartCard().into_any();
         repair = url::repair::repair;
     }

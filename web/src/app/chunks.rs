@@ -81,9 +81,10 @@ split_points! {
 }
 
 split_points! {
-    /// The Details panel, the check of given logs, and the repairs of a text.
+    /// The Details panel, the charts of a load, the check of given logs, and the repairs of a text.
     pub(super) static DETAILS: Details in Details {
         panel: fn() -> AnyView;
+        load_charts: fn() -> AnyView;
         impossible_start: fn() -> AnyView;
         repair: fn(Page, &str) -> Option<String>;
     }

@@ -10,6 +10,7 @@ use crate::dom::widgets::CloseButton;
 use crate::saved::offer_view::OfferNotice;
 use crate::state::app_state::{Notice, use_page};
 use crate::text::language::{self, t};
+use crate::timeline::seek_progress::SeekProgress;
 
 /// The notices in their own landmark, because every part of a page must be in one.
 #[component]
@@ -21,6 +22,7 @@ pub fn Notices() -> impl IntoView {
             <Anew view=move || page.notice.get().map(|notice| view! { <NoticeCard notice /> }) />
             <AnswerNotice />
             <VariantNotice />
+            <SeekProgress />
             {language::missing().map(|_| view! { <LanguageNotice /> })}
             <p class="unseen" role="status" aria-live="polite">
                 {move || t(page.announcement.get())}

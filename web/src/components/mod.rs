@@ -2,6 +2,7 @@
 
 pub(crate) mod board;
 pub(crate) mod done_sign;
+pub(crate) mod load_charts;
 pub(crate) mod modal;
 pub(crate) mod mode_switch;
 pub(crate) mod move_leader;

@@ -57,7 +57,7 @@ pub fn hint(playback: &Playback, tried: Tried) -> Hint {
         (Situation::Elected, ..) if tour_action != TourAction::Wall => {
             Hint { says, tour_action, is_due: !matches!(tour_action, TourAction::Restart(_)) }
         }
-        (Situation::Elected | Situation::Calm, _, Some(leader)) => {
+        (Situation::Elected | Situation::Calm | Situation::Measured, _, Some(leader)) => {
             let subject = cluster.down.filter(|_| !cluster.has_cuts).map_or(tour_action, TourAction::Restart);
             Hint { says: lead_in(&cluster, leader, subject), tour_action, is_due: true }
         }

@@ -9,6 +9,8 @@ pub mod emphasis;
 pub mod partition;
 pub mod text;
 pub mod history;
+pub mod load_charts;
+pub mod load_marks;
 pub mod hidden_setup;
 pub mod spacetime;
 pub mod geometry;

@@ -24,7 +24,7 @@ pub fn CaptionLine() -> impl IntoView {
     let caption = present(page);
     // The cards of a highlight, a violation and an exercise take its place, and a calm cluster would be pale for good.
     let leads = Memo::new(move |_| {
-        caption.with(|caption| caption.situation != Situation::Calm)
+        caption.with(|caption| !matches!(caption.situation, Situation::Calm | Situation::Measured))
             && page.watch(|playback| playback.scenario().goals.is_empty())
             && page.highlight.with(Option::is_none)
             && page.cluster.with(|cluster| cluster.broken.is_empty())

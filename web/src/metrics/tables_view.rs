@@ -2,13 +2,16 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
+use raft_sim_engine::metrics::{ColumnReport, Report, Shape, WriteFigures};
 use raft_sim_explain::export::to_json;
 
 use super::text as texts;
 use super::view::sum;
 use crate::dom::charts::GridTable;
+use crate::dom::flow::When;
 use crate::dom::take_away::save_file;
+use crate::drawing::load_charts::columns;
+use crate::state::app_state::use_page;
 use crate::text::common::{length, short_number};
 use crate::text::language::t;
 
@@ -50,6 +53,7 @@ pub fn MetricsTables(report: Memo<Report>) -> impl IntoView {
     // The keyboard scrolls what has the focus.
     view! {
         <div class="tables">
+            <WritesTable />
             <div class="wide" role="group" aria-label=t(texts::DISTRIBUTIONS) tabindex="0">
                 <DistributionTable report />
             </div>
@@ -57,6 +61,40 @@ pub fn MetricsTables(report: Memo<Report>) -> impl IntoView {
                 <SeriesTable report />
             </div>
         </div>
+    }
+}
+
+/// The numbers of the two charts of a load.
+#[component]
+fn WritesTable() -> impl IntoView {
+    const CELLS: [fn(&WriteFigures) -> String; 7] = [
+        |column| column.offered.to_string(),
+        |column| column.committed.to_string(),
+        |column| column.refused.to_string(),
+        |column| column.lost.to_string(),
+        |column| column.waiting.to_string(),
+        |column| column.median.map_or_else(|| "–".into(), length),
+        |column| column.p99.map_or_else(|| "–".into(), length),
+    ];
+    let page = use_page();
+    let series =
+        Memo::new(move |_| page.watch(|playback| playback.world().metrics().writes().map_or_else(Vec::new, columns)));
+    let row = move |n: usize| {
+        let cell = move |read: fn(&WriteFigures) -> String| move || series.with(|series| series.get(n).map(read));
+        view! {
+            <tr>
+                <th scope="row">{cell(|column| length(column.from))}</th>
+                {CELLS.map(|read| view! { <td>{cell(read)}</td> }).collect_view()}
+            </tr>
+        }
+    };
+    let heads = ["Start", "Offered", "Committed", "Refused", "Lost", "Waiting", "p50", "p99"];
+    view! {
+        <When holds=move || !series.with(Vec::is_empty)>
+            <div class="wide" role="group" aria-label=t("Writes over time") tabindex="0">
+                <GridTable name="Writes over time" heads rows=move || series.with(Vec::len) children=row />
+            </div>
+        </When>
     }
 }
 

@@ -11,6 +11,7 @@ use super::chart::{BINS, STEP, TALL};
 use super::seeds_view::SeedsSection;
 use super::tables_view::{MetricsTables, SaveButtons};
 use super::{chart, text as texts};
+use crate::components::load_charts::LoadCharts;
 use crate::dom::charts::{GridTable, Spark};
 use crate::dom::flow::When;
 use crate::state::app_state::use_page;
@@ -61,16 +62,30 @@ fn MetricsPanel() -> impl IntoView {
     }
 }
 
-/// All charts of a run.
+/// The charts of a run that have data.
 #[component]
 fn MetricsCharts(report: Memo<Report>) -> impl IntoView {
-    let gauge = |name, of: Gauge, reading| view! { <GaugeChart report name of reading /> };
+    let gauge = |name, of: Gauge, reading| {
+        view! {
+            <When holds=move || report.with(|report| report.series.iter().any(|part| of(part) > 0))>
+                <GaugeChart report name of reading />
+            </When>
+        }
+    };
+    let latency = |name, what, shape: fn(&Report) -> &Shape| {
+        view! {
+            <When holds=move || report.with(|report| shape(report).count > 0)>
+                <LatencyChart report name what shape />
+            </When>
+        }
+    };
     view! {
+        <LoadCharts />
         <div class="charts">
-            <LatencyChart report name="Commit latency" what="writes" shape=|report| &report.commits />
-            <LatencyChart report name="Election time" what="elections" shape=|report| &report.elections />
+            {latency("Commit latency", "entries including no-ops", |report| &report.commits)}
+            {latency("Election time", "elections", |report| &report.elections)}
             <LeaderlessChart report />
-            {gauge("Commits per second", |part| part.committed.into(), Reading::Rate)}
+            {gauge("Entries committed per second", |part| part.committed.into(), Reading::Rate)}
             {gauge("Messages per second", |part| part.messages.into(), Reading::Rate)}
             {gauge("Bytes per second", |part| part.traffic, Reading::Bytes)}
             {gauge("Messages in flight", |part| part.in_flight.into(), Reading::Now)}
@@ -138,9 +153,6 @@ fn LatencyChart(
     let says = Memo::new(move |_| {
         report.with(|report| {
             let shape = shape(report);
-            if shape.count == 0 {
-                return "none yet".into();
-            }
             let (p50, p99, most) = (time(shape.p50), time(shape.p99), time(shape.max));
             let n = common::short_number(shape.count);
             text!("p50 {p50}, p99 {p99}, maximum {most}, {what}: {n}", p50, p99, most, what, n)
@@ -150,7 +162,7 @@ fn LatencyChart(
     let line = move |of: fn(&Shape) -> u64| {
         report.with(|report| {
             let shape = shape(report);
-            if shape.count == 0 { String::new() } else { chart::line(of(shape), chart::reach(shape)) }
+            chart::line(of(shape), chart::reach(shape))
         })
     };
     let ends = move || (0, report.with(|report| chart::reach(shape(report))));

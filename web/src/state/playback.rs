@@ -12,6 +12,7 @@ mod drive;
 mod frame;
 mod pace;
 mod auto_pace;
+mod load;
 mod reading;
 mod seeking;
 mod changes;
@@ -57,6 +58,7 @@ use auto_pace::AutoPace;
 pub use branches::shared_steps;
 use drive::Drive;
 use halts::Halts;
+use load::Speedometer;
 use pace::FixedClock;
 pub use pace::Pace;
 pub use reader::{Bookmark, Reader};
@@ -92,6 +94,7 @@ pub struct Playback {
     pub pace: Option<Pace>,
     fixed_clock: FixedClock,
     auto_pace: AutoPace,
+    speedometer: Speedometer,
     /// The caption for which the automatic pace leaves reading time.
     reading: Option<Reading>,
     /// A search for a moment of the run, which continues in the next frame.
@@ -133,6 +136,7 @@ impl Playback {
             pace,
             fixed_clock: FixedClock::default(),
             auto_pace: AutoPace::default(),
+            speedometer: Speedometer::default(),
             at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
             search: None,

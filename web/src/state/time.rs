@@ -17,6 +17,9 @@ use crate::dom::scheduler;
 /// The CPU time in microseconds for which a frame may simulate. It needs the rest for drawing.
 const FRAME_BUDGET: u64 = 1_800;
 
+/// The budget under a heavy load, which plays in real time and has a simpler picture.
+const LOAD_FRAME_BUDGET: u64 = 8_000;
+
 /// The budget of a frame that draws nothing.
 const RUSH_FRAME_BUDGET: u64 = 4_000;
 
@@ -70,7 +73,17 @@ impl Model {
     fn advance_time(&mut self, real_micros: u64) -> bool {
         self.pending_micros += real_micros;
         // With reduced motion, the picture changes in larger steps with pauses between them.
-        if self.reduced_motion && self.pending_micros < REDUCED_MOTION_INTERVAL {
+        let skips_picture = self.reduced_motion && self.pending_micros < REDUCED_MOTION_INTERVAL;
+        if self.playback.world().is_under_heavy_load() {
+            // One frame could not catch up with the skipped ones, so each frame simulates.
+            let has_moved = self.playback.tick(real_micros, scheduler::time(LOAD_FRAME_BUDGET));
+            if skips_picture && self.playback.playing {
+                return false;
+            }
+            self.pending_micros = 0;
+            return has_moved;
+        }
+        if skips_picture {
             return false;
         }
         if self.rush == Rush::Undrawn {

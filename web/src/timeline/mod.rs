@@ -13,5 +13,7 @@ pub(crate) mod preview_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod scrubber;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod seek_progress;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod transport;
 pub mod text;

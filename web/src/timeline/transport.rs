@@ -2,6 +2,7 @@
 
 use leptos::html;
 use leptos::prelude::*;
+use raft_sim_scenario::text;
 
 use super::scrubber::ScrubBar;
 use crate::components::mode_switch::ModeSwitch;
@@ -11,7 +12,7 @@ use crate::dom::flow::{Repeat, When};
 use crate::dom::icons::{BackIcon, ForwardIcon, PauseIcon, PlayIcon};
 use crate::state::app_state::use_page;
 use crate::state::embed_options::{Control, Part};
-use crate::state::playback::Pace;
+use crate::state::playback::{Pace, Playback};
 use crate::text::language::t;
 
 /// The control bar. Its children are the buttons at its end.
@@ -123,14 +124,25 @@ fn SpeedChoice() -> impl IntoView {
             page.set_pace(pace);
         }
     };
+    let reached = Memo::new(move |_| {
+        page.pace.track();
+        page.playing.track();
+        page.watch(Playback::reached_speed)
+    });
     let option = move |n: usize| {
         let pace = move || paces().get(n).copied();
         let name = move || pace().map(value_of).unwrap_or_default();
         let is_chosen = move || pace() == Some(page.pace.get());
+        let label = move || match (pace() == Some(None), reached.get()) {
+            (true, Some(speed)) if is_chosen() => t(text!("Automatic ({speed})", speed)),
+            (true, _) => t("Automatic"),
+            (false, Some(speed)) if is_chosen() => format!("{} ({speed})", name()),
+            (false, _) => name(),
+        };
         // After a choice of the reader, the browser follows only the property.
         view! {
             <option value=name selected=is_chosen prop:selected=is_chosen>
-                {move || if pace() == Some(None) { t("Automatic") } else { name() }}
+                {label}
             </option>
         }
     };

@@ -36,10 +36,8 @@ impl Cluster<'_> {
         if let Some(text) = self.membership_change(&view) {
             return UnderWay.says(text);
         }
-        let rate = self.world.settings().all().load;
-        if rate > 0 {
-            let load = text!("{leader} receives {rate} writes per second.", leader = leader.id, rate);
-            return Calm.says(Text::sentences([load].into_iter().chain(self.fault(leader))));
+        if self.world.settings().all().load > 0 {
+            return self.under_load(leader);
         }
         if let Some(text) = self.repair(leader, &view, past).or_else(|| self.open_request(leader)) {
             return UnderWay.says(text);

@@ -6,7 +6,7 @@
 //!
 //! A message with news takes about a second on the screen. Between news, the run speeds up, and slows down again
 //! shortly before the next. The pace only decides how far a frame goes, so the run is the same at every frame rate.
-//! `reading.rs` slows it down further for captions.
+//! `reading.rs` slows it down further for captions, and `load.rs` replaces it by real time under a heavy load.
 
 use std::sync::Arc;
 

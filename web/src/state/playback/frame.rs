@@ -9,6 +9,9 @@ use super::{Drive, EVENTS_PER_CLOCK_CHECK, MAX_EVENTS_PER_FRAME, Playback};
 /// catch up.
 const MAX_FRAME_MICROS: u64 = 100_000;
 
+/// The maximum number of events in a frame under a heavy load, where each write can cause a dozen.
+const MAX_EVENTS_UNDER_LOAD: usize = 20_000;
+
 /// The moment at which a frame ends.
 struct Target {
     time: Time,
@@ -24,7 +27,9 @@ impl Playback {
         }
         let target = self.frame_target(real_micros.min(MAX_FRAME_MICROS));
         let first_new_record = self.record_count();
+        let before = self.now();
         self.simulate_until(target, has_time);
+        self.speedometer.add_frame(self.steady_pace(), self.now().since(before), real_micros);
         self.sync_history();
         self.halt_if_due(first_new_record);
         true
@@ -35,7 +40,8 @@ impl Playback {
         // A lesson and the end of a script pause at an exact event, which a larger batch could pass.
         let batch_size = if self.is_lesson() || awaits_end { 1 } else { EVENTS_PER_CLOCK_CHECK };
         // The number of batches is limited, in case the browser's clock does not advance.
-        for _ in 0..MAX_EVENTS_PER_FRAME / EVENTS_PER_CLOCK_CHECK {
+        let max_events = if self.world().is_under_heavy_load() { MAX_EVENTS_UNDER_LOAD } else { MAX_EVENTS_PER_FRAME };
+        for _ in 0..max_events / EVENTS_PER_CLOCK_CHECK {
             if awaits_end && self.is_stranded() {
                 self.playing = false;
                 return;
@@ -58,7 +64,7 @@ impl Playback {
 
     /// Advances the fixed or the automatic pace by a frame, and returns how far that frame goes.
     fn frame_target(&mut self, real_micros: u64) -> Target {
-        if let Some(pace) = self.fixed_pace() {
+        if let Some(pace) = self.steady_pace() {
             let step = self.fixed_clock.advance(pace, real_micros);
             return Target { time: self.now() + step, last_event: None };
         }

@@ -32,6 +32,9 @@ impl Pace {
         Pace::fast(100),
     ];
 
+    /// One simulated second per real second.
+    pub const REAL_TIME: Pace = Pace::fast(1);
+
     /// A speed at which messages can be followed by eye.
     pub const DEFAULT: Pace = Pace::slow(20);
 

@@ -122,7 +122,7 @@ impl Playback {
         };
         let caption = self.caption();
         let left = match outdated {
-            Some(reading) if reading.caption == caption => reading.left,
+            Some(reading) if caption.continues(&reading.caption) => reading.left,
             _ => reading_time(&caption),
         };
         let outlook = self.outlook(&caption);
@@ -145,7 +145,7 @@ impl Playback {
             // The card of a halt replaces the caption.
             let halts = records.iter().any(|it| matches!(it.what, What::Stops(_) | What::Poses(_) | What::Violates(_)));
             ahead.extend(records.into_iter().filter(|record| !is_routine(&record.what)));
-            if halts || situation::caption(&run, ahead.iter().rev().chain(self.past())) != *caption {
+            if halts || !situation::caption(&run, ahead.iter().rev().chain(self.past())).continues(caption) {
                 return Outlook::Ends { event: run.world().events(), at: run.world().now() };
             }
         }

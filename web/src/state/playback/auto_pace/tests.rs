@@ -98,9 +98,9 @@ fn a_long_wait_for_a_step_takes_at_most_three_seconds() {
 }
 
 #[test]
-fn a_load_plays_at_a_constant_speed() {
+fn a_light_load_plays_at_a_constant_speed() {
     let mut playback = Playback::plain(
-        parse("raft 1\nset load 200/s\nat 0ms timeout S1\nat 4s crash S2").expect("a valid scenario").scenario,
+        parse("raft 1\nset load 50/s\nat 0ms timeout S1\nat 4s crash S2").expect("a valid scenario").scenario,
     );
     playback.seek(Time::seconds(1));
     playback.play();

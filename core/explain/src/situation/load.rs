@@ -1,0 +1,125 @@
+//! The captions of a cluster under load. They state measurements and name no bottleneck, because there can be several.
+
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_engine::metrics::{WriteFigures, Writes};
+use raft_sim_engine::world::load::MAX_UNCOMMITTED;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::text::grouped;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::units::length;
+
+use super::Situation::Measured;
+use super::{Caption, Cluster};
+
+/// The time in which elections are counted.
+const ELECTION_WINDOW: Time = Time::seconds(3);
+
+/// The number of elections in that time from which they are more than a change of the leader.
+const MANY_ELECTIONS: u64 = 4;
+
+/// The length from which a queue is worth a sentence.
+const LONG_QUEUE: Time = Time::millis(250);
+
+impl Cluster<'_> {
+    /// Returns the caption of a working leader under load.
+    pub(super) fn under_load(&self, leader: &Server) -> Caption {
+        let rate = self.world.settings().all().load.into();
+        let recent = self.world.metrics().writes().map(Writes::recent).unwrap_or_default();
+        // Figures from before a change of the load would contradict the setting.
+        let is_measured = recent.to >= self.world.load_since() + Time::seconds(1);
+        let throughput = if is_measured {
+            throughput(&recent, rate)
+        } else {
+            text!("{leader} receives {rate} writes per second.", leader = leader.id, rate = grouped(rate))
+        };
+        let remark = self.longest_queue().or_else(|| self.fault(leader));
+        Measured.says(Text::sentences([throughput].into_iter().chain(limit(&recent)).chain(remark)))
+    }
+
+    /// Returns the caption of a load during which elections go on although no fault explains them.
+    pub(super) fn repeated_elections(&self) -> Option<Caption> {
+        let writes = self.world.metrics().writes()?;
+        let recent = writes.recent();
+        if recent.offered == 0 || recent.elections == 0 || self.has_cuts {
+            return None;
+        }
+        let from = recent.to.since(ELECTION_WINDOW);
+        let count = writes.between(from, recent.to).elections;
+        // One split vote has several candidates too, but is soon over.
+        let began_early = writes.between(from, recent.to.since(Time(ELECTION_WINDOW.0 / 2))).elections > 0;
+        let has_majority = self.world.servers().iter().any(|server| !self.is_cut_off(server));
+        if count < MANY_ELECTIONS || !began_early || !has_majority {
+            return None;
+        }
+        let elections = text!("Elections repeat: {count} in the last 3 seconds.", count);
+        Some(Measured.says(Text::sentences([elections, self.timing()?].into_iter().chain(self.longest_queue()))))
+    }
+
+    /// Compares the shortest election timeout with the slowest link and disk.
+    fn timing(&self) -> Option<Text> {
+        let settings = self.world.settings();
+        let ids: Vec<_> = self.world.ids().collect();
+        let timeout = ids.iter().map(|id| settings.election_timeout(*id).start).min()?;
+        let mut trip = Time::ZERO;
+        let mut disk = Time::ZERO;
+        for &id in &ids {
+            let own = settings.of_server(id);
+            disk = disk.max(own.fsync + own.fsync_jitter).max(own.fsync_slow);
+            for &other in ids.iter().filter(|other| **other != id) {
+                trip = trip.max(settings.of_link(id, other).latency.end + settings.of_link(other, id).latency.end);
+            }
+        }
+        Some(text!(
+            "Timeouts start at {timeout}; round-trip latency is up to {trip}, and a disk write up to {disk}.",
+            timeout = length(timeout),
+            trip = length(trip),
+            disk = length(disk)
+        ))
+    }
+
+    /// Describes the work that is already queued. It keeps its due time, so a better setting does not help at once.
+    fn longest_queue(&self) -> Option<Text> {
+        let link = self.world.longest_link_queue();
+        let disk = self.world.longest_disk_queue();
+        if link.max(disk) < LONG_QUEUE {
+            None
+        } else if link > disk {
+            Some(text!("A link needs {time} for its queued messages.", time = length(link)))
+        } else {
+            Some(text!("A disk needs {time} for its queued writes.", time = length(disk)))
+        }
+    }
+}
+
+fn throughput(recent: &WriteFigures, rate: u64) -> Text {
+    // Commits come in batches, so a second has a few more or fewer than were offered.
+    let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= rate / 20 + 1;
+    let has_backlog = recent.waiting > rate / 4 + 1;
+    let committed = grouped(recent.committed);
+    let waiting = grouped(recent.waiting);
+    let is_catching_up = recent.committed > rate;
+    let rate = grouped(rate);
+    if is_steady && !has_backlog && recent.refused + recent.lost == 0 {
+        text!("The cluster keeps up with {rate} writes per second.", rate)
+    } else if is_catching_up {
+        text!("The cluster commits {committed} writes per second, while {rate} are offered.", committed, rate)
+    } else if recent.waiting > 1 {
+        text!(
+            "The cluster commits {committed} of {rate} writes per second, and {waiting} are waiting.",
+            committed,
+            rate,
+            waiting
+        )
+    } else {
+        text!("The cluster commits {committed} of {rate} writes per second.", committed, rate)
+    }
+}
+
+fn limit(recent: &WriteFigures) -> Option<Text> {
+    if recent.over_limit == 0 {
+        return None;
+    }
+    Some(text!("The simulator refuses writes beyond {limit} uncommitted entries.", limit = grouped(MAX_UNCOMMITTED)))
+}

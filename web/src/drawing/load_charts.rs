@@ -1,0 +1,184 @@
+//! The data of the two charts of a load: writes per second, and commit latency.
+//!
+//! Positions are percentages of a chart's width and height, so the stylesheet alone decides the size.
+
+use raft_core::Time;
+use raft_sim_engine::metrics::{WriteFigures, Writes};
+use raft_sim_engine::world::load::HEAVY_RATE;
+use raft_sim_picture::text::grouped;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::geometry::{Point, draw};
+
+/// The greatest number of points in a line.
+const MAX_POINTS: u64 = 128;
+
+/// The height of the highest offered rate. A draining backlog commits many times faster, and is cut off at the top.
+const OFFERED_HEIGHT: f64 = 75.0;
+
+/// One chart.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Plot {
+    /// The path of the commits, or of the median.
+    pub line: String,
+    /// The path of the offered writes, or of the 99th percentile.
+    pub dashed: String,
+    /// The bars of the writes that were refused or lost.
+    pub bars: String,
+    /// The horizontal lines.
+    pub grid: String,
+    /// The numbers of the axis, and the names of the lines.
+    pub labels: Vec<Label>,
+}
+
+/// A text in a chart.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Label {
+    /// The point that it names.
+    pub at: Point,
+    /// The classes that place it beside that point.
+    pub class: &'static str,
+    /// Its words.
+    pub text: Text,
+}
+
+/// Returns the columns to draw: few enough for a line, and wide enough that single batches do not make it jump.
+pub fn columns(writes: &Writes) -> Vec<WriteFigures> {
+    let end = writes.recent().to;
+    let at_least = |min_width: Time| {
+        let factor = end.0.div_ceil(min_width.0 * MAX_POINTS).next_power_of_two();
+        let mut columns = writes.columns(Time(min_width.0 * factor));
+        columns.pop_if(|last| last.to.since(last.from) < min_width);
+        columns
+    };
+    let narrow = at_least(Time::millis(200));
+    let is_heavy = narrow.iter().any(|column| column.offered_per_second() >= HEAVY_RATE.into());
+    if is_heavy { narrow } else { at_least(Time::seconds(1)) }
+}
+
+/// Returns the horizontal position of a time.
+pub fn percent(at: Time, span: Time) -> f64 {
+    100.0 * at.0 as f64 / span.0.max(1) as f64
+}
+
+impl Plot {
+    /// Returns the chart of the writes per second.
+    pub fn of_rates(columns: &[WriteFigures], span: Time) -> Plot {
+        let top = columns.iter().map(WriteFigures::offered_per_second).max().unwrap_or(0);
+        let y = |rate: u64| (100.0 - OFFERED_HEIGHT * rate as f64 / top.max(1) as f64).max(0.0);
+        let failures = |column: &WriteFigures| column.per_second(column.refused + column.lost);
+        let mut plot = Plot {
+            line: line(columns, span, &|column| Some(y(column.committed_per_second()))),
+            dashed: line(columns, span, &|column| Some(y(column.offered_per_second()))),
+            ..Plot::default()
+        };
+        plot.add_level(y(0), "0".into());
+        if top > 0 {
+            plot.add_level(y(top), grouped(top));
+        }
+        for column in columns.iter().filter(|column| column.refused + column.lost > 0) {
+            // A single refusal among thousands of writes stays visible.
+            let bar_top = y(failures(column)).min(97.0);
+            let left = percent(column.from, span);
+            let right = percent(column.to, span);
+            draw(&mut plot.bars, &[("M", left), (" 100V", bar_top), ("H", right)], "V100z");
+        }
+        if let Some(peak) = columns.iter().max_by_key(|column| column.committed_per_second())
+            && y(peak.committed_per_second()) == 0.0
+        {
+            let at = Point { x: middle(peak, span), y: 0.0 };
+            let text = Text::verbatim(format!("▲ {}", grouped(peak.committed_per_second())));
+            plot.labels.push(Label { at, class: if at.x > 80.0 { "peak before" } else { "peak" }, text });
+        }
+        if let Some(worst) = columns.iter().max_by_key(|column| failures(column))
+            && !plot.bars.is_empty()
+        {
+            let has_lost = columns.iter().any(|column| column.lost > 0);
+            let text = if has_lost { text!("refused or lost") } else { text!("refused") };
+            let is_late = middle(worst, span) > 70.0;
+            let (edge, class) = if is_late { (worst.from, "failed before") } else { (worst.to, "failed") };
+            plot.labels.push(Label { at: Point { x: percent(edge, span), y: 78.0 }, class, text });
+        }
+        plot
+    }
+
+    /// Returns the chart of the commit latency, on a logarithmic axis. A time without commits is a gap.
+    pub fn of_latencies(columns: &[WriteFigures], span: Time) -> Plot {
+        let shortest = columns.iter().filter_map(|column| column.median).min();
+        let longest = columns.iter().filter_map(|column| column.p99).max();
+        let lowest = shortest.map_or(4, |time| time.0.max(1).ilog10());
+        // A line may rise a little above the highest number, which saves a nearly empty decade.
+        let highest = longest.map_or(0, |time| (time.0 * 2 / 3).max(1).ilog10()).max(lowest) + 1;
+        let decades = f64::from(highest - lowest) + 0.2;
+        let y = |time: Time| 100.0 - 100.0 * ((time.0.max(1) as f64).log10() - f64::from(lowest)) / decades;
+        let mut plot = Plot {
+            line: line(columns, span, &|column| column.median.map(y)),
+            dashed: line(columns, span, &|column| column.p99.map(y)),
+            ..Plot::default()
+        };
+        let step = (highest - lowest).div_ceil(2);
+        for exponent in (lowest..=highest).rev().step_by(step as usize) {
+            let unit = (exponent / 3).min(2);
+            let name = format!("{} {}", 10u64.pow(exponent - 3 * unit), ["µs", "ms", "s"][unit as usize]);
+            plot.add_level(y(Time(10u64.pow(exponent))), name);
+        }
+        plot
+    }
+
+    fn add_level(&mut self, y: f64, name: String) {
+        draw(&mut self.grid, &[("M0 ", y)], "H100");
+        self.labels.push(Label { at: Point { x: 0.0, y }, class: "before", text: Text::verbatim(name) });
+    }
+}
+
+fn middle(column: &WriteFigures, span: Time) -> f64 {
+    percent(column.from + column.to, span) / 2.0
+}
+
+fn line(columns: &[WriteFigures], span: Time, y_of: &dyn Fn(&WriteFigures) -> Option<f64>) -> String {
+    let mut path = String::new();
+    let mut continues = false;
+    for column in columns {
+        let y = y_of(column);
+        if let Some(y) = y {
+            // With its round ends, a line of no length shows a lone value as a dot.
+            let (command, end) = if continues { ("L", "") } else { ("M", "h0") };
+            draw(&mut path, &[(command, middle(column, span)), (" ", y)], end);
+        }
+        continues = y.is_some();
+    }
+    path
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim_engine::timeline::Timeline;
+    use raft_sim_scenario::parse;
+
+    use super::*;
+
+    fn plots(steps: &str) -> (Plot, Plot) {
+        let text = format!("raft 1\nservers 3\nset load 200/s\nat 0ms timeout S1\n{steps}");
+        let mut timeline = Timeline::new(parse(&text).expect("a scenario").scenario);
+        let span = Time::seconds(4);
+        timeline.seek(span);
+        let columns = columns(timeline.run().world().metrics().writes().expect("a load"));
+        (Plot::of_rates(&columns, span), Plot::of_latencies(&columns, span))
+    }
+
+    #[test]
+    fn a_spike_is_cut_off_and_named_and_leaves_the_axis_alone() {
+        let (rates, _) = plots("set batch 1\nat 2s set batch 64");
+        assert_eq!(rates.labels[1].text, "200");
+        assert!(rates.labels[2].text.starts_with("▲ 1,"), "{:?}", rates.labels);
+        assert!(!rates.line.contains('-'), "{}", rates.line);
+    }
+
+    #[test]
+    fn an_outage_is_a_gap_in_the_latency_and_has_bars() {
+        let (rates, latencies) = plots("at 1s crash S1\ncrash S2\nat 2s restart S2");
+        assert_eq!(latencies.line.matches('M').count(), 2);
+        assert!(rates.bars.matches('M').count() > 5, "{}", rates.bars);
+    }
+}
