@@ -235,7 +235,8 @@ fn reason(voter: &View<'_>, note: &Note) -> Option<Wording> {
         },
         VoteRefusal::HearsLeader { .. } if voter.role == RoleName::Leader => Wording::same(text!("still leads")),
         VoteRefusal::HearsLeader { leader } if voter.leader == Some(leader) && voter.in_touch => {
-            Wording::same(text!("still hears {leader}", leader))
+            // The leader may have crashed since, which the voter cannot know.
+            Wording::same(text!("just heard {leader}", leader))
         }
         VoteRefusal::Removed { .. } => Wording::same(text!("not a voter")),
         VoteRefusal::LogBehind { theirs, ours } if ours == voter.last && ours.term > theirs.term => {

@@ -161,7 +161,7 @@ fn check_remark(findings: &mut Findings, case: &Case<'_>, server: &Server, group
                 words if words.starts_with("index") => numbers(words)[0] == server.log().last_index().0,
                 words if words.starts_with("in term") => numbers(words) == [server.term().0],
                 words if words.starts_with("voted") => words == vote(server.voted_for()),
-                words if words.starts_with("still hears") => {
+                words if words.starts_with("just heard") => {
                     server.view().unwrap().leader == Some(named(case.world, words).id)
                 }
                 words => words != "still leads" || server.leads(),
