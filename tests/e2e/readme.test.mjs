@@ -33,6 +33,7 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await button(page, next).click();
   await page.waitForURL(/#demo=first-election&stop=1$/, { timeout: PATIENCE });
 
+  await page.emulateMedia({ reducedMotion: "reduce" });
   await drop(page, "story.raft", examples("README.md")[0]);
   await page.getByRole("heading", { name: "The leader crashes" }).first().waitFor();
   await button(page, next).click();
