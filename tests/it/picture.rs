@@ -7,6 +7,7 @@ mod layout;
 mod truth;
 mod mechanisms;
 mod exchanges;
+mod entries;
 mod crowd;
 mod clutter;
 mod stories;

@@ -77,9 +77,9 @@ fn the_arrow_of_a_one_way_cut_leads_from_the_sender_to_a_cross_beside_the_open_d
 
 #[test]
 fn a_term_without_a_key_does_not_look_like_a_value() {
-    let writes = "after 80ms write x=1\n".repeat(9);
+    let logs = [1, 2, 3, 4, 5].map(|n| format!("start S{n} term 1 log{}\n", " 1".repeat(10))).concat();
     for (height, term) in [(800.0, "1"), (260.0, "t1")] {
-        let drawn = rows_of_size(&format!("at 0ms timeout S1\n{writes}"), (640.0, height), "");
+        let drawn = rows_of_size(&format!("{logs}set no-op off\nat 0ms timeout S1"), (640.0, height), "");
         assert_eq!(words(&drawn, "num"), [term; 50]);
     }
 }

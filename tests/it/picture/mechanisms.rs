@@ -88,6 +88,9 @@ fn check(
     records: &[Record],
 ) {
     let description: String = in_words(moment).iter().map(|sentence| sentence.as_str()).collect();
+    // The random views below can all miss a remark that only one stop has.
+    findings.place = format!("{name} at {}, with room for all remarks", world.now());
+    truth::mechanisms::check(findings, world, records, &picture(moment, &View::new(1_280.0, 560.0, Arrangement::Logs)));
     for (width, height) in SIZES {
         let mut view = View::new(width, height, if chance.once_in(5) { Arrangement::Ring } else { Arrangement::Rows });
         view.is_phone = width < 400.0;
@@ -307,7 +310,7 @@ fn a_phone_shows_blocked_streams_the_meaning_of_digits_and_two_majorities_after_
         (streams, 8, 1_145, "blocked stream", 1),
         (voters, 2, 175, "a majority", 0),
         (voters, 3, 245, "a majority", 2),
-        (voters, 8, 745, "1 = term 1", 1),
+        (voters, 8, 745, "t1 means term 1", 1),
     ] {
         let script = LessonScript::read(text).unwrap();
         let stop = &script.stops()[number - 1];

@@ -323,8 +323,8 @@ impl<'a> Moment<'a> {
 }
 
 fn is_about_snapshots(scenario: &Scenario) -> bool {
-    let mut captions = scenario.steps.iter().filter_map(raft_sim_scenario::pointer::caption_of);
-    captions.any(|caption| caption.contains(crate::text::SNAPSHOT))
+    let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    actions.any(|it| matches!(it, Action::Note(caption) | Action::Stop(caption) if caption.contains("snapshot")))
 }
 
 fn has_no_keys(store: &Store) -> bool {

@@ -98,7 +98,7 @@ fn draw_headings(sheet: &mut Sheet<'_>, scale: &Scale) {
             break;
         }
     }
-    for distance in [1_000, 100] {
+    for distance in [100, 1_000] {
         for (sign, direction) in [('−', -1.0), ('+', 1.0)] {
             let at = point(scale.x(direction * distance as f64), above);
             let words = format!("{sign}{}", text::grouped(distance));

@@ -26,6 +26,9 @@ const READABLE: f64 = 41.0;
 /// The width from which an entry has room for "term 1".
 const ROOMY: f64 = 55.0;
 
+/// The width from which the content of an entry does not widen the columns any more.
+const LONG_VALUE: f64 = 51.0;
+
 /// The height from which an entry has two lines.
 pub const TWO_LINES: f64 = 34.0;
 
@@ -217,7 +220,8 @@ impl<'s> Space<'s> {
         let for_snapshot = if has_snapshot { self.room * 0.3 } else { 0.0 };
         let for_columns = self.room - narrowest_fold(self.room).max(for_snapshot);
         let count = libm::floor(for_columns / self.readable).max(1.0);
-        let step = libm::floor(for_columns / count).min(ROOMY).max(self.readable);
+        let widest = (for_columns / count).min(ROOMY);
+        let step = WIDTHS.into_iter().find(|step| *step <= widest).unwrap_or(0.0).max(self.readable);
         (step, libm::floor(self.room - count * step))
     }
 
@@ -270,7 +274,7 @@ fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
         }
     }
     // A long value is cut, so that it does not fold all others.
-    content = content.min(entry_width(ROOMY) - PADDING);
+    content = content.min(LONG_VALUE);
     let is_beside_term = height < TWO_LINES && sheet.moment.parts.has(RaftPart::EntryTerms);
     let needed = PADDING + if is_beside_term { content + digits + 9.0 } else { content.max(digits) };
     WIDTHS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)

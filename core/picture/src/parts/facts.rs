@@ -197,8 +197,11 @@ pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
         island.servers.iter().filter_map(|id| moment.server(*id)).filter(|it| moment.has(it, last, entry)).count()
     };
     let Some(island) = seating.islands.iter().max_by_key(copies).filter(|island| copies(island) > 0) else { return };
-    let (y, margin) = (island.rows_bottom + 5.0, (grid.step - grid.width) / 2.0);
-    let (left, right) = (grid.left + margin, grid.edge(last.0) - margin);
+    let y = island.rows_bottom + 5.0;
+    let is_folded = last.0 < grid.columns.first;
+    let margin = if is_folded { 1.0 } else { (grid.step - grid.width) / 2.0 };
+    let left = grid.left + margin;
+    let right = grid.edge(last.0) - margin;
     if right <= left || !sheet.is_free(Rect::new(left, y - 1.0, right - 8.0, y)) {
         return;
     }

@@ -74,6 +74,7 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
             add("", middle, Anchor::Middle, words);
         }
         add("", middle, Anchor::Middle, text::range(1, columns.first - 1));
+        add("", grid.left + grid.fold, Anchor::End, "…".into());
     }
     sheet.taken.truncate(known);
     let left = headings.iter().filter_map(|mark| if let Mark::Label(it) = mark { Some(it.area().left) } else { None });
@@ -100,7 +101,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
         signs.push(label.into());
     }
     if last > grid.last_shown() {
-        signs.push(MORE.lined(point(end + 5.0, 0.0), Colour::Soft, 1.8));
+        signs.push(MORE.lined(point((end + 5.0).min(sheet.seating.width - 4.0), 0.0), Colour::Soft, 1.8));
     } else if server.replaced.is_none() && sheet.row_ends.iter().all(|(id, _)| *id != server.id) {
         let guide = Shape::path(path(&[("M", (end + 6.0).min(grid.right)), (" 0H", grid.right)], ""));
         signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
@@ -197,7 +198,8 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         let (area, colour) = (area(after, last), term.map_or(0, hue));
         marks.push(entries::plate(area, colour, state_at(server, last), false).into());
         if let Some(term) = term {
-            let words = entries::term_words(sheet, term, area.width() - 5.0).unwrap_or_default();
+            let words = entries::term_words(sheet, term, area.width() - entries::PADDING);
+            let words = words.unwrap_or_else(|| (view.translate)(text::short_term(term)));
             terms.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
         }
         after = last;

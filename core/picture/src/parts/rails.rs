@@ -7,7 +7,7 @@ use alloc::vec::Vec;
 use super::columns::Grid;
 use super::glyphs::{WAIT, YES};
 use super::{Layer, Sheet, focus};
-use crate::geometry::{Rect, circle, draw as add_steps, point};
+use crate::geometry::{Rect, circle, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
 use crate::mechanisms::quorums::{Quorum, Rail};
@@ -73,6 +73,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         if sheet.is_free(area) {
             sheet.taken.push(Rect { right: area.right + AFTER_TITLE, ..area });
             marks.push(title.into());
+            // Space alone would still read as "S1 hears 1 2 3".
+            if quorum.is_about_answers {
+                let divider = path(&[("M", area.right + AFTER_TITLE * 0.75), (" ", area.top), ("V", area.bottom)], "");
+                marks.push(Shape::path(divider).lined(Pen::new(Colour::Edge, 1.2)).into());
+            }
             limit = area.left - 5.0;
         }
         sheet.add(Layer::Facts, Group::part("rail", marks).into());

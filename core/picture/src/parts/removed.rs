@@ -107,7 +107,7 @@ fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -
 
 /// Returns the content of a removed entry, or else its term.
 fn label(sheet: &Sheet<'_>, term: Term, entry: Option<&Entry>, face: Rect, y: f64) -> Label {
-    let font = Font::bold(bounded(face.height() * 0.37, sheet.view.smallest(), 19.0));
+    let font = Font { size: bounded(face.height() * 0.37, sheet.view.smallest(), 19.0), is_bold: face.width() > 20.0 };
     let caption = entry.map(|entry| Caption::of_entry(sheet.moment, entry)).filter(|caption| !caption.text.is_empty());
     let room = if caption.is_some() { face.width() - PADDING } else { face.width() };
     let caption = caption.unwrap_or(Caption::plain(term.into()));

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::columns::Grid;
-use super::{Layer, Sheet};
+use super::{Layer, Sheet, removed};
 use crate::geometry::{bounded, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Mark, Pen, Shape};
@@ -17,6 +17,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let (seating, size) = (sheet.seating, sheet.view.smallest());
     // With one line between two rows, only the holder has words, and none under the headings or a wall.
     let lines = if seating.reserved.trays > 0.0 { 0.0 } else { (seating.pitch - grid.height + 0.1) / LINE };
+    // Removed entries take the room between the rows.
+    let has_strips = sheet.moment.servers.iter().any(|server| !removed::in_columns(sheet, server).is_empty());
+    let lines = if has_strips { 0.0 } else { lines };
     let is_on_top = seating.islands.iter().any(|island| island.servers.first() == Some(&retry.holder));
     let has_line = |id| lines >= 2.0 || lines >= 1.0 && id == retry.holder;
     let mut marks = tie(sheet, grid, retry, lines >= if is_on_top { 2.0 } else { 1.0 }).unwrap_or_default();
