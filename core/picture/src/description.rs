@@ -82,7 +82,7 @@ pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
         facts.extend(clock.into_iter().chain(link).map(|fact| about(server.id, fact)));
     }
     for message in moment.messages.iter().filter(|message| message.is_cause) {
-        facts.push(message_in_words(drawn::message(message, moment.parts), message));
+        facts.push(message_in_words(crate::parts::name_of_message(message, moment.parts), message));
     }
     facts.into_iter().map(|fact| text!("{fact}.", fact)).collect()
 }

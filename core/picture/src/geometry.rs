@@ -1,6 +1,10 @@
 //! Points, rectangles and curves, and their numbers as text. One unit is one CSS pixel.
 
+mod curve;
+
 use alloc::string::String;
+
+pub use curve::Curve;
 
 /// A position. `y` grows downwards.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -122,66 +126,6 @@ impl Rect {
     }
 }
 
-/// A cubic Bézier curve: its start, two handles, and its end.
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub struct Curve(pub(crate) [Point; 4]);
-
-impl Curve {
-    /// Returns the point at a share of the curve.
-    pub fn at(self, share: f64) -> Point {
-        self.split(share).1.0[0]
-    }
-
-    /// Returns the parts before and after a share of the curve.
-    pub(crate) fn split(self, share: f64) -> (Curve, Curve) {
-        let [start, first, second, end] = self.0;
-        let (a, b, c) = (start.towards(first, share), first.towards(second, share), second.towards(end, share));
-        let (before, after) = (a.towards(b, share), b.towards(c, share));
-        let middle = before.towards(after, share);
-        (Curve([start, a, before, middle]), Curve([middle, after, c, end]))
-    }
-
-    /// Returns a curve at about a distance to its right, or for a negative one to its left.
-    pub(crate) fn beside(self, distance: f64) -> Curve {
-        Curve([(0, 0, 1), (1, 0, 3), (2, 0, 3), (3, 2, 3)].map(|(n, from, to)| {
-            let heading = self.0[from].heading(self.0[to]);
-            let distance = if to - from > 1 { distance * 1.4 } else { distance };
-            self.0[n].plus(-heading.y * distance, heading.x * distance)
-        }))
-    }
-
-    /// Returns the share at which the curve crosses a height between its ends.
-    pub(crate) fn share_at_height(self, y: f64) -> f64 {
-        let (mut low, mut high, descends) = (0.0, 1.0, self.0[0].y < self.0[3].y);
-        for _ in 0..10 {
-            let middle = mix(low, high, 0.5);
-            if (self.at(middle).y < y) == descends { low = middle } else { high = middle }
-        }
-        low
-    }
-
-    /// Returns the distance of a point from the curve.
-    pub fn distance(self, from: Point) -> f64 {
-        let at = |step: u8| self.at(f64::from(step) / 12.0);
-        (0..12).map(|step| from.off(at(step), at(step + 1))).fold(f64::MAX, f64::min)
-    }
-
-    /// Adds the curve to a path.
-    pub fn trace(self, path: &mut String) {
-        for (command, at) in ["M", "C", " ", " "].into_iter().zip(self.0) {
-            draw(path, &[(command, at.x), (" ", at.y)], "");
-        }
-    }
-
-    /// Adds an arrowhead at the end of the curve to a path.
-    pub(crate) fn trace_tip(self, path: &mut String) {
-        let (end, back) = (self.0[3], self.0[3].heading(self.at(0.9)));
-        let barb = |side: f64| end.plus(6.0 * back.x - side * back.y, 6.0 * back.y + side * back.x);
-        let (left, right) = (barb(4.0), barb(-4.0));
-        draw(path, &[("M", left.x), (" ", left.y), ("L", end.x), (" ", end.y), (" ", right.x), (" ", right.y)], "");
-    }
-}
-
 /// Adds steps to a path: each is a command and a number.
 pub fn draw(path: &mut String, steps: &[(&str, f64)], end: &str) {
     for (command, number) in steps {
@@ -239,17 +183,6 @@ mod tests {
     fn a_number_has_one_decimal_place() {
         for (number, text) in [(0.0, "0.0"), (-0.04, "0.0"), (-0.06, "-0.1"), (9.96, "10.0"), (1234.56, "1234.6")] {
             assert_eq!(tenths(number), text);
-        }
-    }
-
-    #[test]
-    fn a_curve_is_cut_where_it_crosses_a_height() {
-        let down = Curve([point(0.0, 0.0), point(-80.0, 10.0), point(-80.0, 190.0), point(0.0, 200.0)]);
-        let mut up = down;
-        up.0.reverse();
-        for curve in [down, up] {
-            let (before, after) = curve.split(curve.share_at_height(60.0));
-            assert!((before.0[3].y - 60.0).abs() < 0.5 && before.0[3] == after.0[0]);
         }
     }
 }

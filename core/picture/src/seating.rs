@@ -1,5 +1,10 @@
-//! The places in a picture: of the servers, the clients, the lane of messages and the logs.
+//! The places in a picture: of the servers, the clients, the messages and the logs.
+//!
+//! Each server has a row. Where there is room, the servers move out of their rows' heads onto a ring, so that each
+//! pair has its own line.
 
+mod heights;
+mod widths;
 mod board;
 mod clients;
 mod routes;
@@ -7,17 +12,15 @@ pub(crate) mod reserved;
 
 use alloc::vec::Vec;
 
-use raft_core::{RoleName, ServerId};
+use raft_core::ServerId;
 use raft_sim_engine::world::kv_store::ClientId;
-use raft_sim_engine::world::node_host::Condition;
 
 use crate::geometry::{Point, Rect, bounded, mix, point};
-use crate::lettering::Font;
-use crate::moment::{Moment, RaftPart, sides};
-use crate::text;
+use crate::moment::Moment;
 use crate::view::{Arrangement, View};
 pub use board::BoardRow;
 use reserved::Reserved;
+pub(crate) use routes::{CLIENT_TRUNK, Track};
 
 /// The size of a picture, and the places in it.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -37,7 +40,9 @@ pub struct Seating {
     pub(crate) has_client_column: bool,
     /// The groups of a partition from the top, or one group of all servers.
     pub(crate) islands: Vec<Island>,
-    /// 1 for the ring, 0 for rows, and a number between them during a slide.
+    /// True if the servers stand on a ring, with or without logs, and false if they stand above each other.
+    pub(crate) is_spread: bool,
+    /// 1 for a ring without logs, 0 for rows, and a number between them during a slide.
     pub(crate) ring: f64,
     /// The area inside the ring.
     pub(crate) oval: Rect,
@@ -51,8 +56,12 @@ pub struct Seating {
     pub(crate) under: f64,
     /// The width of the buttons of a board, right of the rows.
     pub(crate) buttons: f64,
-    /// The width of the lane of messages, left of the rows.
+    /// The width for messages, right of the clients.
     pub(crate) lane: f64,
+    /// The middle of the heading's left edge.
+    pub(crate) heading: Point,
+    /// The width for a server's name before its words; 0 if only the server itself has the name.
+    pub(crate) name_width: f64,
     /// The width and height for the words beside a server.
     pub(crate) words: Point,
     /// The size of these words.
@@ -79,6 +88,8 @@ pub struct Seat {
     pub(crate) island: usize,
     /// 1 if its words are on its right, and -1 on its left.
     pub(crate) side: f64,
+    /// The distance from its centre to its words.
+    pub(crate) to_words: f64,
 }
 
 /// The area of servers that can reach each other.
@@ -111,273 +122,79 @@ pub(crate) const WALL: f64 = 18.0;
 /// The width for a term that has the role beside it.
 pub(crate) const TERM_COLUMN: f64 = 64.0;
 
-/// The space between a wall and the first row below it.
-const UNDER_WALL: f64 = 4.0;
-
-/// The width from which the picture has large words and a column for the clients.
+/// The width from which the picture has room for large servers.
 const WIDE: f64 = 900.0;
 
 /// The width below which everything moves closer together.
 const TIGHT: f64 = 480.0;
 
-/// The width beyond which a lane makes messages only faster, and no clearer.
-const WIDEST_LANE: f64 = 560.0;
-
-/// The share of the width that a lane needs for the names of its messages. Remarks do not take it.
-const NAMED_LANE: f64 = 0.26;
-
-/// The radius below which a disc has no room for two lines of text.
-const SMALLEST_DISC: f64 = 25.0;
-
-/// The heights of the foot of an island with one and two lines.
-const FEET: (f64, f64) = (26.0, 48.0);
-
-/// The further width for the words of mechanisms beside a server, such as "nextIndex 10".
-const LONGER_WORDS: f64 = 18.0;
-
-/// The height of the key.
-const KEY: f64 = 24.0;
-
 impl Seating {
     /// Returns the places for a moment.
     pub fn of(moment: &Moment<'_>, view: &View<'_>) -> Seating {
-        let width = view.width.max(View::NARROWEST);
-        let is_ring = view.arrangement == Arrangement::Ring;
-        let mut seating =
-            Seating { width, arrangement: view.arrangement, ring: f64::from(u8::from(is_ring)), ..Seating::default() };
-        let (column, strip) = clients::room(moment, view, width);
-        let groups = groups(moment);
-        let margins = seating.divide_height(moment, view, &groups, strip);
-        seating.size_servers(view, column);
-        if !is_ring && width >= 600.0 && !moment.mechanisms.set.is_empty() && !view.is_whiteboard {
-            seating.words.x += LONGER_WORDS;
-        }
-        seating.stack(moment, groups, margins);
-        match is_ring {
-            true => seating.spread_ring(column),
-            false => seating.line_up(moment, view, column),
-        }
+        let mut seating = Seating::of_servers(moment, view);
         seating.seat_clients(moment, view);
         seating
     }
 
-    /// Divides the height between the rows and the rest. The key and the second line of a foot give way first.
-    fn divide_height(&mut self, moment: &Moment<'_>, view: &View<'_>, groups: &[Vec<ServerId>], strip: f64) -> Margins {
-        let rows = moment.servers.len().max(view.extent.servers).max(1) as f64;
-        let islands = groups.len().max(view.extent.islands).max(1) as f64;
-        let is_ring = self.arrangement == Arrangement::Ring;
-        // A low row has its words in one line, for which a tight picture has no room.
-        let lowest = if self.width < TIGHT && !is_ring { 36.0 } else { 24.0 };
-        let head = strip + if is_ring { 12.0 } else { 28.0 };
-        let leases = reserved::lease_height(moment, view);
-        let wall = WALL + UNDER_WALL;
-        // A foot under each of many islands would squeeze the rows of a whole story, so only one of them gets a foot.
-        let saves_feet = view.extent.islands > 2 && !is_ring;
-        let dividers = |islands: f64, foot: f64| {
-            foot + (islands - 1.0) * (wall + if saves_feet && islands > 2.0 { NO_FOOT } else { foot })
+    fn of_servers(moment: &Moment<'_>, view: &View<'_>) -> Seating {
+        let sized = |is_spread| {
+            let mut seating = Seating {
+                width: view.width.max(View::NARROWEST),
+                arrangement: view.arrangement,
+                has_client_column: clients::has_column(moment, view),
+                is_spread,
+                ..Seating::default()
+            };
+            seating.divide_height(moment, view);
+            seating.size_servers(moment, view);
+            seating
         };
-        let most_dividers = |foot| dividers(islands, foot).max(dividers(islands.min(2.0), foot));
-        let frame = |foot: f64, key: f64| head + leases + key + most_dividers(foot);
-        let (low_foot, high_foot) = match is_ring {
-            true if islands > 1.0 => (20.0, 24.0),
-            true => (10.0, 10.0),
-            false => FEET,
-        };
-        // A pill is wider than a disc, and would take its room from the narrow lane of a phone. A few
-        // moments with many walls must not cost a story its discs either.
-        let disc_row = 2.0 * SMALLEST_DISC + 6.0;
-        let has_narrow_lane = view.has_wide_lane && self.width < TIGHT && !is_ring && !view.is_whiteboard;
-        let keeps_discs = (has_narrow_lane || saves_feet) && view.height - frame(low_foot, 0.0) >= rows * disc_row;
-        let has_room = |foot, key| view.height - frame(foot, key) >= rows * if keeps_discs { disc_row } else { 40.0 };
-        // In a wide picture, the key stands in the last foot, left of the servers.
-        let is_key_in_foot = leases == 0.0 && self.width >= 1_100.0 && self.arrangement == Arrangement::Rows;
-        let foot = if view.is_whiteboard && view.extent.is_known() {
-            // Its facts appear only when an entry is lost.
-            low_foot
-        } else if view.is_whiteboard && !view.has_facts {
-            20.0
-        } else if has_room(high_foot, 0.0) {
-            high_foot
-        } else {
-            low_foot
-        };
-        let key = if view.has_key && !is_key_in_foot && has_room(foot, KEY) { KEY } else { 0.0 };
-        self.under = board::under_rows(view, view.height - frame(foot, key), rows);
-        self.height = view.height.max(frame(foot, key) + rows * (lowest + self.under));
-        self.key = (view.has_key && (is_key_in_foot || key > 0.0)).then_some(self.height - 15.0);
-        let room = self.height - frame(foot, key) - rows * self.under;
-        // Without logs, a wide picture has room for larger servers and disks.
-        let is_bare = self.width >= WIDE && !is_ring && !moment.parts.has(RaftPart::Logs);
-        self.pitch = (room / rows).min(match self.arrangement {
-            Arrangement::Logs => 70.0,
-            _ if view.is_whiteboard => 104.0,
-            _ if view.is_board || is_bare => 160.0,
-            _ => 124.0,
-        });
-        let largest = if self.width < TIGHT {
-            if view.is_whiteboard { SMALLEST_DISC } else { 29.0 }
-        } else if view.is_whiteboard {
-            33.0
-        } else if is_bare {
-            64.0
-        } else {
-            39.0 + 7.0 * self.ring
-        };
-        let mut radius = self.pitch / 2.0 - if is_bare { self.pitch / 12.0 } else { 3.0 };
-        if is_ring && rows > islands && rows < 10.0 && self.width >= 340.0 {
-            // Neighbours are on different sides of the ring, so a disc can be higher than its row.
-            radius = radius.max(room / ((rows - islands) / 0.7 + 2.0 * islands)).min(self.width / (rows + 7.0));
+        if view.arrangement == Arrangement::Ring {
+            let mut seating = Seating { ring: 1.0, ..sized(true) };
+            seating.spread_ring();
+            return seating;
         }
-        // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
-        self.is_round = radius >= if view.is_whiteboard { 17.0 } else { SMALLEST_DISC };
-        self.half.y = if self.is_round { radius.min(largest) } else { (self.pitch / 2.0 - 1.5).min(16.0) };
-        let overhang = if 2.0 * self.half.y > self.pitch {
-            self.pitch = (room - 2.0 * islands * self.half.y) / (rows - islands);
-            self.half.y - self.pitch / 2.0
-        } else {
-            0.0
-        };
-        let present = groups.len().max(1) as f64;
-        let spare =
-            room + (most_dividers(foot) - dividers(present, foot)) - rows * self.pitch - 2.0 * present * overhang;
-        let largest = (0..groups.len()).max_by_key(|island| groups[*island].len());
-        Margins { head: head + spare / 2.0, overhang, foot, only_foot: largest.filter(|_| saves_feet && present > 2.0) }
+        let has_messages = view.arrangement == Arrangement::Rows && !view.is_board;
+        if has_messages && view.width >= TIGHT && (3..=7).contains(&seat_count(moment, view)) {
+            let mut seating = sized(true);
+            if seating.spread_beside_logs(moment, view) {
+                return seating;
+            }
+        }
+        let mut seating = sized(false);
+        seating.line_up(moment, view);
+        seating
     }
 
-    /// Sets the width of a server and the room for its words, which fits every role.
-    fn size_servers(&mut self, view: &View<'_>, column: f64) {
-        let (is_ring, is_tight) = (self.arrangement == Arrangement::Ring, self.width < TIGHT);
-        self.half.x = match () {
-            () if self.is_round => self.half.y,
-            () if is_tight => 40.0,
-            () if is_ring && self.width < 600.0 => 48.0,
-            () => 52.0,
-        };
-        let is_large = self.is_round
-            && self.width - column
-                >= if is_ring {
-                    600.0
-                } else if view.is_whiteboard {
-                    700.0
-                } else {
-                    800.0
-                };
-        self.word_size = if is_large { 15.0 } else { view.smallest() };
-        let font = Font::bold(self.word_size);
-        let role = |role| font.width(&view.say(text::role(role, Condition::Up)));
-        let notes = view.server_notes.iter().map(|(_, note)| Font::regular(self.word_size).width(note).min(110.0));
-        // A sign stands before "leader" and "paused". The least width is that of a high term, or of five pips.
-        let roles = role(RoleName::Candidate).max(role(RoleName::Leader) + 17.0).max(self.word_size * 5.5);
-        let wide = notes.fold(roles, f64::max);
-        let high = match is_ring {
-            true => (2.0 * self.pitch - 4.0).min(2.0 * self.half.y + 14.0).max(33.0),
-            false => self.pitch - 1.0,
-        };
-        self.words.y = high;
-        self.words.x = wide + if self.has_one_line() { TERM_COLUMN } else { 0.0 };
+    /// Returns true if the servers stand on a ring, and their logs beside it.
+    #[doc(hidden)]
+    pub fn has_ring_beside_logs(&self) -> bool {
+        self.is_spread && self.arrangement == Arrangement::Rows
+    }
+
+    fn shows_messages_in_rows(&self, view: &View<'_>) -> bool {
+        self.arrangement == Arrangement::Rows && !view.is_board
+    }
+
+    /// Returns the upper edge of the first row.
+    pub(crate) fn rows_top(&self) -> f64 {
+        self.islands.first().map_or(0.0, |island| island.rows_top)
+    }
+
+    /// Returns the lower edge of the last row.
+    pub(crate) fn rows_bottom(&self) -> f64 {
+        self.islands.last().map_or(0.0, |island| island.rows_bottom)
+    }
+
+    /// Returns the right edge of the room for the heading. In a low picture, it shares its line with the indexes.
+    pub(crate) fn heading_end(&self) -> f64 {
+        let has_own_line = self.arrangement == Arrangement::Ring || self.rows_top() - self.heading.y >= 32.0;
+        if has_own_line { self.width - 8.0 } else { self.logs.0 - self.reserved.before_logs() - 4.0 }
     }
 
     /// Returns true if the term and the role of a server stand side by side.
     pub(crate) fn has_one_line(&self) -> bool {
         self.words.y < 32.0
-    }
-
-    /// Gives each server its row, from the top.
-    fn stack(&mut self, moment: &Moment<'_>, groups: Vec<Vec<ServerId>>, margins: Margins) {
-        let unseated = |id| Seat { id, at: Point::default(), row: 0, island: 0, side: 1.0 };
-        self.servers = moment.servers.iter().map(|server| unseated(server.id)).collect();
-        let (mut y, mut row, last) = (margins.head, 0, groups.len().saturating_sub(1));
-        for (island, servers) in groups.into_iter().enumerate() {
-            let (top, rows_top) = (if island == 0 { 0.0 } else { y - UNDER_WALL }, y);
-            y += margins.overhang;
-            for id in &servers {
-                if let Some(seat) = self.servers.iter_mut().find(|seat| seat.id == *id) {
-                    (seat.at.y, seat.row, seat.island) = (y + self.pitch / 2.0, row, island);
-                }
-                (y, row) = (y + self.pitch + self.under, row + 1);
-            }
-            let rows_bottom = y + margins.overhang;
-            let foot = if margins.only_foot.is_none_or(|only| only == island) { margins.foot } else { NO_FOOT };
-            let bottom = if island == last { self.height } else { rows_bottom + foot };
-            self.islands.push(Island { servers, top, rows_top, rows_bottom, foot, bottom });
-            y = bottom + WALL + UNDER_WALL;
-        }
-    }
-
-    /// Puts the servers above each other, between the lane and the logs.
-    fn line_up(&mut self, moment: &Moment<'_>, view: &View<'_>, column: f64) {
-        let (is_tight, has_logs) = (self.width < TIGHT, moment.parts.has(RaftPart::Logs));
-        self.lane = match self.arrangement {
-            _ if view.is_board => self.inbox_width(view, column),
-            Arrangement::Logs if is_tight => 0.0,
-            Arrangement::Logs => 6.0,
-            _ if !has_logs => (self.width - column) * if is_tight { 0.2 } else { 0.36 },
-            _ if is_tight => 40.0,
-            _ if column > 0.0 => self.width * 0.19,
-            _ => self.width * if self.width < 700.0 { 0.14 } else { 0.21 },
-        };
-        let servers = 2.0 * self.half.x + self.word_gap() + self.words.x + if is_tight { 2.0 } else { 12.0 };
-        self.buttons = self.buttons_width(view);
-        let has_wide_lane = view.has_wide_lane && self.arrangement == Arrangement::Rows && !view.is_board;
-        let left = if has_wide_lane && is_tight { 2.0 } else { column.max(8.0) };
-        let right = self.width - self.buttons - if is_tight { 6.0 } else { 20.0 };
-        self.reserved = Reserved::of(moment, view, right - left - self.lane - servers);
-        let servers = servers + self.reserved.before_logs();
-        if has_wide_lane {
-            let spare = right - left - servers - self.width_for_logs(view, moment.last_index().max(view.final_index));
-            let beside_remarks = right - left - servers - self.reserved.logs_with_remarks(view.final_index);
-            let spare = if is_tight { spare } else { spare.min(beside_remarks.max(self.width * NAMED_LANE)) };
-            self.lane = self.lane.max(spare.min(WIDEST_LANE));
-        }
-        let x = left + self.lane + self.half.x;
-        self.servers.iter_mut().for_each(|seat| seat.at.x = x);
-        self.logs = (left + self.lane + servers, right);
-        self.oval = Rect::new(x, self.islands.first().map_or(0.0, |it| it.rows_top), x, self.height);
-    }
-
-    /// Returns the width that logs of this length need. Unless their final length is known, it has only two values, so
-    /// the servers seldom move.
-    fn width_for_logs(&self, view: &View<'_>, last_index: u64) -> f64 {
-        if self.width < TIGHT && view.extent.is_known() {
-            // The first entries have room for their content, and up to twelve for their terms.
-            return match last_index {
-                ..=2 => 100.0,
-                3 => 124.0,
-                4 if self.is_round => 165.0,
-                4..=9 => 141.0,
-                _ => 151.0,
-            };
-        }
-        let (few_entries, for_few, for_many) = match self.width {
-            ..TIGHT => (2, 100.0, 165.0),
-            ..WIDE => (5, 272.0, 411.0),
-            _ => (6, 396.0, 540.0),
-        };
-        if last_index <= few_entries { for_few } else { for_many }
-    }
-
-    /// Pushes the rows right and left in turn, onto an ellipse.
-    fn spread_ring(&mut self, column: f64) {
-        let rows = self.servers.len() as f64;
-        // The first and the last server are a quarter of a step from the poles. This is the cosine of that angle.
-        let angle = core::f64::consts::FRAC_PI_2 / rows;
-        let squeeze = 1.0 - angle * angle / 2.0 + angle * angle * angle * angle / 24.0;
-        let half_height = (rows - 1.0) * self.pitch / 2.0 / squeeze;
-        let across = |row: usize| {
-            let height = if rows > 1.0 { (2.0 * row as f64 / (rows - 1.0) - 1.0) * squeeze } else { 1.0 };
-            libm::sqrt((1.0 - height * height).max(0.0)) * if row.is_multiple_of(2) { 1.0 } else { -1.0 }
-        };
-        let all = (0..self.servers.len()).map(across);
-        let (left, right) = all.fold((0.0, 0.0), |(left, right), x| (x.min(left), x.max(right)));
-        let room = self.width - column - 2.0 * (self.half.x + self.word_gap() + self.words.x + 4.0);
-        let half_width = bounded(room / (right - left).max(1.0), 0.0, (half_height * 1.1).max(190.0));
-        let middle = (self.width + column) / 2.0 - half_width * (left + right) / 2.0;
-        for seat in &mut self.servers {
-            seat.at.x = middle + half_width * across(seat.row) - if rows > 1.0 { 0.0 } else { 30.0 };
-            seat.side = if seat.row.is_multiple_of(2) { 1.0 } else { -1.0 };
-        }
-        let (top, bottom) = self.islands.first().map_or((0.0, 0.0), |it| (it.rows_top, it.rows_bottom));
-        self.oval = Rect::around(point(middle, mix(top, bottom, 0.5)), 2.0 * half_width, 2.0 * half_height);
     }
 
     /// Returns the distance between a server and its words.
@@ -424,18 +241,24 @@ impl Seating {
     #[must_use]
     pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
         for (seat, before) in self.servers.iter_mut().zip(&earlier.servers) {
-            seat.at = before.at.towards(seat.at, share);
-            seat.side = if share < 0.5 { before.side } else { seat.side };
+            // Words on the left end at their distance, so they start about their width further out.
+            let turned = if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
+            seat.to_words = mix(turned, seat.to_words, share);
+            // Servers that change rows keep to their right, so that two pass each other instead of merging.
+            let direction = bounded(before.row as f64 - seat.row as f64, -1.0, 1.0);
+            let swerve = if self.is_spread { direction * 4.0 * share * (1.0 - share) * self.half.y * 0.8 } else { 0.0 };
+            seat.at = before.at.towards(seat.at, share).plus(swerve, 0.0);
+            if self.arrangement != Arrangement::Ring {
+                seat.to_words -= swerve;
+            }
         }
         let (from, to) = (earlier.oval, self.oval);
         let size = point(from.width(), from.height()).towards(point(to.width(), to.height()), share);
         self.oval = Rect::around(from.centre().towards(to.centre(), share), size.x, size.y);
         self.ring = mix(earlier.ring, self.ring, share);
+        self.lane = mix(earlier.lane, self.lane, share);
         if self.arrangement == earlier.arrangement {
-            self.lane = mix(earlier.lane, self.lane, share);
             self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
-        } else {
-            self.lane = self.lane.max(earlier.lane * (1.0 - share));
         }
         if self.is_round == earlier.is_round {
             self.half = earlier.half.towards(self.half, share);
@@ -444,27 +267,7 @@ impl Seating {
     }
 }
 
-/// The free heights around the rows.
-#[derive(Clone, Copy)]
-struct Margins {
-    /// The space above the first island's rows.
-    head: f64,
-    /// The part of a disc above or below its row.
-    overhang: f64,
-    /// The space below the rows of each island.
-    foot: f64,
-    /// The only island that has this space, unless all have it.
-    only_foot: Option<usize>,
-}
-
-/// Returns the groups of a partition. In each, the servers of a site stand together.
-fn groups(moment: &Moment<'_>) -> Vec<Vec<ServerId>> {
-    let in_sites = moment.sites.iter().flat_map(|site| &site.servers).copied();
-    let mut order = Vec::new();
-    for id in in_sites.chain(moment.servers.iter().map(|server| server.id)) {
-        if !order.contains(&id) && moment.server(id).is_some() {
-            order.push(id);
-        }
-    }
-    sides(&moment.cuts, &order)
+/// Returns the number of rows, with those of the servers that join later.
+fn seat_count(moment: &Moment<'_>, view: &View<'_>) -> usize {
+    moment.servers.len().max(view.extent.servers).max(1)
 }

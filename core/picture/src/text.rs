@@ -10,10 +10,9 @@ use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{self, Operation, Outcome, Request};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::MessageKind;
-use raft_sim_scenario::programs::contract;
 use raft_sim_scenario::text::Text;
 
-use crate::moment::{ClientState, Counted, MessageState, RaftPart, ShownParts, Standing, request_of};
+use crate::moment::{ClientState, Counted, RaftPart, ShownParts, Standing, request_of};
 use crate::wording::Wording;
 
 pub(crate) const COMMITTED: &str = "committed";
@@ -298,40 +297,6 @@ pub(crate) fn request(kind: MessageKind) -> &'static str {
     }
 }
 
-/// Returns the words on a message, beside its load.
-pub(crate) fn message(message: &MessageState<'_>, parts: ShownParts) -> Text {
-    if let Some(body) = message.body {
-        return Text::verbatim(contract::kind(body));
-    }
-    Text::from(match (message.kind, message.agrees) {
-        (MessageKind::VoteReply, Some(true)) if !parts.has(RaftPart::Terms) => "I am here",
-        (MessageKind::Vote, _) if !parts.has(RaftPart::Terms) => "Are you there?",
-        (MessageKind::Vote, _) if !parts.has(RaftPart::Names) => "vote request",
-        (MessageKind::Append, _) if !parts.has(RaftPart::Names) && !message.is_routine => "copy",
-        (MessageKind::VoteReply, Some(true)) => "vote",
-        (MessageKind::PreVoteReply, Some(true)) => "pre-vote",
-        (MessageKind::VoteReply | MessageKind::PreVoteReply, Some(false)) => "no vote",
-        (MessageKind::AppendReply | MessageKind::StreamAck, Some(true)) => STORED,
-        (MessageKind::Answer, Some(true)) => "answer",
-        (MessageKind::Answer | MessageKind::ReadIndexReply, Some(false)) => "not the leader",
-        (_, Some(false)) => "rejected",
-        _ if message.is_reply() => REPLY,
-        _ if message.is_routine => HEARTBEAT,
-        (kind, _) => request(kind),
-    })
-}
-
-pub(crate) fn in_flight(names: Text) -> Text {
-    text!("in flight: {names}", names)
-}
-
-pub(crate) fn replies(kind: MessageKind, parts: ShownParts) -> Text {
-    match parts.has(RaftPart::Names) {
-        true => text!("{request} replies", request = Text::from(request(kind))),
-        false => "replies".into(),
-    }
-}
-
 /// Returns the words for a client's operation.
 pub fn operation(operation: &Operation) -> Text {
     match operation {
@@ -376,8 +341,8 @@ pub(crate) const SAMPLES: [&str; 14] = [
     "entry that is stored",
     "entry that this server knows to be committed",
     "heartbeat, and a reply without news",
-    "request without room for its name: RequestVote, and one that carries data",
-    "replies that say yes and no; a dashed line surrounds a held message",
+    "request and reply; the heading names their exchange",
+    "delayed message, which waits near its receiver",
     "cut link, or the place where a message is lost",
     "partition: no message crosses this wall",
 ];

@@ -12,6 +12,7 @@ use crate::card::DecidingEntry;
 use crate::extent::Extent;
 use crate::lettering::Font;
 use crate::mentions::Mention;
+use crate::moment::ServerState;
 
 /// An arrangement of the servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -20,7 +21,8 @@ pub enum Arrangement {
     /// The servers on a ring, with clients and messages, and without logs.
     #[default]
     Ring,
-    /// The whole picture: a row for each server, with clients, messages and logs.
+    /// The whole picture: a row for each server, with clients, messages and logs. The servers stand on a ring beside the
+    /// logs if there is room, and otherwise above each other.
     Rows,
     /// The rows without clients and messages.
     Logs,
@@ -57,17 +59,16 @@ pub struct View<'a> {
     pub labels: &'a Labels,
     /// The entry that decided about a message.
     pub deciding: Option<DecidingEntry>,
-    /// True if the lane of messages takes the width that the logs do not need. The servers then move when the logs get
-    /// long, so a series of stills does without it.
+    /// True if the messages of straight rows take more of the width that the logs do not need.
     pub has_wide_lane: bool,
-    /// The index that the logs will reach. A wide lane leaves room for it, so that the servers of a story stay in place.
+    /// The index that the logs will reach. The ring leaves room for it.
     #[doc(hidden)]
     pub final_index: u64,
     /// The room that the other moments of a story need.
     #[doc(hidden)]
     pub extent: Extent,
     /// True while time runs. Each message then keeps one form for its whole flight, even where it passes another one.
-    /// In a still, a message shrinks until it covers nothing.
+    /// In a still, it takes the nearest place on its line where it covers nothing.
     pub is_moving: bool,
     /// The first index that gets a column; `None` for the latest entries.
     pub first_column: Option<u64>,
@@ -128,6 +129,11 @@ impl View<'_> {
     /// Returns the size of the smallest text.
     pub fn smallest(&self) -> f64 {
         if self.is_phone { 12.0 } else { 13.0 }
+    }
+
+    /// Returns the whole name of a server.
+    pub(crate) fn name_of(&self, server: &ServerState<'_>) -> String {
+        server.name.map_or_else(|| self.labels.name(server.id), String::from)
     }
 
     /// Returns the text of an entry or an operation in the reader's language, in its short form if it is too wide.

@@ -12,7 +12,7 @@ use crate::dom::browser;
 use crate::text::language::Say;
 
 /// The real time of a slide, in microseconds.
-const SLIDE: u64 = 450_000;
+const SLIDE: u64 = 700_000;
 
 /// The width below which a window is that of a phone.
 const PHONE: f64 = 480.0;

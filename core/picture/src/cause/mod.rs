@@ -54,13 +54,6 @@ impl EndedMessage {
     }
 }
 
-impl MessageState<'_> {
-    /// Returns the sender of a request, or the receiver of a reply.
-    fn asker(&self) -> Place {
-        if self.is_reply() { self.to } else { self.from }
-    }
-}
-
 impl Cause {
     /// Adds a message that is in flight.
     pub fn add_flight(&mut self, id: u64) {
@@ -132,7 +125,7 @@ impl<'a> Moment<'a> {
     /// Returns the name of the arrows in the panel of a figure.
     #[doc(hidden)]
     pub fn name_of_arrows(&self) -> Option<Text> {
-        self.figure_arrows().first().map(|message| crate::text::message(message, self.parts))
+        self.figure_arrows().first().map(|message| crate::parts::name_of_message(message, self.parts))
     }
 
     fn insert_message(&mut self, message: MessageState<'a>) {

@@ -1,9 +1,12 @@
 //! A message at a moment.
 
+use alloc::string::String;
+
 use raft_core::{Entry, Index, Position, ServerId, Term, Time};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::programs::contract;
 
 use super::from_world;
 
@@ -85,6 +88,32 @@ impl MessageState<'_> {
     pub fn travel(&mut self, shares: core::ops::Range<f64>, passed: Time, whole: Time) {
         self.share = crate::geometry::mix(shares.start, shares.end, from_world::share(passed, whole));
         self.is_held = false;
+    }
+
+    /// Returns the end that began its exchange: the sender of a request, or the receiver of a reply.
+    pub(crate) fn asker(&self) -> Place {
+        let returns = self.to.server().is_none() || self.is_reply() && self.from.server().is_some();
+        if returns { self.to } else { self.from }
+    }
+
+    /// Returns the other end.
+    pub(crate) fn asked(&self) -> Place {
+        if self.asker() == self.from { self.to } else { self.from }
+    }
+
+    /// Returns true if it is lost, or its link was cut while it flew.
+    pub(crate) fn never_arrives(&self) -> bool {
+        self.is_lost || self.cut_at.is_some()
+    }
+
+    /// Returns false for a message that is only a dot.
+    pub(crate) fn has_words(&self) -> bool {
+        !self.is_routine || self.is_cause
+    }
+
+    /// Returns the type in its JSON, if a program has sent it.
+    pub(crate) fn program_kind(&self) -> Option<String> {
+        self.body.map(|body| contract::kind(body).into())
     }
 
     /// Returns true for a reply, which is hollow.

@@ -29,7 +29,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let route = client.asked.and_then(|server| seating.route(Place::Client(*id), Place::Server(server), false));
         // A line from above the servers would cross the picture and its walls, so such a card names the server.
         let has_line =
-            seating.has_client_column && !sheet.view.is_board && (client.verdict.is_none() || seating.ring == 0.0);
+            seating.has_client_column && !sheet.view.is_board && (client.verdict.is_none() || !seating.is_spread);
         if let Some(route) = route.filter(|_| has_line) {
             let pen = match client.verdict {
                 None => Pen::new(Colour::Edge, 1.5).dashed(1.0, 5.0),

@@ -7,9 +7,9 @@ use raft_core::{Index, RoleName, ServerId, Tally, Term};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
-use super::capsules::{Token, TokenPaths};
 use super::columns::Grid;
-use super::glyphs::{self, CROWN, NO};
+use super::glyphs::{self, CROWN, NO, YES};
+use super::messages::{Dots, held_sign};
 use super::{Layer, Line, Sheet, entries, logs, network, servers};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
@@ -27,77 +27,157 @@ const NARROW: f64 = 480.0;
 enum Sign {
     Nothing,
     Entry(EntryState),
-    Token(Token),
+    Dot,
+    HollowDot,
+    Answers,
+    Held,
+    Lost,
+    SlowLink,
     Timer,
     Stream,
     BlockedStream,
     Progress,
 }
 
-pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>) {
-    let Some(y) = sheet.seating.key else { return };
+/// The signs that the messages of a picture use.
+#[derive(Clone, Copy, Default)]
+pub struct MessageSigns {
+    /// A dot for a heartbeat.
+    pub heartbeat: bool,
+    /// A dot for another request, which has no room for words.
+    pub request: bool,
+    /// A hollow dot.
+    pub reply: bool,
+    /// A tick or cross without words.
+    pub answer: bool,
+    pub held: bool,
+    pub lost: bool,
+    /// The count on one of the queues.
+    pub queued: Option<usize>,
+}
+
+/// A sign with its meaning.
+type Item = (Sign, Wording);
+
+fn item(sign: Sign, words: impl Into<Text>) -> Item {
+    (sign, Wording::same(words.into()))
+}
+
+pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
+    if !sheet.view.has_key {
+        return;
+    }
+    // A low picture has no line for the key, and uses what is free under its rows.
+    let y = sheet.seating.key.unwrap_or(sheet.seating.height - 11.0);
     let font = Font::regular(sheet.view.smallest());
     let mut line = Line::default();
     let lengths: &[Length] =
         if sheet.seating.width < NARROW { &[Length::Short] } else { &[Length::Long, Length::Short] };
-    for (sign, wording) in items(sheet, grid) {
-        let (gap, wide) = (if line.width > 0.0 { 16.0 } else { 0.0 }, sign.width());
-        let area =
-            |words: &String| Rect::new(14.0, y - 8.0, 19.0 + line.width + gap + wide + font.width(words), y + 8.0);
+    for (sign, wording) in items(sheet, grid, signs) {
+        let gap = if line.width > 0.0 { 14.0 } else { 0.0 };
+        let words_start = 19.0 + line.width + gap + sign.width();
+        let area = |words: &String| Rect::new(14.0, y - 8.0, words_start + font.width(words), y + 8.0);
         let mut choices = lengths.iter().map(|length| sheet.view.say(wording.get(*length)));
         let Some(words) = choices.find(|it| sheet.is_free(area(it))) else {
             continue;
         };
-        let at = line.make_room(gap, wide);
+        let at = line.make_room(gap, sign.width());
         sign.add(&mut line.marks, at, sheet.moment.leader().map_or(Term(0), |leader| leader.term));
         line.add_text(5.0, Label::new("", Point::default(), words, font, Colour::Soft));
     }
-    sheet.taken.push(Rect::new(14.0, y - 8.0, 14.0 + line.width, y + 8.0));
     sheet.add(Layer::Ground, Group::new(Subject::Part("legend"), point(14.0, y), line.marks).into());
 }
 
-/// Returns the signs that need an explanation, the most important one first, each with long and short words.
-fn items(sheet: &Sheet<'_>, grid: Option<&Grid>) -> Vec<(Sign, Wording)> {
-    let (moment, mut items) = (sheet.moment, Vec::new());
-    let mut add = |sign, words: Text| items.push((sign, Wording::same(words)));
-    match grid {
-        None if sheet.view.arrangement != Arrangement::Ring => {}
-        None => {
-            add(Sign::Timer, text::TIMER.into());
-            add(Sign::Token(Token::Dot), text::HEARTBEAT.into());
-            add(Sign::Token(Token::HollowDot), text::REPLY.into());
+/// Returns the signs that need an explanation, the most important one first.
+fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Item> {
+    let mut lasting = link_items(sheet);
+    if sheet.seating.key.is_some() {
+        if sheet.view.arrangement == Arrangement::Ring {
+            lasting.push(item(Sign::Timer, text::TIMER));
         }
-        Some(grid) if grid.columns.last > 0 => {
-            if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
-                add(Sign::Entry(EntryState::Unsaved), text::UNSAVED.into());
-            }
-            if let Some(leader) = moment.leader().filter(|_| sheet.view.has_progress && moment.servers.len() > 1) {
-                add(Sign::Progress, text::progress(leader.id));
-            }
-            if (grid.step < 52.0 || grid.height < 34.0) && moment.parts.has(RaftPart::EntryTerms) {
-                let has_content = grid.shows_content() && moment.given_term == Term(0);
-                match has_content {
-                    true => add(Sign::Nothing, text!("t1 means term 1")),
-                    false => items.push((
-                        Sign::Nothing,
-                        Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") },
-                    )),
-                }
-            }
-            // The signs that come and go stand last, so that they move nothing.
-            items.reverse();
-            items.insert(0, (Sign::Entry(EntryState::Stored), Wording::same(text::STORED.into())));
-            items.insert(1, (Sign::Entry(EntryState::Committed), text::known(moment.parts)));
-        }
-        Some(_) => {}
+        lasting.extend(grid.map(|grid| log_items(sheet, grid)).unwrap_or_default());
+    }
+    if !sheet.view.is_moving {
+        let mut all = message_items(sheet, signs);
+        all.append(&mut lasting);
+        return all;
+    }
+    // In motion, the signs of single messages would come and go too fast to be read.
+    let has_timers = sheet.moment.servers.iter().any(|server| server.timer.is_some());
+    if has_timers && sheet.seating.key.is_some() && sheet.view.arrangement != Arrangement::Logs && !sheet.is_busy() {
+        lasting.push(item(Sign::Dot, text::HEARTBEAT));
+        lasting.push(item(Sign::HollowDot, text::REPLY));
+    }
+    lasting
+}
+
+fn message_items(sheet: &Sheet<'_>, signs: MessageSigns) -> Vec<Item> {
+    let mut items = Vec::new();
+    if signs.request {
+        items.push(item(Sign::Dot, text!("request")));
+    } else if signs.heartbeat {
+        items.push(item(Sign::Dot, text::HEARTBEAT));
+    }
+    if signs.reply {
+        items.push(item(Sign::HollowDot, text::REPLY));
+    }
+    if signs.answer {
+        items.push(item(Sign::Answers, text!("yes, no")));
+    }
+    if signs.held {
+        items.push(item(Sign::Held, if sheet.view.is_whiteboard { text!("waiting") } else { text!("delayed") }));
+    }
+    if signs.lost {
+        items.push(item(Sign::Lost, text!("lost")));
+    }
+    if let Some(n) = signs.queued {
+        items.push(item(Sign::Nothing, text!("×{n}: {n} messages", n)));
+    }
+    items
+}
+
+fn link_items(sheet: &Sheet<'_>) -> Vec<Item> {
+    let mut items = Vec::new();
+    if sheet.view.arrangement == Arrangement::Logs {
+        return items;
     }
     let blocked = network::blocked_streams(sheet).len();
     if blocked > 0 {
-        let words = text!("blocked stream");
-        items.insert(0, (Sign::BlockedStream, Wording::same(words)));
+        items.push(item(Sign::BlockedStream, text!("blocked stream")));
     }
-    if moment.streams.len() > blocked {
-        items.push((Sign::Stream, Wording::same(text::STREAM.into())));
+    if network::open_streams(sheet).len() > blocked {
+        items.push(item(Sign::Stream, text::STREAM));
+    }
+    if !network::slow_links(sheet).is_empty() {
+        items.push(item(Sign::SlowLink, text::SLOW_LINK));
+    }
+    items
+}
+
+fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
+    let moment = sheet.moment;
+    let mut items = Vec::new();
+    if grid.columns.last == 0 {
+        return items;
+    }
+    items.push(item(Sign::Entry(EntryState::Stored), text::STORED));
+    items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
+    // The signs that come and go stand last, so that they move little.
+    if (grid.step < 52.0 || grid.height < 34.0) && moment.parts.has(RaftPart::EntryTerms) {
+        if grid.shows_content() && moment.given_term == Term(0) {
+            items.push(item(Sign::Nothing, text!("t1 means term 1")));
+        } else {
+            items.push((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));
+        }
+    }
+    if let Some(leader) = moment.leader()
+        && sheet.view.has_progress
+        && moment.servers.len() > 1
+    {
+        items.push(item(Sign::Progress, text::progress(leader.id)));
+    }
+    if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
+        items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));
     }
     items
 }
@@ -106,8 +186,8 @@ impl Sign {
     fn width(self) -> f64 {
         match self {
             Sign::Nothing => 0.0,
-            Sign::Entry(EntryState::Committed) => 27.0,
-            Sign::Token(_) => 11.0,
+            Sign::Entry(EntryState::Committed) | Sign::Answers => 27.0,
+            Sign::Dot | Sign::HollowDot => 11.0,
             _ => 16.0,
         }
     }
@@ -122,7 +202,21 @@ impl Sign {
                 marks.push(entries::plate(small(7.0, 13.0), 0, EntryState::Committed, true).into());
             }
             Sign::Entry(state) => marks.push(entries::plate(small(0.0, 16.0), 0, state, true).into()),
-            Sign::Token(token) => marks.extend(TokenPaths::one(token, at, Colour::Soft)),
+            Sign::Dot => marks.extend(Dots::one(at, Colour::Soft, false)),
+            Sign::HollowDot => marks.extend(Dots::one(at, Colour::Soft, true)),
+            Sign::Answers => {
+                marks.push(YES.lined(at.plus(-7.0, 0.0), Colour::Soft, 1.8));
+                marks.push(NO.lined(at.plus(7.0, 0.0), Colour::Soft, 1.8));
+            }
+            Sign::Held => {
+                let token = Rect::around(at, 12.0, 8.0);
+                marks.push(Shape::plate(token, 4.0).filled(Colour::Soft).into());
+                marks.push(held_sign(token, Colour::Soft));
+            }
+            Sign::Lost => glyphs::add_fault(marks, at),
+            Sign::SlowLink => {
+                marks.push(Shape::path(path(&[("M", at.x - 7.0), (" ", at.y)], "h15")).lined(network::SLOW_PEN).into());
+            }
             Sign::Timer => {
                 let follower = ServerState { timer: Some(0.65), ..ServerState::new(ServerId(0)) };
                 let body = servers::body(&follower, point(8.0, 8.0), false, true).split_off(1);
@@ -154,10 +248,9 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
         servers::body(&state, point(14.0, 14.0), is_voteless, true).into_iter().skip(1).chain(sign).collect()
     };
     let entry = |state| Vec::from([entries::plate(Rect::around(origin, 36.0, 24.0), 1, state, true).into()]);
-    let tokens = |left, right| {
-        let token = |token, x| TokenPaths::one(token, point(x, 0.0), Colour::of(term));
-        [token(left, -13.0), token(right, 13.0)].concat()
-    };
+    let colour = Colour::of(term);
+    let token_area = |x| Rect::around(point(x, 0.0), 24.0, 16.0);
+    let token = |x, fill| Mark::from(Shape::plate(token_area(x), 8.0).filled(fill).lined(Pen::new(colour, 1.6)));
     let (mut pips, mut fault) = (Vec::new(), Vec::new());
     glyphs::add_pips(&mut pips, origin, Tally { have: 2, need: 3, of: 5, agreed: false }, 10.0, Colour::of(term));
     glyphs::add_fault(&mut fault, origin);
@@ -172,9 +265,9 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
         entry(EntryState::Unsaved),
         entry(EntryState::Stored),
         entry(EntryState::Committed),
-        tokens(Token::Dot, Token::HollowDot),
-        tokens(Token::Ask, Token::Parcel),
-        tokens(Token::Yes, Token::No),
+        [Dots::one(point(-13.0, 0.0), colour, false), Dots::one(point(13.0, 0.0), colour, true)].concat(),
+        Vec::from([token(-14.0, colour), token(14.0, Colour::Card), YES.lined(point(14.0, 0.0), colour, 1.8)]),
+        Vec::from([token(0.0, colour), held_sign(token_area(0.0).grown(1.0), colour)]),
         fault,
         Vec::from([wall.into()]),
     ];

@@ -3,6 +3,7 @@
 
 mod servers;
 mod names;
+mod rows;
 mod clients;
 mod columns;
 mod focus;
@@ -26,8 +27,7 @@ mod network;
 mod open_links;
 mod key;
 mod messages;
-mod ways;
-mod capsules;
+mod tracks;
 mod pointer;
 pub(crate) mod glyphs;
 
@@ -46,9 +46,9 @@ use crate::seating::Seating;
 use crate::view::{Arrangement, View};
 use crate::wording::Wording;
 
-pub(crate) use capsules::{Token, TokenPaths};
 pub(crate) use entries::plate;
 pub use key::samples;
+pub(crate) use messages::{Flight, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::{STRIP, struck_out};
 pub(crate) use violation::frame as conflict_frame;
@@ -101,6 +101,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     clients::draw(&mut sheet);
     leases::draw(&mut sheet);
     network::draw_ground(&mut sheet);
+    if seating.name_width > 0.0 {
+        rows::draw_names(&mut sheet);
+    }
     open_links::draw(&mut sheet);
     if has_logs && has_bars {
         bars::draw(&mut sheet);
@@ -121,13 +124,15 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     {
         facts::draw_bracket(&mut sheet, grid);
     }
-    key::draw(&mut sheet, entry_grid);
-    let (mut messages, mut obstacles) = (Vec::new(), Obstacles::default());
+    let mut messages = Vec::new();
+    let mut signs = key::MessageSigns::default();
+    let mut obstacles = Obstacles::default();
     if view.arrangement != Arrangement::Logs {
         network::draw_links(&mut sheet);
         obstacles = Obstacles { solid: sheet.solid.clone(), taken: sheet.taken.clone() };
-        messages = messages::draw(&mut sheet);
+        (messages, signs) = messages::draw(&mut sheet);
     }
+    key::draw(&mut sheet, entry_grid, signs);
     pointer::draw(&mut sheet, columns.as_ref().filter(|_| has_logs), &messages);
     let layer = |(marks, (layer, name))| {
         // The logs fade in while the ring closes.
@@ -165,7 +170,7 @@ pub fn move_crowd(moment: &Moment<'_>, view: &View<'_>, picture: &mut Picture) -
     }
     let mut sheet = Sheet::new(moment, view, &picture.seating);
     Obstacles { solid: sheet.solid, taken: sheet.taken } = picture.obstacles.clone();
-    picture.messages = messages::draw(&mut sheet);
+    (picture.messages, _) = messages::draw(&mut sheet);
     let at = Layer::Messages as usize;
     let layer = Group::part(Layer::ALL[at].1, core::mem::take(&mut sheet.layers[at]));
     Some(core::mem::replace(picture.marks.get_mut(at)?, layer.into()))
@@ -193,6 +198,8 @@ struct Sheet<'s> {
     row_ends: Vec<(ServerId, f64)>,
     /// The servers whose copies of a request have their effect under them, and need no remark.
     labelled_copies: Vec<ServerId>,
+    /// In straight rows, the servers that have a trunk, from the left.
+    askers: Vec<ServerId>,
     layers: [Vec<Mark>; Layer::ALL.len()],
 }
 
@@ -202,6 +209,22 @@ struct Solid {
     area: Rect,
     /// The radius of its corners.
     corner: f64,
+}
+
+impl Solid {
+    /// Returns true if it shares an area with a token, whose ends are round.
+    fn touches(&self, token: Rect) -> bool {
+        if !self.area.overlaps(token) {
+            return false;
+        }
+        // Each shape is a core with a margin of its radius.
+        let radius = token.height().min(token.width()) / 2.0;
+        let (own, other) = (self.area.grown(-self.corner), token.grown(-radius));
+        let across = (own.left - other.right).max(other.left - own.right).max(0.0);
+        let down = (own.top - other.bottom).max(other.top - own.bottom).max(0.0);
+        // The texts of a token reach into its corners, so it keeps off other texts with its whole box.
+        self.corner == 0.0 || libm::sqrt(across * across + down * down) < self.corner + radius
+    }
 }
 
 impl<'s> Sheet<'s> {
@@ -226,6 +249,7 @@ impl<'s> Sheet<'s> {
             taken: Vec::new(),
             row_ends: Vec::new(),
             labelled_copies: Vec::new(),
+            askers: if seating.is_spread { Vec::new() } else { tracks::askers(moment, view.is_moving) },
             layers: Default::default(),
         }
     }
@@ -273,6 +297,18 @@ impl<'s> Sheet<'s> {
 
     fn covers_solid(&self, area: Rect) -> bool {
         self.solid.iter().any(|solid| solid.area.overlaps(area))
+    }
+
+    /// Returns true if a token in an area covers no server, client or text.
+    fn has_room_for_token(&self, area: Rect) -> bool {
+        area.bottom < self.seating.height
+            && !self.solid.iter().any(|solid| solid.touches(area.grown(1.0)))
+            && !self.taken.iter().any(|other| other.overlaps(area))
+    }
+
+    /// Returns true if a dot would be on a server, a client or their words, where it is not drawn.
+    fn is_behind_solid(&self, dot: Rect) -> bool {
+        self.solid.iter().any(|solid| solid.touches(if solid.corner == 0.0 { dot } else { dot.grown(-1.5) }))
     }
 
     /// Takes an area if it is free.

@@ -1,11 +1,25 @@
 //! The names of servers where they have too little room. Different names stay different.
 
-use alloc::string::String;
+use alloc::string::{String, ToString};
+use alloc::vec::Vec;
 
+use super::Sheet;
 use crate::lettering::Font;
+use crate::moment::ServerState;
+
+/// Returns the name of a server, or a short form of it that fits into a width.
+pub fn within(sheet: &Sheet<'_>, server: &ServerState<'_>, font: Font, room: f64) -> String {
+    let name = sheet.view.name_of(server);
+    if font.width(&name) <= room {
+        return name;
+    }
+    let others = sheet.moment.servers.iter().filter(|other| other.id != server.id);
+    let others: Vec<_> = others.map(|other| sheet.view.name_of(other)).collect();
+    shortened(&name, &others, font, room).unwrap_or_else(|| server.id.to_string())
+}
 
 /// Returns a short form of a name that fits into a width, and that none of the other names gets.
-pub fn shortened(name: &str, others: &[String], font: Font, room: f64) -> Option<String> {
+fn shortened(name: &str, others: &[String], font: Font, room: f64) -> Option<String> {
     let forms: [&dyn Fn(&str) -> String; 3] = [
         &|name| font.fit(name.into(), room),
         &|name| match font.fit(name.into(), room - font.width(ending(name))) {

@@ -10,16 +10,19 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
-use super::{Layer, Sheet, glyphs, open_links};
+use super::{Layer, Sheet, glyphs, messages, open_links, rows};
 use crate::geometry::{Curve, Point, Rect, draw, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
-use crate::moment::{Counted, Moment, RaftPart};
-use crate::seating::{Island, WALL};
+use crate::moment::{Counted, MessageState, Moment, RaftPart};
+use crate::seating::{CLIENT_TRUNK, Island, WALL};
 use crate::text;
 
 /// The greatest number of cut links that have a name.
 const NAMED_CUTS: usize = 3;
+
+/// The line of a slow link.
+pub const SLOW_PEN: Pen = Pen { colour: Colour::Fault, width: 4.0, dashes: Some((0.1, 7.0)), is_pale: true };
 
 pub fn draw_ground(sheet: &mut Sheet<'_>) {
     let seating = sheet.seating;
@@ -27,15 +30,21 @@ pub fn draw_ground(sheet: &mut Sheet<'_>) {
         let card = Shape::plate(Rect::new(0.0, island.top, seating.width, island.bottom), 16.0);
         sheet.add(Layer::Ground, card.named("island").filled(Colour::Card).into());
         if island.bottom < seating.height {
-            let mut zigzag = path(&[("M8 ", island.bottom + WALL / 2.0 - 4.0)], "l");
-            (0..((seating.width - 16.0) / 24.0) as usize).for_each(|_| zigzag.push_str(" 12 8 12-8"));
+            // The lines of clients pass the end of a wall.
+            let has_client_lines = !seating.clients.is_empty() && !sheet.view.is_board;
+            let left = if has_client_lines { seating.client_column() + CLIENT_TRUNK + 5.0 } else { 8.0 };
+            let mut zigzag = path(&[("M", left), (" ", island.bottom + WALL / 2.0 - 4.0)], "l");
+            zigzag.push_str(&" 12 8 12-8".repeat(((seating.width - 8.0 - left) / 24.0) as usize));
             sheet.add(Layer::Ground, Shape::path(zigzag).named("wall").lined(Pen::new(Colour::Fault, 2.5)).into());
             sheet.taken.push(Rect::new(0.0, island.bottom + 4.0, seating.width, island.bottom + WALL - 4.0));
         }
     }
+    if seating.has_ring_beside_logs() {
+        rows::draw_bands(sheet);
+    }
     if !sheet.moment.sites.is_empty() {
         draw_sites(sheet);
-    } else if seating.ring > 0.0 && seating.islands.len() == 1 && seating.servers.len() > 2 {
+    } else if seating.ring > 0.5 && seating.islands.len() == 1 && seating.servers.len() > 2 {
         let (oval, (across, down)) = (seating.oval, (seating.oval.width() / 2.0, seating.oval.height() / 2.0));
         let mut ellipse = path(&[("M", oval.left), (" ", oval.top + down)], "");
         for side in [2.0, -2.0] {
@@ -50,7 +59,7 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
     let (moment, seating, font) = (sheet.moment, sheet.seating, Font::bold(sheet.view.smallest()));
     let left = seating.clients.first().filter(|_| seating.has_client_column).map_or(5.0, |(_, card)| card.right + 4.0);
     let right =
-        if seating.ring > 0.0 { seating.width - 5.0 } else { seating.logs.0 - seating.reserved.before_logs() - 2.0 };
+        if seating.is_spread { seating.width - 5.0 } else { seating.logs.0 - seating.reserved.before_logs() - 2.0 };
     for (site, island) in moment.sites.iter().flat_map(|site| (0..seating.islands.len()).map(move |n| (site, n))) {
         let seats = seating.servers.iter().filter(|seat| seat.island == island && site.servers.contains(&seat.id));
         let (top, bottom) =
@@ -59,9 +68,17 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
             continue;
         }
         let band = Rect::new(left, top - seating.pitch / 2.0 + 1.5, right, bottom + seating.pitch / 2.0 - 1.5);
-        sheet.add(Layer::Ground, Shape::plate(band, 12.0).named("site").filled(Colour::Faint).into());
+        let plate = Shape::plate(band, 12.0).named("site");
+        // Beside a ring, each row already has a band.
+        let plate = if seating.has_ring_beside_logs() {
+            plate.lined(Pen::new(Colour::Edge, 1.0).pale(true))
+        } else {
+            plate.filled(Colour::Faint)
+        };
+        sheet.add(Layer::Ground, plate.into());
         let lowest = band.bottom - 10.0;
-        let corners = [(left + 6.0, Anchor::Start), (right - 6.0, Anchor::End)];
+        let before_logs = if seating.has_ring_beside_logs() { seating.message_area().right } else { right };
+        let corners = [(left + 12.0, Anchor::Start), (before_logs - 6.0, Anchor::End)];
         let places = [110.0, 36.0].into_iter().flat_map(|room| {
             corners
                 .into_iter()
@@ -90,7 +107,7 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
         let Some(count) = running_voters(moment, island).filter(|_| island.has_foot()) else { continue };
         let is_large = island.foot > 40.0 && seating.word_size >= 15.0;
         let font = Font::bold(if is_large { 17.0 } else { view.smallest() });
-        let under = if seating.ring > 0.5 { 14.0 } else { first.at.x - seating.half.x };
+        let under = if seating.ring > 0.5 { 18.0 } else { seating.message_area().right + 2.0 };
         let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(14.0) };
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
         let wording = text::majority(count);
@@ -98,7 +115,7 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
             let words = view.say(words);
             let before_logs =
                 (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(&words)).min(under).max(10.0);
-            [before_logs, 10.0]
+            [under, before_logs, 10.0]
                 .map(|x| Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start))
         });
         if let Some(label) = choices.into_iter().find(|label| sheet.claim(label.area())) {
@@ -119,47 +136,82 @@ fn running_voters(moment: &Moment<'_>, island: &Island) -> Option<Counted> {
 }
 
 pub fn draw_links(sheet: &mut Sheet<'_>) {
-    let (moment, seating) = (sheet.moment, sheet.seating);
-    let between = |from, to| seating.route(Place::Server(from), Place::Server(to), false);
-    if let Some(leader) = moment.leader().filter(|_| !moment.streams.is_empty()) {
-        let streams = traced(&mut moment.streams.iter().filter_map(|(from, to)| between(*from, *to)));
-        let routes = moment.streams.iter().filter_map(|(from, to)| between(*from, *to));
-        let beside = traced(&mut routes.map(|route| super::ways::beside_stream(sheet, route))).named("heartbeat-lane");
-        sheet.add(Layer::Links, beside.lined(Pen::new(Colour::of(leader.term), 1.2).pale(true)).into());
-        // A stream is a pipe: two walls in the colour of its term.
-        sheet.add(Layer::Links, streams.clone().lined(Pen::new(Colour::of(leader.term), 13.0)).into());
-        sheet.add(Layer::Links, streams.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 10.0)).into());
-        for route in blocked_streams(sheet).into_iter().filter_map(|(from, to)| between(from, to)) {
-            let pipe = traced(&mut [route].into_iter());
-            sheet.add(Layer::Links, pipe.clone().lined(Pen::new(Colour::Fault, 13.0)).into());
-            sheet.add(Layer::Links, pipe.named("blocked-stream").lined(Pen::new(Colour::FaultTint, 8.0)).into());
-        }
-    }
-    if moment.sites.is_empty() && moment.parts.has(RaftPart::Names) && !moment.slow_links.is_empty() {
-        let routes = moment.slow_links.iter().filter(|link| !moment.cuts.contains(link));
-        let mut path = String::new();
-        for route in routes.filter_map(|(from, to)| between(*from, *to)) {
-            route.trace(&mut path);
-            route.trace_tip(&mut path);
-        }
-        let pen = Pen::new(Colour::Fault, 1.6).dashed(9.0, 7.0).pale(true);
-        sheet.add(Layer::Links, Shape::path(path).named("slow-link").lined(pen).into());
-    }
+    draw_streams(sheet);
+    draw_slow_links(sheet);
     if !sheet.view.links.is_empty() {
-        let links = traced(&mut sheet.view.links.iter().filter_map(|(from, to)| seating.route(*from, *to, false)));
+        let links = traced(&mut sheet.view.links.iter().filter_map(|(from, to)| sheet.seating.route(*from, *to, false)));
         sheet.add(Layer::Links, links.named("lit-ways").lined(Pen::new(Colour::Ink, 2.0).dashed(1.0, 5.0)).into());
     }
-    if open_links::are_drawn(sheet) {
+    if !open_links::are_drawn(sheet) {
+        draw_cuts(sheet);
+    }
+}
+
+fn draw_streams(sheet: &mut Sheet<'_>) {
+    let moment = sheet.moment;
+    let Some(leader) = moment.leader() else { return };
+    let streams = open_streams(sheet);
+    if streams.is_empty() {
         return;
     }
+    let colour = Colour::of(leader.term);
+    let asker = Place::Server(leader.id);
+    let track = sheet.track_beside_stream(asker);
+    let beside = traced(&mut streams.iter().filter_map(|(_, to)| sheet.seating.line(asker, Place::Server(*to), track)));
+    sheet.add(Layer::Links, beside.named("heartbeat-lane").lined(Pen::new(colour, 1.2).pale(true)).into());
+    // A stream is a pipe: two walls in the colour of its term.
+    let pipes = traced(&mut streams.iter().filter_map(|(from, to)| sheet.link(*from, *to)));
+    sheet.add(Layer::Links, pipes.clone().lined(Pen::new(colour, 13.0)).into());
+    sheet.add(Layer::Links, pipes.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 10.0)).into());
+    for (from, to) in blocked_streams(sheet) {
+        let pipe = traced(&mut sheet.link(from, to).into_iter());
+        sheet.add(Layer::Links, pipe.clone().lined(Pen::new(Colour::Fault, 13.0)).into());
+        sheet.add(Layer::Links, pipe.named("blocked-stream").lined(Pen::new(Colour::FaultTint, 8.0)).into());
+    }
+}
+
+/// Returns the streams that are drawn. Both ends can consider one open although a wall has cut it.
+pub fn open_streams(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
+    sheet.moment.streams.iter().copied().filter(|stream| !sheet.moment.cuts.contains(stream)).collect()
+}
+
+/// Returns the slow links that are drawn. Between sites, slow links are normal.
+pub fn slow_links(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
+    let moment = sheet.moment;
+    if !moment.sites.is_empty() || !moment.parts.has(RaftPart::Names) {
+        return Vec::new();
+    }
+    moment.slow_links.iter().copied().filter(|link| !moment.cuts.contains(link)).collect()
+}
+
+/// Draws a dotted band under each slow link. An arrow would pass for a message.
+fn draw_slow_links(sheet: &mut Sheet<'_>) {
+    let links = slow_links(sheet);
+    if links.is_empty() {
+        return;
+    }
+    let once = links.iter().filter(|(from, to)| from < to || !links.contains(&(*to, *from)));
+    let lines = traced(&mut once.filter_map(|(from, to)| sheet.shared_link(*from, *to)));
+    sheet.add(Layer::Links, lines.named("slow-link").lined(SLOW_PEN).into());
+}
+
+/// Draws the cut links that no wall stands for.
+fn draw_cuts(sheet: &mut Sheet<'_>) {
+    let (moment, seating) = (sheet.moment, sheet.seating);
     let island = |id| seating.seat(id).map(|seat| seat.island);
     let cuts = moment.cuts.iter().map(|(from, to)| (*from, *to, moment.cuts.contains(&(*to, *from))));
     let cuts: Vec<_> = cuts.filter(|(from, to, both)| island(*from) == island(*to) && (from < to || !both)).collect();
-    for (from, to, both) in &cuts {
-        // The requests of the open direction must not run over the cross. They leave the curve of the replies free.
-        if let Some(route) = seating.route(Place::Server(*from), Place::Server(*to), !both) {
-            let name = (cuts.len() <= NAMED_CUTS).then(|| text::cut(*from, *to, *both));
-            draw_cut(sheet, route, *both, name);
+    for &(from, to, both) in &cuts {
+        // A lost message already shows where its link is cut.
+        let ends = [Place::Server(from), Place::Server(to)];
+        let is_lost_here = |it: &MessageState<'_>| it.never_arrives() && ends.contains(&it.from) && ends.contains(&it.to);
+        if !sheet.view.is_moving && moment.messages.iter().any(is_lost_here) {
+            continue;
+        }
+        let line = if both { sheet.shared_link(from, to) } else { seating.line(ends[0], ends[1], sheet.track_of_cut()) };
+        if let Some(line) = line {
+            let name = (cuts.len() <= NAMED_CUTS).then(|| text::cut(from, to, both));
+            draw_cut(sheet, line, both, name);
         }
     }
 }
@@ -175,26 +227,20 @@ fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {
     Shape::path(path)
 }
 
-/// Draws a cut link as two loose ends with a cross between them. If only one direction is cut, an arrow leads from
-/// the sender into the cross, where the messages around the receiver do not cover it.
+/// Draws a cut link as a dotted line with a cross. If only one direction is cut, an arrowhead points into the cross.
 fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>) {
-    let is_clear = |share: &f64| !sheet.covers_solid(Rect::around(route.at(*share), 18.0, 18.0));
-    let share = [0.5, 0.38, 0.62, 0.26, 0.74].into_iter().find(is_clear);
-    let middle = share.unwrap_or(0.5);
-    let ends = traced(&mut [route.split(middle - 0.07).0, route.split(middle + 0.07).1].into_iter());
-    let mut marks = Vec::from([ends.named("cut").lined(Pen::new(Colour::Fault, 1.6).dashed(1.0, 5.0)).into()]);
-    let at = route.at(middle);
+    let middle = messages::place_of_cut(sheet, route);
+    let line = traced(&mut [route].into_iter());
+    let mut marks = Vec::from([line.named("cut").lined(Pen::new(Colour::Fault, 1.6).dashed(1.0, 5.0)).into()]);
     if !both {
-        let mut earlier = (1..20_u8).rev().map(|step| middle * f64::from(step) / 20.0);
-        let before_cross = earlier.find(|share| route.at(*share).distance(at) >= 11.0);
-        let shaft = route.split(before_cross.unwrap_or(middle)).0;
-        let mut arrow = String::new();
-        shaft.trace(&mut arrow);
-        shaft.trace_tip(&mut arrow);
-        marks.push(Shape::path(arrow).named("one-way").lined(Pen::new(Colour::Fault, 2.0)).into());
+        let mut tip = String::new();
+        route.until(middle - 11.0 / route.length()).trace_tip(&mut tip);
+        marks.push(Shape::path(tip).named("one-way").filled(Colour::Fault).into());
     }
-    if share.is_some() {
-        glyphs::add_fault(&mut marks, at);
+    let cross = Rect::around(route.at(middle), 16.0, 16.0);
+    if !sheet.is_behind_solid(cross) {
+        glyphs::add_fault(&mut marks, cross.centre());
+        sheet.taken.push(cross);
     }
     sheet.add(Layer::Links, Group::part("", marks).into());
     if let Some(name) = name {
@@ -209,8 +255,8 @@ fn name_cut(sheet: &mut Sheet<'_>, route: Curve, share: f64, name: Text) {
     let aside = width / 2.0 + 11.0;
     let places = [at.plus(-aside, 0.0), at.plus(aside, 0.0), at.plus(0.0, -20.0), at.plus(0.0, 20.0)];
     let mut areas =
-        places.into_iter().take(if sheet.seating.ring > 0.0 { 4 } else { 1 }).map(|it| Rect::around(it, width, 18.0));
-    let Some(area) = areas.find(|area| sheet.claim(*area)) else { return };
+        places.into_iter().take(if sheet.seating.is_spread { 4 } else { 1 }).map(|it| Rect::around(it, width, 18.0));
+    let Some(area) = areas.find(|area| area.right <= sheet.seating.message_area().right && sheet.claim(*area)) else { return };
     sheet.add(Layer::Messages, Shape::plate(area, 6.0).filled(Colour::FaultTint).into());
     sheet.add(Layer::Messages, Label::new("cut-name", area.centre(), words, font, Colour::Fault).into());
 }

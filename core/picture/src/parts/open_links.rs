@@ -4,7 +4,6 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::ServerId;
-use raft_sim_engine::world::network::Place;
 
 use super::{Layer, Sheet};
 use crate::geometry::point;
@@ -18,12 +17,18 @@ const NAME: &str = "open-links";
 /// Draws the working links if most links are cut, and if the words that say so have room.
 pub fn draw(sheet: &mut Sheet<'_>) {
     let Some(links) = few_working_links(sheet) else { return };
-    if !add_heading(sheet) {
+    if !add_explanation(sheet) {
         return;
     }
     let mut path = String::new();
-    let route = |(from, to)| sheet.seating.route(Place::Server(from), Place::Server(to), false);
-    links.into_iter().filter_map(route).for_each(|curve| curve.trace(&mut path));
+    // In straight rows, a link is on the trunk of the server that has more of them.
+    let count = |id| links.iter().filter(|(one, other)| *one == id || *other == id).count();
+    for &(one, other) in &links {
+        let (asker, asked) = if count(one) > count(other) { (one, other) } else { (other, one) };
+        if let Some(line) = sheet.link(asker, asked) {
+            line.trace(&mut path);
+        }
+    }
     sheet.add(Layer::Links, Shape::path(path).named(NAME).lined(Pen::new(Colour::Edge, 2.0)).into());
 }
 
@@ -54,18 +59,11 @@ fn few_working_links(sheet: &Sheet<'_>) -> Option<Vec<(ServerId, ServerId)>> {
     (working.len() < cut).then_some(working)
 }
 
-fn add_heading(sheet: &mut Sheet<'_>) -> bool {
+fn add_explanation(sheet: &mut Sheet<'_>) -> bool {
     let seating = sheet.seating;
-    let Some((first, last)) = seating.islands.first().zip(seating.islands.last()) else { return false };
-    let is_ring = seating.arrangement == Arrangement::Ring;
-    let heights = match is_ring {
-        true => [first.rows_top + 4.0, last.rows_bottom],
-        false => [first.rows_top - 12.0, last.rows_bottom + 10.0],
-    };
+    let down = if seating.arrangement == Arrangement::Ring { 0.0 } else { 10.0 };
+    let at = point(seating.client_column() + 12.0, seating.rows_bottom() + down);
     let font = Font::regular(sheet.view.smallest());
-    heights.into_iter().any(|y| {
-        let at = point(seating.lane_edges().0 + 9.0, y);
-        let label = Label::new("", at, sheet.view.say(text::OPEN_LINKS), font, Colour::Fault).anchored(Anchor::Start);
-        (is_ring || label.area().right < seating.logs.0) && sheet.offer(Layer::Ground, label)
-    })
+    let label = Label::new("", at, sheet.view.say(text::OPEN_LINKS), font, Colour::Fault).anchored(Anchor::Start);
+    sheet.offer(Layer::Ground, label)
 }

@@ -177,19 +177,21 @@ pub fn draw_counts(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Draws each waiting read in the lane, beside its server.
+/// Draws each waiting read beside its server.
 pub fn draw_reads(sheet: &mut Sheet<'_>) {
     let (seating, font) = (sheet.seating, Font::bold(sheet.view.smallest()));
     for (id, read) in &sheet.moment.mechanisms.reads {
         let Some(seat) = seating.seat(*id) else { continue };
         let words = sheet.fitting(core::slice::from_ref(read), font, (seating.lane - 40.0).min(90.0));
         let width = words.as_ref().map_or(22.0, |words| font.width(words) + 30.0);
-        // The curves of messages end at the middle of the server, so the read waits above them.
-        let end = seat.at.plus(-seating.half.x - 3.0, -(seating.pitch / 2.0 - 12.0).min(26.0));
-        let area = Rect::around(end.plus(-width / 2.0, 0.0), width, 22.0);
-        if sheet.claim(area) {
+        // The lines of messages end at the middle of the server, so the read waits above them.
+        let up = (seating.pitch / 2.0 - 12.0).min(26.0);
+        let across = seating.half.x + 3.0 + width / 2.0;
+        let sides: &[f64] = if seating.is_spread { &[-1.0, 1.0] } else { &[-1.0] };
+        let mut areas = sides.iter().map(|side| Rect::around(seat.at.plus(side * across, -up), width, 22.0));
+        if let Some(area) = areas.find(|area| sheet.claim(*area)) {
             let plate = Shape::plate(area, 11.0).filled(Colour::Soft);
-            let mut marks = Vec::from([plate.into(), WAIT.lined(point(area.left + 11.0, end.y), Colour::On, 1.5)]);
+            let mut marks = Vec::from([plate.into(), WAIT.lined(point(area.left + 11.0, seat.at.y - up), Colour::On, 1.5)]);
             marks.extend(words.map(|it| Label::new("", area.centre().plus(7.0, 0.0), it, font, Colour::On).into()));
             sheet.add(Layer::Messages, Group::part("waiting-read", marks).into());
         }

@@ -88,7 +88,7 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
     let seating = sheet.seating;
     let needs_no_log = |topic| matches!(topic, Topic::Harm | Topic::Refusal | Topic::Leadership);
     for (remark, seat) in chosen(sheet).into_iter().filter(|(it, _)| needs_no_log(it.topic)) {
-        let near = seating.half.x + seating.word_gap();
+        let near = seat.to_words;
         let down = seating.half.y.max(seating.word_size * 1.9) + 22.0;
         let places = [(near + seating.words.x + 10.0, 0.0), (near - 20.0, down), (near - 20.0, -down)];
         for (across, down) in places {

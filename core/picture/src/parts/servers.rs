@@ -3,7 +3,8 @@
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{RoleName, Tally};
+use raft_core::{Entry, Payload, RoleName, Tally};
+use raft_sim_engine::world::kv_store::Request;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::operation::FILLER;
 use raft_sim_scenario::text::Text;
@@ -28,12 +29,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
         add_name_and_value(&mut marks, sheet, server, is_lit);
         sheet.solid.push(Solid { area: seating.body(seat), corner: seating.half.y });
-        // A pointer reaches the server on its words, too.
-        let reach = seating.half.x + seating.word_gap() + seating.words.x * 0.6;
-        marks.insert(
-            0,
-            Shape::plate(Rect::around(point(seat.side * reach / 2.0, 0.0), reach, 24.0), 0.0).named("hit").into(),
-        );
+        marks.splice(0..0, pointer_targets(sheet, seat));
         add_words(&mut marks, sheet, seat, words(sheet, server, place, is_lit));
         // The texts are in the order in which a screen reader says them.
         if let Some(value) = marks.iter().position(|it| matches!(it, Mark::Label(Label { name: "value", .. }))) {
@@ -42,6 +38,18 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         }
         sheet.add(Layer::Servers, Group::new(Subject::Server(server.id), seat.at, marks).into());
     }
+}
+
+/// Returns the invisible areas through which a pointer reaches a server: its words, and a thin bridge to them.
+/// Assistive software clicks the middle of the whole control, which is on this bridge.
+fn pointer_targets(sheet: &Sheet<'_>, seat: &Seat) -> [Mark; 2] {
+    let seating = sheet.seating;
+    let words_start = seat.to_words - seating.name_width - seating.word_gap();
+    let words_end = seat.to_words + seating.words.x * 0.6;
+    [(0.0, 6.0), (words_start, 24.0)].map(|(start, height)| {
+        let area = Rect::around(point(seat.side * (start + words_end) / 2.0, 0.0), words_end - start, height);
+        Shape::plate(area, 0.0).named("hit").into()
+    })
 }
 
 /// Returns the shapes of a server around the origin. `half` is half of its size.
@@ -93,20 +101,19 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         31.0.. => (14.0, 20.0),
         _ => (smallest, 16.0),
     };
-    let has_value = is_down || server.store.is_some();
-    let name_of =
-        |server: &ServerState<'_>| server.name.map_or_else(|| sheet.view.labels.name(server.id), String::from);
-    let mut name = name_of(server);
+    let has_value = is_down || shows_value(sheet, server);
+    let name_size = if is_round && !has_value { f64::max(name_size, smallest + 3.0) } else { name_size };
     let name_room = match (is_round, has_value) {
         (true, true) => half.x * 1.5,
         (false, true) if !is_down => half.x * 0.8,
         (false, true) => 2.0 * half.x - 34.0,
         (_, false) => 2.0 * half.x - 12.0,
     };
-    let font = Font::bold(name_size).shrunk(&name, name_room, smallest);
-    if font.width(&name) > name_room {
-        let others: Vec<_> = sheet.moment.servers.iter().filter(|other| other.id != server.id).map(name_of).collect();
-        name = names::shortened(&name, &others, font, name_room).unwrap_or_else(|| server.id.to_string());
+    let font = Font::bold(name_size).shrunk(&sheet.view.name_of(server), name_room, smallest);
+    let mut name = names::within(sheet, server, font, name_room);
+    // Beside the whole name in its row, the first letters read as an abbreviation.
+    if sheet.seating.name_width > 0.0 && name.ends_with('…') {
+        name.pop();
     }
     let (left, name_width) = (-half.x + 9.0, font.width(&name));
     let (name_at, value_at, room) = match (is_round, has_value) {
@@ -134,6 +141,24 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         font.is_bold &= font.width(&value) <= room;
         marks.push(Label::new("value", value_at, font.fit_pair(value, room), font, ink).into());
     }
+}
+
+/// Returns true if a running server shows its value. Beside a log with x=2, "no x" would read as a contradiction.
+fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
+    let moment = sheet.moment;
+    let Some(store) = server.store else { return false };
+    let has_logs = sheet.view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
+    if !has_logs || store.value(moment.key).is_some() {
+        return true;
+    }
+    // The first chapters speak of the servers that have no x.
+    let mut entries = server.log.into_iter().flat_map(|log| log.iter());
+    !moment.parts.has(RaftPart::Names) && !entries.any(|entry| writes_key(entry, moment.key))
+}
+
+fn writes_key(entry: &Entry, key: &str) -> bool {
+    let Payload::Command(command) = &entry.payload else { return false };
+    Request::decode(command).is_some_and(|request| &**request.operation.key() == key)
 }
 
 /// Returns the values of a server, and true if the moment's key has one. If the values of all keys do not fit, `…`
@@ -306,7 +331,7 @@ fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut line
             lines.swap(0, 1);
         }
     }
-    let (near, count) = (seating.half.x + seating.word_gap(), lines.len() as f64);
+    let (near, count) = (seat.to_words, lines.len() as f64);
     let mut far = near;
     for (n, line) in lines.into_iter().enumerate() {
         let (start, y, room) = match (is_one_line, n) {

@@ -16,12 +16,14 @@ pub fn frame(area: Rect) -> Mark {
     Shape::plate(area, (area.width() / 4.0).min(10.0)).named("conflict").lined(PEN).into()
 }
 
-/// Returns the area of a server with its words.
+/// Returns the area of a server with its words. Beside a ring, the name in the row stands for the server.
 fn around_server(sheet: &Sheet<'_>, seat: &Seat) -> Rect {
     let seating = sheet.seating;
-    let words = seating.word_gap() + seating.words.x - 3.0;
-    let high = (2.0 * seating.half.y + 9.0).max(seating.word_size * 4.6).min(seating.words.y.max(2.0 * seating.half.y));
-    Rect::around(seat.at.plus(seat.side * words / 2.0, 0.0), 2.0 * seating.half.x + words + 8.0, high)
+    let start = if seating.has_ring_beside_logs() { seat.to_words - seating.name_width } else { -seating.half.x } - 4.0;
+    let end = seat.to_words + seating.words.x + 1.0;
+    let lowest = if seating.has_ring_beside_logs() { 0.0 } else { 2.0 * seating.half.y };
+    let high = (2.0 * seating.half.y + 9.0).max(seating.word_size * 4.6).min(seating.words.y.max(lowest));
+    Rect::around(seat.at.plus(seat.side * (start + end) / 2.0, 0.0), end - start, high)
 }
 
 pub fn draw_in_rows(sheet: &mut Sheet<'_>, grid: &Grid) {
@@ -84,7 +86,10 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
     if let [one, other] = seats[..]
         && one.id != other.id
     {
-        let [from, to] = [one, other].map(|seat| seat.at.plus(-seat.side * (sheet.seating.half.x + 4.0), 0.0));
+        let [from, to] = [one, other].map(|seat| {
+            let area = around_server(sheet, seat);
+            point(if seat.side > 0.0 { area.left } else { area.right }, seat.at.y)
+        });
         let x = if one.side == other.side {
             (from.x * one.side).min(to.x * one.side) * one.side - 20.0 * one.side
         } else {

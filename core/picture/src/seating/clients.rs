@@ -2,11 +2,13 @@
 
 use alloc::vec::Vec;
 
-use super::{Seating, WIDE};
+use super::{CLIENT_TRUNK, Seating};
 use crate::geometry::{Rect, bounded, point};
-use crate::mechanisms::Mechanism;
 use crate::moment::{ClientState, Moment};
 use crate::view::{Arrangement, View};
+
+/// The width of a picture from which the clients have a column.
+const WIDE_ENOUGH: f64 = 1_150.0;
 
 /// The width of the column, and of a card in it.
 const COLUMN: (f64, f64) = (212.0, 192.0);
@@ -36,62 +38,63 @@ fn seats(moment: &Moment<'_>, view: &View<'_>) -> usize {
 }
 
 /// Returns true if the clients have a column.
-fn has_column(moment: &Moment<'_>, view: &View<'_>) -> bool {
+pub(super) fn has_column(moment: &Moment<'_>, view: &View<'_>) -> bool {
     let count = seats(moment, view) as f64;
-    // Rails and trays take width from the logs, while few servers leave height for a strip.
-    let set = moment.mechanisms.set;
-    let needs_width =
-        (set.has(Mechanism::Voters) || set.has(Mechanism::Durability)) && view.is_slide && moment.servers.len() <= 4;
-    !view.is_whiteboard
-        && view.width >= if view.is_board || needs_width { WIDE + 250.0 } else { WIDE }
-        && count > 0.0
-        && count * (CARDS.0 + GAP) + 64.0 <= view.height
+    !view.is_whiteboard && view.width >= WIDE_ENOUGH && count > 0.0 && count * (CARDS.0 + GAP) + 64.0 <= view.height
 }
 
 fn per_line(width: f64) -> usize {
     (((width - 12.0) / (CHIP.0 + GAP)) as usize).max(1)
 }
 
-/// Returns the width of the upper left corner, if it is free and enough for the cards.
-fn corner(moment: &Moment<'_>, view: &View<'_>) -> Option<f64> {
-    let is_free = match view.arrangement {
-        Arrangement::Ring => {
-            let has_cuts = view.extent.has_cuts || !moment.cuts.is_empty();
-            view.width >= 560.0 && view.height >= 300.0 && moment.servers.len() <= 5 && !has_cuts
-        }
-        _ => view.width >= 700.0,
-    };
-    (is_free && seats(moment, view) == 1).then_some(view.width / 2.0 - 70.0)
+/// Returns true if the only card shares its line with the heading, because a ring needs the height.
+fn is_beside_heading(moment: &Moment<'_>, view: &View<'_>) -> bool {
+    view.arrangement == Arrangement::Ring && view.width >= 560.0 && seats(moment, view) == 1
 }
 
-/// Returns the width of the column and the height of the strip. One of them is 0.
-pub(super) fn room(moment: &Moment<'_>, view: &View<'_>, width: f64) -> (f64, f64) {
-    // The clients of a drawn story appear with their first request.
-    let expected = if view.is_whiteboard && view.arrangement != Arrangement::Logs { view.extent.clients } else { 0 };
-    let count = seats(moment, view).max(expected);
-    match has_column(moment, view) {
-        true => (COLUMN.0, 0.0),
-        // The first request must not move the rows.
-        false if view.is_whiteboard && width >= 640.0 && count <= per_line(width) => (0.0, CARDS.0 + GAP),
-        false if count == 1 && corner(moment, view).is_some() => {
-            (0.0, if view.arrangement == Arrangement::Ring { 0.0 } else { 9.0 })
-        }
-        false => (0.0, count.div_ceil(per_line(width)) as f64 * (CARDS.0 + GAP)),
+/// Returns the height for the cards above the heading.
+pub(super) fn strip_height(moment: &Moment<'_>, view: &View<'_>, width: f64) -> f64 {
+    if has_column(moment, view) {
+        return 0.0;
     }
+    if is_beside_heading(moment, view) {
+        return GAP;
+    }
+    let mut count = seats(moment, view);
+    // The clients of a drawn story appear with their first request, which must not move the rows.
+    if view.is_whiteboard && view.arrangement != Arrangement::Logs {
+        count = count.max(view.extent.clients).max(usize::from(width >= 640.0));
+    }
+    count.div_ceil(per_line(width)) as f64 * (CARDS.0 + GAP)
+}
+
+/// Returns the left edge of a ring beside logs. The lines of the clients run left of it.
+pub(super) fn room_for_lines(seating: &Seating) -> f64 {
+    if seating.has_client_column { COLUMN.0 + 70.0 } else { CLIENT_TRUNK + 7.0 }
 }
 
 impl Seating {
-    /// Gives each visible client its card.
+    /// Returns the width of the clients' column; 0 without one.
+    pub(crate) fn client_column(&self) -> f64 {
+        if self.has_client_column { COLUMN.0 } else { 0.0 }
+    }
+
+    /// Gives each visible client its card, and puts the heading under or beside the cards.
     pub(super) fn seat_clients(&mut self, moment: &Moment<'_>, view: &View<'_>) {
         let clients = visible(moment, view);
-        self.has_client_column = has_column(moment, view);
+        let strip = strip_height(moment, view, self.width);
+        self.heading = point(self.client_column() + CLIENT_TRUNK + 6.0, strip + 18.0);
         if self.has_client_column {
             return self.seat_in_column(moment, clients);
         }
         let columns = per_line(self.width).min(clients.len()).max(1);
         // An attempt and a waiting time need more room.
         let widest = CHIP.1 + if moment.mechanisms.set.is_empty() || view.is_whiteboard { GAP } else { 110.0 };
-        let width = corner(moment, view).unwrap_or((self.width - 12.0) / columns as f64).min(widest);
+        let mut width = ((self.width - 12.0) / columns as f64).min(widest);
+        if is_beside_heading(moment, view) {
+            width = width.min(self.width / 2.0 - 50.0);
+            self.heading = point(width + 16.0, 7.0 + CARDS.0 / 2.0);
+        }
         for (n, client) in clients.into_iter().enumerate() {
             let corner = point(9.0 + (n % columns) as f64 * width, 7.0 + (n / columns) as f64 * (CARDS.0 + GAP));
             self.clients.push((client.id, Rect::new(0.0, 0.0, width - GAP, CARDS.0).moved(corner)));

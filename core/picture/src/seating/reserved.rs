@@ -10,9 +10,6 @@ pub const RAIL: f64 = 33.0;
 /// The distance between two bars of leases.
 pub const LEASE_ROW: f64 = 17.0;
 
-/// The width for the long words of a remark behind the tie of a violation.
-const LONG_REMARK: f64 = 200.0;
-
 /// The width that the logs keep in any case.
 const NARROWEST_LOGS: f64 = 80.0;
 
@@ -28,6 +25,9 @@ pub struct Reserved {
 }
 
 impl Reserved {
+    /// The width for the short words of a remark.
+    pub const SHORT_REMARK: f64 = 96.0;
+
     /// Divides the room right of the servers. The rails come first.
     pub fn of(moment: &Moment<'_>, view: &View<'_>, room: f64) -> Reserved {
         let set = moment.mechanisms.set;
@@ -46,7 +46,7 @@ impl Reserved {
             false => take(set.has(Mechanism::Reads) || set.has(Mechanism::CheckQuorum), RAIL + margin),
         };
         let trays = take(set.has(Mechanism::Durability), view.smallest() * 5.5 + margin / 2.0);
-        Reserved { rails, trays, remarks: if is_roomy { 140.0 } else { 96.0 } }
+        Reserved { rails, trays, remarks: if is_roomy { 140.0 } else { Reserved::SHORT_REMARK } }
     }
 
     /// Returns the width between the words of the servers and the logs.
@@ -54,9 +54,9 @@ impl Reserved {
         self.rails + self.trays
     }
 
-    /// Returns the width in which a story's longest log is readable and has its remark.
-    pub fn logs_with_remarks(self, final_index: u64) -> f64 {
-        if self.remarks > 0.0 && final_index > 0 { final_index.clamp(2, 7) as f64 * 64.0 + LONG_REMARK } else { 0.0 }
+    /// Returns true if it leaves out none of the mechanisms that another one has.
+    pub fn has_all_of(self, other: Reserved) -> bool {
+        (self.rails > 0.0) == (other.rails > 0.0) && (self.trays > 0.0) == (other.trays > 0.0)
     }
 }
 

@@ -1,133 +1,155 @@
-//! The curves between servers and clients.
+//! The lines between servers and clients. In a ring, each pair of servers has a straight line. In straight rows, the
+//! server that asks has a trunk, with a branch to each row.
 
 use raft_sim_engine::world::network::Place;
 
 use super::{Seat, Seating};
-use crate::geometry::{Curve, Point, Rect, bounded, point};
+use crate::geometry::{Curve, Point, Rect, point};
+use crate::view::Arrangement;
 
-/// The distance between the end of a curve and the rim of its server.
-const CLEAR: f64 = 5.0;
+/// The distance between the end of a line and the rim of its server.
+const CLEAR: f64 = 4.0;
 
-/// The distance by which a curve in the ring bends to its right, so that a request and its reply do not meet.
-const BEND: f64 = 16.0;
+/// The distance from the left edge, or from the column of clients, at which their lines run down.
+pub(crate) const CLIENT_TRUNK: f64 = 12.0;
 
-/// The width from which the curves are spread evenly over the lane.
-const SPREAD_LANE: f64 = 280.0;
+/// The distance between two trunks.
+const TRUNK_GAP: f64 = 8.0;
+
+/// The length that a client's line needs at its server's end, to carry a token.
+const ROOM_FOR_TOKEN: f64 = 50.0;
+
+/// The offsets that keep a line apart from others between the same rows.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub(crate) struct Track {
+    /// The number of its trunk, from the left.
+    pub trunk: usize,
+    /// In straight rows, its distance below the middle of the server that asks.
+    pub at_asker: f64,
+    /// The same at the other server. In a ring, the distance to the right of the direct line.
+    pub aside: f64,
+}
 
 impl Seating {
     /// Returns the curve of a message; `None` if one of its ends is not in the picture.
     pub fn route(&self, from: Place, to: Place, is_reply: bool) -> Option<Curve> {
-        let card = |id| self.clients.iter().find(|(client, _)| *client == id).map(|(_, card)| *card);
-        match (from, to) {
-            (Place::Server(from), Place::Server(to)) => Some(self.between(self.seat(from)?, self.seat(to)?, is_reply)),
-            (Place::Client(client), Place::Server(server)) => Some(self.to_server(card(client)?, self.seat(server)?)),
-            (Place::Server(_), Place::Client(_)) => {
-                let mut curve = self.route(to, from, is_reply)?;
-                curve.0.reverse();
-                Some(curve)
-            }
-            (Place::Client(_), Place::Client(_)) => None,
+        let returns = to.server().is_none() || is_reply && from.server().is_some();
+        if returns {
+            self.line(to, from, Track::default()).map(Curve::reversed)
+        } else {
+            self.line(from, to, Track::default())
         }
     }
 
-    /// Returns the left and right edge of the room for messages in rows.
-    pub(crate) fn lane_edges(&self) -> (f64, f64) {
-        let left = self.clients.first().filter(|_| self.has_client_column).map_or(0.0, |(_, card)| card.right);
-        (left + 3.0, self.servers.first().map_or(self.width, |seat| self.body(seat).left) - 2.0)
-    }
-
-    fn between(&self, from: &Seat, to: &Seat, is_reply: bool) -> Curve {
-        let (lane, ring) = (|| self.through_lane(from, to, is_reply), || self.across_ring(from.at, to.at));
-        match self.ring {
-            0.0 => lane(),
-            1.0 => ring(),
-            share => {
-                let (lane, ring) = (lane().0, ring().0);
-                Curve([0, 1, 2, 3].map(|n| lane[n].towards(ring[n], share)))
+    /// Returns the line from a server or client that asks to a server. Replies return on it.
+    pub(crate) fn line(&self, asker: Place, asked: Place, track: Track) -> Option<Curve> {
+        let asked = self.seat(asked.server()?)?;
+        Some(match asker {
+            Place::Client(id) => {
+                let (_, card) = self.clients.iter().find(|(client, _)| *client == id)?;
+                self.client_line(*card, asked, track)
             }
+            Place::Server(id) if self.is_spread => self.across_ring(self.seat(id)?, asked).beside(track.aside),
+            Place::Server(id) => self.over_trunk(self.seat(id)?, asked, track),
+        })
+    }
+
+    /// Returns the area in which tokens can be.
+    pub(crate) fn message_area(&self) -> Rect {
+        let left = self.client_column();
+        Rect::new(left + 2.0, self.heading.y, left + self.lane - 2.0, self.height - 2.0)
+    }
+
+    fn over_trunk(&self, asker: &Seat, asked: &Seat, track: Track) -> Curve {
+        let first = CLIENT_TRUNK + if self.clients.is_empty() { 0.0 } else { TRUNK_GAP };
+        let x = self.client_column() + (first + TRUNK_GAP * track.trunk as f64).min(self.lane - 20.0);
+        let start = self.left_of(asker, track.at_asker);
+        let end = self.left_of(asked, track.aside);
+        Curve::through(&[start, point(x, start.y), point(x, end.y), end])
+    }
+
+    fn left_of(&self, seat: &Seat, down: f64) -> Point {
+        seat.at.plus(-self.half.x - CLEAR, down)
+    }
+
+    /// Returns the direct line. In a crowded ring, it bends inwards until it passes the servers between its ends.
+    fn across_ring(&self, from: &Seat, to: &Seat) -> Curve {
+        let mut line = Curve::through(&[self.rim(from, to.at), self.rim(to, from.at)]);
+        let middle = from.at.towards(to.at, 0.5);
+        for pull in [0.3, 0.6, 1.0] {
+            if self.servers.iter().all(|seat| seat.id == from.id || seat.id == to.id || self.passes(line, seat)) {
+                break;
+            }
+            let bend = middle.towards(point(self.oval.centre().x, middle.y), pull);
+            line = Curve::through(&[self.rim(from, bend), bend, self.rim(to, bend)]);
         }
+        line
     }
 
-    /// Returns a curve through the lane, which is wider for a longer way.
-    fn through_lane(&self, from: &Seat, to: &Seat, is_reply: bool) -> Curve {
-        let far = from.row.abs_diff(to.row) as f64 / (self.servers.len().max(3) - 1) as f64;
-        // A cubic curve reaches three quarters of the way to its handles.
-        let reach = (self.lane - 18.0) / 0.75;
-        let depth = match self.lane >= SPREAD_LANE {
-            // Two candidates ask each other at the same time, so each direction needs a curve of its own.
-            true => (0.12 + 0.88 * far) * if to.row < from.row { 0.84 } else { 1.0 },
-            false => 0.12 + 0.88 * libm::sqrt(far),
-        };
-        let inside = if self.lane >= SPREAD_LANE { 0.92 } else { 0.72 };
-        let out = (reach * depth).max(16.0) * if is_reply { inside } else { 1.0 };
-        let down = (to.at.y - from.at.y).signum() * self.half.y * 0.14;
-        let (start, end) = (from.at.plus(-self.half.x - CLEAR, down), to.at.plus(-self.half.x - CLEAR, -down));
-        let lean = (end.y - start.y) * 0.1;
-        Curve([start, start.plus(-out, lean), end.plus(-out, -lean), end])
+    /// Returns true if a line does not touch a server.
+    fn passes(&self, line: Curve, seat: &Seat) -> bool {
+        let is_clear = |x| line.distance(seat.at.plus(x, 0.0)) > self.half.y + 3.0;
+        // A pill is covered by a disc in its middle and one at each end.
+        let straight = self.half.x - self.half.y;
+        is_clear(0.0) && (self.is_round || is_clear(-straight) && is_clear(straight))
     }
 
-    fn across_ring(&self, from: Point, to: Point) -> Curve {
-        let (heading, inwards) =
-            (from.heading(to), if self.servers.len() > 5 { self.inwards(from, to) } else { Point::default() });
-        let handle = |start: Point, end, share, bend: f64| {
-            start.towards(end, share).plus(inwards.x - heading.y * bend, inwards.y + heading.x * bend)
-        };
-        let (start, end) = (self.rim(from, handle(from, to, 0.33, BEND)), self.rim(to, handle(from, to, 0.67, BEND)));
-        let bend = (start.distance(end) / 20.0).min(BEND / 2.0);
-        Curve([start, handle(start, end, 0.33, bend), handle(start, end, 0.67, bend), end])
-    }
-
-    /// Returns how far a curve bends to the inside of the ring, so that it passes the servers between its ends.
-    fn inwards(&self, from: Point, to: Point) -> Point {
-        let (middle, centre) = (from.towards(to, 0.5), self.oval.centre());
-        let centre = if self.islands.len() > 1 { point(centre.x, middle.y) } else { centre };
-        let distance = middle.distance(centre).max(1.0);
-        // A narrow ring is free only along its middle.
-        let bend = if self.is_round { 0.2 } else { 0.35 };
-        let share = (bend * from.distance(to) / distance).min(bounded(1.2 * self.half.x / distance, 0.3, 1.2));
-        point((centre.x - middle.x) * share, (centre.y - middle.y) * share)
+    /// Returns true if a line does not cross the words beside a server, which only a ring without logs has in its way.
+    fn passes_words(&self, line: Curve, seat: &Seat) -> bool {
+        let is_clear = |along: f64| line.distance(seat.at.plus(seat.side * (seat.to_words + along), 0.0)) > 22.0;
+        self.arrangement != Arrangement::Ring || is_clear(16.0) && is_clear(48.0)
     }
 
     /// Returns the point just outside a server in the direction of another point.
-    fn rim(&self, centre: Point, towards: Point) -> Point {
-        let heading = centre.heading(towards);
-        let reach = match self.is_round {
-            true => self.half.y + CLEAR,
-            false => ((self.half.x + CLEAR) / heading.x.abs()).min((self.half.y + CLEAR) / heading.y.abs()),
+    fn rim(&self, seat: &Seat, towards: Point) -> Point {
+        let heading = seat.at.heading(towards);
+        let reach = if self.is_round {
+            self.half.y + CLEAR
+        } else {
+            ((self.half.x + CLEAR) / heading.x.abs()).min((self.half.y + CLEAR) / heading.y.abs())
         };
-        centre.plus(heading.x * reach, heading.y * reach)
+        seat.at.plus(heading.x * reach, heading.y * reach)
     }
 
-    fn to_server(&self, card: Rect, seat: &Seat) -> Curve {
-        let is_above = !self.has_client_column;
-        if let Some(island) = self.islands.get(seat.island).filter(|island| is_above && island.top > 0.0) {
-            // A partition does not stop a client, but a curve across a wall would look as if the wall were open.
-            let start = point(12.0, island.rows_top + 10.0);
-            let end = if self.ring > 0.5 { self.rim(seat.at, start) } else { seat.at.plus(-self.half.x - CLEAR, 0.0) };
-            return Curve([start, point(start.x, end.y).towards(start, 0.5), point(start.x, end.y), end]);
-        }
-        let start = match is_above {
-            // The curves of cards above each other start apart.
-            true => point((card.left + 2.0 + 2.0 * card.top).min(card.right - 16.0), card.bottom),
-            false => point(card.right, card.centre().y),
+    /// Returns the line from a client's card. It runs down the left margin, past the heading and the ends of walls,
+    /// because a partition does not stop a client.
+    fn client_line(&self, card: Rect, seat: &Seat, track: Track) -> Curve {
+        let margin = self.client_column() + CLIENT_TRUNK;
+        let mut line = if self.has_client_column {
+            Curve::through(&[point(card.right + 2.0, card.centre().y), point(margin, card.centre().y)])
+        } else if card.left < margin {
+            Curve::through(&[point(margin, card.bottom)])
+        } else {
+            let start = point(card.left + 14.0, card.bottom - 4.0);
+            Curve::through(&[start, start.plus(0.0, 7.0), point(margin, start.y + 7.0)])
         };
-        if self.ring > 0.5 && seat.side < 0.0 && !is_above {
-            // The words of the server are in the way, so the curve passes over them.
-            let over = seat.at.plus(-self.half.x, -self.half.y - 44.0);
-            return Curve([start, point(start.x + 20.0, over.y), over, self.rim(seat.at, over)]);
+        let (y, corner) = if self.is_spread {
+            self.way_into_ring(line.end(), seat)
+        } else {
+            (seat.at.y + track.aside, margin)
+        };
+        line.extend_to(point(margin, y));
+        line.extend_to(point(corner, y));
+        line.extend_to(if self.is_spread { self.rim(seat, line.end()) } else { self.left_of(seat, track.aside) });
+        line
+    }
+
+    /// Returns the height at which a client's line leaves the margin, and how far it runs level before it turns to its
+    /// server.
+    fn way_into_ring(&self, on_margin: Point, seat: &Seat) -> (f64, f64) {
+        let top = self.islands.get(seat.island).map_or(0.0, |island| island.rows_top) + 4.0;
+        let row_above = (seat.at.y - self.pitch).max(top);
+        for corner in [on_margin.x, seat.at.x - self.half.x, self.oval.centre().x] {
+            for y in [seat.at.y, row_above, top] {
+                let turn = point(corner, y);
+                let way = Curve::through(&[point(on_margin.x, y), turn, self.rim(seat, turn)]);
+                let is_clear = |other: &Seat| self.passes(way, other) && self.passes_words(way, other);
+                let has_room = way.length() >= ROOM_FOR_TOKEN || y != seat.at.y;
+                if has_room && self.servers.iter().all(is_clear) {
+                    return (y, corner);
+                }
+            }
         }
-        if self.ring > 0.5 {
-            let end = self.rim(seat.at, start);
-            return Curve([start, start.towards(end, 0.33), start.towards(end, 0.67), end]);
-        }
-        let end = seat.at.plus(-self.half.x - CLEAR, 0.0);
-        if is_above {
-            // The curve starts under all cards and above the lane, so that it crosses no card and no log.
-            let top = self.clients.last().map_or(start.y, |(_, card)| card.bottom) + 10.0;
-            let (start, x) = (point(start.x.min(end.x - 8.0), top), start.x.min(end.x - self.lane * 0.7));
-            return Curve([start, point(x, top + 12.0), point(x, end.y), end]);
-        }
-        let middle = start.x + (end.x - start.x) * 0.3;
-        Curve([start, point(middle, start.y), point(middle, end.y), end])
+        (seat.at.y, on_margin.x)
     }
 }

@@ -120,7 +120,7 @@ impl Animation {
     }
 
     fn view(&self) -> View<'_> {
-        View { labels: &self.labels, ..self.view }
+        View { labels: &self.labels, is_moving: true, ..self.view }
     }
 
     fn length(&self) -> u64 {
@@ -193,7 +193,9 @@ impl Animation {
                 self.end_leg(leg, tick);
             }
         }
-        self.legs.extend(Leg::of_each(scene, &moving, &self.view(), &self.seating, tick));
+        for message in &moving {
+            self.legs.extend(Leg::of(&scene, message, &self.view(), &self.seating, tick));
+        }
     }
 
     fn end_leg(&mut self, leg: Leg, end: u32) {
@@ -204,9 +206,10 @@ impl Animation {
         self.vacant(Layer::Links, leg.trail, leg.since).shown.push(shown.clone());
         let piece = self.vacant(Layer::Messages, leg.body, leg.since);
         piece.shown.push(shown);
-        for (tick, at) in stops {
+        for (tick, at, scale) in stops {
             let (x, y) = (libm::round(at.x) as i32, libm::round(at.y) as i32);
-            piece.keyframes.push_str(&format!("{}{{transform:translate({x}px,{y}px)}}", percent(tick)));
+            let scale = if scale < 0.95 { path(&[("scale(", scale)], ")") } else { String::new() };
+            piece.keyframes.push_str(&format!("{}{{transform:translate({x}px,{y}px){scale}}}", percent(tick)));
             piece.rest = format!(" transform=\"translate({x} {y})\"");
         }
     }

@@ -34,8 +34,9 @@ pub fn roomy_rows_from(moment: &Moment<'_>, has_messages: bool, first_index: u64
         return View::new((logs.min(2_600.0) + 230.0).max(624.0), frame + rows * 64.0, Arrangement::Logs);
     }
     let clients = 64.0 + moment.clients.len() as f64 * 60.0;
-    // The lane takes a fifth of the width.
-    let width = libm::ceil((logs.min(1_300.0) + 440.0) * 1.25).max(944.0);
+    // The widest ring and the words take up to 660 px. A wide picture also has a column of clients.
+    let width = libm::ceil(logs.min(1_300.0) + 660.0).max(944.0);
+    let width = if width >= 1_150.0 && !moment.clients.is_empty() { width + 264.0 } else { width };
     View::new(width, (frame + rows * 76.0).max(clients), Arrangement::Rows)
 }
 

@@ -1,0 +1,167 @@
+//! The heading, which names up to two exchanges. An exchange is the requests of one kind and term, with their replies.
+
+use alloc::vec::Vec;
+
+use raft_core::{Index, Term};
+use raft_sim_engine::world::network::Place;
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
+
+use super::{crowd, words};
+use crate::geometry::{Point, Rect};
+use crate::lettering::Font;
+use crate::marks::{Colour, Group, Label, Shape, Subject};
+use crate::moment::{MessageState, RaftPart, request_of};
+use crate::parts::{Layer, Line, Sheet};
+use crate::text;
+
+const HEIGHT: f64 = 22.0;
+
+/// The space between two exchanges.
+const GAP: f64 = 12.0;
+
+/// The words about one exchange.
+struct Title {
+    name: Text,
+    term: Term,
+    /// The texts that can follow the name, the longest first.
+    details: Vec<Text>,
+}
+
+/// Draws the heading for the messages that the picture shows.
+pub fn draw(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) {
+    let titles = titles(sheet, messages);
+    let start = sheet.seating.heading;
+    // The details go before a second name does.
+    for count in (1..=titles.len().min(2)).rev() {
+        for shortening in 0..=3 {
+            let line = line(sheet, &titles[..count], shortening);
+            let area = Rect::new(0.0, -HEIGHT / 2.0, line.width, HEIGHT / 2.0).moved(start);
+            if area.right <= sheet.seating.heading_end() && sheet.claim(area) {
+                return sheet.add(Layer::Messages, Group::new(Subject::Part("exchanges"), start, line.marks).into());
+            }
+        }
+    }
+}
+
+fn line(sheet: &Sheet<'_>, titles: &[Title], shortening: usize) -> Line {
+    let size = if sheet.seating.word_size >= 15.0 { 14.0 } else { sheet.view.smallest() };
+    let bold = Font::bold(size);
+    let mut line = Line::default();
+    for title in titles {
+        let name = bold.fit(sheet.view.say(&title.name), 180.0);
+        let width = bold.width(&name) + 12.0;
+        let at = line.make_room(if line.marks.is_empty() { 0.0 } else { GAP }, width);
+        line.marks.push(Shape::plate(Rect::around(at, width, HEIGHT), HEIGHT / 2.0).filled(Colour::of(title.term)).into());
+        line.marks.push(Label::new("exchange", at, name, bold, Colour::On).into());
+        if let Some(detail) = title.details.get(shortening) {
+            let words = sheet.view.say(detail);
+            line.add_text(6.0, Label::new("exchange-detail", Point::default(), words, Font::regular(size), Colour::Soft));
+        }
+    }
+    line
+}
+
+/// Returns the exchanges, the most important one first.
+fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
+    let moment = sheet.moment;
+    // The latest request keeps its place while its replies return, and for a moment after them.
+    let latest = moment.latest_request.iter().filter(|it| sheet.view.is_moving && !crowd::is_in_flow(moment, it));
+    let mut telling: Vec<&MessageState<'_>> = latest.collect();
+    // The tokens of clients speak for themselves, so they come last.
+    for of_client in [false, true] {
+        let is_told = |it: &MessageState<'_>| it.has_words() && !it.is_aside && it.asker().server().is_none() == of_client;
+        telling.extend(messages.iter().filter(|it| is_told(it)).take(super::CROWD));
+    }
+    if telling.is_empty() && !sheet.view.is_moving {
+        telling.extend(messages.iter().take(super::CROWD));
+    }
+    let mut titles: Vec<Title> = flow_title(sheet).into_iter().collect();
+    while let Some(&first) = telling.first()
+        && titles.len() < 2
+    {
+        let key = |it: &MessageState<'_>| (request_of(it.kind), it.is_routine, it.program_kind());
+        // A refusal can have a higher term than its request.
+        let belongs = |it: &&MessageState<'_>| key(it) == key(first) && (it.term == first.term || it.asker() == first.asker());
+        let (exchange, rest): (Vec<_>, Vec<_>) = telling.into_iter().partition(belongs);
+        telling = rest;
+        titles.push(Title { name: words::exchange(first, moment.parts), term: first.term, details: details(sheet, &exchange) });
+    }
+    titles
+}
+
+fn flow_title(sheet: &Sheet<'_>) -> Option<Title> {
+    let senders = crowd::flows(sheet.moment).into_iter().filter_map(|(leader, _)| sheet.moment.server(leader));
+    let leader = senders.max_by_key(|leader| leader.term)?;
+    let from = text!("from {sender}", sender = leader.id);
+    let details = Vec::from([text!("{from}, too many to draw one by one", from = &from), from]);
+    Some(Title { name: text::request(MessageKind::Append).into(), term: leader.term, details })
+}
+
+/// Returns the texts that say who asks, and what, the longest first.
+fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
+    let mut askers: Vec<Place> = Vec::new();
+    for message in exchange {
+        if let Err(at) = askers.binary_search(&message.asker()) {
+            askers.insert(at, message.asker());
+        }
+    }
+    let sender = Text::list(askers.iter().copied());
+    let requests: Vec<&MessageState<'_>> = exchange.iter().copied().filter(|it| !it.is_reply()).collect();
+    let is_still = !sheet.view.is_moving;
+    let short = match (exchange, requests.is_empty() && is_still) {
+        ([_], true) => text!("reply to {sender}", sender = &sender),
+        (_, true) => text!("replies to {sender}", sender = &sender),
+        (_, false) => text!("from {sender}", sender = &sender),
+    };
+    let ends = match exchange {
+        [only] if is_still && only.is_reply() => text!("reply from {from} to {to}", from = only.from, to = only.to),
+        [only] if is_still => text!("from {from} to {to}", from = only.from, to = only.to),
+        _ => short.clone(),
+    };
+    let long = if is_still && exchange.iter().all(|it| it.never_arrives()) {
+        text!("{message}, lost", message = &ends)
+    } else if is_still && !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {
+        text!("{message}, delayed", message = &ends)
+    } else {
+        with_content(sheet, &requests, &ends).or_else(|| with_last_entry(sheet, exchange, &ends)).unwrap_or_else(|| ends.clone())
+    };
+    Vec::from([long, ends, short])
+}
+
+/// Adds what the receivers check, if all requests say the same.
+fn with_content(sheet: &Sheet<'_>, requests: &[&MessageState<'_>], from: &Text) -> Option<Text> {
+    let request = requests.first()?;
+    let content = |it: &MessageState<'_>| (it.from, it.position, words::indexes(it));
+    let are_alike = requests.iter().all(|other| content(other) == content(request));
+    if !are_alike || !names_positions(sheet) {
+        return None;
+    }
+    let (index, term) = request.position.map(|at| (at.index, at.term))?;
+    let entries = words::indexes(request)
+        .map(|(first, last)| if first == last { text::entry(last) } else { text::entries(first, last) });
+    Some(match (request.kind, index) {
+        (MessageKind::Vote | MessageKind::PreVote, Index(0)) => return None,
+        (MessageKind::Vote | MessageKind::PreVote, _) => {
+            text!("{from}: last entry {index}, of term {term}", from, index, term)
+        }
+        (_, Index(0)) => text!("{from}: {entries}", from, entries = entries?),
+        _ => text!("{from}: {entries}, after entry {index} of term {term}", from, entries = entries?, index, term),
+    })
+}
+
+/// Adds the last entry of the candidate that some votes return to.
+fn with_last_entry(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], replies: &Text) -> Option<Text> {
+    let first = exchange.first()?;
+    let last = first.position?;
+    let are_alike = exchange.iter().all(|it| it.is_reply() && it.to == first.to);
+    if !are_alike || last.index == Index(0) || !names_positions(sheet) {
+        return None;
+    }
+    Some(text!("{replies}, whose last entry was {index}, of term {term}", replies, index = last.index, term = last.term))
+}
+
+/// Returns true if the reader knows how logs are compared, and has the time to read it.
+fn names_positions(sheet: &Sheet<'_>) -> bool {
+    !sheet.is_busy() && sheet.moment.parts.has(RaftPart::Names) && sheet.moment.has_matching_logs()
+}

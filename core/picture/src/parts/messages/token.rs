@@ -1,0 +1,170 @@
+//! The shape of a message. A request is filled, and a reply is hollow.
+
+use alloc::format;
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::queue::Queue;
+use super::words;
+use crate::geometry::{Point, Rect, draw, mix, point};
+use crate::lettering::Font;
+use crate::marks::{Colour, Label, Mark, Pen, Shape};
+use crate::parts::glyphs::{NO, YES};
+use crate::parts::{Line, Sheet};
+
+/// The diameter of a message without words.
+pub const DOT: f64 = 10.0;
+
+/// The amount that a token says, the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Form {
+    /// The name of its exchange, and its load.
+    Named,
+    /// Only what differs.
+    Short,
+    /// The same in a few letters.
+    Brief,
+    /// No words, except for the tick or cross of a reply.
+    Sign,
+    /// Nothing.
+    Dot,
+}
+
+impl Form {
+    pub fn smaller(self) -> Form {
+        match self {
+            Form::Named => Form::Short,
+            Form::Short => Form::Brief,
+            Form::Brief => Form::Sign,
+            Form::Sign | Form::Dot => Form::Dot,
+        }
+    }
+}
+
+/// A message, or a queue of them.
+pub struct Token {
+    pub form: Form,
+    pub size: Point,
+    /// Its words and signs, from its left edge.
+    content: Vec<Mark>,
+    colour: Colour,
+    is_hollow: bool,
+}
+
+impl Token {
+    pub fn of(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Token {
+        let message = queue.first();
+        let colour = queue.colour();
+        let is_hollow = message.is_reply();
+        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow };
+        let ink = if is_hollow { colour } else { Colour::On };
+        let answer = message.agrees.map(|agrees| if agrees { YES } else { NO });
+        if form >= Form::Sign {
+            let (Form::Sign, Some(answer)) = (form, answer) else { return dot };
+            let content = Vec::from([answer.lined(point(9.0, 0.0), ink, 1.8)]);
+            return Token { form, size: point(18.0, 18.0), content, ..dot };
+        }
+        let is_large = sheet.seating.word_size >= 15.0 && sheet.seating.is_spread && form != Form::Brief;
+        let font = Font::bold(if is_large { 14.0 } else { sheet.view.smallest() });
+        let padding = if is_large { 8.0 } else { 5.0 };
+        let mut line = Line { width: padding, ..Line::default() };
+        if let Some(answer) = answer {
+            let at = line.make_room(0.0, 10.0);
+            line.marks.push(answer.lined(at, ink, 2.0));
+        }
+        for (name, words) in texts(sheet, queue, form, font) {
+            let gap = if line.marks.is_empty() { 0.0 } else { 4.0 };
+            // A text is centred, so that a narrow font leaves equal margins.
+            let at = line.make_room(gap, font.width(&words));
+            line.marks.push(Label::new(name, at, words, font, ink).into());
+        }
+        let height = if is_large { 26.0 } else { 22.0 };
+        Token { form, size: point(line.width + padding, height), content: line.marks, ..dot }
+    }
+
+    /// Returns its size between that of a dot (0) and its own (1).
+    pub fn size_at(&self, growth: f64) -> Point {
+        point(mix(DOT, self.size.x, growth), mix(DOT, self.size.y, growth))
+    }
+
+    /// Returns its marks, which start at its left edge. Text does not shrink, so only a grown token has any.
+    pub fn marks(self, growth: f64) -> Vec<Mark> {
+        let size = self.size_at(growth);
+        let face = Shape::plate(Rect::new(0.0, -size.y / 2.0, size.x, size.y / 2.0), size.y / 2.0).named("face");
+        let (fill, rim) = if self.is_hollow { (Colour::Card, self.colour) } else { (self.colour, Colour::Card) };
+        let mut marks = Vec::from([face.filled(fill).lined(Pen::new(rim, 1.6)).into()]);
+        if growth >= 1.0 {
+            marks.extend(self.content);
+        }
+        marks
+    }
+}
+
+/// Returns the texts of a token from the left, each with the name of its kind.
+fn texts(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Vec<(&'static str, String)> {
+    let mut texts = Vec::new();
+    let kind = words::kind(queue, sheet.moment.parts, form);
+    if !kind.is_empty() {
+        texts.push(("kind", font.fit(sheet.view.say(kind), 150.0)));
+    }
+    // Beside an index, a size would read as one number.
+    match words::size(queue.first()) {
+        Some(size) => texts.push(("size", size)),
+        None => texts.extend(words::load(sheet, queue, form, font).map(|load| ("cmd", load))),
+    }
+    if queue.messages.len() > 1 {
+        texts.push(("queued", format!("×{}", queue.messages.len())));
+    }
+    texts
+}
+
+/// Returns the dashed line around a held message.
+pub fn held_sign(area: Rect, colour: Colour) -> Mark {
+    let pen = Pen::new(colour, 1.4).dashed(2.5, 3.5);
+    Shape::plate(area.grown(2.5), area.height() / 2.0 + 2.5).named("held").lined(pen).into()
+}
+
+/// Messages without words. Those of one colour share a path, so a thousand of them need only a few elements.
+pub struct Dots {
+    diameter: f64,
+    /// For each colour, and for hollow or not: a line without length for each dot, whose round ends are a disc.
+    paths: Vec<((Colour, bool), String)>,
+}
+
+impl Dots {
+    pub fn new(diameter: f64) -> Dots {
+        Dots { diameter, paths: Vec::new() }
+    }
+
+    /// Returns the marks of a single dot.
+    pub fn one(at: Point, colour: Colour, is_hollow: bool) -> Vec<Mark> {
+        let mut dots = Dots::new(DOT);
+        dots.add(at, colour, is_hollow);
+        dots.into_marks()
+    }
+
+    pub fn add(&mut self, at: Point, colour: Colour, is_hollow: bool) {
+        draw(path_for(&mut self.paths, (colour, is_hollow)), &[("M", at.x), (" ", at.y)], "h.01");
+    }
+
+    pub fn into_marks(self) -> Vec<Mark> {
+        let mut marks = Vec::new();
+        for ((colour, is_hollow), path) in self.paths {
+            let inside = Pen::new(Colour::Card, (self.diameter - 4.0).max(4.0));
+            let hole = is_hollow.then(|| Shape::path(path.clone()).named("hollow").lined(inside));
+            marks.push(Shape::path(path).named("token").lined(Pen::new(colour, self.diameter)).into());
+            marks.extend(hole.map(Mark::from));
+        }
+        marks
+    }
+}
+
+/// Returns the path that collects all shapes of a style, and starts it if there is none.
+pub fn path_for<Style: PartialEq>(paths: &mut Vec<(Style, String)>, style: Style) -> &mut String {
+    let known = paths.iter().position(|(own, _)| *own == style);
+    let n = known.unwrap_or(paths.len());
+    if known.is_none() {
+        paths.push((style, String::new()));
+    }
+    &mut paths[n].1
+}

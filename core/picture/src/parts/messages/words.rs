@@ -1,0 +1,128 @@
+//! The words on a token. The heading names the exchange, so a token has only what differs, such as `x=2` or `has 3`.
+
+use alloc::string::String;
+
+use raft_core::Index;
+use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::text::Text;
+
+use super::queue::Queue;
+use super::token::Form;
+use crate::caption::Caption;
+use crate::lettering::Font;
+use crate::moment::{Load, MessageState, RaftPart, ShownParts, request_of};
+use crate::parts::Sheet;
+use crate::text;
+
+/// The number of bytes from which an entry is large, so that its message shows its size.
+const LARGE_ENTRY: usize = 10_000;
+
+/// Returns the name of the exchange that a message belongs to.
+pub fn exchange(message: &MessageState<'_>, parts: ShownParts) -> Text {
+    if let Some(kind) = message.program_kind() {
+        return Text::verbatim(kind);
+    }
+    match request_of(message.kind) {
+        MessageKind::Vote if !parts.has(RaftPart::Terms) => text!("Are you there?"),
+        MessageKind::Vote if !parts.has(RaftPart::Names) => text!("vote request"),
+        MessageKind::Append | MessageKind::Stream if message.is_routine => text::HEARTBEAT.into(),
+        MessageKind::Append if !parts.has(RaftPart::Names) => text!("copy"),
+        MessageKind::Request => text!("request"),
+        kind => text::request(kind).into(),
+    }
+}
+
+/// Returns the name of a message where no heading names its exchange.
+pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
+    if message.is_reply() { reply(message, None, parts, false) } else { exchange(message, parts) }
+}
+
+/// Returns the words before the load of a token; they can be empty.
+pub fn kind(queue: &Queue<'_>, parts: ShownParts, form: Form) -> Text {
+    let message = queue.first();
+    if message.body.is_some() {
+        return exchange(message, parts);
+    }
+    if message.is_reply() {
+        let acknowledged = queue.messages.iter().filter_map(|it| it.acknowledged).max();
+        return reply(message, acknowledged, parts, form == Form::Brief);
+    }
+    let has_load = !matches!(message.load, Load::Nothing | Load::Entries(_, []));
+    match (message.kind, form) {
+        (MessageKind::Request, _) if has_load => Text::default(),
+        (_, Form::Named) => exchange(message, parts),
+        _ if has_load => Text::default(),
+        (MessageKind::Vote, _) if !parts.has(RaftPart::Terms) => text!("there?"),
+        (MessageKind::PreVote, Form::Short) => text!("pre-vote?"),
+        (MessageKind::Vote | MessageKind::PreVote, _) => text!("vote?"),
+        _ => exchange(message, parts),
+    }
+}
+
+fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownParts, is_brief: bool) -> Text {
+    let Some(agrees) = message.agrees else { return text::REPLY.into() };
+    if let Some(index) = acknowledged
+        && index > Index(0)
+        && parts.has(RaftPart::Logs)
+    {
+        return if is_brief { Text::verbatim(index) } else { text!("has {index}", index) };
+    }
+    match (message.kind, agrees) {
+        (_, true) if is_brief => text!("yes"),
+        (_, false) if is_brief => text!("no"),
+        (MessageKind::VoteReply, true) if !parts.has(RaftPart::Terms) => text!("I am here"),
+        (MessageKind::VoteReply, true) => text!("vote"),
+        (MessageKind::PreVoteReply, true) => text!("pre-vote"),
+        (MessageKind::VoteReply | MessageKind::PreVoteReply, false) => text!("no vote"),
+        (MessageKind::AppendReply | MessageKind::StreamAck, true) if !message.is_routine => text::STORED.into(),
+        (MessageKind::Answer, true) => text!("answer"),
+        (MessageKind::Answer | MessageKind::ReadIndexReply, false) => text!("not the leader"),
+        (_, false) => text!("rejected"),
+        (_, true) => text::REPLY.into(),
+    }
+}
+
+/// Returns the first and the last index of the entries in a message.
+pub fn indexes(message: &MessageState<'_>) -> Option<(u64, u64)> {
+    match message.load {
+        Load::Entries(first, entries) if !entries.is_empty() => Some((first.0, first.0 + entries.len() as u64 - 1)),
+        Load::Range(first, last) => Some((first.0, last.0)),
+        _ => None,
+    }
+}
+
+/// Returns the words for what a queue carries, in the reader's language. A value is cut, but never an index.
+pub fn load(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Option<String> {
+    let view = sheet.view;
+    let room = if form == Form::Brief { 46.0 } else { 96.0 };
+    let value = |caption| font.fit_pair(view.say_within(caption, font, room), room);
+    let latest = queue.messages.last()?;
+    match latest.load {
+        Load::Operation(operation) => return Some(value(Caption::of_operation(operation))),
+        Load::Snapshot(last) if form == Form::Short => return Some(view.say(text::snapshot(last))),
+        Load::Snapshot(last) => return Some(text::range(1, last.0)),
+        _ => {}
+    }
+    let ranges = queue.messages.iter().filter_map(|message| indexes(message));
+    let (first, last) = ranges.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
+    // The writes of a load differ only in their numbers, and a reader without logs knows no numbers.
+    let shows_value = first == last && !sheet.is_busy() || !sheet.moment.parts.has(RaftPart::Logs);
+    if let Load::Entries(_, [.., entry]) = latest.load
+        && shows_value
+    {
+        let caption = Caption::of_entry(sheet.moment, entry);
+        if !caption.text.is_empty() {
+            return Some(value(caption));
+        }
+    }
+    // A bare number would pass for a term.
+    let needs_word = first == last && form != Form::Brief && !sheet.is_busy();
+    Some(if needs_word { view.say(text::entry(last)) } else { text::range(first, last) })
+}
+
+/// Returns the size of a message's entries, if one of them is large.
+pub fn size(message: &MessageState<'_>) -> Option<String> {
+    let Load::Entries(_, entries) = message.load else { return None };
+    let sizes = || entries.iter().map(|entry| entry.payload.len());
+    sizes().any(|size| size >= LARGE_ENTRY).then(|| text::size(sizes().sum()))
+}

@@ -1,0 +1,33 @@
+//! The band and the name that tie a server to its log.
+
+use super::{Layer, Sheet, names};
+use crate::geometry::Rect;
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Label, Shape};
+
+/// The height of a band around four lines of words.
+const HIGHEST_BAND: f64 = 80.0;
+
+/// Draws a band from each server in the ring to the end of its row.
+pub fn draw_bands(sheet: &mut Sheet<'_>) {
+    let seating = sheet.seating;
+    let half_height = (seating.pitch * 0.9).min(HIGHEST_BAND.max(2.0 * seating.half.y)) / 2.0;
+    for seat in &seating.servers {
+        let band = Rect::new(seat.at.x, seat.at.y - half_height, seating.width - 6.0, seat.at.y + half_height);
+        sheet.add(Layer::Ground, Shape::plate(band, 10.0).named("row-band").filled(Colour::Faint).into());
+    }
+}
+
+/// Writes the name of each server at the head of its row.
+pub fn draw_names(sheet: &mut Sheet<'_>) {
+    let seating = sheet.seating;
+    let font = Font::bold(seating.word_size);
+    for (server, seat) in sheet.moment.servers.iter().zip(&seating.servers) {
+        let name = names::within(sheet, server, font, seating.name_width - 7.0);
+        let colour = if sheet.is_lit(&|mention| mention.names_server(server)) { Colour::Ink } else { Colour::Soft };
+        let start = seat.at.plus(seat.to_words - seating.name_width, 0.0);
+        let label = Label::new("row-name", start, name, font, colour).anchored(Anchor::Start);
+        sheet.taken.push(label.area());
+        sheet.add(Layer::Ground, label.into());
+    }
+}

@@ -1,0 +1,77 @@
+//! The trunks of straight rows: each server that asks has its own.
+
+use alloc::vec::Vec;
+
+use raft_core::{RoleName, ServerId};
+use raft_sim_engine::world::network::Place;
+
+use super::Sheet;
+use crate::geometry::Curve;
+use crate::moment::Moment;
+use crate::seating::Track;
+
+/// The distance between two branches of one row, which is the height of a token.
+const BRANCH_GAP: f64 = 24.0;
+
+/// The distance between the middle of a stream and the heartbeats, which do not wait in it.
+const BESIDE_STREAM: f64 = 18.0;
+
+/// The distance between the cut direction of a link and its open one.
+const BESIDE_OPEN_DIRECTION: f64 = 14.0;
+
+/// Returns the servers that need a trunk, in the order of the trunks.
+pub fn askers(moment: &Moment<'_>, is_moving: bool) -> Vec<ServerId> {
+    let mut askers = Vec::new();
+    for server in &moment.servers {
+        // In motion, a trunk keeps its place between two heartbeats.
+        let will_ask = is_moving && server.role != RoleName::Follower;
+        let streams = moment.streams.iter().any(|(from, _)| *from == server.id);
+        if will_ask || streams || moment.messages.iter().any(|it| it.asker() == Place::Server(server.id)) {
+            askers.push(server.id);
+        }
+    }
+    askers
+}
+
+impl Sheet<'_> {
+    /// Returns the track for the messages of a server or client that asks.
+    pub(super) fn track_of(&self, asker: Place) -> Track {
+        let Some(trunk) = self.askers.iter().position(|id| Place::Server(*id) == asker) else {
+            return Track { trunk: self.askers.len(), ..Track::default() };
+        };
+        let offset = self.branch_offset(trunk, self.askers.len());
+        Track { trunk, at_asker: offset, aside: offset }
+    }
+
+    /// Returns the distance from the middle of a row for one of several branches.
+    pub(super) fn branch_offset(&self, branch: usize, branches: usize) -> f64 {
+        let gap = BRANCH_GAP.min(self.seating.pitch / branches as f64).min(3.0 * self.seating.half.y / branches as f64);
+        gap * (branch as f64 - (branches - 1) as f64 / 2.0)
+    }
+
+    /// Returns the track of the heartbeats beside a leader's streams.
+    pub(super) fn track_beside_stream(&self, leader: Place) -> Track {
+        let stream = self.track_of(leader);
+        Track { trunk: stream.trunk + 2, at_asker: stream.at_asker - BESIDE_STREAM, aside: stream.aside - BESIDE_STREAM }
+    }
+
+    /// Returns the track of a link that is cut in one direction, beside the messages of the other direction.
+    pub(super) fn track_of_cut(&self) -> Track {
+        Track { trunk: self.askers.len(), at_asker: BESIDE_OPEN_DIRECTION, aside: BESIDE_OPEN_DIRECTION }
+    }
+
+    /// Returns the line on which one server asks another.
+    pub(super) fn link(&self, asker: ServerId, asked: ServerId) -> Option<Curve> {
+        let asker = Place::Server(asker);
+        self.seating.line(asker, Place::Server(asked), self.track_of(asker))
+    }
+
+    /// Returns the line between two servers, on a trunk that one of them already has.
+    pub(super) fn shared_link(&self, one: ServerId, other: ServerId) -> Option<Curve> {
+        if self.askers.contains(&other) && !self.askers.contains(&one) {
+            self.link(other, one)
+        } else {
+            self.link(one, other)
+        }
+    }
+}

@@ -1,0 +1,234 @@
+//! The division of the height. From the top: the clients, the heading, the rows of each island with a foot for the
+//! facts of the cluster, the leases and the key.
+
+use alloc::vec::Vec;
+
+use raft_core::ServerId;
+
+use super::{Island, NO_FOOT, Seat, Seating, TIGHT, WALL, WIDE, board, clients, reserved, seat_count};
+use crate::geometry::Point;
+use crate::moment::{Moment, RaftPart, sides};
+use crate::view::{Arrangement, View};
+
+/// The space between a wall and the first row below it.
+const UNDER_WALL: f64 = 4.0;
+
+/// The height of the line above the rows, which has the heading and the indexes.
+const HEAD: f64 = 30.0;
+
+/// The further height that puts the heading above the indexes, so that it can use the whole width.
+const OWN_HEADING: f64 = 22.0;
+
+/// The height of the key.
+const KEY: f64 = 24.0;
+
+/// The radius below which a disc has no room for two lines of text.
+const SMALLEST_DISC: f64 = 23.0;
+
+/// The height of a row with a disc of a comfortable size.
+const DISC_ROW: f64 = 56.0;
+
+/// The radius of the largest disc in a ring, as a share of a row's height. Neighbours are on different sides of the
+/// ring, so a disc can be higher than its row.
+const RING_DISC: f64 = 0.7;
+
+/// The heights of everything but the rows.
+#[derive(Clone, Copy)]
+struct Frame {
+    head: f64,
+    foot: f64,
+    leases: f64,
+    key: f64,
+    /// The greatest number of islands in the run.
+    islands: usize,
+    /// True if only the largest of many islands gets a foot, because more would squeeze the rows of a whole story.
+    saves_feet: bool,
+}
+
+impl Frame {
+    fn has_one_foot(self, islands: usize) -> bool {
+        self.saves_feet && islands > 2
+    }
+
+    fn height_with(self, islands: usize) -> f64 {
+        let other_foot = if self.has_one_foot(islands) { NO_FOOT } else { self.foot };
+        let dividers = (islands - 1) as f64 * (WALL + UNDER_WALL + other_foot);
+        self.head + dividers + self.foot + self.leases + self.key
+    }
+
+    /// Returns the greatest height in the run. Two islands with feet can need more than three without.
+    fn height(self) -> f64 {
+        self.height_with(self.islands).max(self.height_with(self.islands.min(2)))
+    }
+}
+
+impl Seating {
+    /// Sets the height of the picture, the rows and the servers, and gives each server its row.
+    pub(super) fn divide_height(&mut self, moment: &Moment<'_>, view: &View<'_>) {
+        let groups = groups(moment);
+        let rows = seat_count(moment, view) as f64;
+        let frame = self.frame(moment, view, groups.len());
+        // A low row has its words in one line, for which a tight picture has no room.
+        let lowest_row = if self.width < TIGHT && self.arrangement != Arrangement::Ring { 36.0 } else { 24.0 };
+        self.under = board::under_rows(view, view.height - frame.height(), rows);
+        self.height = view.height.max(frame.height() + rows * (lowest_row + self.under));
+        if view.has_key && (frame.key > 0.0 || self.has_key_in_foot(frame)) {
+            self.key = Some(self.height - 15.0);
+        }
+        let room = self.height - frame.height() - rows * self.under;
+        self.pitch = (room / rows).min(self.highest_row(moment, view));
+        let overhang = self.size_discs(moment, view, room, frame.islands as f64);
+
+        let islands = groups.len().max(1);
+        let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
+        let top = frame.head + (self.height - used) / 2.0;
+        self.stack(moment, groups, Frame { head: top, ..frame }, overhang);
+    }
+
+    /// Returns the smallest frame, with as many extras as leave the rows readable.
+    fn frame(&self, moment: &Moment<'_>, view: &View<'_>, islands: usize) -> Frame {
+        let has_rows = self.arrangement != Arrangement::Ring;
+        let islands = islands.max(view.extent.islands).max(1);
+        let (low_foot, high_foot) = match (has_rows, view.is_whiteboard) {
+            // The facts of a drawn story appear only when an entry is lost.
+            (_, true) if view.extent.is_known() => (26.0, 26.0),
+            (_, true) if !view.has_facts => (20.0, 20.0),
+            (true, _) => (26.0, 48.0),
+            (false, _) if islands > 1 => (20.0, 24.0),
+            (false, _) => (10.0, 10.0),
+        };
+        let mut frame = Frame {
+            head: clients::strip_height(moment, view, self.width) + HEAD,
+            foot: low_foot,
+            leases: reserved::lease_height(moment, view),
+            key: 0.0,
+            islands,
+            saves_feet: view.extent.islands > 2 && has_rows,
+        };
+        let row_height = |frame: Frame| (view.height - frame.height()) / seat_count(moment, view) as f64;
+        // A pill is wider than a disc, and would take its room from the messages of a phone. A few moments with many
+        // walls must not cost a story its discs either.
+        let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view);
+        let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height(frame) >= DISC_ROW;
+        let lowest_row = if keeps_discs { DISC_ROW } else { 40.0 };
+        if row_height(Frame { foot: high_foot, ..frame }) >= lowest_row {
+            frame.foot = high_foot;
+        }
+        if view.has_key && !self.has_key_in_foot(frame) && row_height(Frame { key: KEY, ..frame }) >= lowest_row {
+            frame.key = KEY;
+        }
+        let with_own_heading = Frame { head: frame.head + OWN_HEADING, ..frame };
+        if self.shows_messages_in_rows(view) && row_height(with_own_heading) >= DISC_ROW {
+            return with_own_heading;
+        }
+        frame
+    }
+
+    /// Returns true if the key stands in the last foot, left of the logs.
+    fn has_key_in_foot(&self, frame: Frame) -> bool {
+        frame.leases == 0.0 && self.width >= 1_100.0 && self.arrangement == Arrangement::Rows
+    }
+
+    /// Returns true for wide rows without logs, which have room for larger servers and disks.
+    fn is_bare(&self, moment: &Moment<'_>) -> bool {
+        self.width >= WIDE && self.arrangement != Arrangement::Ring && !moment.parts.has(RaftPart::Logs)
+    }
+
+    fn highest_row(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+        if self.arrangement == Arrangement::Logs {
+            70.0
+        } else if view.is_whiteboard {
+            104.0
+        } else if view.is_board || self.is_bare(moment) {
+            160.0
+        } else {
+            124.0
+        }
+    }
+
+    fn largest_radius(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+        if self.width < TIGHT {
+            if view.is_whiteboard || self.shows_messages_in_rows(view) { 25.0 } else { 29.0 }
+        } else if self.arrangement == Arrangement::Ring {
+            46.0
+        } else if self.is_bare(moment) {
+            if self.is_spread { 46.0 } else { 64.0 }
+        } else if self.is_spread {
+            // Smaller discs leave longer lines for the messages.
+            if self.width < 760.0 { 26.0 } else { 33.0 }
+        } else if view.is_whiteboard {
+            33.0
+        } else {
+            39.0
+        }
+    }
+
+    /// Sets the shape and the height of a server, and returns the part of it that is above its row.
+    fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, room: f64, islands: f64) -> f64 {
+        let rows = seat_count(moment, view) as f64;
+        let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
+        let mut radius = self.pitch / 2.0 - gap;
+        if self.is_spread && rows > islands && rows < 10.0 && self.width >= 340.0 {
+            let mut overhanging = room / ((rows - islands) / RING_DISC + 2.0 * islands);
+            if self.arrangement == Arrangement::Rows {
+                // The overhang takes height from the logs.
+                overhanging = overhanging.min(SMALLEST_DISC);
+            }
+            radius = radius.max(overhanging).min(self.width / (rows + 7.0));
+        }
+        // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
+        self.is_round = radius >= if view.is_whiteboard { 17.0 } else { SMALLEST_DISC };
+        self.half.y = if self.is_round {
+            radius.min(self.largest_radius(moment, view))
+        } else {
+            (self.pitch / 2.0 - 1.5).min(16.0)
+        };
+        if 2.0 * self.half.y <= self.pitch {
+            return 0.0;
+        }
+        self.pitch = (room - 2.0 * islands * self.half.y) / (rows - islands);
+        self.half.y - self.pitch / 2.0
+    }
+
+    /// Gives each server its row, from the top.
+    fn stack(&mut self, moment: &Moment<'_>, groups: Vec<Vec<ServerId>>, frame: Frame, overhang: f64) {
+        let unseated = |id| Seat { id, at: Point::default(), row: 0, island: 0, side: 1.0, to_words: 0.0 };
+        self.servers = moment.servers.iter().map(|server| unseated(server.id)).collect();
+        let count = groups.len();
+        let largest = (0..count).max_by_key(|island| groups[*island].len());
+        let mut y = frame.head;
+        let mut row = 0;
+        for (island, servers) in groups.into_iter().enumerate() {
+            let top = if island == 0 { 0.0 } else { y - UNDER_WALL };
+            let rows_top = y;
+            y += overhang;
+            for id in &servers {
+                if let Some(seat) = self.servers.iter_mut().find(|seat| seat.id == *id) {
+                    seat.at.y = y + self.pitch / 2.0;
+                    seat.row = row;
+                    seat.island = island;
+                }
+                y += self.pitch + self.under;
+                row += 1;
+            }
+            let rows_bottom = y + overhang;
+            let has_foot = !frame.has_one_foot(count) || largest == Some(island);
+            let foot = if has_foot { frame.foot } else { NO_FOOT };
+            let bottom = if island + 1 == count { self.height } else { rows_bottom + foot };
+            self.islands.push(Island { servers, top, rows_top, rows_bottom, foot, bottom });
+            y = bottom + WALL + UNDER_WALL;
+        }
+    }
+}
+
+/// Returns the groups of a partition. In each, the servers of a site stand together.
+fn groups(moment: &Moment<'_>) -> Vec<Vec<ServerId>> {
+    let in_sites = moment.sites.iter().flat_map(|site| &site.servers).copied();
+    let mut order = Vec::new();
+    for id in in_sites.chain(moment.servers.iter().map(|server| server.id)) {
+        if !order.contains(&id) && moment.server(id).is_some() {
+            order.push(id);
+        }
+    }
+    sides(&moment.cuts, &order)
+}
