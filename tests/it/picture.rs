@@ -4,6 +4,7 @@ mod runs;
 mod views;
 mod reading;
 mod layout;
+mod messages;
 mod truth;
 mod mechanisms;
 mod exchanges;

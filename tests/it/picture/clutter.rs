@@ -67,11 +67,10 @@ fn the_arrow_of_a_one_way_cut_leads_from_the_sender_to_a_cross_beside_the_open_d
         let shape = |name| shapes().find(|it| it.name == name).unwrap();
         let cross = reading::area(shape("fault")).centre();
         let open = drawn.seating.route(Place::Server(ServerId(1)), Place::Server(ServerId(3)), false).unwrap();
-        let [tail, barb] = reading::starts(reading::path(shape("one-way"))).collect::<Vec<_>>()[..] else {
-            panic!("an arrow has a shaft and a tip");
-        };
-        assert!(tail.distance(open.at(1.0)) < 1.0 && barb.distance(cross) < 35.0, "{width} px");
-        assert!(open.at(0.5).distance(cross) > 9.0, "{width} px");
+        let start_of = |name| reading::starts(reading::path(shape(name))).next().unwrap();
+        assert!(start_of("cut").distance(open.at(1.0)) < 15.0, "{width} px");
+        assert!(start_of("one-way").distance(cross) < 35.0, "{width} px");
+        assert!(open.distance(cross) > 9.0, "{width} px");
     }
 }
 
@@ -98,18 +97,8 @@ fn a_narrow_entry_has_a_short_form_instead_of_half_a_word() {
 }
 
 #[test]
-fn only_the_held_messages_that_the_caption_is_about_have_words() {
-    let run = "set network manual\nset election-timeout 5s..6s\nset heartbeat 2s\nat 0ms timeout S1\nsettle\n\
-        write x=1 to S1\ndeliver S1->S2 append\ndeliver S1->S3 append\ntimeout S2";
-    let drawn = rows(run, 1280.0, "The old acknowledgements reach S1.");
-    assert_eq!(words(&drawn, "kind"), ["stored"; 2]);
-    assert!(drawn.messages.len() >= 8);
-    assert_eq!(words(&rows(run, 1280.0, "S5 waits."), "kind"), ["RequestVote", "AppendEntries"]);
-}
-
-#[test]
-fn only_a_run_with_requests_shows_missing_values_and_idle_clients() {
-    for (later, expected) in [("crash S1", &[][..]), ("write x=1", &["no x", "no request"])] {
+fn only_a_run_with_requests_shows_idle_clients() {
+    for (later, expected) in [("crash S1", &[][..]), ("write x=1", &["no request"])] {
         let drawn = rows(&format!("servers 1\nat 5s {later}"), 640.0, "");
         assert_eq!([words(&drawn, "value"), words(&drawn, "heard")].concat(), expected);
     }

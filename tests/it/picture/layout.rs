@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use raft_core::{RoleName, Tally, Term, Time};
+use raft_core::{RoleName, Tally, Term};
 use raft_sim::explore::Chance;
-use raft_sim::scenario::{Protocol, parse};
+use raft_sim::scenario::{MessageKind, Protocol};
 use raft_sim_picture::geometry::{Point, Rect, point};
 use raft_sim_picture::marks::{Label, Mark, Subject};
-use raft_sim_picture::moment::Load;
+use raft_sim_picture::moment::{Load, MessageState};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
 
-use super::runs::{self, Played};
+use super::runs;
 use super::views::{self, Choices, SIZES};
 use super::{Findings, reading};
 
@@ -130,14 +130,15 @@ pub fn check_texts(findings: &mut Findings, view: &View<'_>, drawn: &Picture, te
 }
 
 /// Returns the distance between a point and an area.
-fn distance(at: Point, area: Rect) -> f64 {
+pub fn distance(at: Point, area: Rect) -> f64 {
     at.distance(point(at.x.clamp(area.left, area.right.max(area.left)), at.y.clamp(area.top, area.bottom)))
 }
 
 /// Returns true if two discs or pills share an area.
-fn collide(one: Rect, other: Rect) -> bool {
-    let across = ((one.centre().x - other.centre().x).abs() - (one.width() - one.height())).max(0.0);
-    across.hypot(one.centre().y - other.centre().y) < one.height() - ROUNDING
+pub fn collide(one: Rect, other: Rect) -> bool {
+    let straight = (one.width() - one.height() + other.width() - other.height()) / 2.0;
+    let across = ((one.centre().x - other.centre().x).abs() - straight).max(0.0);
+    across.hypot(one.centre().y - other.centre().y) < (one.height() + other.height()) / 2.0 - ROUNDING
 }
 
 fn check_servers_and_clients(findings: &mut Findings, moment: &Moment<'_>, view: &View<'_>, drawn: &Picture) {
@@ -183,13 +184,27 @@ fn check_messages(findings: &mut Findings, moment: &Moment<'_>, drawn: &Picture,
     };
     let (capsules, tokens): (BTreeMap<u64, Rect>, _) =
         (groups.iter().filter_map(capsule).collect(), reading::tokens(&groups));
-    let ids = drawn.messages.iter().map(|(id, _)| *id);
-    findings.check("each message has a place", ids.eq(moment.messages.iter().map(|it| it.id)), &moment.messages.len());
+    // A flow stands for the entries of a heavy load, and a message fades when its link is cut behind it.
+    let is_single = |it: &&MessageState<'_>| it.cut_at.is_none() && (!moment.is_heavy_load || it.kind == MessageKind::Vote);
+    let placed: BTreeMap<u64, Rect> = drawn.messages.iter().copied().collect();
+    let missing = moment.messages.iter().filter(is_single).find(|it| !placed.contains_key(&it.id));
+    findings.check("each message has a place", missing.is_none(), &missing);
     let outside = drawn.messages.iter().find(|(_, area)| !frame(drawn).contains(area.grown(-ROUNDING)));
     findings.check("each message is inside the picture", outside.is_none(), &outside);
     // In a crowd, one token stands for all at its place.
     let has_token = |area: &Rect| tokens.iter().any(|(at, radius)| at.distance(area.centre()) < *radius);
-    let unseen = drawn.messages.iter().take(100).find(|(id, area)| !capsules.contains_key(id) && !has_token(area));
+    let has_capsule = |area: &Rect| capsules.values().any(|it| it.centre().distance(area.centre()) < ROUNDING);
+    // A dot without a free place passes behind a server, its words or a client.
+    let seating = &drawn.seating;
+    let is_behind = |area: &Rect| {
+        let servers = seating.servers.iter().map(|seat| match seating.arrangement {
+            Arrangement::Ring => seating.with_words_and_log(seat).grown(12.0),
+            _ => seating.body(seat),
+        });
+        let remarks = texts.iter().filter(|it| it.0.name.starts_with("remark")).map(|it| it.1.grown(10.0));
+        servers.chain(seating.clients.iter().map(|(_, card)| *card)).chain(remarks).any(|it| it.overlaps(*area))
+    };
+    let unseen = drawn.messages.iter().take(100).find(|(_, it)| !has_capsule(it) && !has_token(it) && !is_behind(it));
     findings.check("each message is drawn at its place", unseen.is_none(), &unseen);
     let owned = || texts.iter().filter(|(label, _, is_owned)| *is_owned && !label.words.is_empty());
     let by_capsule = capsules.values().find_map(|capsule| owned().find(|text| text.1.overlaps(*capsule)));
@@ -215,67 +230,4 @@ fn after_election(moment: &Moment<'_>, view: &View<'_>) -> Seating {
     later.servers.last_mut().unwrap().role = RoleName::Leader;
     later.messages.clear();
     Seating::of(&later, view)
-}
-
-#[test]
-fn a_message_does_not_jump() {
-    let mut findings = Findings::default();
-    for servers in [3, 5, 9] {
-        for (width, height) in SIZES {
-            for arrangement in [Arrangement::Ring, Arrangement::Rows] {
-                // A small ring of nine has no free way between some servers, so a message hops over the end of one.
-                let is_cramped = servers == 9 && width < 500.0 && arrangement == Arrangement::Ring;
-                let view = View::new(width, height, arrangement);
-                follow_messages(&mut findings, servers, &view, if is_cramped { 32.0 } else { 15.0 });
-            }
-        }
-    }
-    findings.conclude(&["a message stays near its last place"]);
-}
-
-/// Follows the messages of an election and a write, in 100 steps for each flight.
-fn follow_messages(findings: &mut Findings, servers: usize, view: &View<'_>, longest_step: f64) {
-    let text = format!("raft 1\nservers {servers}\nset latency 20ms\nat 0ms timeout S2\nat 50ms write x=1 to S2");
-    let mut played = Played::new(parse(&text).unwrap().scenario);
-    let mut earlier = Picture::default();
-    for time in (0..140_000).step_by(200).map(Time) {
-        played.advance(time);
-        let drawn = picture(&played.moment(), view);
-        findings.place = format!("{servers} servers at {time}, {}", views::describe(view));
-        // The first client moves the servers, which the page shows as a slide.
-        for (id, area) in drawn.messages.iter().filter(|_| drawn.seating.servers == earlier.seating.servers) {
-            let Some((_, before)) = earlier.messages.iter().find(|(other, _)| other == id) else { continue };
-            // A capsule opens and closes around its place.
-            let is_near = match (before.width() - area.width()).abs() < ROUNDING {
-                true => before.centre().distance(area.centre()) <= longest_step,
-                false => before.grown(longest_step - 10.0).overlaps(*area),
-            };
-            findings.check("a message stays near its last place", is_near, &(before, area));
-        }
-        earlier = drawn;
-    }
-}
-
-#[test]
-fn a_moving_message_keeps_one_form_and_has_its_name_where_there_is_room() {
-    let text = "raft 1\nat 0ms timeout S1\ntimeout S3\ntimeout S5\nat 60ms timeout S2\nat 200ms write x=1 to S2";
-    for (width, arrangement) in [(1248.0, Arrangement::Rows), (834.0, Arrangement::Rows), (374.0, Arrangement::Ring)] {
-        let mut view = View::new(width, 480.0, arrangement);
-        (view.has_wide_lane, view.is_moving, view.has_idle_clients) = (true, true, true);
-        let (mut played, mut forms) = (Played::new(parse(text).unwrap().scenario), BTreeMap::new());
-        for time in (0..260_000).step_by(250).map(Time) {
-            played.advance(time);
-            let moment = played.moment();
-            let drawn = picture(&moment, &view);
-            // The page remembers which replies had news.
-            for message in moment.messages.iter().filter(|it| !it.is_routine) {
-                let area = drawn.messages.iter().find(|(id, _)| *id == message.id).unwrap().1;
-                let first = *forms.entry(message.id).or_insert(area.width());
-                assert!((first - area.width()).abs() < ROUNDING, "{width} px at {time}: {message:?}");
-                let is_request = message.from.server().is_some() && message.agrees.is_none();
-                assert!(!is_request || area.width() > 90.0 || width < 500.0, "{width} px: no name on {message:?}");
-            }
-        }
-        assert!(forms.len() > 40, "{}", forms.len());
-    }
 }

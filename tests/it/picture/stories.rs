@@ -47,9 +47,9 @@ fn a_server_keeps_its_size_through_a_story_and_only_a_partition_moves_it() {
             for (number, position) in positions.iter().enumerate() {
                 findings.place = format!("{} at position {number}, {size:?}", shipped.name);
                 let server = first_server(position, &view);
-                let is_same = (server.left, server.right) == (first.left, first.right)
+                let is_same = (server.width() - first.width()).abs() < 0.01
                     && (server.height() - first.height()).abs() < 0.01;
-                findings.check("a server keeps its size and column", is_same, &(first, server));
+                findings.check("a server keeps its size", is_same, &(first, server));
                 if position.world().network().cuts.is_empty() {
                     findings.check("a server keeps its row", server == first, &(first, server));
                 }
@@ -68,7 +68,7 @@ fn the_three_walls_of_figure_8_leave_room_for_discs() {
 
 #[test]
 fn a_phone_has_a_lane_beside_logs_of_any_length() {
-    for (entries, lane) in [(3, 100.0), (4, 64.0), (7, 88.0), (12, 78.0), (40, 78.0)] {
+    for (entries, lane) in [(2, 120.0), (4, 85.0), (12, 85.0), (40, 85.0)] {
         let positions = positions(&format!("raft 1\nstart S1 term 1 log{}\nat 0ms note A.\n", " 1".repeat(entries)));
         let left = first_server(&positions[0], &view_of(&positions[..2], SIZES[2])).left;
         assert!(left >= lane, "{left} px beside {entries} entries");

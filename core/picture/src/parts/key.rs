@@ -10,7 +10,7 @@ use raft_sim_scenario::text::Text;
 use super::columns::Grid;
 use super::glyphs::{self, CROWN, NO, YES};
 use super::messages::{Dots, held_sign};
-use super::{Layer, Line, Sheet, entries, logs, network, servers};
+use super::{Layer, Line, Sheet, checks, entries, logs, network, servers};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
@@ -33,6 +33,7 @@ enum Sign {
     Held,
     Lost,
     SlowLink,
+    Check { passes: bool },
     Timer,
     Stream,
     BlockedStream,
@@ -72,7 +73,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     let font = Font::regular(sheet.view.smallest());
     let mut line = Line::default();
     let lengths: &[Length] =
-        if sheet.seating.width < NARROW { &[Length::Short] } else { &[Length::Long, Length::Short] };
+        if sheet.seating.width < NARROW || sheet.seating.key.is_none() { &[Length::Short] } else { &[Length::Long, Length::Short] };
     for (sign, wording) in items(sheet, grid, signs) {
         let gap = if line.width > 0.0 { 14.0 } else { 0.0 };
         let words_start = 19.0 + line.width + gap + sign.width();
@@ -127,8 +128,19 @@ fn message_items(sheet: &Sheet<'_>, signs: MessageSigns) -> Vec<Item> {
     if signs.held {
         items.push(item(Sign::Held, if sheet.view.is_whiteboard { text!("waiting") } else { text!("delayed") }));
     }
-    if signs.lost {
-        items.push(item(Sign::Lost, text!("lost")));
+    match (signs.lost, sheet.has_shape(Layer::Links, "cut")) {
+        (true, true) => items.push(item(Sign::Lost, text!("lost, or cut"))),
+        (true, false) => items.push(item(Sign::Lost, text!("lost"))),
+        (false, true) => items.push(item(Sign::Lost, text!("cut link"))),
+        (false, false) => {}
+    }
+    if sheet.has_shape(Layer::Logs, "check-passes") {
+        let words = Wording { long: text!("previous entry matches"), short: text!("match") };
+        items.push((Sign::Check { passes: true }, words));
+    }
+    if sheet.has_shape(Layer::Logs, "check-fails") {
+        let words = Wording { long: text!("previous entry does not match"), short: text!("no match") };
+        items.push((Sign::Check { passes: false }, words));
     }
     if let Some(n) = signs.queued {
         items.push(item(Sign::Nothing, text!("×{n}: {n} messages", n)));
@@ -213,6 +225,7 @@ impl Sign {
                 marks.push(Shape::plate(token, 4.0).filled(Colour::Soft).into());
                 marks.push(held_sign(token, Colour::Soft));
             }
+            Sign::Check { passes } => checks::add_sign(marks, at, passes),
             Sign::Lost => glyphs::add_fault(marks, at),
             Sign::SlowLink => {
                 marks.push(Shape::path(path(&[("M", at.x - 7.0), (" ", at.y)], "h15")).lined(network::SLOW_PEN).into());

@@ -258,6 +258,15 @@ impl<'s> Sheet<'s> {
         self.layers[layer as usize].push(mark);
     }
 
+    /// Returns true if a layer has a shape with this name so far.
+    fn has_shape(&self, layer: Layer, name: &str) -> bool {
+        let mut is_found = false;
+        crate::marks::visit(&self.layers[layer as usize], Point::default(), &mut Vec::new(), &mut |mark, _, _| {
+            is_found |= matches!(mark, Mark::Shape(shape) if shape.name == name);
+        });
+        is_found
+    }
+
     /// Returns the first of some texts that fits into a width, in the reader's language.
     fn fitting(&self, choices: &[Text], font: Font, room: f64) -> Option<String> {
         choices

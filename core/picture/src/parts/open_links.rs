@@ -8,7 +8,7 @@ use raft_core::ServerId;
 use super::{Layer, Sheet};
 use crate::geometry::point;
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, Label, Mark, Pen, Shape};
+use crate::marks::{Anchor, Colour, Label, Pen, Shape};
 use crate::text;
 use crate::view::Arrangement;
 
@@ -34,7 +34,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
 
 /// Returns true if the picture has the working links, and so needs no cut ones.
 pub fn are_drawn(sheet: &Sheet<'_>) -> bool {
-    sheet.layers[Layer::Links as usize].iter().any(|mark| matches!(mark, Mark::Shape(Shape { name: NAME, .. })))
+    sheet.has_shape(Layer::Links, NAME)
 }
 
 fn few_working_links(sheet: &Sheet<'_>) -> Option<Vec<(ServerId, ServerId)>> {

@@ -1,6 +1,9 @@
 //! A message shows its kind, its answer and its load.
 
+use std::collections::BTreeMap;
+
 use raft_core::{Entry, Message};
+use raft_sim::scenario::MessageKind;
 use raft_sim::world::network::{Flight, Parcel, Reply};
 use raft_sim_picture::marks::{Colour, Group, Subject};
 
@@ -11,113 +14,133 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) {
     let flights = case.world.flights();
     let flight = |id: u64| *flights.iter().find(|flight| flight.id == id).unwrap();
     for (group, _) in &case.groups {
-        if let Subject::Message(id) = group.subject {
-            check_capsule(findings, flight(id), group);
+        let Subject::Message(id) = group.subject else { continue };
+        // The messages of a queue share their area.
+        let area = case.drawn.messages.iter().find(|(own, _)| *own == id).unwrap().1;
+        let queue: Vec<_> = case.drawn.messages.iter().filter(|it| it.1 == area).map(|it| flight(it.0)).collect();
+        check_shape(findings, flight(id), group);
+        if area.height() > 20.0 {
+            check_words(findings, &queue, group);
         }
     }
-    // The signs of tokens follow their hollow discs.
-    let tokens = case.groups.iter().filter(|(group, _)| group.subject == Subject::Part(""));
-    let tokens = tokens.filter(|(group, _)| reading::shapes(group).any(|shape| shape.name == "token"));
-    let pieces = tokens.flat_map(|(group, _)| reading::shapes(group)).flat_map(|it| reading::path(it).split('M'));
-    for piece in pieces.filter(|piece| piece.contains('l')).take(20) {
-        let (at, is_tick) = (reading::starts(&format!("M{piece}")).next().unwrap(), piece.contains("l3 3"));
-        let mut there = case.drawn.messages.iter().filter(|(_, area)| area.centre().distance(at) < 0.1);
-        findings.see(if is_tick { "a tick" } else { "a cross" });
-        findings.check(
-            "a tick says yes and a cross no",
-            there.any(|(id, _)| name(flight(*id)).1 == Some(is_tick)),
-            &at,
-        );
+    let has_flow = case.groups.iter().flat_map(|(group, _)| reading::shapes(group)).any(|it| it.name == "entry-flow");
+    let headings = case.groups.iter().flat_map(|(group, _)| reading::texts(group, "exchange"));
+    for heading in headings.skip(usize::from(has_flow)) {
+        findings.see(heading);
+        let is_in_flight = flights.iter().any(|flight| exchanges(flight).contains(&heading));
+        findings.check("the heading names an exchange in flight", is_in_flight, &heading);
     }
 }
 
-/// Returns the right name of a message, and its answer.
-fn name(flight: &Flight) -> (&'static str, Option<bool>) {
+/// Returns the names of the exchanges that a message can belong to.
+fn exchanges(flight: &Flight) -> &'static [&'static str] {
+    use MessageKind::*;
+    match flight.kind() {
+        Vote | VoteReply => &["RequestVote"],
+        PreVote | PreVoteReply => &["PreVote"],
+        Append | AppendReply | Stream | StreamAck => &["AppendEntries", "heartbeat"],
+        Heartbeat | HeartbeatReply => &["heartbeat"],
+        Snapshot | SnapshotReply => &["InstallSnapshot"],
+        ReadIndex | ReadIndexReply => &["ReadIndex"],
+        TimeoutNow => &["TimeoutNow"],
+        StreamOpen => &["open stream"],
+        Request | Answer => &["request"],
+    }
+}
+
+/// Returns the right words for a message, between bars, and its answer.
+fn words(flight: &Flight) -> (String, Option<bool>) {
     let message = match &flight.parcel {
         Parcel::Raft(envelope) => &envelope.message,
-        Parcel::Request { .. } => return ("", None),
-        Parcel::Answer { reply: Reply::Outcome(_), .. } => return ("answer", Some(true)),
-        Parcel::Answer { .. } => return ("not the leader", Some(false)),
+        Parcel::Request { .. } => return (String::new(), None),
+        Parcel::Answer { reply: Reply::Outcome(_), .. } => return ("answer|yes".into(), Some(true)),
+        Parcel::Answer { .. } => return ("not the leader|no".into(), Some(false)),
     };
-    match message {
-        Message::RequestVote { .. } => ("RequestVote", None),
-        Message::RequestPreVote { .. } => ("PreVote", None),
-        Message::RequestVoteReply { refused: None } => ("vote", Some(true)),
-        Message::PreVoteReply { refused: None, .. } => ("pre-vote", Some(true)),
-        Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => ("no vote", Some(false)),
+    let (words, answer) = match message {
+        Message::RequestVote { .. } => ("RequestVote|vote?", None),
+        Message::RequestPreVote { .. } => ("PreVote|pre-vote?|vote?", None),
+        Message::RequestVoteReply { refused: None } => ("vote|yes", Some(true)),
+        Message::PreVoteReply { refused: None, .. } => ("pre-vote|yes", Some(true)),
+        Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => ("no vote|no", Some(false)),
         Message::AppendEntries { entries, .. } | Message::StreamEntries { entries, .. } if !entries.is_empty() => {
             ("AppendEntries", None)
         }
         Message::AppendEntries { .. } | Message::StreamEntries { .. } | Message::Heartbeat { .. } => {
             ("heartbeat", None)
         }
-        Message::AppendAccepted { .. } | Message::StreamAck { .. } => ("stored", Some(true)),
-        Message::AppendRefused { .. } | Message::StreamReset { .. } => ("rejected", Some(false)),
+        Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
+            return (format!("has {matched}|{matched}"), Some(true));
+        }
+        Message::AppendRefused { .. } | Message::StreamReset { .. } => ("rejected|no", Some(false)),
         Message::InstallSnapshot { .. } => ("InstallSnapshot", None),
-        Message::PieceAccepted { .. } | Message::ReadIndexReply { index: Some(_), .. } => ("reply", Some(true)),
-        Message::ReadIndexReply { .. } => ("not the leader", Some(false)),
+        Message::PieceAccepted { .. } | Message::ReadIndexReply { index: Some(_), .. } => ("reply|yes", Some(true)),
+        Message::ReadIndexReply { .. } => ("not the leader|no", Some(false)),
         Message::HeartbeatReply { .. } => ("reply", None),
         Message::ReadIndex { .. } => ("ReadIndex", None),
         Message::StreamOpen { .. } => ("open stream", None),
         Message::TimeoutNow => ("TimeoutNow", None),
-    }
+    };
+    (words.into(), answer)
 }
 
-fn check_capsule(findings: &mut Findings, flight: &Flight, capsule: &Group) {
-    let (expected, answer) = name(flight);
-    if let Some(shown) = reading::text(capsule, "kind") {
-        findings.see(shown);
-        findings.check("a message has its name", shown == expected, &(shown, flight));
+fn check_shape(findings: &mut Findings, flight: &Flight, capsule: &Group) {
+    let (_, answer) = words(flight);
+    if let Some(sign) = reading::shapes(capsule).nth(1) {
+        let is_tick = reading::path(sign).contains("l3 3");
+        findings.see(if is_tick { "a tick" } else { "a cross" });
+        findings.check("a tick says yes and a cross no", answer == Some(is_tick), flight);
     }
     let face = reading::face(capsule);
     let is_hollow = face.fill == Some(Colour::Card);
-    findings.check("a reply is hollow", is_hollow == answer.is_some(), flight);
+    findings.check("a reply is hollow", is_hollow == (answer.is_some() || flight.kind() == MessageKind::HeartbeatReply), flight);
     let colour = if is_hollow { face.pen.unwrap().colour } else { face.fill.unwrap() };
     let term = if let Parcel::Raft(envelope) = &flight.parcel { hue(envelope.term) } else { 0 };
-    findings.check(
-        "a message has the colour of its term",
-        colour == Colour::Term(term) || colour == Colour::Soft,
-        flight,
-    );
-    let shown = reading::texts(capsule, "cmd");
-    let (listed, ranges) = load(flight);
-    let is_listed = shown.len() == listed.len() && shown.iter().zip(&listed).all(|(it, whole)| abbreviates(it, whole));
-    let is_range = matches!(shown[..], [words] if ranges.iter().any(|range| range == words));
-    if !listed.is_empty() && flight.from.server().is_some() {
-        findings.see(if is_listed { "entries in a message" } else { "a range in a message" });
-    }
-    findings.check(
-        "a message shows its load",
-        is_range || is_listed && (ranges.is_empty() || !listed.is_empty()),
-        &(shown, listed, ranges),
-    );
+    findings.check("a message has the colour of its term", colour == Colour::Term(term), flight);
 }
 
-/// Returns the pieces of a message's load, and the ways to say their indexes.
-fn load(flight: &Flight) -> (Vec<String>, Vec<String>) {
-    let of_entries = |first: u64, entries: &[Entry]| {
-        let range = format!("{first}–{}", first + entries.len() as u64 - 1);
-        let ranges = match entries {
-            // An entry that was given only by its term has no content to show.
-            [entry] if entry.payload == raft_core::Payload::Noop => vec![format!("entry {first}")],
-            [] | [_] => Vec::new(),
-            _ => vec![format!("entries {range}"), range],
-        };
-        (entries.iter().map(caption).collect(), ranges)
-    };
-    match (&flight.parcel, &flight.vote) {
-        (_, Some(vote)) => of_entries(vote.first.0, &vote.entries),
-        (Parcel::Request { operation, .. }, _) => (vec![operation.to_string()], Vec::new()),
-        (Parcel::Raft(envelope), _) => match &envelope.message {
-            Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
-                of_entries(previous.index.0 + 1, entries)
-            }
-            Message::InstallSnapshot { last, .. } => {
-                let range = if last.index.0 == 1 { "1".into() } else { format!("1–{}", last.index) };
-                (Vec::new(), vec![format!("snapshot 1–{}", last.index), range])
-            }
-            _ => Default::default(),
-        },
-        _ => Default::default(),
+fn check_words(findings: &mut Findings, queue: &[&Flight], capsule: &Group) {
+    if let Some(shown) = reading::text(capsule, "kind") {
+        findings.see(shown.trim_end_matches(|letter: char| letter.is_ascii_digit() || letter == ' '));
+        let is_right = queue.iter().any(|flight| words(flight).0.split('|').any(|words| words == shown));
+        findings.check("a message has its words", is_right, &(shown, queue));
+    }
+    let count = reading::text(capsule, "queued").map_or(1, |words| words.trim_start_matches('×').parse().unwrap());
+    findings.check("a queue has its count", count == queue.len(), &(count, queue));
+    if reading::text(capsule, "size").is_some() {
+        return;
+    }
+    let shown = reading::text(capsule, "cmd");
+    let expected = loads(queue);
+    if let Some(shown) = shown {
+        findings.see(if shown.contains('–') { "a range in a message" } else { "a value in a message" });
+    }
+    let is_right = shown.map_or(expected.is_empty(), |shown| expected.iter().any(|whole| abbreviates(shown, whole)));
+    findings.check("a message shows its load", is_right, &(shown, expected));
+}
+
+/// Returns the ways to say what a queue carries.
+fn loads(queue: &[&Flight]) -> Vec<String> {
+    let mut carried: BTreeMap<u64, &Entry> = BTreeMap::new();
+    for flight in queue.iter().rev() {
+        match (&flight.parcel, &flight.vote) {
+            (_, Some(vote)) => carried.extend((vote.first.0..).zip(vote.entries.iter())),
+            (Parcel::Request { operation, .. }, _) => return vec![operation.to_string()],
+            (Parcel::Raft(envelope), _) => match &envelope.message {
+                Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } => {
+                    carried.extend((previous.index.0 + 1..).zip(entries.iter()));
+                }
+                Message::InstallSnapshot { last, .. } => {
+                    let range = if last.index.0 == 1 { "1".into() } else { format!("1–{}", last.index) };
+                    return vec![format!("snapshot 1–{}", last.index), range];
+                }
+                _ => {}
+            },
+            _ => {}
+        }
+    }
+    match (carried.pop_first(), carried.pop_last()) {
+        (Some((first, _)), Some((last, _))) => vec![format!("{first}–{last}")],
+        (Some((index, entry)), None) => vec![caption(entry), format!("entry {index}"), index.to_string()],
+        _ => Vec::new(),
     }
 }

@@ -4,6 +4,7 @@ use raft_core::{Payload, RoleName, View};
 use raft_sim::world::kv_store::Request;
 use raft_sim::world::node_host::{Condition, Server};
 use raft_sim_picture::marks::{Colour, Group};
+use raft_sim_picture::{Arrangement, Moment};
 
 use super::super::reading::{self, abbreviates};
 use super::{Case, Findings, hue, is_term};
@@ -23,7 +24,11 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) {
 }
 
 fn check_value(findings: &mut Findings, case: &Case<'_>, server: &Server, shown: Option<&str>) {
-    findings.check("only a crashed server has no value", shown.is_some() == server.is_up(), &server.id);
+    // Beside its log, a server does not say "no x".
+    let key = Moment::of(case.world, &[]).key;
+    let is_ring = case.drawn.seating.arrangement == Arrangement::Ring;
+    let has_value = server.is_up() && server.store().is_some_and(|store| is_ring || store.value(key).is_some());
+    findings.check("a running server shows its value", shown.is_some() == has_value, &server.id);
     let Some((shown, store)) = shown.zip(server.store()) else { return };
     let (words, has_more) = shown.strip_suffix(" …").map_or((shown, false), |words| (words, true));
     let pairs: Vec<String> = store.iter().map(|(key, value)| format!("{key}={value}")).collect();
