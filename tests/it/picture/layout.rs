@@ -204,7 +204,10 @@ fn check_messages(findings: &mut Findings, moment: &Moment<'_>, drawn: &Picture,
         let remarks = texts.iter().filter(|it| it.0.name.starts_with("remark")).map(|it| it.1.grown(10.0));
         servers.chain(seating.clients.iter().map(|(_, card)| *card)).chain(remarks).any(|it| it.overlaps(*area))
     };
-    let unseen = drawn.messages.iter().take(100).find(|(_, it)| !has_capsule(it) && !has_token(it) && !is_behind(it));
+    let crosses = || groups.iter().flat_map(|(group, _)| reading::shapes(group)).filter(|shape| shape.name == "fault");
+    let has_cross = |area: &Rect| crosses().any(|cross| reading::area(cross).contains(*area));
+    let is_seen = |area: &Rect| has_capsule(area) || has_token(area) || has_cross(area) || is_behind(area);
+    let unseen = drawn.messages.iter().take(100).find(|(_, area)| !is_seen(area));
     findings.check("each message is drawn at its place", unseen.is_none(), &unseen);
     let owned = || texts.iter().filter(|(label, _, is_owned)| *is_owned && !label.words.is_empty());
     let by_capsule = capsules.values().find_map(|capsule| owned().find(|text| text.1.overlaps(*capsule)));

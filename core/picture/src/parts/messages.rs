@@ -39,15 +39,17 @@ pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     let (specks, followed): (Vec<_>, Vec<_>) = shown.into_iter().partition(|it| is_crowd && !it.is_cause);
     let mut areas = crowd::draw_specks(sheet, &specks);
     let mut signs = MessageSigns { request: !specks.is_empty(), reply: !specks.is_empty(), ..MessageSigns::default() };
-    let all = placing::all(sheet, queue::all(sheet, &followed));
+    let mut all = placing::all(sheet, queue::all(sheet, &followed));
     for message in followed {
         let own = all.iter().find(|placed| placed.queue.messages.iter().any(|it| it.id == message.id));
         areas.extend(own.map(|placed| (message.id, placed.area)));
     }
+    draw_arrows(sheet, &all);
+    signs.lost = all.iter().any(|placed| placed.way.untravelled.is_some());
+    all.retain(|placed| !placed.is_only_a_cross(sheet));
     for placed in &all {
         note_signs(&mut signs, placed);
     }
-    draw_arrows(sheet, &all);
     draw_tokens(sheet, all);
     draw_pointed(sheet, &areas);
     (areas, signs)
@@ -62,7 +64,6 @@ fn note_signs(signs: &mut MessageSigns, placed: &Placed<'_>) {
     }
     signs.answer |= placed.token.form == Form::Sign;
     signs.held |= message.is_held;
-    signs.lost |= placed.way.untravelled.is_some();
     if placed.token.form < Form::Sign && placed.queue.messages.len() > 1 {
         signs.queued = Some(placed.queue.messages.len());
     }

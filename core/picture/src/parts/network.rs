@@ -15,7 +15,7 @@ use crate::geometry::{Curve, Point, Rect, draw, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
 use crate::moment::{Counted, MessageState, Moment, RaftPart};
-use crate::seating::{CLIENT_TRUNK, Island, WALL};
+use crate::seating::{CLIENT_TRUNK, Island, Seat, WALL};
 use crate::text;
 
 /// The greatest number of cut links that have a name.
@@ -77,8 +77,13 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
         };
         sheet.add(Layer::Ground, plate.into());
         let lowest = band.bottom - 10.0;
-        let before_logs = if seating.has_ring_beside_logs() { seating.message_area().right } else { right };
-        let corners = [(left + 12.0, Anchor::Start), (before_logs - 6.0, Anchor::End)];
+        let lane_end = seating.message_area().right;
+        // In straight rows, the trunks are on the left.
+        let corners = if seating.is_spread {
+            [(left + 12.0, Anchor::Start), (lane_end - 8.0, Anchor::End)]
+        } else {
+            [(lane_end, Anchor::End), (right - 6.0, Anchor::End)]
+        };
         let places = [110.0, 36.0].into_iter().flat_map(|room| {
             corners
                 .into_iter()
@@ -105,20 +110,20 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
     {
         let Some(first) = island.servers.first().and_then(|id| seating.seat(*id)) else { continue };
         let Some(count) = running_voters(moment, island).filter(|_| island.has_foot()) else { continue };
-        let is_large = island.foot > 40.0 && seating.word_size >= 15.0;
+        let is_large = island.foot > 40.0 && seating.word_size >= 15.0 && !seating.is_spread;
         let font = Font::bold(if is_large { 17.0 } else { view.smallest() });
         let under = if seating.ring > 0.5 { 18.0 } else { seating.message_area().right + 2.0 };
-        let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(14.0) };
+        let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(13.0) };
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
         let wording = text::majority(count);
-        let choices = [wording.long, wording.short].into_iter().flat_map(|words: Text| {
-            let words = view.say(words);
-            let before_logs =
-                (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(&words)).min(under).max(10.0);
-            [under, before_logs, 10.0]
-                .map(|x| Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start))
-        });
-        if let Some(label) = choices.into_iter().find(|label| sheet.claim(label.area())) {
+        let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
+        let before_logs = |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
+        // Further left, the lines of messages can cross the words.
+        let places = [(&long, under), (&short, under), (&long, before_logs(&long)), (&short, before_logs(&short)), (&short, 10.0)];
+        let label = |(words, x): (&String, f64)| {
+            Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start)
+        };
+        if let Some(label) = places.into_iter().map(label).find(|label| sheet.claim(label.area())) {
             let group = Group::new(Subject::Majority(first.id), Point::default(), Vec::from([label.into()]));
             sheet.add(Layer::Ground, group.into());
         }
@@ -210,7 +215,8 @@ fn draw_cuts(sheet: &mut Sheet<'_>) {
         }
         let line = if both { sheet.shared_link(from, to) } else { seating.line(ends[0], ends[1], sheet.track_of_cut()) };
         if let Some(line) = line {
-            let name = (cuts.len() <= NAMED_CUTS).then(|| text::cut(from, to, both));
+            // In straight rows, cuts share a trunk, so only a name tells their ends.
+            let name = (cuts.len() <= NAMED_CUTS && !seating.is_spread).then(|| text::cut(from, to, both));
             draw_cut(sheet, line, both, name);
         }
     }
@@ -229,7 +235,7 @@ fn traced(curves: &mut dyn Iterator<Item = Curve>) -> Shape {
 
 /// Draws a cut link as a dotted line with a cross. If only one direction is cut, an arrowhead points into the cross.
 fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>) {
-    let middle = messages::place_of_cut(sheet, route);
+    let middle = messages::place_of_cut(sheet, route, both);
     let line = traced(&mut [route].into_iter());
     let mut marks = Vec::from([line.named("cut").lined(Pen::new(Colour::Fault, 1.6).dashed(1.0, 5.0)).into()]);
     if !both {
@@ -252,11 +258,13 @@ fn draw_cut(sheet: &mut Sheet<'_>, route: Curve, both: bool, name: Option<Text>)
 fn name_cut(sheet: &mut Sheet<'_>, route: Curve, share: f64, name: Text) {
     let (words, font) = (sheet.view.say(name), Font::regular(sheet.view.smallest()));
     let (at, width) = (route.at(share), font.width(&words) + 8.0);
-    let aside = width / 2.0 + 11.0;
-    let places = [at.plus(-aside, 0.0), at.plus(aside, 0.0), at.plus(0.0, -20.0), at.plus(0.0, 20.0)];
-    let mut areas =
-        places.into_iter().take(if sheet.seating.is_spread { 4 } else { 1 }).map(|it| Rect::around(it, width, 18.0));
-    let Some(area) = areas.find(|area| area.right <= sheet.seating.message_area().right && sheet.claim(*area)) else { return };
+    let area = Rect::around(at.plus(-width / 2.0 - 11.0, 0.0), width, 18.0);
+    // A message in the same row needs the room more.
+    let has_message = |seat: &Seat| sheet.moment.messages.iter().any(|it| it.asked() == Place::Server(seat.id));
+    let is_in_the_way = |seat: &Seat| (seat.at.y - at.y).abs() < 10.0 && has_message(seat);
+    if !sheet.view.is_moving && sheet.seating.servers.iter().any(is_in_the_way) || !sheet.claim(area) {
+        return;
+    }
     sheet.add(Layer::Messages, Shape::plate(area, 6.0).filled(Colour::FaultTint).into());
     sheet.add(Layer::Messages, Label::new("cut-name", area.centre(), words, font, Colour::Fault).into());
 }

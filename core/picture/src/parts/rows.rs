@@ -1,9 +1,11 @@
 //! The band and the name that tie a server to its log.
 
+use alloc::vec::Vec;
+
 use super::{Layer, Sheet, names};
 use crate::geometry::Rect;
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, Label, Shape};
+use crate::marks::{Anchor, Colour, Group, Label, Shape};
 
 /// The height of a band around four lines of words.
 const HIGHEST_BAND: f64 = 80.0;
@@ -12,10 +14,14 @@ const HIGHEST_BAND: f64 = 80.0;
 pub fn draw_bands(sheet: &mut Sheet<'_>) {
     let seating = sheet.seating;
     let half_height = (seating.pitch * 0.9).min(HIGHEST_BAND.max(2.0 * seating.half.y)) / 2.0;
+    let mut bands = Vec::new();
     for seat in &seating.servers {
         let band = Rect::new(seat.at.x, seat.at.y - half_height, seating.width - 6.0, seat.at.y + half_height);
-        sheet.add(Layer::Ground, Shape::plate(band, 10.0).named("row-band").filled(Colour::Faint).into());
+        bands.push(Shape::plate(band, 10.0).filled(Colour::Faint).into());
     }
+    // They are fainter than the gap between two islands, and fade in with the logs.
+    let opacity = 0.7 * (1.0 - seating.ring);
+    sheet.add(Layer::Ground, Group { opacity, ..Group::part("row-bands", bands) }.into());
 }
 
 /// Writes the name of each server at the head of its row.

@@ -335,6 +335,7 @@ fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut line
     let mut far = near;
     for (n, line) in lines.into_iter().enumerate() {
         let (start, y, room) = match (is_one_line, n) {
+            (true, 0) if count == 1.0 => (near, 0.0, seating.words.x),
             (true, 0) => (near, 0.0, TERM_COLUMN - 3.0),
             (true, _) => (near + TERM_COLUMN, 0.0, seating.words.x - TERM_COLUMN),
             (false, _) => (near, (n as f64 - (count - 1.0) / 2.0) * step, seating.words.x),

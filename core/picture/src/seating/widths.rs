@@ -21,8 +21,8 @@ const READABLE_ENTRY: f64 = 48.0;
 /// The width in which a phone shows three entries, or the terms of all twelve in Figure 7.
 const PHONE_LOGS: f64 = 152.0;
 
-/// The distance between the middle of the ring's outer servers and the words, which leaves room for half a token.
-const HALF_TOKEN: f64 = 42.0;
+/// Half the width of a usual token.
+const HALF_TOKEN: f64 = 36.0;
 
 impl Seating {
     /// Sets the width of a server and the room for its words, which fits every role.
@@ -92,31 +92,37 @@ impl Seating {
         }
         let entries = if view.extent.is_known() { view.final_index } else { 6 };
         if self.width < TIGHT {
-            return if entries <= 2 { 100.0 } else { PHONE_LOGS };
+            return match entries {
+                ..=2 => 100.0,
+                4 => 165.0,
+                _ => PHONE_LOGS,
+            };
         }
         entries.clamp(3, 12) as f64 * 56.0 + self.reserved.remarks
     }
 
     /// Returns the width below which the logs give no room to a ring.
     fn needed_for_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
-        if !view.extent.is_known() {
-            return 4.0 * READABLE_ENTRY;
+        // Four entries need as much as two with a remark.
+        let readable = 4.0 * READABLE_ENTRY;
+        if !view.extent.is_known() || moment.given_term == Term(0) {
+            return readable;
         }
         // Logs that an author has put on the disks are the subject, so they must not fold.
-        let whole = (view.final_index + 1).saturating_sub(view.labels.first_index());
-        let given = if moment.given_term > Term(0) { whole as f64 * 41.0 } else { 0.0 };
-        let readable = view.final_index.clamp(2, 4) as f64 * READABLE_ENTRY;
-        given.max(readable + self.reserved.remarks.min(Reserved::SHORT_REMARK))
+        let entries = (view.final_index + 1).saturating_sub(view.labels.first_index());
+        readable.max(entries as f64 * 41.0 + self.reserved.remarks.min(Reserved::SHORT_REMARK))
     }
 
     /// Puts the servers on a ring left of their rows. Returns false if the ring and the logs do not both fit.
     pub(super) fn spread_beside_logs(&mut self, moment: &Moment<'_>, view: &View<'_>) -> bool {
         let seats = seat_count(moment, view);
         let leftmost = clients::room_for_lines(self) + self.half.x;
-        let to_head = (self.half.x + self.word_gap()).max(HALF_TOKEN);
+        // Two of three servers are at the ring's right edge, with their line and the tokens on it.
+        let beside_line = if seats == 3 { HALF_TOKEN + self.width / 50.0 } else { 0.0 };
+        let to_head = (self.half.x + self.word_gap() + 4.0).max(beside_line);
         let (narrowest, widest) = match seats {
-            ..=3 => (100.0, 240.0),
-            4 | 5 => (180.0, 360.0),
+            ..=3 => (125.0, 240.0),
+            4 | 5 => (195.0, 360.0),
             _ => (250.0, 400.0),
         };
         // Larger servers need a larger ring for the same lines.

@@ -44,7 +44,8 @@ fn exchanges(flight: &Flight) -> &'static [&'static str] {
         ReadIndex | ReadIndexReply => &["ReadIndex"],
         TimeoutNow => &["TimeoutNow"],
         StreamOpen => &["open stream"],
-        Request | Answer => &["request"],
+        Request => &["request"],
+        Answer => &["answer"],
     }
 }
 

@@ -7,6 +7,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
+use super::way::is_link_cut;
 use super::{crowd, words};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
@@ -109,16 +110,23 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
     let sender = Text::list(askers.iter().copied());
     let requests: Vec<&MessageState<'_>> = exchange.iter().copied().filter(|it| !it.is_reply()).collect();
     let is_still = !sheet.view.is_moving;
+    let is_answer = exchange[0].kind == MessageKind::Answer;
     let short = match (exchange, requests.is_empty() && is_still) {
+        _ if is_answer => text!("to {sender}", sender = &sender),
         ([_], true) => text!("reply to {sender}", sender = &sender),
         (_, true) => text!("replies to {sender}", sender = &sender),
         (_, false) => text!("from {sender}", sender = &sender),
     };
     let ends = match exchange {
-        [only] if is_still && only.is_reply() => text!("reply from {from} to {to}", from = only.from, to = only.to),
+        [only] if is_still && only.is_reply() && !is_answer => text!("reply from {from} to {to}", from = only.from, to = only.to),
         [only] if is_still => text!("from {from} to {to}", from = only.from, to = only.to),
         _ => short.clone(),
     };
+    // Otherwise, an arrow through a wall would look as if the wall were open.
+    if exchange.iter().any(|it| it.has_ended && !it.is_lost && is_link_cut(sheet, it.from, it.to)) {
+        let earlier = |message: &Text| text!("{message}, before the cut", message);
+        return Vec::from([earlier(&ends), earlier(&short), text!("before the cut")]);
+    }
     let long = if is_still && exchange.iter().all(|it| it.never_arrives()) {
         text!("{message}, lost", message = &ends)
     } else if is_still && !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {

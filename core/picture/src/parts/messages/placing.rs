@@ -70,6 +70,11 @@ impl<'m> Placed<'m> {
         !sheet.view.is_moving || self.queue.first().is_held || self.queue.first().has_ended
     }
 
+    /// Returns true for a lost message in a still that has no room for words. A dot would add nothing to its cross.
+    pub fn is_only_a_cross(&self, sheet: &Sheet<'_>) -> bool {
+        self.token.form == Form::Dot && self.way.untravelled.is_some() && self.queue.first().has_words() && self.rests(sheet)
+    }
+
     /// Returns the share at which a resting token would be if it were alone.
     fn wanted_share(&self) -> f64 {
         if self.token.form == Form::Dot && !self.queue.first().has_words() {
@@ -124,6 +129,10 @@ fn place_broadcast(sheet: &Sheet<'_>, all: &mut [Placed<'_>], broadcast: &[usize
         for &n in broadcast {
             if all[n].token.form != form {
                 all[n].token = Token::of(sheet, &all[n].queue, form);
+            }
+            if all[n].is_only_a_cross(sheet) {
+                all[n].fly(sheet, 1.0);
+                continue;
             }
             match free_place(sheet, all, n, taken) {
                 Some(place) => (all[n].share, all[n].area) = place,
@@ -180,7 +189,7 @@ fn confusions(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, area: Rect) -> us
     if all[n].token.form == Form::Dot {
         return 0;
     }
-    let ends = |placed: &Placed<'_>| (placed.queue.first().from, placed.queue.first().to);
+    let ends = |placed: &Placed<'_>| (placed.queue.first().from, placed.queue.first().to, placed.queue.track);
     let quarter = area.width() / 4.0;
     let mut count = 0;
     for other in all.iter().filter(|other| other.rests(sheet) && other.rank() <= all[n].rank().max(1)) {

@@ -9,7 +9,7 @@ use crate::parts::Sheet;
 use crate::seating::{Track, WALL};
 
 /// The share of a line, from the server that asks, over which the lines of a broadcast are too close for tokens.
-const CROWDED: f64 = 0.36;
+const CROWDED: f64 = 0.42;
 
 /// The room for an arrowhead or a cross, between a token and the end of its line.
 const TIP: f64 = 9.0;
@@ -64,7 +64,7 @@ impl Way {
         let end = at_wall.unwrap_or_else(|| {
             // In motion, the cross of a cut link is already there. Otherwise, a longer line leaves room for the token.
             let ends_at_cross = sheet.view.is_moving && is_link_cut(sheet, message.from, message.to);
-            if ends_at_cross || !sheet.seating.is_spread { place_of_cut(sheet, curve) } else { LOST_AT }
+            if ends_at_cross || !sheet.seating.is_spread { place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from)) } else { LOST_AT }
         });
         let mut way = Way { curve: curve.until(end), untravelled: Some(curve.after(end)), ..whole };
         // In straight rows, a wall leaves only the segment beside the sender.
@@ -97,7 +97,7 @@ impl Way {
         let mut far = 1.0 - (half_token + if has_tip_outside { TIP } else { 0.0 }) / length;
         let mut near = if self.has_branch {
             let branch = outwards.last_corner().distance(outwards.end());
-            (1.0 - (branch - half_token / 2.0) / length).min(far)
+            (1.0 - (branch - half_token - TIP) / length).min(far)
         } else {
             CROWDED.max((half_token + if has_tip_outside { 0.0 } else { TIP }) / length)
         };
@@ -130,9 +130,15 @@ impl Way {
 }
 
 /// Returns the share of a line that has the cross, if it is cut.
-pub fn place_of_cut(sheet: &Sheet<'_>, curve: Curve) -> f64 {
-    // On a trunk, a cross would not say whose link it is.
-    if sheet.seating.is_spread { 0.5 } else { 1.0 - 7.0 / curve.length() }
+pub fn place_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> f64 {
+    if !sheet.seating.is_spread {
+        // On a trunk, a cross would not say whose link it is.
+        1.0 - 7.0 / curve.length()
+    } else if is_cut_both_ways {
+        0.5
+    } else {
+        LOST_AT
+    }
 }
 
 pub fn is_link_cut(sheet: &Sheet<'_>, from: Place, to: Place) -> bool {
