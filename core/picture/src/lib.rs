@@ -24,8 +24,11 @@
 //!
 //! # Rules of the picture
 //!
-//! - **Every server owns a row**, in the order of the names. The ring is the same rows, pushed right and left in turn.
-//!   Only sites and partitions change the order, and an election changes no position.
+//! - **Every server owns a row**, in the order of the names. The ring is the same rows, pushed right and left in turn,
+//!   so it can stand beside the logs. Only sites and partitions change the order, and an election changes no
+//!   position.
+//! - **An exchange has its name once**, in the heading. A token says only what differs. Requests are filled, and
+//!   replies hollow.
 //! - **A colour is a term**, and whatever has this colour also prints the term. Red is a fault or its harm, always with
 //!   a sign or a word.
 //! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to

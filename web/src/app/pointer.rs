@@ -168,7 +168,7 @@ fn link_under(page: Page, target: &Element, event: &MouseEvent) -> Option<Link> 
     }
     let picture = closest(target, ".picture")?;
     let at = point_in(&picture, event.client_x(), event.client_y());
-    page.with(|model| link_at(&model.cluster_screen.picture.seating, at, NEAR_LINK))
+    page.with(|model| link_at(&model.cluster_screen.picture.seating, model.playback.world().leader(), at, NEAR_LINK))
 }
 
 /// Lets the picture draw a link, which is otherwise invisible while it is empty.

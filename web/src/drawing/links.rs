@@ -49,9 +49,13 @@ pub fn levelled(line: &[Point], width: f64) -> Vec<Point> {
     [&[Point { x: start, y: first.y }], line, &[Point { x: end, y: last.y }]].concat()
 }
 
-/// Returns the link whose curve is nearest to a point, within a distance.
-pub fn link_at(seating: &Seating, at: Point, within: f64) -> Option<Link> {
-    let distance = |(a, b): Link| Some(seating.route(Place::Server(a), Place::Server(b), false)?.distance(at));
+/// Returns the link whose line is nearest to a point, within a distance. In straight rows, all links of a server share
+/// its branch, which then means the link to the leader.
+pub fn link_at(seating: &Seating, leader: Option<ServerId>, at: Point, within: f64) -> Option<Link> {
+    let distance = |(a, b): Link| {
+        let tie_break = if leader == Some(a) || leader == Some(b) { 0.0 } else { 0.01 };
+        Some(seating.route(Place::Server(a), Place::Server(b), false)?.distance(at) + tie_break)
+    };
     let servers = places(seating);
     let near = links(&servers).filter_map(|(a, b)| Some((distance((a.0, b.0))?, (a.0, b.0))));
     near.filter(|(far, _)| *far <= within).min_by(|(a, _), (b, _)| a.total_cmp(b)).map(|(_, link)| link)
@@ -153,9 +157,18 @@ mod tests {
             let seating = Seating::of(&moment, &View::new(800.0, 500.0, arrangement));
             let (a, b) = (ServerId(1), ServerId(5));
             let middle = seating.route(Place::Server(a), Place::Server(b), false).expect("a curve").at(0.45);
-            assert_eq!(link_at(&seating, middle, 6.0), Some((a, b)));
-            assert_eq!(link_at(&seating, Point { x: 790.0, y: 10.0 }, 6.0), None);
+            assert_eq!(link_at(&seating, None, middle, 6.0), Some((a, b)));
+            assert_eq!(link_at(&seating, None, Point { x: 790.0, y: 10.0 }, 6.0), None);
         }
+    }
+
+    #[test]
+    fn a_branch_means_the_link_to_the_leader() {
+        let mut moment = Moment::default();
+        moment.servers = ids(&[1, 2, 3, 4, 5]).into_iter().map(ServerState::new).collect();
+        let seating = Seating::of(&moment, &View::new(374.0, 500.0, Arrangement::Rows));
+        let on_branch = seating.servers[3].at.plus(-50.0, 0.0);
+        assert_eq!(link_at(&seating, Some(ServerId(2)), on_branch, 6.0), Some((ServerId(2), ServerId(4))));
     }
 
     #[test]

@@ -43,7 +43,7 @@ fn disk(sheet: &Sheet<'_>, server: &ServerState<'_>, width: f64, height: f64) ->
         () => (values, Font::bold(if height > SIZE.1 { 24.0 } else { 17.0 }), Colour::Ink),
     };
     let font = font.shrunk(&words, width - 8.0, view.smallest());
-    let (has_name, mut marks) = (height >= 38.0, Vec::new());
+    let (has_name, mut marks) = (height >= 44.0, Vec::new());
     marks.push(plate.lined(if is_writing { pen.dashed(4.0, 5.0) } else { pen }).into());
     if has_name {
         marks.push(Label::new("", point(0.0, -height * 0.22), view.say(text::DISK), small, Colour::Soft).into());

@@ -90,7 +90,7 @@ impl Seating {
         if !moment.parts.has(RaftPart::Logs) {
             return self.width * 0.28;
         }
-        let entries = if view.extent.is_known() { view.final_index } else { 6 };
+        let entries = if view.extent.is_known() { view.final_index } else { longest_given_log(moment).max(6) };
         if self.width < TIGHT {
             return match entries {
                 ..=2 => 100.0,
@@ -105,11 +105,12 @@ impl Seating {
     fn needed_for_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         // Four entries need as much as two with a remark.
         let readable = 4.0 * READABLE_ENTRY;
-        if !view.extent.is_known() || moment.given_term == Term(0) {
+        if moment.given_term == Term(0) {
             return readable;
         }
         // Logs that an author has put on the disks are the subject, so they must not fold.
-        let entries = (view.final_index + 1).saturating_sub(view.labels.first_index());
+        let last = if view.extent.is_known() { view.final_index } else { longest_given_log(moment) };
+        let entries = (last + 1).saturating_sub(view.labels.first_index());
         readable.max(entries as f64 * 41.0 + self.reserved.remarks.min(Reserved::SHORT_REMARK))
     }
 
@@ -206,6 +207,14 @@ impl Seating {
         self.oval = Rect::around(centre, 2.0 * half_width, 2.0 * half_height);
         self.lane = self.width - self.client_column();
     }
+}
+
+/// Returns the greatest number of entries that a log has from the author of the run.
+fn longest_given_log(moment: &Moment<'_>) -> u64 {
+    let logs = moment.servers.iter().filter_map(|server| server.log);
+    // No picture has room for more columns, so the count can stop there.
+    let counts = logs.map(|log| log.iter().take(64).take_while(|entry| entry.term <= moment.given_term).count());
+    counts.max().unwrap_or(0) as u64
 }
 
 /// Returns -1 for the first of several rows, and 1 for the last.
