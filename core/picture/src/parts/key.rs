@@ -75,13 +75,16 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     let lengths: &[Length] =
         if sheet.seating.width < NARROW || sheet.seating.key.is_none() { &[Length::Short] } else { &[Length::Long, Length::Short] };
     for (sign, wording) in items(sheet, grid, signs) {
-        let gap = if line.width > 0.0 { 14.0 } else { 0.0 };
-        let words_start = 19.0 + line.width + gap + sign.width();
-        let area = |words: &String| Rect::new(14.0, y - 8.0, words_start + font.width(words), y + 8.0);
-        let mut choices = lengths.iter().map(|length| sheet.view.say(wording.get(*length)));
-        let Some(words) = choices.find(|it| sheet.is_free(area(it))) else {
-            continue;
+        let least_gap = if line.width > 0.0 { 14.0 } else { 0.0 };
+        let place = |length: &Length| {
+            let words = sheet.view.say(wording.get(*length));
+            let area = Rect::new(14.0, y - 8.0, 19.0 + sign.width() + font.width(&words), y + 8.0);
+            // Without a line of its own, the key skips the facts under the rows.
+            let steps: u8 = if sheet.seating.key.is_some() { 1 } else { 80 };
+            let mut gaps = (0..steps).map(|step| least_gap + 8.0 * f64::from(step));
+            Some((gaps.find(|gap| sheet.is_free(area.moved(point(line.width + gap, 0.0))))?, words))
         };
+        let Some((gap, words)) = lengths.iter().find_map(place) else { continue };
         let at = line.make_room(gap, sign.width());
         sign.add(&mut line.marks, at, sheet.moment.leader().map_or(Term(0), |leader| leader.term));
         line.add_text(5.0, Label::new("", Point::default(), words, font, Colour::Soft));
@@ -228,7 +231,7 @@ impl Sign {
             Sign::Check { passes } => checks::add_sign(marks, at, passes),
             Sign::Lost => glyphs::add_fault(marks, at),
             Sign::SlowLink => {
-                marks.push(Shape::path(path(&[("M", at.x - 7.0), (" ", at.y)], "h15")).lined(network::SLOW_PEN).into());
+                marks.push(Shape::path(path(&[("M", at.x - 4.0), (" ", at.y)], "h8")).lined(network::SLOW_PEN).into());
             }
             Sign::Timer => {
                 let follower = ServerState { timer: Some(0.65), ..ServerState::new(ServerId(0)) };

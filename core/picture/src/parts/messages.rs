@@ -73,14 +73,7 @@ fn draw_arrows(sheet: &mut Sheet<'_>, all: &[Placed<'_>]) {
     let mut arrows = Arrows::default();
     // The arrow of a fading message would cross the wall behind it.
     for placed in all.iter().filter(|placed| placed.queue.first().cut_at.is_none() || placed.way.untravelled.is_some()) {
-        let Placed { queue, way, share, .. } = placed;
-        arrows.add(queue.first(), way, *share, queue.colour());
-        // Lost messages on one trunk share a token, although they are for different rows.
-        for other in queue.messages.iter().filter(|other| other.to != queue.first().to) {
-            if let Some(way) = way::Way::of(sheet, other, queue.track) {
-                arrows.add(other, &way, *share, queue.colour());
-            }
-        }
+        arrows.add(placed.queue.first(), &placed.way, placed.share, placed.queue.colour());
     }
     sheet.add(Layer::Links, Group::part("arrows", arrows.into_marks()).into());
 }

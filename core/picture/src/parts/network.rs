@@ -11,7 +11,7 @@ use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
 use super::{Layer, Sheet, glyphs, messages, open_links, rows};
-use crate::geometry::{Curve, Point, Rect, draw, path, point};
+use crate::geometry::{Curve, Point, Rect, bounded, draw, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
 use crate::moment::{Counted, MessageState, Moment, RaftPart};
@@ -22,7 +22,7 @@ use crate::text;
 const NAMED_CUTS: usize = 3;
 
 /// The line of a slow link.
-pub const SLOW_PEN: Pen = Pen { colour: Colour::Fault, width: 4.0, dashes: Some((0.1, 7.0)), is_pale: true };
+pub const SLOW_PEN: Pen = Pen { colour: Colour::FaultTint, width: 10.0, dashes: None, is_pale: false };
 
 pub fn draw_ground(sheet: &mut Sheet<'_>) {
     let seating = sheet.seating;
@@ -76,7 +76,9 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
             plate.filled(Colour::Faint)
         };
         sheet.add(Layer::Ground, plate.into());
-        let lowest = band.bottom - 10.0;
+        // In low rows, the name moves up between two branches, but not into the heading.
+        let above_branch = bounded(top - 19.5, seating.heading.y + 19.0, band.top + 10.0);
+        let heights = [above_branch, band.top + 10.0, band.bottom - 10.0];
         let lane_end = seating.message_area().right;
         // In straight rows, the trunks are on the left.
         let corners = if seating.is_spread {
@@ -87,7 +89,7 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
         let places = [110.0, 36.0].into_iter().flat_map(|room| {
             corners
                 .into_iter()
-                .flat_map(move |(x, anchor)| [band.top + 10.0, lowest].map(|y| (point(x, y), anchor, room)))
+                .flat_map(move |(x, anchor)| heights.map(|y| (point(x, y), anchor, room)))
         });
         for (at, anchor, room) in places {
             let name = Label::new("site-name", at, font.fit(site.name.clone(), room), font, Colour::Soft);
@@ -186,10 +188,11 @@ pub fn slow_links(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     if !moment.sites.is_empty() || !moment.parts.has(RaftPart::Names) {
         return Vec::new();
     }
-    moment.slow_links.iter().copied().filter(|link| !moment.cuts.contains(link)).collect()
+    let has_pipe = |(from, to)| moment.streams.contains(&(from, to)) || moment.streams.contains(&(to, from));
+    moment.slow_links.iter().copied().filter(|link| !moment.cuts.contains(link) && !has_pipe(*link)).collect()
 }
 
-/// Draws a dotted band under each slow link. An arrow would pass for a message.
+/// Draws a tinted band under each slow link. An arrow would pass for a message.
 fn draw_slow_links(sheet: &mut Sheet<'_>) {
     let links = slow_links(sheet);
     if links.is_empty() {

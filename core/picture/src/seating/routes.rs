@@ -120,7 +120,7 @@ impl Seating {
         } else if card.left < margin {
             Curve::through(&[point(margin, card.bottom)])
         } else {
-            let start = point(card.left + 14.0, card.bottom - 4.0);
+            let start = point(card.left + 14.0, card.bottom - 1.5);
             Curve::through(&[start, start.plus(0.0, 7.0), point(margin, start.y + 7.0)])
         };
         let (y, corner) = if self.is_spread {

@@ -54,7 +54,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
     let message = match &flight.parcel {
         Parcel::Raft(envelope) => &envelope.message,
         Parcel::Request { .. } => return (String::new(), None),
-        Parcel::Answer { reply: Reply::Outcome(_), .. } => return ("answer|yes".into(), Some(true)),
+        Parcel::Answer { reply: Reply::Outcome(_), .. } => return (format!("answer|yes|to {}", flight.to), Some(true)),
         Parcel::Answer { .. } => return ("not the leader|no".into(), Some(false)),
     };
     let (words, answer) = match message {

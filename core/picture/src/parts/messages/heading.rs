@@ -12,7 +12,7 @@ use super::{crowd, words};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Shape, Subject};
-use crate::moment::{MessageState, RaftPart, request_of};
+use crate::moment::{MessageState, RaftPart};
 use crate::parts::{Layer, Line, Sheet};
 use crate::text;
 
@@ -81,12 +81,12 @@ fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
     while let Some(&first) = telling.first()
         && titles.len() < 2
     {
-        let key = |it: &MessageState<'_>| (request_of(it.kind), it.is_routine, it.program_kind());
+        let name = words::exchange(first, moment.parts);
         // A refusal can have a higher term than its request.
-        let belongs = |it: &&MessageState<'_>| key(it) == key(first) && (it.term == first.term || it.asker() == first.asker());
+        let belongs = |it: &&MessageState<'_>| words::exchange(it, moment.parts) == name && (it.term == first.term || it.asker() == first.asker());
         let (exchange, rest): (Vec<_>, Vec<_>) = telling.into_iter().partition(belongs);
         telling = rest;
-        titles.push(Title { name: words::exchange(first, moment.parts), term: first.term, details: details(sheet, &exchange) });
+        titles.push(Title { name, term: first.term, details: details(sheet, &exchange) });
     }
     titles
 }
@@ -112,7 +112,7 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
     let is_still = !sheet.view.is_moving;
     let is_answer = exchange[0].kind == MessageKind::Answer;
     let short = match (exchange, requests.is_empty() && is_still) {
-        _ if is_answer => text!("to {sender}", sender = &sender),
+        _ if is_answer => text!("to {receiver}", receiver = &sender),
         ([_], true) => text!("reply to {sender}", sender = &sender),
         (_, true) => text!("replies to {sender}", sender = &sender),
         (_, false) => text!("from {sender}", sender = &sender),

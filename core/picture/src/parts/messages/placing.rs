@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use super::queue::{Queue, is_same_broadcast};
 use super::token::{Form, Token};
-use super::way::Way;
+use super::way::{Way, wall_ahead};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::parts::Sheet;
 use crate::view::Arrangement;
@@ -39,7 +39,8 @@ impl<'m> Placed<'m> {
             seating.arrangement == Arrangement::Ring && seating.oval.width() >= NAMED_RING && seating.servers.len() <= 5;
         // A wall can be right beside the sender, where the lines have not spread yet.
         let ends_early = way.untravelled.is_some() && sheet.view.is_moving && way.curve.length() < 90.0;
-        let form = if !queue.first().has_words() || ends_early {
+        let ends_on_trunk = !seating.is_spread && way.untravelled.is_some() && wall_ahead(sheet, queue.first()).is_some();
+        let form = if !queue.first().has_words() || ends_early || ends_on_trunk {
             Form::Dot
         } else if is_roomy && !sheet.is_busy() {
             Form::Named

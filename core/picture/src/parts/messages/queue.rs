@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use raft_sim_scenario::MessageKind;
 
-use super::way::{is_link_cut, wall_ahead};
+use super::way::is_link_cut;
 use crate::marks::Colour;
 use crate::moment::{MessageState, request_of};
 use crate::parts::Sheet;
@@ -38,19 +38,13 @@ impl<'m> Queue<'m> {
 
     fn takes(&self, sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
         let first = self.first();
-        if !is_same_broadcast(first, message) || (first.from, first.agrees) != (message.from, message.agrees) {
+        let state = |it: &MessageState<'_>| (it.from, it.to, it.agrees, it.is_held, it.has_ended);
+        if state(first) != state(message) || !is_same_broadcast(first, message) {
             return false;
         }
-        // In straight rows, the messages that a wall stops never leave their trunk.
-        let share_a_trunk = !sheet.seating.is_spread && first.never_arrives() && {
-            let wall = wall_ahead(sheet, first);
-            wall.is_some() && wall == wall_ahead(sheet, message)
-        };
-        let rest = first.is_held || first.has_ended;
+        // A branch has room for only one token.
         let are_close = !sheet.seating.is_spread || (first.share - message.share).abs() < TOKEN_DISTANCE;
-        (first.to == message.to || share_a_trunk)
-            && (first.is_held, first.has_ended) == (message.is_held, message.has_ended)
-            && (rest || are_close && first.has_words())
+        first.is_held || first.has_ended || are_close && first.has_words()
     }
 }
 

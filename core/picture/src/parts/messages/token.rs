@@ -103,7 +103,7 @@ impl Token {
 /// Returns the texts of a token from the left, each with the name of its kind.
 fn texts(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Vec<(&'static str, String)> {
     let mut texts = Vec::new();
-    let kind = words::kind(queue, sheet.moment.parts, form);
+    let kind = words::kind(sheet, queue, form);
     if !kind.is_empty() {
         texts.push(("kind", font.fit(sheet.view.say(kind), 150.0)));
     }

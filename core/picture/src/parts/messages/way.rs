@@ -66,9 +66,7 @@ impl Way {
             let ends_at_cross = sheet.view.is_moving && is_link_cut(sheet, message.from, message.to);
             if ends_at_cross || !sheet.seating.is_spread { place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from)) } else { LOST_AT }
         });
-        let mut way = Way { curve: curve.until(end), untravelled: Some(curve.after(end)), ..whole };
-        // In straight rows, a wall leaves only the segment beside the sender.
-        way.converges |= at_wall.is_some() && has_branch;
+        let way = Way { curve: curve.until(end), untravelled: Some(curve.after(end)), ..whole };
         match message.cut_at {
             Some(cut_at) if cut_at > end => Way { time: cut_at, opacity: 1.0 - (time - cut_at) / FADING, ..whole },
             Some(_) => Way { time: (time / end).min(1.0), ..way },

@@ -39,8 +39,13 @@ pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
 }
 
 /// Returns the words before the load of a token; they can be empty.
-pub fn kind(queue: &Queue<'_>, parts: ShownParts, form: Form) -> Text {
+pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     let message = queue.first();
+    let parts = sheet.moment.parts;
+    // The lines of all clients share the margin.
+    if (message.kind, message.agrees) == (MessageKind::Answer, Some(true)) && sheet.seating.clients.len() > 1 {
+        return text!("to {receiver}", receiver = message.to);
+    }
     if message.body.is_some() {
         return exchange(message, parts);
     }
