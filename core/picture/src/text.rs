@@ -220,10 +220,9 @@ pub(crate) fn snapshot(last: Index) -> Text {
     text!("snapshot 1–{last}", last)
 }
 
-/// Returns a size of at least 1,000 bytes in the units of the scenario language. Without the parentheses, a number
-/// before it would read as its thousands.
+/// Returns a size of at least 1,000 bytes in the units of the scenario language.
 pub(crate) fn size(bytes: usize) -> String {
-    if bytes < 10_000_000 { format!("({} KB)", bytes / 1_000) } else { format!("({} MB)", bytes / 1_000_000) }
+    if bytes < 10_000_000 { format!("{} KB", bytes / 1_000) } else { format!("{} MB", bytes / 1_000_000) }
 }
 
 /// Returns the words for the end of a log that no column shows.

@@ -64,7 +64,7 @@ fn the_arrow_of_a_one_way_cut_leads_from_the_sender_to_a_cross_beside_the_open_d
     for width in [360.0, 640.0, 1280.0] {
         let drawn = rows("servers 3\nset election-timeout 5s..6s\nat 0ms cut S3->S1", width, "");
         let shapes = || reading::groups(&drawn).into_iter().flat_map(|(group, _)| reading::shapes(group));
-        let shape = |name| shapes().find(|it| it.name == name).unwrap();
+        let shape = |name| shapes().filter(|it| it.name == name).last().unwrap();
         let cross = reading::area(shape("fault")).centre();
         let open = drawn.seating.route(Place::Server(ServerId(1)), Place::Server(ServerId(3)), false).unwrap();
         let start_of = |name| reading::starts(reading::path(shape(name))).next().unwrap();

@@ -185,7 +185,8 @@ fn check_messages(findings: &mut Findings, moment: &Moment<'_>, drawn: &Picture,
     let (capsules, tokens): (BTreeMap<u64, Rect>, _) =
         (groups.iter().filter_map(capsule).collect(), reading::tokens(&groups));
     // A flow stands for the entries of a heavy load, and a message fades when its link is cut behind it.
-    let is_single = |it: &&MessageState<'_>| it.cut_at.is_none() && (!moment.is_heavy_load || it.kind == MessageKind::Vote);
+    let is_single =
+        |it: &&MessageState<'_>| it.cut_at.is_none() && (!moment.is_heavy_load || it.kind == MessageKind::Vote);
     let placed: BTreeMap<u64, Rect> = drawn.messages.iter().copied().collect();
     let missing = moment.messages.iter().filter(is_single).find(|it| !placed.contains_key(&it.id));
     findings.check("each message has a place", missing.is_none(), &missing);

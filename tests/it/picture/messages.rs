@@ -244,8 +244,12 @@ fn a_broadcast_has_one_form_for_its_whole_flight() {
 #[test]
 fn a_token_grows_out_of_its_sender_and_moves_without_a_jump() {
     for servers in [3, 5, 9] {
-        for (size, arrangement) in [(DESKTOP, Arrangement::Ring), (DESKTOP, Arrangement::Rows), (PHONE, Arrangement::Rows)] {
-            let run = format!("servers {servers}\nset latency 30ms\nset heartbeat 140ms\nat 0ms timeout S2\nat 95ms write x=1 to S2");
+        for (size, arrangement) in
+            [(DESKTOP, Arrangement::Ring), (DESKTOP, Arrangement::Rows), (PHONE, Arrangement::Rows)]
+        {
+            let run = format!(
+                "servers {servers}\nset latency 30ms\nset heartbeat 140ms\nat 0ms timeout S2\nat 95ms write x=1 to S2"
+            );
             let mut places: BTreeMap<u64, Rect> = BTreeMap::new();
             film(&run, Time::millis(190), moving(size, arrangement), |moment, drawn| {
                 for (message, (id, area)) in moment.messages.iter().zip(&drawn.messages) {

@@ -47,8 +47,8 @@ fn a_server_keeps_its_size_through_a_story_and_only_a_partition_moves_it() {
             for (number, position) in positions.iter().enumerate() {
                 findings.place = format!("{} at position {number}, {size:?}", shipped.name);
                 let server = first_server(position, &view);
-                let is_same = (server.width() - first.width()).abs() < 0.01
-                    && (server.height() - first.height()).abs() < 0.01;
+                let is_same =
+                    (server.width() - first.width()).abs() < 0.01 && (server.height() - first.height()).abs() < 0.01;
                 findings.check("a server keeps its size", is_same, &(first, server));
                 if position.world().network().cuts.is_empty() {
                     findings.check("a server keeps its row", server == first, &(first, server));

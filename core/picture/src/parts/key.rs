@@ -72,8 +72,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     let y = sheet.seating.key.unwrap_or(sheet.seating.height - 11.0);
     let font = Font::regular(sheet.view.smallest());
     let mut line = Line::default();
-    let lengths: &[Length] =
-        if sheet.seating.width < NARROW || sheet.seating.key.is_none() { &[Length::Short] } else { &[Length::Long, Length::Short] };
+    let lengths: &[Length] = if sheet.seating.width < NARROW || sheet.seating.key.is_none() {
+        &[Length::Short]
+    } else {
+        &[Length::Long, Length::Short]
+    };
     for (sign, wording) in items(sheet, grid, signs) {
         let least_gap = if line.width > 0.0 { 14.0 } else { 0.0 };
         let place = |length: &Length| {

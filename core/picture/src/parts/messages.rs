@@ -19,8 +19,8 @@ use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Pen, Shape, Subject};
 use crate::moment::MessageState;
 use arrows::Arrows;
-use placing::Placed;
 pub use flight::Flight;
+use placing::Placed;
 use token::{DOT, Form};
 pub use token::{Dots, held_sign};
 pub use way::place_of_cut;
@@ -72,7 +72,8 @@ fn note_signs(signs: &mut MessageSigns, placed: &Placed<'_>) {
 fn draw_arrows(sheet: &mut Sheet<'_>, all: &[Placed<'_>]) {
     let mut arrows = Arrows::default();
     // The arrow of a fading message would cross the wall behind it.
-    for placed in all.iter().filter(|placed| placed.queue.first().cut_at.is_none() || placed.way.untravelled.is_some()) {
+    for placed in all.iter().filter(|placed| placed.queue.first().cut_at.is_none() || placed.way.untravelled.is_some())
+    {
         arrows.add(placed.queue.first(), &placed.way, placed.share, placed.queue.colour());
     }
     sheet.add(Layer::Links, Group::part("arrows", arrows.into_marks()).into());
@@ -91,7 +92,8 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
             sheet.taken.push(area);
         }
         if token.form != Form::Dot || way.opacity < 1.0 {
-            let group = Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.marks(growth));
+            let group =
+                Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.marks(growth));
             tokens.push(Group { opacity: way.opacity, ..group }.into());
         } else if !sheet.is_behind_solid(area) {
             dots.add(area.centre(), queue.colour(), message.is_reply());

@@ -87,9 +87,7 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
             [(lane_end, Anchor::End), (right - 6.0, Anchor::End)]
         };
         let places = [110.0, 36.0].into_iter().flat_map(|room| {
-            corners
-                .into_iter()
-                .flat_map(move |(x, anchor)| heights.map(|y| (point(x, y), anchor, room)))
+            corners.into_iter().flat_map(move |(x, anchor)| heights.map(|y| (point(x, y), anchor, room)))
         });
         for (at, anchor, room) in places {
             let name = Label::new("site-name", at, font.fit(site.name.clone(), room), font, Colour::Soft);
@@ -119,9 +117,16 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
         let wording = text::majority(count);
         let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
-        let before_logs = |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
+        let before_logs =
+            |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
         // Further left, the lines of messages can cross the words.
-        let places = [(&long, under), (&short, under), (&long, before_logs(&long)), (&short, before_logs(&short)), (&short, 10.0)];
+        let places = [
+            (&long, under),
+            (&short, under),
+            (&long, before_logs(&long)),
+            (&short, before_logs(&short)),
+            (&short, 10.0),
+        ];
         let label = |(words, x): (&String, f64)| {
             Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start)
         };
@@ -146,7 +151,8 @@ pub fn draw_links(sheet: &mut Sheet<'_>) {
     draw_streams(sheet);
     draw_slow_links(sheet);
     if !sheet.view.links.is_empty() {
-        let links = traced(&mut sheet.view.links.iter().filter_map(|(from, to)| sheet.seating.route(*from, *to, false)));
+        let links =
+            traced(&mut sheet.view.links.iter().filter_map(|(from, to)| sheet.seating.route(*from, *to, false)));
         sheet.add(Layer::Links, links.named("lit-ways").lined(Pen::new(Colour::Ink, 2.0).dashed(1.0, 5.0)).into());
     }
     if !open_links::are_drawn(sheet) {
@@ -212,11 +218,13 @@ fn draw_cuts(sheet: &mut Sheet<'_>) {
     for &(from, to, both) in &cuts {
         // A lost message already shows where its link is cut.
         let ends = [Place::Server(from), Place::Server(to)];
-        let is_lost_here = |it: &MessageState<'_>| it.never_arrives() && ends.contains(&it.from) && ends.contains(&it.to);
+        let is_lost_here =
+            |it: &MessageState<'_>| it.never_arrives() && ends.contains(&it.from) && ends.contains(&it.to);
         if !sheet.view.is_moving && moment.messages.iter().any(is_lost_here) {
             continue;
         }
-        let line = if both { sheet.shared_link(from, to) } else { seating.line(ends[0], ends[1], sheet.track_of_cut()) };
+        let line =
+            if both { sheet.shared_link(from, to) } else { seating.line(ends[0], ends[1], sheet.track_of_cut()) };
         if let Some(line) = line {
             // In straight rows, cuts share a trunk, so only a name tells their ends.
             let name = (cuts.len() <= NAMED_CUTS && !seating.is_spread).then(|| text::cut(from, to, both));

@@ -191,7 +191,8 @@ pub fn draw_reads(sheet: &mut Sheet<'_>) {
         let mut areas = sides.iter().map(|side| Rect::around(seat.at.plus(side * across, -up), width, 22.0));
         if let Some(area) = areas.find(|area| sheet.claim(*area)) {
             let plate = Shape::plate(area, 11.0).filled(Colour::Soft);
-            let mut marks = Vec::from([plate.into(), WAIT.lined(point(area.left + 11.0, seat.at.y - up), Colour::On, 1.5)]);
+            let mut marks =
+                Vec::from([plate.into(), WAIT.lined(point(area.left + 11.0, seat.at.y - up), Colour::On, 1.5)]);
             marks.extend(words.map(|it| Label::new("", area.centre().plus(7.0, 0.0), it, font, Colour::On).into()));
             sheet.add(Layer::Messages, Group::part("waiting-read", marks).into());
         }

@@ -147,6 +147,9 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
 fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
     let moment = sheet.moment;
     let Some(store) = server.store else { return false };
+    if moment.is_heavy_load {
+        return false;
+    }
     let has_logs = sheet.view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
     if !has_logs || store.value(moment.key).is_some() {
         return true;

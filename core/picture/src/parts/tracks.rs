@@ -52,7 +52,11 @@ impl Sheet<'_> {
     /// Returns the track of the heartbeats beside a leader's streams.
     pub(super) fn track_beside_stream(&self, leader: Place) -> Track {
         let stream = self.track_of(leader);
-        Track { trunk: stream.trunk + 2, at_asker: stream.at_asker - BESIDE_STREAM, aside: stream.aside - BESIDE_STREAM }
+        Track {
+            trunk: stream.trunk + 2,
+            at_asker: stream.at_asker - BESIDE_STREAM,
+            aside: stream.aside - BESIDE_STREAM,
+        }
     }
 
     /// Returns the track of a link that is cut in one direction, beside the messages of the other direction.

@@ -123,11 +123,8 @@ impl Seating {
             let start = point(card.left + 14.0, card.bottom - 1.5);
             Curve::through(&[start, start.plus(0.0, 7.0), point(margin, start.y + 7.0)])
         };
-        let (y, corner) = if self.is_spread {
-            self.way_into_ring(line.end(), seat)
-        } else {
-            (seat.at.y + track.aside, margin)
-        };
+        let (y, corner) =
+            if self.is_spread { self.way_into_ring(line.end(), seat) } else { (seat.at.y + track.aside, margin) };
         line.extend_to(point(margin, y));
         line.extend_to(point(corner, y));
         line.extend_to(if self.is_spread { self.rim(seat, line.end()) } else { self.left_of(seat, track.aside) });

@@ -31,7 +31,13 @@ pub(super) struct Leg {
 
 impl Leg {
     /// Returns the leg of a message that starts at a tick; `None` if the picture does not show it.
-    pub fn of(scene: &Moment<'_>, message: &MessageState<'_>, view: &View<'_>, seating: &Seating, since: u32) -> Option<Leg> {
+    pub fn of(
+        scene: &Moment<'_>,
+        message: &MessageState<'_>,
+        view: &View<'_>,
+        seating: &Seating,
+        since: u32,
+    ) -> Option<Leg> {
         let flight = Flight::of(scene, message, view, seating)?;
         Some(Leg {
             id: message.id,

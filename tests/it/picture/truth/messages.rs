@@ -93,7 +93,11 @@ fn check_shape(findings: &mut Findings, flight: &Flight, capsule: &Group) {
     }
     let face = reading::face(capsule);
     let is_hollow = face.fill == Some(Colour::Card);
-    findings.check("a reply is hollow", is_hollow == (answer.is_some() || flight.kind() == MessageKind::HeartbeatReply), flight);
+    findings.check(
+        "a reply is hollow",
+        is_hollow == (answer.is_some() || flight.kind() == MessageKind::HeartbeatReply),
+        flight,
+    );
     let colour = if is_hollow { face.pen.unwrap().colour } else { face.fill.unwrap() };
     let term = if let Parcel::Raft(envelope) = &flight.parcel { hue(envelope.term) } else { 0 };
     findings.check("a message has the colour of its term", colour == Colour::Term(term), flight);

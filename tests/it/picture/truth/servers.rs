@@ -25,9 +25,10 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) {
 
 fn check_value(findings: &mut Findings, case: &Case<'_>, server: &Server, shown: Option<&str>) {
     // Beside its log, a server does not say "no x".
-    let key = Moment::of(case.world, &[]).key;
+    let Moment { key, is_heavy_load, .. } = Moment::of(case.world, &[]);
     let is_ring = case.drawn.seating.arrangement == Arrangement::Ring;
-    let has_value = server.is_up() && server.store().is_some_and(|store| is_ring || store.value(key).is_some());
+    let has_value =
+        server.is_up() && !is_heavy_load && server.store().is_some_and(|store| is_ring || store.value(key).is_some());
     findings.check("a running server shows its value", shown.is_some() == has_value, &server.id);
     let Some((shown, store)) = shown.zip(server.store()) else { return };
     let (words, has_more) = shown.strip_suffix(" …").map_or((shown, false), |words| (words, true));

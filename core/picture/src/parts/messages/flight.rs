@@ -56,4 +56,3 @@ impl Flight {
         Some(Flight { arrow: arrows.into_marks(), token, keyframes })
     }
 }
-

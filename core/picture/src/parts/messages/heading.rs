@@ -53,11 +53,15 @@ fn line(sheet: &Sheet<'_>, titles: &[Title], shortening: usize) -> Line {
         let name = bold.fit(sheet.view.say(&title.name), 180.0);
         let width = bold.width(&name) + 12.0;
         let at = line.make_room(if line.marks.is_empty() { 0.0 } else { GAP }, width);
-        line.marks.push(Shape::plate(Rect::around(at, width, HEIGHT), HEIGHT / 2.0).filled(Colour::of(title.term)).into());
+        line.marks
+            .push(Shape::plate(Rect::around(at, width, HEIGHT), HEIGHT / 2.0).filled(Colour::of(title.term)).into());
         line.marks.push(Label::new("exchange", at, name, bold, Colour::On).into());
         if let Some(detail) = title.details.get(shortening) {
             let words = sheet.view.say(detail);
-            line.add_text(6.0, Label::new("exchange-detail", Point::default(), words, Font::regular(size), Colour::Soft));
+            line.add_text(
+                6.0,
+                Label::new("exchange-detail", Point::default(), words, Font::regular(size), Colour::Soft),
+            );
         }
     }
     line
@@ -71,7 +75,8 @@ fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
     let mut telling: Vec<&MessageState<'_>> = latest.collect();
     // The tokens of clients speak for themselves, so they come last.
     for of_client in [false, true] {
-        let is_told = |it: &MessageState<'_>| it.has_words() && !it.is_aside && it.asker().server().is_none() == of_client;
+        let is_told =
+            |it: &MessageState<'_>| it.has_words() && !it.is_aside && it.asker().server().is_none() == of_client;
         telling.extend(messages.iter().filter(|it| is_told(it)).take(super::CROWD));
     }
     if telling.is_empty() && !sheet.view.is_moving {
@@ -83,7 +88,9 @@ fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
     {
         let name = words::exchange(first, moment.parts);
         // A refusal can have a higher term than its request.
-        let belongs = |it: &&MessageState<'_>| words::exchange(it, moment.parts) == name && (it.term == first.term || it.asker() == first.asker());
+        let belongs = |it: &&MessageState<'_>| {
+            words::exchange(it, moment.parts) == name && (it.term == first.term || it.asker() == first.asker())
+        };
         let (exchange, rest): (Vec<_>, Vec<_>) = telling.into_iter().partition(belongs);
         telling = rest;
         titles.push(Title { name, term: first.term, details: details(sheet, &exchange) });
@@ -118,7 +125,9 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
         (_, false) => text!("from {sender}", sender = &sender),
     };
     let ends = match exchange {
-        [only] if is_still && only.is_reply() && !is_answer => text!("reply from {from} to {to}", from = only.from, to = only.to),
+        [only] if is_still && only.is_reply() && !is_answer => {
+            text!("reply from {from} to {to}", from = only.from, to = only.to)
+        }
         [only] if is_still => text!("from {from} to {to}", from = only.from, to = only.to),
         _ => short.clone(),
     };
@@ -132,7 +141,9 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
     } else if is_still && !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {
         text!("{message}, delayed", message = &ends)
     } else {
-        with_content(sheet, &requests, &ends).or_else(|| with_last_entry(sheet, exchange, &ends)).unwrap_or_else(|| ends.clone())
+        with_content(sheet, &requests, &ends)
+            .or_else(|| with_last_entry(sheet, exchange, &ends))
+            .unwrap_or_else(|| ends.clone())
     };
     Vec::from([long, ends, short])
 }
@@ -166,7 +177,12 @@ fn with_last_entry(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], replies: &
     if !are_alike || last.index == Index(0) || !names_positions(sheet) {
         return None;
     }
-    Some(text!("{replies}, whose last entry was {index}, of term {term}", replies, index = last.index, term = last.term))
+    Some(text!(
+        "{replies}, whose last entry was {index}, of term {term}",
+        replies,
+        index = last.index,
+        term = last.term
+    ))
 }
 
 /// Returns true if the reader knows how logs are compared, and has the time to read it.

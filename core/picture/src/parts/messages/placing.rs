@@ -35,11 +35,13 @@ impl<'m> Placed<'m> {
     pub fn new(sheet: &Sheet<'_>, queue: Queue<'m>) -> Option<Placed<'m>> {
         let seating = sheet.seating;
         let way = Way::of(sheet, queue.first(), queue.track)?;
-        let is_roomy =
-            seating.arrangement == Arrangement::Ring && seating.oval.width() >= NAMED_RING && seating.servers.len() <= 5;
+        let is_roomy = seating.arrangement == Arrangement::Ring
+            && seating.oval.width() >= NAMED_RING
+            && seating.servers.len() <= 5;
         // A wall can be right beside the sender, where the lines have not spread yet.
         let ends_early = way.untravelled.is_some() && sheet.view.is_moving && way.curve.length() < 90.0;
-        let ends_on_trunk = !seating.is_spread && way.untravelled.is_some() && wall_ahead(sheet, queue.first()).is_some();
+        let ends_on_trunk =
+            !seating.is_spread && way.untravelled.is_some() && wall_ahead(sheet, queue.first()).is_some();
         let form = if !queue.first().has_words() || ends_early || ends_on_trunk {
             Form::Dot
         } else if is_roomy && !sheet.is_busy() {
@@ -73,7 +75,10 @@ impl<'m> Placed<'m> {
 
     /// Returns true for a lost message in a still that has no room for words. A dot would add nothing to its cross.
     pub fn is_only_a_cross(&self, sheet: &Sheet<'_>) -> bool {
-        self.token.form == Form::Dot && self.way.untravelled.is_some() && self.queue.first().has_words() && self.rests(sheet)
+        self.token.form == Form::Dot
+            && self.way.untravelled.is_some()
+            && self.queue.first().has_words()
+            && self.rests(sheet)
     }
 
     /// Returns the share at which a resting token would be if it were alone.

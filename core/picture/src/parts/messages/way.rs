@@ -64,7 +64,11 @@ impl Way {
         let end = at_wall.unwrap_or_else(|| {
             // In motion, the cross of a cut link is already there. Otherwise, a longer line leaves room for the token.
             let ends_at_cross = sheet.view.is_moving && is_link_cut(sheet, message.from, message.to);
-            if ends_at_cross || !sheet.seating.is_spread { place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from)) } else { LOST_AT }
+            if ends_at_cross || !sheet.seating.is_spread {
+                place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
+            } else {
+                LOST_AT
+            }
         });
         let way = Way { curve: curve.until(end), untravelled: Some(curve.after(end)), ..whole };
         match message.cut_at {
