@@ -376,6 +376,13 @@ impl LessonRun {
         self.pictures.longest_log
     }
 
+    /// Returns the cause of the stop at this moment; `None` between two stops.
+    #[doc(hidden)]
+    pub fn cause(&self, world: &World) -> Option<&Cause> {
+        let mut causes = self.pictures.causes.iter();
+        causes.find(|(at, event, _)| *at == world.now() && *event == world.events()).map(|(.., cause)| cause)
+    }
+
     /// Returns a moment of this run as the lesson shows it: with its parts, and always with the value of one key.
     pub fn moment<'a>(&'a self, world: &'a World, records: &[Record]) -> Moment<'a> {
         let mut moment = Moment::of(world, records);
@@ -407,8 +414,7 @@ impl LessonRun {
             moment.show_votes(world);
         }
         moment.show_mechanisms(world, records, self.mechanisms);
-        let mut causes = self.pictures.causes.iter();
-        if let Some((.., cause)) = causes.find(|(at, event, _)| *at == world.now() && *event == world.events()) {
+        if let Some(cause) = self.cause(world) {
             moment.show_cause(world, cause);
         }
         moment.show_only(self.parts);

@@ -82,9 +82,15 @@ pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
         facts.extend(clock.into_iter().chain(link).map(|fact| about(server.id, fact)));
     }
     for message in moment.messages.iter().filter(|message| message.is_cause) {
-        facts.push(message_in_words(crate::parts::name_of_message(message, moment.parts), message));
+        facts.push(message_in_words(message_name(moment, message), message));
     }
     facts.into_iter().map(|fact| text!("{fact}.", fact)).collect()
+}
+
+/// Returns the name that the picture gives a message.
+#[doc(hidden)]
+pub fn message_name(moment: &Moment<'_>, message: &MessageState<'_>) -> Text {
+    crate::parts::name_of_message(message, moment.parts)
 }
 
 /// Returns the name of a message with its sender, its receiver and its fate.
