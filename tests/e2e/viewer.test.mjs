@@ -264,3 +264,18 @@ for (const [name, lines, end] of [
     await count(page, "Beginning");
   });
 }
+
+test("a stop shows the messages that caused it, and the keyboard reaches the others", async (t) => {
+  const steps = ["at 0ms timeout S1", "at 25ms stop S1 wins.", "at 45ms stop S1 commits."];
+  const page = await openPage(t, { hash: `${text("servers 3", "set latency 10ms", ...steps)}&stop=1` });
+  const shows = (count) => page.waitForFunction((n) => document.querySelectorAll(".flight").length === n, count);
+  await shows(2);
+  await page.locator("#picture-summary").getByText("Vote, from S2 to S1, arrived.").waitFor({ state: "attached" });
+  await page.getByRole("button", { name: "from S2 to S1, arrived" }).click();
+  await page.locator(".story-card").getByText("voteGranted").waitFor();
+  await page.getByRole("button", { name: "Show 2 other messages" }).press("Enter");
+  await shows(4);
+  await page.getByRole("button", { name: "Hide other messages" }).press("Space");
+  await shows(2);
+  await says(page, "S1 wins.");
+});

@@ -124,18 +124,12 @@ pub fn questions(topic: Topic) -> Vec<Answer> {
         .collect()
 }
 
-/// The number of messages above which a card with rows leaves out the routine ones.
-const MAX_MESSAGES: usize = 4;
-
 /// Returns the picture of a stop for a card, in the format 4:3.
 pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
     let mut moment = stop.moment();
     let has_rows = is_about_logs(&stop.story().scenario);
     if !has_rows {
         moment.hide_values();
-    }
-    if has_rows && moment.messages.len() > MAX_MESSAGES {
-        moment.messages.retain(|message| !message.is_routine);
     }
     let mut view = View::new(400.0, 300.0, if has_rows { Arrangement::Rows } else { Arrangement::Ring });
     view.has_key = false;

@@ -66,7 +66,7 @@ fn texts(stop: &LessonStop) -> Vec<&str> {
 
 /// Returns the stops of a lesson, and then those of each detour.
 fn paths(script: &LessonScript) -> Vec<&[LessonStop]> {
-    [script.stops()].into_iter().chain(script.detours().map(|(_, detour)| detour.script.stops())).collect()
+    [script.stops()].into_iter().chain(script.detours().map(|(_, detour)| detour.stops())).collect()
 }
 
 /// Returns the first of the words that a text has at the start of one of its own.
@@ -91,9 +91,12 @@ fn flaws(course: &Course, number: usize, script: &LessonScript) -> Vec<String> {
             flaw("nothing to do".into());
         }
         let playback = at(stop);
-        let (moment, parts) = (playback.moment(), stop.run.parts());
-        // A lost message ends before its receiver.
-        let is_off = moment.messages.iter().any(|message| !message.is_lost && !(0.4..=0.6).contains(&message.share));
+        let parts = stop.run.parts();
+        let mut moment = playback.moment();
+        moment.show_other_messages();
+        // A lost message ends before its receiver, and a held one waits near it.
+        let mut flying = moment.messages.iter().filter(|it| !it.is_lost && !it.is_held && !it.has_ended);
+        let is_off = flying.any(|message| !(0.4..=0.6).contains(&message.share));
         if is_off && !part_two::is_exempt_from_halfway(stop, playback.now()) {
             flaw(format!("a message that is not halfway after {}", playback.now()));
         }
@@ -118,7 +121,7 @@ fn each_lesson_keeps_the_standards_of_the_course() {
     assert_eq!((course.chapter_count(), course.chapters.len()), (21, 25));
     // Released links count these stops.
     let counts: Vec<usize> = course.chapters.iter().map(|lesson| script(lesson).stops().len()).collect();
-    assert_eq!(counts, [8, 8, 9, 10, 8, 11, 12, 10, 10, 7, 13, 13, 9, 9, 8, 7, 8, 9, 9, 10, 9, 6, 5, 6, 8]);
+    assert_eq!(counts, [8, 8, 9, 10, 8, 11, 12, 10, 10, 7, 13, 13, 9, 9, 8, 7, 10, 9, 9, 10, 9, 6, 5, 6, 8]);
     let found = course.chapters.iter().zip(1..).map(|(it, number)| (&it.title, flaws(&course, number, &script(it))));
     let found: Vec<_> = found.filter(|(_, flaws)| !flaws.is_empty()).collect();
     assert!(found.is_empty(), "{found:#?}");
@@ -193,7 +196,7 @@ fn a_lesson_waits_exactly_at_its_stops_at_every_frame_rate() {
 /// Returns the faults and requests of a run, each with its time.
 fn events(scenario: &Scenario) -> Vec<(&Trigger, &Action)> {
     let all = scenario.steps.iter().flat_map(|step| step.actions.iter().map(|action| (&step.trigger, action)));
-    all.filter(|(_, action)| !matches!(action, Action::Stop(_) | Action::Expect { .. })).collect()
+    all.filter(|(_, action)| !action.is_remark()).collect()
 }
 
 /// Returns true if a run keeps the promise, and has served the client of its last request.
@@ -253,9 +256,23 @@ fn a_detour_has_its_own_address_and_leads_back_to_its_choice() {
     let trying = choice.trying("deputy").expect("a detour");
     assert_eq!(trying.at(1, None).route().to_string(), "#lesson=silent-leader&try=deputy&stop=2");
     assert!(trying.at_choice() == Some(choice.clone()) && choice.trying("no-such").is_none());
-    let end = trying.at(trying.stops().len() - 1, None);
-    assert!(end.ends_detour() && !end.is_at_end() && !end.has_rule());
-    assert_eq!(end.at_choice().map(|back| (back.stop_index, back.tried)), Some((2, vec!["deputy".into()])));
+    let [failure, control, last] = [3, 4, 5].map(|index| trying.at(index, None));
+    assert!(failure.offers_control_run() && !control.ends_detour() && !last.offers_control_run());
+    assert_eq!(control.rule_in_detour(), Some("Take over after a random wait"));
+    for end in [failure, last] {
+        assert!(end.ends_detour() && !end.is_at_end() && !end.has_rule());
+        assert_eq!(end.at_choice().map(|back| (back.stop_index, back.tried)), Some((2, vec!["deputy".into()])));
+    }
+}
+
+#[test]
+fn each_control_run_is_shown_to_its_end() {
+    for script in Course::first().chapters.iter().map(script) {
+        for (_, detour) in script.detours() {
+            let [_, last] = detour.control_stops() else { panic!("{} needs two stops", detour.name) };
+            assert!(at(last).run().is_over(), "{}", detour.name);
+        }
+    }
 }
 
 #[test]

@@ -140,7 +140,7 @@ fn each_scripted_delivery_travels_its_whole_way_in_order() {
     let mut ways = std::collections::BTreeMap::<u64, (Vec<f64>, usize)>::new();
     for frame in 0..1_000 {
         playback.tick_story(16_000, &mut || true);
-        for message in playback.moment().messages {
+        for message in playback.moment().messages.into_iter().filter(|message| !message.has_ended) {
             let (shares, last) = ways.entry(message.id).or_default();
             shares.push(message.share);
             *last = frame;
