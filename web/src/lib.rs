@@ -83,6 +83,7 @@ pub(crate) mod components;
 
 pub mod cluster_view;
 pub mod controls;
+pub mod trials;
 pub mod timeline;
 pub mod spacetime;
 pub mod event_list;

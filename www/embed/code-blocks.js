@@ -8,7 +8,7 @@
   const AROUND = `${MARKED}, .highlight, .codehilite, .sourceCode`;
 
   /** The attributes that a block can set. Its author may be a stranger to the site, so none of them runs or loads anything. */
-  const OPTIONS = "at event seed servers select speed view controls theme lang links readonly exam like poster height".split(" ");
+  const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height".split(" ");
 
   /** @type {WeakSet<HTMLPreElement>} */
   const replaced = new WeakSet();

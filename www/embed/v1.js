@@ -23,7 +23,7 @@
   }
 
   class RaftPlayground extends HTMLElement {
-    static observedAttributes = [...what, ...inLink, "theme", "view", "controls"];
+    static observedAttributes = [...what, ...inLink, "theme", "view", "controls", "charts", "settings"];
     #root = this.attachShadow({ mode: "open" });
     #asked = new Map();
     #count = 0;

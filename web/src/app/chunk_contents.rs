@@ -9,6 +9,7 @@ use raft_library::trials::Trial;
 use super::bars::OpenCard;
 use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
 use super::dialogs::{self, OpenDialog};
+use super::embed_dashboard::EmbedDashboard;
 use super::{
     captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
 };
@@ -29,6 +30,7 @@ split_functions! {
         panel = side_panel::tool_panel;
         story_session = || captions_view::StorySession().into_any();
         highlight_panel = || highlights::view::HighlightPanel().into_any();
+        embed_dashboard = || EmbedDashboard().into_any();
         library_parts = || library::LibraryParts().into_any();
         answer_parts = || answers::view::AnswerParts().into_any();
         task = tasks::tool_task;

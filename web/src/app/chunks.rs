@@ -32,6 +32,7 @@ split_points! {
         panel: fn(PanelId) -> &'static Panel;
         story_session: fn() -> AnyView;
         highlight_panel: fn() -> AnyView;
+        embed_dashboard: fn() -> AnyView;
         library_parts: fn() -> AnyView;
         answer_parts: fn() -> AnyView;
         task: fn(Page, Task) -> bool;

@@ -59,10 +59,11 @@ pub fn report_height(page: Page) {
         let strip =
             if page.embed_options.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
         let notice = browser::find(".variant-notice").map_or(0, |notice| js::number(&notice, "offsetHeight") as i32);
+        let dashboard = browser::find(".dashboard-content").map_or(0, |content| content.scroll_height());
         let height = if is_staged {
             STAGED_HEIGHT as i32
         } else {
-            untrack(|| page.fitted_embed_options()).height(width as i32) + strip + notice
+            untrack(|| page.fitted_embed_options()).height(width as i32) + strip + notice + dashboard
         };
         post_message::resize(page, if page.is_in_viewer() { height.max(story_height(width as i32)) } else { height });
     }

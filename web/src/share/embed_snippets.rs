@@ -2,6 +2,7 @@
 
 use raft_sim_scenario::Scenario;
 
+use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::embed_options::{EmbedOptions, is_about_logs};
 
 /// The data of a run for a snippet.
@@ -19,6 +20,8 @@ pub struct Run {
     pub names_view: bool,
     /// True if the embed is dark, whatever the system of the reader prefers.
     pub is_dark: bool,
+    /// The charts and controls under the picture.
+    pub dashboard: Dashboard,
 }
 
 /// The parts of an embed with logs.
@@ -43,25 +46,36 @@ impl Run {
             has_logs: is_about_logs(scenario),
             names_view: is_about_logs(scenario),
             is_dark: false,
+            dashboard: Dashboard::default(),
         }
     }
 
     /// Returns the run of a link, without logs, on the page of this address.
     pub fn of_link(page: String, link: &str, title: String) -> Run {
         let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
-        Run { page, fragment, title, has_logs: false, names_view: false, is_dark: false }
+        Run {
+            page,
+            fragment,
+            title,
+            has_logs: false,
+            names_view: false,
+            is_dark: false,
+            dashboard: Dashboard::default(),
+        }
     }
 
     /// Returns the address of the run as an embed.
     pub fn embed_url(&self) -> String {
         let theme = if self.is_dark { "&theme=dark" } else { "" };
-        format!("{}?embed=1{}{theme}#{}", self.page, self.view("&view=", ""), self.fragment)
+        format!("{}?embed=1{}{theme}#{}", self.page, self.options("&", ""), self.fragment)
     }
 
     /// Returns the height that the embed needs.
     pub fn height(&self) -> i32 {
         let embed = EmbedOptions::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
-        embed.height(WIDTH) + if self.has_logs { ROOM_FOR_TEXT } else { 0 }
+        // A trial has no texts in its run.
+        let room_for_text = if self.has_logs && !self.dashboard.has_trial { ROOM_FOR_TEXT } else { 0 };
+        embed.height(WIDTH) + room_for_text + self.dashboard.height()
     }
 
     /// Returns one frame for all tools. MDX refuses a `style` that is a text, and LiaScript does not read `&amp;`.
@@ -74,13 +88,15 @@ impl Run {
 
     /// Returns the script and the element `<raft-playground>`.
     pub fn component(&self) -> String {
-        let (link, title, view) = (escaped(&self.fragment), escaped(&self.title), self.view(" view=\"", "\""));
-        format!("{}\n<raft-playground title=\"{title}\"{view} link=\"#{link}\"></raft-playground>", self.script(""))
+        let link = escaped(&self.fragment);
+        let title = escaped(&self.title);
+        let options = self.options(" ", "\"");
+        format!("{}\n<raft-playground title=\"{title}\"{options} link=\"#{link}\"></raft-playground>", self.script(""))
     }
 
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
-        let options = self.view(" view=", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
+        let options = self.options(" ", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
         let comment = if options.is_empty() { options } else { format!("# embed:{options}\n") };
         format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks"))
     }
@@ -95,10 +111,14 @@ impl Run {
         ["file:", "http://127.0.0.1:", "http://localhost:"].iter().any(|start| self.page.starts_with(start))
     }
 
-    /// Returns the option `view` between two texts, or nothing for the usual parts.
-    fn view(&self, before: &str, after: &str) -> String {
-        let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
-        if self.names_view { [before, parts, after].concat() } else { String::new() }
+    /// Returns the options that differ from their defaults, each after a separator and with its value in quotes.
+    fn options(&self, separator: &str, quote: &str) -> String {
+        let mut options = self.dashboard.options();
+        if self.names_view {
+            let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
+            options.insert(0, ("view", parts.into()));
+        }
+        options.iter().flat_map(|(name, value)| [separator, name, "=", quote, value, quote]).collect()
     }
 
     fn script(&self, attributes: &str) -> String {

@@ -2,6 +2,8 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_library::trials::OPENING_TIME;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
 use raft_sim_scenario::labels::Labelled;
 
@@ -9,6 +11,7 @@ use super::embed_snippets::Run;
 use super::export::cluster_picture;
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
+use super::settings_view::SettingsChoice;
 use super::{subject_view, text as texts};
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::PlayIcon;
@@ -17,7 +20,9 @@ use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
+use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::embed_options::{STAGED_HEIGHT, is_about_logs};
+use crate::state::playback::Playback;
 use crate::state::share_form::{ChosenForm, Form};
 use crate::text::common;
 use crate::text::language::t;
@@ -71,7 +76,7 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-/// A form that embeds the run, with the choice of its first moment and of the logs.
+/// A form that embeds the run, with the choice of its first moment and of its parts.
 #[component]
 fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
@@ -81,22 +86,40 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
     let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
     let chosen = RwSignal::new(0);
     let is_block = RwSignal::new(false);
+    let trial = if is_whiteboard { None } else { untrack(|| page.trial()) };
+    let restarts_trial = RwSignal::new(trial.is_some());
+    let is_sandbox = page.layout.get_untracked() == Layout::Tools;
+    let has_charts = RwSignal::new(is_sandbox && page.read(Playback::has_load_series));
+    let settings = RwSignal::new(Vec::new());
+    // The viewer and the whiteboard have no dashboard.
+    let takes_dashboard = move || !is_whiteboard && !is_story.get();
     let result = move || {
         let &Moment { at, until, digest, .. } = moments.get(chosen.get())?;
         let is_story = is_story.get();
         let is_drawn = page.labelled().is_drawn();
-        let link =
+        let mut link =
             if is_story || is_whiteboard { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
-        let until = match (is_story, is_whiteboard) {
+        let mut until = match (is_story, is_whiteboard) {
             (true, _) if is_drawn => Until::FirstStop,
             (true, _) => Until::Event(0),
             (false, true) => until,
             (false, false) => Until::Time(at),
         };
+        let mut dashboard = Dashboard::default();
+        if takes_dashboard() {
+            dashboard =
+                Dashboard { has_charts: has_charts.get(), has_trial: trial.is_some(), settings: settings.get() };
+            if let Some(trial) = trial
+                && restarts_trial.get()
+            {
+                link = Route::from(Place::Trial(trial.name.into())).to_string();
+                until = Until::Time(OPENING_TIME);
+            }
+        }
         let title = untrack(|| page.title_or(common::NAME));
         let has_logs = has_logs.get() || is_whiteboard;
         let names_view = has_logs != (is_drawn || is_about_logs(&page.scenario()));
-        let run = Run { has_logs, names_view, ..Run::of_link(browser::published(), &link, title) };
+        let run = Run { has_logs, names_view, dashboard, ..Run::of_link(browser::published(), &link, title) };
         let is_block = is_block.get();
         let code = match form {
             Form::Component if is_block => {
@@ -116,13 +139,21 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
     view! {
         <div class="with">
             <span class="with" hidden=is_whiteboard>
-                <span hidden=move || is_story.get()>
+                <span hidden=move || is_story.get() || restarts_trial.get()>
                     <MomentField name=texts::STARTS choices chosen />
                 </span>
                 <TickBox name=texts::WITH_LOGS is_on=has_logs />
             </span>
-            {(form == Form::Component).then(|| view! { <TickBox name=texts::AS_BLOCK is_on=is_block /> })}
+            <When holds=takes_dashboard>
+                <TickBox name="With the charts" is_on=has_charts />
+                {trial.is_some().then(|| view! { <TickBox name="Without my changes" is_on=restarts_trial /> })}
+            </When>
+            // A code block has only the scenario, without the card of a trial.
+            {(form == Form::Component && trial.is_none()).then(|| view! { <TickBox name=texts::AS_BLOCK is_on=is_block /> })}
         </div>
+        <When holds=takes_dashboard>
+            <SettingsChoice chosen=settings />
+        </When>
         <Anew view=result />
     }
 }
@@ -144,7 +175,6 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
 
 /// Returns the field with the embed code of a level.
 pub fn level_embed_code(fragment: String, title: String) -> AnyView {
-    let code = Run { page: browser::published(), fragment, title, has_logs: false, names_view: false, is_dark: false }
-        .frame(STAGED_HEIGHT as i32);
+    let code = Run::of_link(browser::published(), &format!("#{fragment}"), title).frame(STAGED_HEIGHT as i32);
     view! { <CopyField id="share-embed" name=texts::CODE rows=2 text=move || code.clone() /> }.into_any()
 }

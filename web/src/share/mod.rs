@@ -9,6 +9,8 @@ pub(crate) mod forms_view;
 #[cfg(target_arch = "wasm32")]
 mod moments;
 #[cfg(target_arch = "wasm32")]
+mod settings_view;
+#[cfg(target_arch = "wasm32")]
 mod one_file_view;
 #[cfg(target_arch = "wasm32")]
 mod picture_view;

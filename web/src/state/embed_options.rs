@@ -11,6 +11,7 @@ use raft_sim_scenario::{Action, Scenario};
 
 use super::keymap::Command;
 
+pub mod dashboard;
 #[cfg(test)]
 mod table;
 
@@ -134,6 +135,10 @@ pub struct EmbedOptions {
     pub uses_viewer: bool,
     /// True if the viewer shows the title.
     pub has_story_title: bool,
+    /// True if the embed has the charts of a load; `None` shows them only for a trial.
+    pub charts: Option<bool>,
+    /// True if the option `settings` asks for controls.
+    pub has_settings: bool,
 }
 
 impl EmbedOptions {
@@ -151,6 +156,8 @@ impl EmbedOptions {
         raftscope: false,
         uses_viewer: true,
         has_story_title: true,
+        charts: None,
+        has_settings: false,
     };
 
     /// Reads the options from a query. Ignores unknown values, which can belong to a later version.
@@ -183,6 +190,8 @@ impl EmbedOptions {
             raftscope,
             uses_viewer: !raftscope && value("controls").is_none(),
             has_story_title: value("view").is_none(),
+            charts: value("charts").map(|value| value != "0"),
+            has_settings: value("settings").is_some_and(|names| !names.is_empty()),
         };
         embed.resolve_conflicts();
         embed.has_story_title |= embed.shows(Part::Title);
@@ -208,6 +217,11 @@ impl EmbedOptions {
             // Both are part of the picture.
             self.poster = false;
             self.has_caption = false;
+        }
+        if self.has_dashboard() {
+            // Neither the viewer nor the whiteboard has one.
+            self.uses_viewer = false;
+            self.choice = Choice::Own;
         }
         let needs_tools = self.shows(Part::Logs) || self.shows(Part::EventList) || self.shows(Part::Time);
         if needs_tools || !self.has_caption {
@@ -263,6 +277,11 @@ impl EmbedOptions {
     /// Returns true if the user can put the run on the whiteboard.
     pub fn has_switch(self) -> bool {
         self.has(Control::Play) && !self.readonly && !self.raftscope
+    }
+
+    /// Returns true if the options ask for charts or settings.
+    pub fn has_dashboard(self) -> bool {
+        self.charts == Some(true) || self.has_settings
     }
 
     /// Returns true if the bar has any control.

@@ -31,7 +31,7 @@ use crate::state::app_state::{Model, Page, Selection};
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
 use crate::state::variant::OpenVariant;
-use crate::state::{first_run, scenarios};
+use crate::state::{first_run, scenarios, side_panel};
 use crate::text::language::{authored, in_language};
 
 /// The initial length of the branch that shows the fix for a scenario. A comparison starts with this part.
@@ -83,7 +83,12 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
         require_chunk(&WHITEBOARD)?;
     }
     page.notice.set(None);
+    let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, run, left);
+    if has_trial && !page.is_embed && page.layout.get_untracked() == Layout::Tools {
+        page.show_panel(side_panel::SETTINGS);
+        side_panel::scroll_to_top();
+    }
     if let Some(tools) = comparison {
         (tools.compare_protocols)(page, view.compare);
     }

@@ -47,7 +47,7 @@ fn the_event_list_keeps_its_released_name() {
 #[test]
 fn a_run_about_logs_gets_rows_unless_the_options_choose() {
     for (query, has_rows) in
-        [("", true), ("controls=play", true), ("view=ring,legend", false), ("exam=1", false), ("like=raftscope", false)]
+        [("", true), ("controls=play", true), ("view=ring,legend", false), ("exam=1", false), ("like=raftscope", true)]
     {
         assert_eq!(embed(query).for_run(true).shows(Part::Rows), has_rows, "{query}");
         assert_eq!(embed(query).for_run(false), embed(query), "{query}");

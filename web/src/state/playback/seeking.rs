@@ -3,7 +3,10 @@
 //! A long seek or search would freeze the page, so each call does a part, and `state/time.rs` calls again in the next
 //! frame.
 
+use std::ops::Range;
+
 use raft_core::Time;
+use raft_library::trials::Measurement;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::Record;
@@ -21,6 +24,11 @@ impl Playback {
         let has_arrived = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
         self.sync_history();
         has_arrived
+    }
+
+    /// Replays a period of the past for its figures. The present moment stays.
+    pub fn measure(&self, period: &Range<Time>) -> Option<Measurement> {
+        Measurement::of(&self.timeline, period)
     }
 
     /// Goes to the moment after an event.

@@ -1,0 +1,74 @@
+//! The dashboard under the picture of an embed: the charts, the card of a trial, and the controls of chosen settings.
+
+use leptos::html;
+use leptos::prelude::*;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::components::load_charts::LoadCharts;
+use crate::components::setting_control::SettingControl;
+use crate::dom::browser;
+use crate::dom::flow::When;
+use crate::dom::resize::watch_box;
+use crate::dom::signal::react;
+use crate::embed::{embedded_page, post_message};
+use crate::state::app_state::{Notice, Page, use_page};
+use crate::state::embed_options::dashboard::parse_settings;
+use crate::state::playback::Playback;
+use crate::text::language::t;
+use crate::trials::view::OpenTrial;
+
+/// The dashboard. It scrolls in an iframe that is too low for it.
+#[component]
+pub fn EmbedDashboard() -> impl IntoView {
+    let page = use_page();
+    start_at_first_change(page);
+    let content = NodeRef::<html::Div>::new();
+    react(move || {
+        if let Some(content) = content.get() {
+            watch_box(&content, move |_, _| embedded_page::report_height(page));
+        }
+    });
+    let has_charts = move || page.embed_options.charts.unwrap_or(page.trial().is_some_and(|trial| trial.has_load()));
+    view! {
+        <section class="dashboard" aria-label=t("Settings") tabindex="0">
+            <div class="dashboard-content" node_ref=content>
+                <When holds=has_charts>
+                    <When holds=move || !page.watch(Playback::has_load_series)>
+                        <p class="no-charts">{t("The charts appear once the cluster is under load.")}</p>
+                    </When>
+                    <LoadCharts />
+                </When>
+                <OpenTrial />
+                {page.embed_options.has_settings.then(|| view! { <ChosenSettings /> })}
+            </div>
+        </section>
+    }
+}
+
+/// Starts an embed that still waits behind its poster when the reader changes the run, so that the change has an effect.
+fn start_at_first_change(page: Page) {
+    Effect::new(move || {
+        page.version.track();
+        if page.poster.get_untracked() && page.is_edited() && !browser::reduced_motion() {
+            untrack(|| page.play());
+        }
+    });
+}
+
+/// The controls that the option `settings` names, or its error.
+#[component]
+fn ChosenSettings() -> impl IntoView {
+    match parse_settings(&browser::query("settings").unwrap_or_default()) {
+        Ok(settings) => {
+            let controls = settings.into_iter().map(|setting| view! { <SettingControl setting /> });
+            view! { <div class="dashboard-settings">{controls.collect_view()}</div> }.into_any()
+        }
+        Err(text) => {
+            let notice =
+                Notice { head: text!("The embed's option “settings” has an error."), text, ..Notice::default() };
+            post_message::error(use_page(), &notice);
+            view! { <p role="alert">{t(Text::sentences([notice.head, notice.text]))}</p> }.into_any()
+        }
+    }
+}

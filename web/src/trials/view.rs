@@ -1,0 +1,166 @@
+//! The menu of trials, and the card with the question, the controls and the results of the open one.
+
+use std::ops::Range;
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_library::trials::{Control, Figure, Measurement, Periods, TRIALS, Trial};
+use raft_sim_engine::share_link::route::Place;
+use raft_sim_scenario::settings::Setting;
+use raft_sim_scenario::{Scope, text};
+
+use super::text as texts;
+use crate::components::move_leader::MoveLeader;
+use crate::components::setting_control::SettingControl;
+use crate::dom::dropdown::Dropdown;
+use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::CloseButton;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Page, use_page};
+use crate::state::side_panel::SETTINGS;
+use crate::text::language::t;
+
+/// The id of the card's heading.
+const HEADING: &str = "trial-title";
+
+/// The menu "Try this". An embed shows only the run that its author chose.
+#[component]
+pub fn TrialMenu() -> impl IntoView {
+    let page = use_page();
+    let open = RwSignal::new(false);
+    let item = move |trial: &'static Trial| {
+        let choose = move |_| {
+            open.set(false);
+            start(page, trial);
+        };
+        view! {
+            <button class="trial-item" on:click=choose>
+                <b>{t(trial.title)}</b>
+                " "
+                <small>{t(trial.about)}</small>
+            </button>
+        }
+    };
+    (!page.is_embed).then(|| {
+        view! {
+            <Dropdown name="Try this" open>
+                {TRIALS.iter().map(item).collect_view()}
+            </Dropdown>
+        }
+    })
+}
+
+fn start(page: Page, trial: &'static Trial) {
+    // The new run replaces the clicked button, whose event must end first.
+    scheduler::soon(move || {
+        page.go(Place::Trial(trial.name.into()));
+        page.poster.set(page.embed_options.poster);
+        browser::focus_soon(HEADING);
+    });
+}
+
+/// The card of the open trial, if there is one.
+#[component]
+pub fn OpenTrial() -> impl IntoView {
+    let page = use_page();
+    let trial = Memo::new(move |_| page.trial());
+    view! { <Anew view=move || trial.get().map(|trial| view! { <TrialCard trial /> }) /> }
+}
+
+#[component]
+fn TrialCard(trial: &'static Trial) -> impl IntoView {
+    let page = use_page();
+    let close = move || {
+        browser::focus(&SETTINGS.tab());
+        scheduler::soon(move || page.close_trial());
+    };
+    let control = |control: &Control| view! { <TrialControl control=*control /> };
+    view! {
+        <section class="trial" aria-labelledby=HEADING>
+            <div class="trial-question">
+                <div class="trial-head">
+                    <h2 id=HEADING tabindex="-1">
+                        {t(trial.title)}
+                    </h2>
+                    <When holds=move || !page.embed_options.readonly>
+                        <button class="small quiet" on:click=move |_| start(page, trial)>
+                            {t("Start again")}
+                        </button>
+                    </When>
+                    {(!page.is_embed).then(|| view! { <CloseButton name="Close the trial" close /> })}
+                </div>
+                <p>{t(trial.about)}</p>
+                {trial.controls.iter().map(control).collect_view()}
+            </div>
+            <Results trial />
+        </section>
+    }
+}
+
+#[component]
+fn TrialControl(control: Control) -> impl IntoView {
+    let row = |name| Setting::find(name).expect("a trial names only known settings");
+    match control {
+        Control::Setting(name) => view! { <SettingControl setting=row(name) /> }.into_any(),
+        Control::Latency(from, to) => {
+            let on = vec![Scope::Link { from, to }, Scope::Link { from: to, to: from }];
+            let label = text!("Latency {from}–{to}", from, to);
+            view! { <SettingControl setting=row("latency") on label /> }.into_any()
+        }
+        Control::MoveLeader => view! { <MoveLeader /> }.into_any(),
+    }
+}
+
+/// Returns the figures of a period. A period in the past needs a replay, so it is measured only once for each run.
+fn measure(page: Page, period: Memo<Option<Range<Time>>>) -> Memo<Option<Measurement>> {
+    Memo::new(move |_| {
+        page.version.track();
+        let period = period.get()?;
+        page.read(|playback| playback.measure(&period))
+    })
+}
+
+/// The figures before and after the latest change, and their reason.
+#[component]
+fn Results(trial: &'static Trial) -> impl IntoView {
+    let page = use_page();
+    let periods = Memo::new(move |_| page.watch(|playback| Periods::of(playback.run())));
+    let before = measure(page, Memo::new(move |_| periods.get().before));
+    let after = measure(page, Memo::new(move |_| periods.get().after));
+    let row = move |&figure: &Figure| {
+        view! {
+            <tr>
+                <th scope="row">{t(texts::name(figure))}</th>
+                <td>{move || t(texts::value(figure, before.get()))}</td>
+                <td>{move || t(texts::value(figure, after.get()))}</td>
+            </tr>
+        }
+    };
+    let status = Memo::new(move |_| {
+        let periods = periods.get();
+        if !periods.has_change {
+            texts::MAKE_CHANGE
+        } else if periods.after.is_some() {
+            if page.embed_options.exam { "" } else { trial.why }
+        } else if page.playing.get() {
+            texts::MEASURING
+        } else {
+            texts::PLAY_TO_MEASURE
+        }
+    });
+    view! {
+        <div class="trial-results">
+            <table>
+                <thead>
+                    <tr>
+                        <td></td>
+                        <th scope="col">{t("Before")}</th>
+                        <th scope="col">{t("After")}</th>
+                    </tr>
+                </thead>
+                <tbody>{trial.figures.iter().map(row).collect_view()}</tbody>
+            </table>
+            <p role="status">{move || t(status.get())}</p>
+        </div>
+    }
+}
