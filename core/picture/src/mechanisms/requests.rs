@@ -54,8 +54,9 @@ pub fn calls(world: &World, set: MechanismSet, retry: Option<&Retry>) -> Vec<Cal
         let waited = (set.has(Mechanism::Waiting) && time.0 > least).then_some(time);
         let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
         let attempt = (set.has(Mechanism::Sessions) && tries > 1).then_some(tries);
-        let is_numbered = set.is_about(Mechanism::Sessions) && settings.sessions && !call.operation.is_read()
-            || retry.is_some_and(|retry| (retry.client, retry.serial) == (client.id, call.serial));
+        let is_subject = set.is_about(Mechanism::Sessions) && !call.operation.is_read();
+        let is_retried = retry.is_some_and(|retry| (retry.client, retry.serial) == (client.id, call.serial));
+        let is_numbered = settings.sessions && (is_subject || is_retried);
         let serial = is_numbered.then_some(call.serial);
         let is_stuck = call.result.is_none() && time.0 > 3 * usual;
         let progress = CallProgress { client: client.id, serial, attempt, waited, is_stuck };
@@ -94,6 +95,8 @@ pub fn request_name(client: ClientId, serial: u64) -> Text {
 pub struct Retry {
     pub client: ClientId,
     pub serial: u64,
+    /// Its name, which has a number only if the servers keep sessions.
+    pub name: Text,
     /// The server whose log has the copies: the leader, if there is one.
     pub holder: ServerId,
     /// The indexes of the copies, in order.
@@ -124,7 +127,7 @@ impl Effect {
 
 impl Retry {
     pub fn in_words(&self) -> impl Iterator<Item = Text> {
-        let request = request_name(self.client, self.serial);
+        let request = &self.name;
         let copies = text!("{request} is at index {indexes}", request, indexes = Text::list(&self.copies));
         let session = |(id, serial): &(ServerId, u64)| about(*id, done(self.client, *serial));
         [about(self.holder, copies)].into_iter().chain(self.sessions.iter().map(session))
@@ -171,7 +174,8 @@ pub fn retry(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Opt
     let client = found.client;
     let request = &found.request;
     let (copies, serial) = (copies_of(found), request.serial);
-    let mut retry = Retry { client, serial, holder: holder.id, copies, effects: Vec::new(), sessions: Vec::new() };
+    let name = if world.settings().all().sessions { request_name(client, serial) } else { text!("{client}'s write", client) };
+    let mut retry = Retry { client, serial, name, holder: holder.id, copies, effects: Vec::new(), sessions: Vec::new() };
     for server in world.servers() {
         let session = server.store().and_then(|store| store.sessions().find(|(id, ..)| *id == client));
         retry.sessions.extend(session.map(|(_, serial, _)| (server.id, serial)));

@@ -7,7 +7,7 @@ use super::{Layer, Sheet, removed};
 use crate::geometry::{bounded, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Mark, Pen, Shape};
-use crate::mechanisms::requests::{Effect, Retry, request_name};
+use crate::mechanisms::requests::{Effect, Retry};
 
 /// The height of a line of words above or under an entry.
 pub const LINE: f64 = 18.0;
@@ -45,7 +45,7 @@ fn tie(sheet: &Sheet<'_>, grid: &Grid, retry: &Retry, has_line: bool) -> Option<
     let [left, .., right] = places[..] else { return None };
     let top = sheet.seating.seat(holder.id)?.at.y - grid.height / 2.0;
     let middle = point((left + right) / 2.0, top - ((sheet.seating.pitch - grid.height) / 2.0).min(10.0));
-    let (font, request) = (Font::bold(sheet.view.smallest()), request_name(retry.client, retry.serial));
+    let (font, request) = (Font::bold(sheet.view.smallest()), retry.name.clone());
     let choices = [text!("both are {request}", request = &request), request];
     let words = sheet.fitting(&choices, font, right - left - 12.0).filter(|_| has_line && places.len() == 2);
     let gap = words.as_ref().map_or(0.0, |words| font.width(words) + 6.0);
