@@ -383,7 +383,7 @@ fn a_hint_goes_back_no_further_than_necessary() {
 #[test]
 fn the_hints_restart_no_server_that_the_win_does_not_need() {
     let mut hints = Hints::default();
-    for (moves, left) in [("c1", 4), ("c1t2", 3), ("c1t2s23", 2)] {
+    for (moves, left) in [("c1", 4), ("c1t2", 3), ("c1t2s23", 2), ("t2c1", 3)] {
         let found = hint(&mut hints, &Game::read(levels::all()[0].clone(), moves).unwrap());
         assert!(matches!(found, Hint::Move(_, n) if n == left), "{moves}: {found:?}");
     }

@@ -33,6 +33,8 @@ pub(super) struct Search {
     budget: usize,
     /// The win that is being shortened, and the place of the next move to leave out.
     win: Option<(Vec<Move>, usize)>,
+    /// A win that needs each of its moves, and the openings from which a win in three moves is still to be tried.
+    shortened: Option<(Vec<Move>, Vec<[Move; 2]>)>,
 }
 
 /// The result of a step.
@@ -55,6 +57,7 @@ impl Search {
             seen: alloc::vec![0; BITS / 64],
             budget,
             win,
+            shortened: None,
         }
     }
 
@@ -62,6 +65,9 @@ impl Search {
     pub(super) fn step(&mut self) -> Step {
         if let Some((win, place)) = self.win.take() {
             return self.shorten(win, place);
+        }
+        if let Some((win, openings)) = self.shortened.take() {
+            return self.try_opening(win, openings);
         }
         if let Some(first) = self.first_moves.pop() {
             let second = winning_move(&after(&self.start, &[first]));
@@ -92,7 +98,9 @@ impl Search {
     /// Leaves one move of a win out, if it still wins then. Another last move may take the place of its own.
     fn shorten(&mut self, win: Vec<Move>, place: usize) -> Step {
         if place >= win.len() {
-            return Step::Won([self.start.made(), win].concat());
+            // The solution draws the search to its own servers, even where others would save a restart or an election.
+            let openings = if matches!(win.len(), 4 | 5) { openings(&self.start) } else { Vec::new() };
+            return self.try_opening(win, openings);
         }
         let mut kept = [&win[..place], &win[place + 1..]].concat();
         kept.pop();
@@ -102,6 +110,17 @@ impl Search {
             true => (shorter.made().split_off(self.start.turns.len() - 1), 0),
             false => (win, place + 1),
         });
+        Step::Open
+    }
+
+    /// Tries to win with the next opening and one more move. After the last opening, the known win is the result.
+    fn try_opening(&mut self, win: Vec<Move>, mut openings: Vec<[Move; 2]>) -> Step {
+        let Some(opening) = openings.pop() else { return Step::Won([self.start.made(), win].concat()) };
+        let opened = after(&self.start, &opening);
+        if let Some(last) = winning_move(&opened) {
+            return Step::Won(after(&opened, &[last]).made());
+        }
+        self.shortened = Some((win, openings));
         Step::Open
     }
 
@@ -123,6 +142,16 @@ impl Search {
 
 fn moves(game: &Game) -> Vec<Move> {
     game.moves().into_iter().filter(|next| *next != Move::GiveUp).collect()
+}
+
+/// Returns the sequences of two moves, without the many that handle a single message.
+fn openings(game: &Game) -> Vec<[Move; 2]> {
+    let large_moves = |game: &Game| moves(game).into_iter().filter(|next| !matches!(next, Move::Message { .. }));
+    let mut openings = Vec::new();
+    for first in large_moves(game) {
+        openings.extend(large_moves(&after(game, &[first])).map(|second| [first, second]));
+    }
+    openings
 }
 
 fn winning_move(game: &Game) -> Option<Move> {
