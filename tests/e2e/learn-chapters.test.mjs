@@ -116,8 +116,8 @@ for (const [way, query, use] of [["in English by keyboard", "", byKeyboard], ["i
       const words = await page.locator("#lesson").innerText();
       if (/\b[a-z]+ [a-z]+ [a-z]+\b/.test(words)) wrong.push(`${here}: ${words}`);
     };
-    // Each choice goes through all its wrong rules first.
-    const press = async () => use((await wrongRules(page)) ?? page.locator(NEXT).last());
+    // Each choice goes through all its wrong rules first, each with its control run.
+    const press = async () => use((await wrongRules(page)) ?? page.locator(`${NEXT}, #to-control-run`).last());
     await walk(page, "#lesson=raft-or-paxos&stop=8", press, look);
     await look("the last stop");
     assert.equal(tried.size, 27);
@@ -168,6 +168,37 @@ test("a wrong rule survives one fault, fails on another, and leads back to its c
   assert.ok(await choice.getByRole("button", { name: "✕ Buy a much faster disk: failed" }).isDisabled());
   await axe(page);
   assert.deepEqual(await done(page), []);
+});
+
+test("a wrong choice leads to the right rule under the same fault, and the chapter ends with its essay", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#lesson=cheap-reads&stop=3" });
+  await button(page, "Use heartbeats, and no entry at all").click();
+  await walk(page, "#lesson=cheap-reads&try=heartbeat-only&stop=5", () => page.locator(NEXT).click());
+  await page.locator("#client-2", { hasText: "x=1" }).waitFor();
+  await button(page, "Watch the right rule").click();
+  await page.waitForURL(/&try=heartbeat-only&stop=6$/);
+  await page.reload();
+  await page.getByText("The right rule: Use heartbeats, after one entry per term").waitFor();
+  await button(page, "Continue").click();
+  await page.locator("#client-2", { hasText: "x=2" }).waitFor();
+  await button(page, "Back to the choice").click();
+  assert.ok(await button(page, /no entry at all: failed$/).isDisabled());
+  assert.deepEqual(await done(page), []);
+
+  await walk(page, "#lesson=cheap-reads&stop=9", () => page.locator(NEXT).first().click());
+  const essay = page.getByRole("region", { name: "Chapter summary" });
+  assert.equal(await essay.count(), 0);
+  await button(page, "Chapter summary").click();
+  await essay.getByText("etcd uses ReadIndex by default").waitFor();
+  await axe(page);
+  await button(page, "Next chapter").click();
+  await essay.waitFor({ state: "detached" });
+});
+
+test("the essay of a chapter loads its translation when it unfolds", async (t) => {
+  const page = await openPage(t, { ...STILL, query: "?lang=zh-Hans", hash: "#lesson=one-server&stop=8" });
+  await page.locator(".essay-button").click();
+  await page.getByText(/^Raft 的存在/).waitFor();
 });
 
 test("a trade-off ends with its price, and is not marked as failed", async (t) => {

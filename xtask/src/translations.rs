@@ -35,17 +35,24 @@ fn catalogs() -> Vec<PathBuf> {
     catalogs
 }
 
-/// Replaces a folder with the two tables of each language: that of the page, and that of the scenarios.
+/// Replaces a folder with the tables of each language: those of the page, of the scenarios and of the course's essay.
 pub fn write_tables(folder: &Path) -> Outcome {
     files::remove(folder)?;
     for file in catalogs() {
-        let catalog = polib::po_file::parse(&file).map_err(|error| format!("{}: {error}", file.display()))?;
         let tag = file.file_stem().unwrap_or_default().to_string_lossy();
-        let (page, scenarios) = tables(&catalog).map_err(|error| format!("{}: {error}", file.display()))?;
+        let (page, scenarios) = read_tables(&file)?;
         files::write(&folder.join(format!("{tag}.txt")), page)?;
         files::write(&folder.join(format!("{tag}.scenarios.txt")), scenarios)?;
+        let essay = root().join(format!("www/course/essay.{tag}.po"));
+        let (unreferenced, referenced) = if essay.exists() { read_tables(&essay)? } else { Default::default() };
+        files::write(&folder.join(format!("{tag}.essay.txt")), unreferenced + &referenced)?;
     }
     Ok(())
+}
+
+fn read_tables(file: &Path) -> Outcome<(String, String)> {
+    let catalog = polib::po_file::parse(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    tables(&catalog).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 fn tables(catalog: &Catalog) -> Outcome<(String, String)> {

@@ -213,7 +213,7 @@ fn check_lesson(script: &LessonScript) -> (FileVerdict, Vec<Warning>) {
         at_us: at.0,
     };
     let failures: Vec<_> = script.false_claims().iter().map(failure).collect();
-    let of_detours = script.detours().flat_map(|(_, detour)| detour.script.stops());
+    let of_detours = script.detours().flat_map(|(_, detour)| detour.stops());
     let unchecked = script.stops().iter().chain(of_detours).filter(|stop| stop.claims == 0);
     let warning =
         |line| Warning { line: Some(line), text: "this stop has no claim: add an \"expect\" to its step".into() };

@@ -134,13 +134,14 @@ impl OpenDocument {
         let tried = |name: &String| {
             let detour = script.detours().find(|(_, detour)| detour.name == *name);
             detour
-                .map(|(_, it)| &*it.script)
+                .map(|(_, it)| (it.script.stops(), it.stops()))
                 .ok_or_else(|| format!("link: `&try={name}`: the lesson has no such detour"))
         };
-        let script = self.detour.as_ref().map_or(Ok(script), tried)?;
-        let count = script.stops().len();
-        let number = self.stop.as_ref().map_or(Some(count), |stop| stop.parse().ok());
-        number.and_then(|number| script.stops().get(number.checked_sub(1)?)).ok_or_else(|| {
+        let (own, stops) = self.detour.as_ref().map_or(Ok((script.stops(), script.stops())), tried)?;
+        let count = stops.len();
+        // A link to a detour is about its own rule, unless it names a stop of the control run.
+        let number = self.stop.as_ref().map_or(Some(own.len()), |stop| stop.parse().ok());
+        number.and_then(|number| stops.get(number.checked_sub(1)?)).ok_or_else(|| {
             format!(
                 "link: `&stop={}`: this lesson has the stops 1 to {count}",
                 self.stop.as_deref().unwrap_or_default()

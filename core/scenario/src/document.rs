@@ -126,6 +126,8 @@ pub struct Extras {
     pub detour: Option<OnLine<String>>,
     /// `price`: the cost of a detour's rule, if that rule works.
     pub price: Option<OnLine<String>>,
+    /// `control`: this run of a detour has the right rule.
+    pub control: Option<OnLine<()>>,
     /// `level`.
     pub level_name: Option<OnLine<String>>,
     /// `broken`.

@@ -6,7 +6,7 @@ use raft_sim::scenario::labels::Labelled;
 use raft_sim::scenario::{Quiz, parse};
 use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
-use raft_sim_classroom::lesson::LessonScript;
+use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::{Arrangement, Moment, View};
@@ -106,10 +106,17 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
     }
 }
 
-/// Visits the stops of one chapter, and then those of its detours.
+/// Visits the stops of one chapter, and then those of its detours with their control runs.
 pub fn visit_chapter(name: &str, script: &LessonScript, visit: &mut dyn FnMut(&ShownStop<'_>)) {
     assert_eq!(script.false_claims(), [], "{name}");
-    for (stop, number) in script.stops().iter().zip(1..) {
+    visit_lesson_stops(name, script.stops(), visit);
+    for (_, detour) in script.detours() {
+        visit_lesson_stops(&format!("{name}/{}", detour.name), detour.stops(), visit);
+    }
+}
+
+fn visit_lesson_stops(name: &str, stops: &[LessonStop], visit: &mut dyn FnMut(&ShownStop<'_>)) {
+    for (stop, number) in stops.iter().zip(1..) {
         let mut walk = Walk::from_start(&Labelled::plain(stop.run.scenario().clone())).endless();
         let mut records = Vec::new();
         while walk.event() != Some(stop.event) {
@@ -138,9 +145,6 @@ pub fn visit_chapter(name: &str, script: &LessonScript, visit: &mut dyn FnMut(&S
             extent: stop.run.extent(),
             final_index: stop.run.longest_log(),
         });
-    }
-    for (_, detour) in script.detours() {
-        visit_chapter(&format!("{name}/{}", detour.name), &detour.script, visit);
     }
 }
 

@@ -20,7 +20,7 @@ pub fn FoundRules() -> impl IntoView {
     let found = Memo::new(move |_| {
         page.lesson.with_some(|lesson| {
             let number = lesson.number.filter(|number| *number <= Course::first().chapter_count())?;
-            let tried = lesson.detour.as_deref().map(|(_, detour)| detour.words.clone());
+            let tried = lesson.rule_in_detour().map(String::from);
             let chosen =
                 || Some(lesson.script.detours().last()?.0).and_then(|choice| lesson.script.stops()[choice].switch());
             // Until the end, the right rule looks like a wrong one.

@@ -7,7 +7,8 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_scenario::Quiz;
 use raft_sim_scenario::text::Text;
 
-use super::navigation::{advance, go_back, try_rule};
+use super::essay_view::{ChapterEssay, EssayButton};
+use super::navigation::{advance, go_back, try_rule, watch_control_run};
 use super::text as course_text;
 use crate::components::place_link::PlaceLink;
 use crate::components::sentence::lead_while;
@@ -50,10 +51,12 @@ pub fn LessonStrip() -> impl IntoView {
         <section id="lesson" aria-labelledby="lesson-name">
             {has_head.then(|| view! { <LessonHead /> })}
             <StopText stop />
+            <ChapterEssay />
             <div class="talk-buttons">
                 <When holds=move || is_asking.get() fallback=move || view! { <GoOnButton /> }>
                     <Answers stop />
                 </When>
+                <ControlRunButton />
                 <ChapterEndLink />
             </div>
             <LessonProgress />
@@ -121,11 +124,15 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
             <When holds=move || !is_still.get()>
                 <EventCaptions />
             </When>
+            <p class="stop-control">{after(right_rule)}</p>
             <p class="stop-verdict">{after(verdict)}</p>
             <div id="stop-says">
                 <StopWords said />
             </div>
-            <p class="stop-rule">{after(rule)}</p>
+            <div class="chapter-end">
+                <p class="stop-rule">{after(rule)}</p>
+                <EssayButton />
+            </div>
             <p class="stop-price">{after(price)}</p>
             {(!page.is_embed).then(|| view! { <TrialLinks /> })}
         </div>
@@ -189,7 +196,13 @@ fn rule(lesson: &OpenLesson) -> Option<Text> {
 
 /// Returns the price of a trade-off at its last stop.
 fn price(lesson: &OpenLesson) -> Option<Text> {
-    lesson.detour.as_deref().filter(|_| lesson.ends_detour()).and_then(|(_, detour)| detour.verdict())
+    lesson.finished_rule()?.verdict()
+}
+
+/// Returns the rule of a control run at each of its stops.
+fn right_rule(lesson: &OpenLesson) -> Option<Text> {
+    let rule = lesson.rule_in_detour()?;
+    lesson.is_in_control_run().then(|| texts::right_rule(rule))
 }
 
 /// Returns the text under the summary of a part.
@@ -226,6 +239,7 @@ fn GoOnButton() -> impl IntoView {
 fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
     let course = Course::first();
     match lesson.number {
+        _ if lesson.ends_detour() && lesson.is_in_control_run() => texts::BACK_TO_CHOICE,
         _ if lesson.ends_detour() => texts::CHOOSE_AGAIN,
         _ if !lesson.is_at_end() => common::CONTINUE,
         Some(number) if course.ends_part(number) && !lesson.is_summary() => texts::TO_SUMMARY,
@@ -235,6 +249,20 @@ fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
         Some(number) if number < course.chapters.len() => texts::NEXT_EXTRA,
         Some(_) if !is_embed => texts::PLAY,
         _ => texts::AGAIN,
+    }
+}
+
+/// The way from a wrong rule to its control run. It is the second button, because that run gives the answer away.
+#[component]
+fn ControlRunButton() -> impl IntoView {
+    let page = use_page();
+    let is_offered = move || page.lesson.with_some(OpenLesson::offers_control_run) && !page.playing.get();
+    view! {
+        <When holds=is_offered>
+            <button id="to-control-run" on:click=move |_| watch_control_run(page)>
+                {t(texts::TO_CONTROL_RUN)}
+            </button>
+        </When>
     }
 }
 

@@ -3,6 +3,7 @@
 //! A chapter is a unit of a course, and a lesson is its file. Other features list chapters too, so the table of
 //! contents is in `state/course.rs`.
 
+pub mod essay;
 pub mod lecture;
 pub mod lesson_link;
 pub mod next_step;
@@ -11,6 +12,8 @@ pub mod rule_course_text;
 pub mod text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod essay_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod fault_view;
 #[cfg(target_arch = "wasm32")]

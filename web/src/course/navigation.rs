@@ -130,6 +130,13 @@ pub fn try_rule(page: Page, name: &str) {
     }
 }
 
+/// Goes from the end of a wrong rule to its control run.
+pub fn watch_control_run(page: Page) {
+    if let Some(lesson) = page.lesson.get_untracked().filter(OpenLesson::offers_control_run) {
+        show(page, lesson.at(lesson.stop_index + 1, None), false);
+    }
+}
+
 /// Goes to the stop before. The first stop leads back to the choice of a rule, or to the lesson before.
 pub fn go_back(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };

@@ -33,6 +33,14 @@ pub const NEW_RULE: &str = "Switch a rule on:";
 pub const CHOOSE: &str = "Which rule would you add?";
 /// The button after a wrong rule, unless its author has written one.
 pub const CHOOSE_AGAIN: &str = "Choose another rule";
+/// The button from the end of a wrong rule to its control run.
+pub const TO_CONTROL_RUN: &str = "Watch the right rule";
+/// The button after a control run.
+pub const BACK_TO_CHOICE: &str = "Back to the choice";
+/// The button that unfolds the essay of a chapter.
+pub const ESSAY: &str = "Chapter summary";
+/// The heading of the essay's paragraph about other implementations.
+pub const IN_PRACTICE: &str = "In real systems";
 /// The link from a chapter to its level.
 pub const BREAK_IT: &str = "Now break it yourself";
 /// The advice after a link to an unknown detour.
@@ -96,6 +104,11 @@ pub fn tried(detour: &Detour) -> Text {
         Some(_) => text!("✓ {rule}: works, at a price", rule),
         None => text!("✕ {rule}: failed", rule),
     }
+}
+
+/// Returns the line above the captions of a control run.
+pub fn right_rule(rule: &str) -> Text {
+    text!("The right rule: {rule}", rule = rule.to_owned())
 }
 
 /// Returns the word on a thing in the picture that causes a fault.

@@ -1,7 +1,8 @@
 //! The open lesson, and the user's position in it.
 //!
 //! A lesson is a list of stops: moments of a run with a caption, and sometimes a question. A stop can offer detours,
-//! each of which tries a wrong rule in stops of its own and then returns.
+//! each of which tries a wrong rule in stops of its own and then returns. Before returning, the user may watch the
+//! detour's control run, in which the right rule meets the same faults.
 
 use std::sync::Arc;
 
@@ -45,7 +46,7 @@ impl OpenLesson {
 
     /// Returns the stops that [`OpenLesson::stop_index`] counts.
     pub fn stops(&self) -> &[LessonStop] {
-        self.detour.as_deref().map_or(&self.script, |(_, detour)| &detour.script).stops()
+        self.detour.as_deref().map_or(self.script.stops(), |(_, detour)| detour.stops())
     }
 
     /// Returns its stop. The summary stays at the last one.
@@ -63,9 +64,31 @@ impl OpenLesson {
         self.detour.is_none() && self.stop_index + 1 >= self.stops().len()
     }
 
-    /// Returns true at the last stop of a detour.
+    /// Returns true at a stop that leads back to the choice: the last one of a wrong rule, or of its control run.
     pub fn ends_detour(&self) -> bool {
-        self.detour.is_some() && self.stop_index + 1 == self.stops().len()
+        self.finished_rule().is_some() || self.is_in_control_run() && self.stop_index + 1 == self.stops().len()
+    }
+
+    /// Returns the detour whose rule has its last stop here.
+    pub fn finished_rule(&self) -> Option<&Detour> {
+        let (_, detour) = self.detour.as_deref()?;
+        (self.stop_index + 1 == detour.script.stops().len()).then_some(detour)
+    }
+
+    /// Returns true if a control run begins at the next stop.
+    pub fn offers_control_run(&self) -> bool {
+        self.finished_rule().is_some_and(|detour| !detour.control_stops().is_empty())
+    }
+
+    /// Returns true at a stop of a control run.
+    pub fn is_in_control_run(&self) -> bool {
+        self.detour.as_deref().is_some_and(|(_, detour)| self.stop_index >= detour.script.stops().len())
+    }
+
+    /// Returns the words of the rule that the run of a detour follows.
+    pub fn rule_in_detour(&self) -> Option<&str> {
+        let (choice, detour) = self.detour.as_deref()?;
+        if self.is_in_control_run() { self.script.stops()[*choice].switch() } else { Some(&detour.words) }
     }
 
     /// Returns true after the last stop.
@@ -94,7 +117,7 @@ impl OpenLesson {
     pub fn at_choice(&self) -> Option<OpenLesson> {
         let (choice, detour) = self.detour.as_deref()?;
         let mut lesson = OpenLesson { detour: None, ..self.at(*choice, None) };
-        if self.ends_detour() {
+        if self.ends_detour() || self.is_in_control_run() {
             lesson.tried.push(detour.name.clone());
         }
         Some(lesson)

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raft_core::compact;
 use raft_sim_scenario::Scenario;
-use raft_sim_scenario::document::{DocumentRun, OnLine};
+use raft_sim_scenario::document::{DocumentRun, OnLine, StepOption};
 use raft_sim_scenario::text::Text;
 
 use super::{Button, LessonScript, LessonStop, Wrong, unreached};
@@ -20,15 +20,27 @@ pub struct Detour {
     pub name: String,
     /// The words on its button.
     pub words: String,
-    /// Its stops. The last one leads back to the choice.
+    /// The stops of its rule. The last one leads back to the choice.
     pub script: Arc<LessonScript>,
-    /// A last run without a stop, which no reader sees. Its claims show that the right rule survives the same faults.
+    /// A last run in which the right rule survives the same faults. It has the line `control`, or no stop.
     pub control: Option<Scenario>,
     /// The cost of a rule that works; `None` if the rule fails.
     pub price: Option<String>,
+    /// The stops of `script`, followed by those of `control`.
+    stops: Arc<[LessonStop]>,
 }
 
 impl Detour {
+    /// Returns all stops as links count them: those of its rule, and then those of its control run.
+    pub fn stops(&self) -> &[LessonStop] {
+        &self.stops
+    }
+
+    /// Returns the stops of its control run. Without any, no reader sees that run.
+    pub fn control_stops(&self) -> &[LessonStop] {
+        self.stops.get(self.script.stops.len()..).unwrap_or_default()
+    }
+
     /// Returns the verdict at the last stop of a trade-off.
     pub fn verdict(&self) -> Option<Text> {
         Some(Text::sentences([text!("Works, at a price."), self.price.clone()?.into()]))
@@ -51,6 +63,7 @@ impl LessonScript {
         if let Some(option) = detours.iter().find_map(|run| run.extras.options.first()) {
             return Err(wrong(option.line, text!("a detour has no \"option\": offer each rule at the first choice")));
         }
+        refuse_control(main, wrong)?;
         let sections = detours.chunk_by(|one, next| one.extras.detour == next.extras.detour);
         let mut unused: Vec<_> = sections.filter_map(|runs| Some((runs[0].extras.detour.as_ref()?, runs))).collect();
         let mut run_ends = (0..self.stops.len()).filter(|place| self.stops[*place].switch().is_some());
@@ -68,33 +81,63 @@ impl LessonScript {
                     return Err(wrong(*line, why));
                 };
                 let (_, runs) = unused.remove(place);
-                let price = price_of(runs, wrong)?;
-                let (mut script, control) = LessonScript::of_detour(runs, wrong)?;
-                self.false_claims.append(&mut script.false_claims);
-                let (name, words) = (option.detour.clone(), option.words.clone());
-                self.stops[choice].options.push(Detour { name, words, script: Arc::new(script), control, price });
+                let detour = self.play_detour(option, runs, wrong)?;
+                self.stops[choice].options.push(detour);
             }
         }
         let why = || text!("no stop offers this detour: write \"option NAME: TEXT\" below a \"switch\"");
         unused.first().map_or(Ok(()), |(name, _)| Err(wrong(name.line, why())))
     }
 
-    /// Returns the stops of a detour, and its control run.
-    fn of_detour(runs: &[DocumentRun], wrong: Wrong<'_>) -> Result<(LessonScript, Option<Scenario>), LineMistake> {
+    /// Plays the runs of a detour, and records their false claims.
+    fn play_detour(&mut self, option: &StepOption, runs: &[DocumentRun], wrong: Wrong<'_>) -> Result<Detour, LineMistake> {
+        let price = price_of(runs, wrong)?;
+        let is_control = |run: &DocumentRun| run.extras.control.is_some() || !has_stop(&run.scenario);
+        let (of_rule, control) = match runs {
+            [earlier @ .., last] if !earlier.is_empty() && is_control(last) => (earlier, Some(last)),
+            _ => (runs, None),
+        };
+        refuse_control(of_rule, wrong)?;
         let mut script = LessonScript::default();
-        for (place, run) in runs.iter().enumerate() {
-            let is_last = place + 1 == runs.len();
-            if is_last && place > 0 && !has_stop(&run.scenario) {
-                let played = script.play(run, wrong);
-                return match played.ends.len() < run.scenario.steps.len() {
-                    true => Err(wrong(run.lines.trigger(played.ends.len()), unreached(played.is_cut))),
-                    false => Ok((script, Some(run.scenario.clone()))),
-                };
-            }
-            script.add_run(run, is_last, wrong)?;
+        for (place, run) in of_rule.iter().enumerate() {
+            script.add_run(run, place + 1 == runs.len(), wrong)?;
         }
-        Ok((script, None))
+        let stops_of_rule = script.stops.len();
+        if let Some(run) = control {
+            script.add_control_run(run, wrong)?;
+        }
+        let stops = script.stops.as_slice().into();
+        script.stops.truncate(stops_of_rule);
+        self.false_claims.append(&mut script.false_claims);
+        Ok(Detour {
+            name: option.detour.clone(),
+            words: option.words.clone(),
+            script: Arc::new(script),
+            control: control.map(|run| run.scenario.clone()),
+            price,
+            stops,
+        })
     }
+
+    fn add_control_run(&mut self, run: &DocumentRun, wrong: Wrong<'_>) -> Result<(), LineMistake> {
+        if has_stop(&run.scenario) {
+            return self.add_run(run, true, wrong);
+        }
+        let played = self.play(run, wrong);
+        if played.ends.len() < run.scenario.steps.len() {
+            return Err(wrong(run.lines.trigger(played.ends.len()), unreached(played.is_cut)));
+        }
+        Ok(())
+    }
+}
+
+/// Refuses the line `control` in runs that cannot be control runs.
+fn refuse_control(runs: &[DocumentRun], wrong: Wrong<'_>) -> Result<(), LineMistake> {
+    let Some(control) = runs.iter().find_map(|run| run.extras.control.as_ref()) else { return Ok(()) };
+    let why = text!(
+        "a control run is the last run of a detour, after those of its wrong rule: give its number, as in \"only 3 control\""
+    );
+    Err(wrong(control.line, why))
 }
 
 fn price_of(runs: &[DocumentRun], wrong: Wrong<'_>) -> Result<Option<String>, LineMistake> {

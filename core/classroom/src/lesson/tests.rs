@@ -120,6 +120,20 @@ fn a_wrong_rule_has_stops_of_its_own_and_a_control_run_whose_claims_count() {
 }
 
 #[test]
+fn the_stops_of_a_last_run_belong_to_the_right_rule_only_if_it_says_control() {
+    for (added, of_rule, of_control) in [
+        ("", 1, 0),
+        ("only 2 control", 1, 0),
+        ("stop S1 waits.", 2, 0),
+        ("stop S1 waits.\nonly 2 control", 1, 1),
+    ] {
+        let script = LessonScript::read(&[WITH_CHOICE, added].concat()).expect(added);
+        let detour = &script.stops()[0].options[0];
+        assert_eq!((detour.script.stops().len(), detour.control_stops().len()), (of_rule, of_control), "{added}");
+    }
+}
+
+#[test]
 fn a_mistake_in_a_choice_has_its_line_and_the_right_form() {
     for (from, to, line, says) in [
         ("option alone:", "option lonely:", 4, "\"detour lonely\""),
@@ -131,6 +145,8 @@ fn a_mistake_in_a_choice_has_its_line_and_the_right_form() {
         ("Choose again", "Choose again\noption alone: Again", 11, "a detour has no \"option\""),
         ("detour alone", "price High.\ndetour alone", 5, "\"detour NAME\" above a price"),
         ("detour alone", "detour alone\nonly 1 price High.", 6, "without \"only\""),
+        ("detour alone", "detour alone\ncontrol", 6, "\"only 3 control\""),
+        ("detour alone", "only 2 control\ndetour alone", 5, "the last run of a detour"),
         ("only 2 at 5ms", "only 2 when S3 term = 9 within 1ms\n", 11, "does not reach"),
     ] {
         let mistake = LessonScript::read(&WITH_CHOICE.replace(from, to)).expect_err(to);

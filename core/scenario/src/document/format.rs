@@ -55,6 +55,7 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
         options: _,
         detour: _,
         price,
+        control,
         level_name,
         broken_rule,
         cards,
@@ -74,6 +75,7 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
     lines.extend(labels.lines());
     lines.extend(shown_parts.iter().map(|parts| [&["show"], &parts[..]].concat().join(" ")));
     lines.extend(price.iter().map(|sentence| format!("price {}", sentence.value)));
+    lines.extend(control.iter().map(|_| String::from("control")));
     lines.extend(broken_rule.iter().map(|sentence| format!("broken {}", sentence.value)));
     for OnLine { value: (client, operation), .. } in cards {
         let request = Action::Request { operation: operation.clone(), to: None, by: Some(*client) };

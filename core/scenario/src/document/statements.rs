@@ -120,6 +120,15 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         parse: of_lesson(price),
     },
     Statement {
+        word: "control",
+        takes: "",
+        does: "Marks the last run of a detour as its control run, in which the right rule meets the same faults. The reader may watch its stops.",
+        example: "control",
+        parse: of_lesson(|extras, line, _| {
+            once(line, extras.control.replace(OnLine { line: line.number, value: () }).is_some())
+        }),
+    },
+    Statement {
         word: "only",
         takes: "RUN … STATEMENT",
         does: "A line, or a whole step, that only these runs of a lesson have.",

@@ -1,0 +1,100 @@
+//! The essay at the end of a chapter. The strip has room only for its button, so it unfolds over the picture.
+
+use leptos::prelude::*;
+
+use super::essay::{self, Subject};
+use crate::dom::browser;
+use crate::dom::flow::{Anew, When};
+use crate::dom::icons::DownIcon;
+use crate::dom::signal::{WithSome as _, react};
+use crate::state::app_state::{Page, use_page};
+use crate::state::course::Course;
+use crate::state::lesson_text as texts;
+use crate::state::open_lesson::OpenLesson;
+use crate::text::language::{self, authored, t, verbatim};
+use crate::text::table::Table;
+
+#[derive(Default)]
+struct EssayState {
+    is_open: RwSignal<bool>,
+    /// The table of the essay in the page's language. It is large, so only its readers download it.
+    table: RwSignal<Option<String>>,
+}
+
+fn state(page: Page) -> &'static EssayState {
+    page.state()
+}
+
+/// Loads the translation. Without it, the essay stays in English.
+fn load_table(page: Page) {
+    let tag = language::tag();
+    state(page).table.set(None);
+    if tag != "en" && language::LANGUAGES.iter().any(|(known, _)| *known == tag) {
+        let url = browser::versioned(&format!("lang/{tag}.essay.txt"));
+        leptos::task::spawn_local(async move { state(page).table.set(browser::fetch(&url).await) });
+    }
+}
+
+/// The button that folds and unfolds the essay, at the last stop of a chapter.
+#[component]
+pub fn EssayButton() -> impl IntoView {
+    let page = use_page();
+    let is_open = state(page).is_open;
+    let ends_chapter = |lesson: &OpenLesson| lesson.number.is_some() && lesson.is_at_end() && !lesson.is_summary();
+    let toggle = move |_| {
+        is_open.update(|is_open| *is_open = !*is_open);
+        if is_open.get_untracked() {
+            load_table(page);
+        }
+    };
+    view! {
+        <When holds=move || page.lesson.with_some(ends_chapter) && !page.playing.get()>
+            <button class="essay-button" aria-expanded=move || is_open.get().to_string() on:click=toggle>
+                {t(texts::ESSAY)}
+                <DownIcon />
+            </button>
+        </When>
+    }
+}
+
+/// The unfolded essay. It folds when the lesson moves.
+#[component]
+pub fn ChapterEssay() -> impl IntoView {
+    let page = use_page();
+    let EssayState { is_open, table } = state(page);
+    react(move || {
+        page.lesson.track();
+        page.playing.track();
+        is_open.set(false);
+    });
+    let content = move || {
+        let lesson = page.lesson.get()?;
+        let table = table.get().and_then(|text| Table::read(&text, None).ok());
+        let paragraph = |(subject, english): (Subject, &'static str)| {
+            let text = table.as_ref().map_or_else(|| authored(english), |table| table.say(&english.into()));
+            let heading = heading(&lesson, subject).map(|words| view! { <h3>{verbatim(words)}</h3> });
+            let is_aside = matches!(subject, Subject::Detour(_));
+            view! { <div class:aside=is_aside>{heading} <p>{verbatim(text)}</p></div> }
+        };
+        Some(essay::paragraphs(Course::first().chapter(lesson.number?)?).into_iter().map(paragraph).collect_view())
+    };
+    view! {
+        <When holds=move || is_open.get()>
+            <section class="chapter-essay" tabindex="0" aria-label=t(texts::ESSAY)>
+                <Anew view=content />
+            </section>
+        </When>
+    }
+}
+
+/// Returns the heading of a paragraph, in the page's language.
+fn heading(lesson: &OpenLesson, subject: Subject) -> Option<String> {
+    match subject {
+        Subject::Stops => None,
+        Subject::Practice => Some(t(texts::IN_PRACTICE)),
+        Subject::Detour(name) => {
+            let (_, detour) = lesson.script.detours().find(|(_, detour)| detour.name == name)?;
+            Some(t(texts::tried(detour)))
+        }
+    }
+}
