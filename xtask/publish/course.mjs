@@ -41,12 +41,13 @@ export async function writeCourse(folder, files) {
   await server.close();
 }
 
-/** Returns the paragraphs of a lesson: `{ from, picture, text }` with the numbers of stops, or `{ aside, hasPrice, text }`. */
+/** Returns the paragraphs of a lesson: `{ from, picture, text }` with the numbers of stops, `{ aside, hasPrice, text }` or `{ isPractice, text }`. */
 function essayOf({ texts }) {
   return [...texts].flatMap(([name, file]) =>
     Array.from(file.matchAll(/^#>.*/gm), ([line]) => {
-      const [, from, picture, aside, text] = /^#> (?:from (\d+)(?:, picture (\d+))?|aside ([\w-]+)): (.+)$/.exec(line) ?? [];
-      if (!text) throw new Error(`${name}.raft: "${line.slice(0, 40)}" must start like "#> from 3, picture 4: " or "#> aside deputy: "`);
+      const [, from, picture, aside, practice, text] = /^#> (?:from (\d+)(?:, picture (\d+))?|aside ([\w-]+)|(practice)): (.+)$/.exec(line) ?? [];
+      if (!text) throw new Error(`${name}.raft: "${line.slice(0, 40)}" must start like "#> from 3, picture 4: ", "#> aside deputy: " or "#> practice: "`);
+      if (practice) return { isPractice: true, text };
       const hasPrice = file.split(/^detour /m).some((detour) => detour.startsWith(`${aside}\n`) && /^price /m.test(detour));
       return aside ? { aside, hasPrice, text } : { from: Number(from), picture: picture && Number(picture), text };
     }),
@@ -131,7 +132,8 @@ function chapterOf({ name, title, stops, essay, rule, level, summary }, lang, ta
     if (part.still) passage.figure = figureOf(part.picture, part.still);
     const end = essay.slice(place + 1).find(({ from }) => from)?.from ?? stops + 1;
     const anchors = () => Array.from({ length: end - part.from }, (_, n) => `<span id="${name}-${part.from + n}"></span>`).join("");
-    passage.text += part.aside ? asideOf(part) : `<p>${anchors()}${prose(part.text)}</p>`;
+    if (part.isPractice) passage.text += `<p><b>${prose("In real systems")}</b><br>${prose(part.text)}</p>`;
+    else passage.text += part.aside ? asideOf(part) : `<p>${anchors()}${prose(part.text)}</p>`;
   }
   const breakIt = level ? ` <a href="${link(level.href)}">${escaped(level.words)}</a>` : "";
   if (rule) passages.at(-1).text += `<p class="stop-rule">${escaped(rule)}${breakIt}</p>`;

@@ -12,7 +12,7 @@ const NOT_HALFWAY: [(&str, &[u64]); 4] = [
     // Messages queue on links with little bandwidth.
     ("No limit", &[305, 525]),
     ("The large entry", &[275, 555]),
-    ("A longer timeout", &[1205]),
+    ("A longer timeout", &[1205, 1715]),
 ];
 
 pub(super) fn is_exempt_from_halfway(stop: &LessonStop, now: Time) -> bool {
@@ -83,6 +83,8 @@ fn clients_wait_as_long_as_the_captions_say() {
     for (name, stop, client, milliseconds) in [
         ("cheap-reads", 3, 2, 240),
         ("cheap-reads", 6, 2, 40),
+        ("long-log", 3, 2, 120),
+        ("long-log", 6, 2, 60),
         ("round-trips", 3, 3, 300),
         ("round-trips", 5, 3, 200),
         ("round-trips", 9, 3, 120),
