@@ -121,10 +121,11 @@ for (const [colorScheme, width] of [["light", 1280], ["dark", 320]]) {
     };
     for (const section of ["Snapshots", "Saved work"]) await chooseSection(page, section).then(check);
     await chooseSection(page, "Start here");
-    await page.getByText("All chapters and extras").click();
+    await check();
+    await link(page, "All chapters and practice").click();
     await page.evaluate(() => scrollTo(0, 0));
     await check();
-    await button(page, /^1 One server/).click();
+    await link(page, /^1 One server/).click();
     await page.getByRole("region", { name: /^Chapter 1 of/ }).waitFor();
     await check();
   });

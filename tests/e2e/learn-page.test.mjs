@@ -76,8 +76,7 @@ describe("the course as one page", { skip: DRAFT }, () => {
     const page = await openPage(t, { path: "course/", wait: "h1", colorScheme: "dark" });
     await page.evaluate(() => document.querySelectorAll("#the-log ~ .passage").forEach((stop) => stop.remove()));
     await axe(page);
-    const app = await openPage(t);
-    await app.keyboard.press("o");
+    const app = await openPage(t, { hash: "#library=course" });
     assert.equal(await app.getByRole("link", { name: "Read the course as one page" }).getAttribute("href"), "course/");
   });
 });

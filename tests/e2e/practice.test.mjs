@@ -11,9 +11,9 @@ const openPage = pages({ before, after });
 
 const STILL = { reducedMotion: "reduce" };
 
-test("the library and the end of part one open it, each time with a seed of its own", async (t) => {
+test("the contents and the end of part one open it, each time with a seed of its own", async (t) => {
   const rounds = new Set();
-  for (const hash of ["#library", "#lesson=still-lost&stop=14"]) {
+  for (const hash of ["#library=course", "#lesson=still-lost&stop=14"]) {
     const page = await openPage(t, { ...STILL, hash });
     await page.getByText("Test yourself", { exact: true }).click();
     await page.getByRole("radio").first().check();
@@ -41,6 +41,7 @@ test("a round gives each verdict with its reason and its proof, and survives a r
   await button(page, "Check answer").click();
   await dialog.getByText(/The right answer is: No.*checks only the index.*violates Log Matching/).waitFor();
   assert.ok(await dialog.getByLabel("B. No").isDisabled());
+  await dialog.getByRole("link", { name: "Revisit chapter 9: The leftover entry" }).waitFor();
   await axe(page);
   await button(page, "Show the contradiction").click();
   await back.click();
@@ -60,19 +61,23 @@ test("a round gives each verdict with its reason and its proof, and survives a r
   await dialog.getByText("“99” is not an index").waitFor();
   assert.ok(await button(page, "Check answer").isDisabled());
   await dialog.getByLabel("Up to index").clear();
-  for (let number = 3; number <= 10; number++) {
-    await dialog.getByText(`Question ${number} of 10`).waitFor();
+  for (let number = 3; number <= 15; number++) {
+    await dialog.getByText(`Question ${number} of 15`).waitFor();
     const field = dialog.locator("input").first();
-    await field.press(number % 5 === 3 ? "7" : "Space");
+    await field.press(number === 3 || number === 8 ? "7" : "Space");
     await field.press("Enter");
     await page.locator("#practice-verdict:focus").waitFor();
     for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
   }
-  await dialog.getByText("You got 3 of 10 right.").waitFor();
+  await dialog.getByText("You got 4 of 15 right.").waitFor();
+  await dialog.getByRole("link", { name: "Revisit chapter 21: The large entry" }).click();
+  await page.getByRole("region", { name: /^Chapter 21 of/ }).waitFor();
+  await settled(page);
+  await page.goBack();
   await button(page, /^✕ 1\./).click();
   assert.ok(await dialog.getByLabel("A. Yes").isChecked());
   await button(page, "See your result").click();
   await button(page, "Harder questions").click();
-  await dialog.getByText("Question 1 of 10").waitFor();
+  await dialog.getByText("Question 1 of 15").waitFor();
   assert.equal(await dialog.locator("option:checked").textContent(), "medium");
 });

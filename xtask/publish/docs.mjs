@@ -15,7 +15,7 @@ const { Marked } = require("marked");
 const docs = new URL("../../docs/", import.meta.url);
 
 /** Pages for readers of the playground, in this order; the other pages follow. */
-const FIRST = ["learn", "game", "whiteboard", "interface", "settings", "teach", "authoring", "embed", "hosting", "troubleshooting", "go-labs", "write-your-own-raft", "scenario-guide", "scenario-language", "cli"];
+const FIRST = ["learn", "glossary", "game", "whiteboard", "interface", "settings", "teach", "authoring", "embed", "hosting", "troubleshooting", "go-labs", "write-your-own-raft", "scenario-guide", "scenario-language", "cli"];
 
 /** Addresses of earlier versions, and the section that has their content now. */
 export const MOVED = {

@@ -65,8 +65,8 @@ export async function writePreviews(page, folder) {
   await page.addStyleTag({ url: "pages.css" });
   await page.locator(".topics").waitFor();
   const topics = [];
-  // The first section and the last three are no topics.
-  for (const title of (await page.locator(".topics a").allTextContents()).slice(1, -3)) {
+  // The first two sections and the last three are no topics.
+  for (const title of (await page.locator(".topics a").allTextContents()).slice(2, -3)) {
     await chooseSection(page, title);
     await picturesDrawn(page);
     const topic = await page.getByRole("main").evaluate(readTopic);

@@ -15,6 +15,7 @@ use super::{
 };
 use crate::answers::chunks::AnswerTools;
 use crate::components::load_charts::LoadCharts;
+use crate::components::term_view::GlossaryCards;
 use crate::controls::random_faults_view;
 use crate::course::chunks::{CourseCards, CourseTools};
 use crate::dom::loading::split_functions;
@@ -117,6 +118,6 @@ chunks! {
     course: Course, CourseCards, ExerciseCards;
     game: Game;
     board: Whiteboard;
-    details: Details;
+    details: Details, GlossaryCards;
     tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts;
 }

@@ -8,6 +8,7 @@ use super::header::{Brand, HelpAndShare};
 use super::url;
 use crate::components::modal::DialogButton;
 use crate::components::place_link::PlaceLink;
+use crate::course::contents_view::CourseContents;
 use crate::course::list_view::Courses;
 use crate::dom::widgets::CloseButton;
 use crate::library::text as library_text;
@@ -31,7 +32,7 @@ pub fn LibraryParts() -> impl IntoView {
             <HelpAndShare />
             <CloseButton name="Close the library" close=move || page.close_library() />
         </header>
-        <LibraryPage saved_work=|| view! { <SavedWorkSection /> } log_button courses=|| view! { <Courses /> } />
+        <LibraryPage saved_work=|| view! { <SavedWorkSection /> } log_button courses=|| view! { <Courses /> } contents=|| view! { <CourseContents /> } />
     }
 }
 

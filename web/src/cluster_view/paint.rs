@@ -136,6 +136,10 @@ fn links(emphasis: &Emphasis, chosen: Option<Selection>, pointed: Option<(Server
 
 /// Returns the words beside the selected message and the one under the pointer.
 fn message_notes(playback: &Playback, chosen: Option<Selection>, focus: Option<Fact>) -> Vec<(u64, String)> {
+    // The words are the paper's, which a chapter may not have introduced.
+    if playback.is_lesson() {
+        return Vec::new();
+    }
     let is_noted = |id: u64| chosen == Some(Selection::Message(id)) || focus == Some(Fact::Message(id));
     if chosen.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
         return Vec::new();

@@ -2,6 +2,7 @@
 
 pub(crate) mod board;
 pub(crate) mod done_sign;
+pub(crate) mod facts_card;
 pub(crate) mod load_charts;
 pub(crate) mod modal;
 pub(crate) mod mode_switch;
@@ -13,3 +14,4 @@ pub(crate) mod sentence;
 pub(crate) mod setting_control;
 mod setting_slider;
 pub(crate) mod stop_view;
+pub(crate) mod term_view;

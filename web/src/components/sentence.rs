@@ -14,6 +14,7 @@ use crate::dom::signal::react;
 use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, use_page};
 use crate::text::common;
+use crate::text::glossary::TermMark;
 use crate::text::language::{Say, t};
 
 /// A sentence whose words look like their things, and which leaves the picture as it is.
@@ -84,19 +85,30 @@ struct Piece {
     fact: Option<Fact>,
     /// True for a name or a value, which must match the picture even if the browser translates the page.
     is_verbatim: bool,
+    /// The term of the glossary that it opens.
+    term: Option<usize>,
 }
 
 /// A translated sentence whose words look like their things.
 #[component]
-pub fn Words(said: Memo<String>) -> impl IntoView {
+pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMark>>>) -> impl IntoView {
     let page = use_page();
-    let pieces = Memo::new(move |_| said.with(|said| pieces(page, said)));
-    let piece = |Piece { words, class, fact, is_verbatim }| {
+    let pieces = Memo::new(move |_| {
+        let mut pieces = said.with(|said| pieces(page, said));
+        for mark in terms.map(|terms| terms.get()).unwrap_or_default() {
+            mark_term(&mut pieces, &mark);
+        }
+        pieces
+    });
+    let piece = |Piece { words, class, fact, is_verbatim, term }| {
         view! {
             <span
                 class=class.unwrap_or_default()
                 data-fact=fact.map(|fact| fact.to_string())
                 translate=is_verbatim.then_some("no")
+                data-term=term.map(|term| term.to_string())
+                role=term.map(|_| "doc-glossref")
+                tabindex=term.map(|_| "0")
             >
                 {words}
             </span>
@@ -129,12 +141,31 @@ fn pieces(page: Page, said: &str) -> Vec<Piece> {
                 pieces.push(plain(&said[end..words.start]));
                 end = words.end;
                 let is_verbatim = matches!(mention, Mention::Server(_) | Mention::Client(_) | Mention::Value(_));
-                pieces.push(Piece { words: said[words].into(), class: Some(class), fact, is_verbatim });
+                pieces.push(Piece { words: said[words].into(), class: Some(class), fact, is_verbatim, term: None });
             }
         });
     }
     pieces.push(plain(&said[end..]));
     pieces
+}
+
+/// Gives a term a piece of its own. The name of a thing stays whole, and opens the term that begins in it.
+fn mark_term(pieces: &mut Vec<Piece>, mark: &TermMark) {
+    let mut start = mark.range.start;
+    let mut index = 0;
+    while pieces.get(index).is_some_and(|piece| piece.words.len() <= start) {
+        start -= pieces[index].words.len();
+        index += 1;
+    }
+    let Some(piece) = pieces.get_mut(index) else { return };
+    if piece.class.is_some() {
+        piece.term.get_or_insert(mark.term);
+        return;
+    }
+    let mut words = piece.words.split_off(start);
+    let after = words.split_off(mark.range.len().min(words.len()));
+    pieces.insert(index + 1, Piece { words, term: Some(mark.term), ..Piece::default() });
+    pieces.insert(index + 2, Piece { words: after, ..Piece::default() });
 }
 
 /// Returns the classes of a word, and the fact that pointing at it emphasizes.

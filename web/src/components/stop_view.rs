@@ -2,33 +2,53 @@
 //! progress.
 
 use leptos::prelude::*;
+use leptos::web_sys::{KeyboardEvent, MouseEvent};
 use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::sentence::Words;
+use super::term_view::{OpenDefinition, marks_in, open_term};
 use crate::dom::flow::{Each, Repeat};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::state::app_state::use_page;
 use crate::state::shown_moment::OtherMessages;
+use crate::text::glossary::TermMark;
 use crate::text::language::t;
 
 /// The number of dashes beyond which each one stands for several stops.
 const MAX_DASHES: usize = 30;
 
-/// A translated caption, whose first sentence is its heading.
+/// A translated caption, whose first sentence is its heading, and whose terms open their definitions.
 #[component]
 pub fn StopWords(said: Memo<String>) -> impl IntoView {
     let heading = Memo::new(move |_| said.with(|said| heading_and_rest(said).0.to_owned()));
     let rest = Memo::new(move |_| said.with(|said| heading_and_rest(said).1.to_owned()));
+    let page = use_page();
+    let terms = Memo::new(move |_| said.with(|said| marks_in(page, said)));
+    let terms_of_rest = Memo::new(move |_| {
+        let offset = said.with(String::len) - rest.with(String::len);
+        let shifted = |TermMark { term, range }| {
+            Some(TermMark { term, range: range.start.checked_sub(offset)?..range.end - offset })
+        };
+        terms.get().into_iter().filter_map(shifted).collect()
+    });
+    let open = RwSignal::new(None);
+    react(move || {
+        said.track();
+        open.set_if_new(None);
+    });
+    let click = move |event: MouseEvent| open_term(page, open, &event);
+    let key = move |event: KeyboardEvent| open_term(page, open, &event);
     view! {
-        <p class="stop-heading">
-            <Words said=heading />
+        <p class="stop-heading" on:click=click on:keydown=key>
+            <Words said=heading terms />
         </p>
-        <p>
-            <Words said=rest />
+        <p on:click=click on:keydown=key>
+            <Words said=rest terms=terms_of_rest />
             <OtherMessagesButton said />
         </p>
+        <OpenDefinition open />
     }
 }
 

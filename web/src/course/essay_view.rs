@@ -48,7 +48,7 @@ pub fn EssayButton() -> impl IntoView {
         }
     };
     view! {
-        <When holds=move || page.lesson.with_some(ends_chapter) && !page.playing.get()>
+        <When holds=move || page.lesson.with_some(ends_chapter) && !page.is_between_stops.get()>
             <button class="essay-button" aria-expanded=move || is_open.get().to_string() on:click=toggle>
                 {t(texts::ESSAY)}
                 <DownIcon />
@@ -64,7 +64,7 @@ pub fn ChapterEssay() -> impl IntoView {
     let EssayState { is_open, table } = state(page);
     react(move || {
         page.lesson.track();
-        page.playing.track();
+        page.is_between_stops.track();
         is_open.set(false);
     });
     let content = move || {

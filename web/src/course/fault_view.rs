@@ -47,7 +47,7 @@ pub fn FaultTargets() -> impl IntoView {
 
 /// Returns the faults of the stop at which the run waits, each with its area.
 fn targets(page: Page) -> Vec<(PictureFault, Rect)> {
-    let Some(lesson) = page.lesson.get().filter(|_| !page.playing.get()) else { return Vec::new() };
+    let Some(lesson) = page.lesson.get().filter(|_| !page.is_between_stops.get()) else { return Vec::new() };
     let mut rows: Vec<(ServerId, Rect)> = page.roster.get().servers.into_iter().zip(page.seats.get()).collect();
     compact::sort_by_key(&mut rows, |(_, body)| body.top as i32);
     let (messages, width) = (page.targets.get(), page.with(|model| model.cluster_screen.picture.seating.width));

@@ -8,6 +8,7 @@ use raft_sim_scenario::Quiz;
 use raft_sim_scenario::text::Text;
 
 use super::essay_view::{ChapterEssay, EssayButton};
+use super::inspection_view::MotionButton;
 use super::navigation::{advance, go_back, try_rule, watch_control_run};
 use super::text as course_text;
 use crate::components::place_link::PlaceLink;
@@ -21,6 +22,7 @@ use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
+use crate::state::chapter_link;
 use crate::state::course::Course;
 use crate::state::lesson_text as texts;
 use crate::state::open_lesson::OpenLesson;
@@ -39,8 +41,10 @@ pub fn LessonStrip() -> impl IntoView {
     let page = use_page();
     // The layout of a lesson has the name in its header.
     let has_head = page.is_embed || page.layout.get_untracked() != Layout::Lesson;
-    // While the run moves, no stop is true of the picture.
-    let stop = Memo::new(move |_| page.lesson.with_some(|it| Some(it.stop().clone())).filter(|_| !page.playing.get()));
+    // Between two stops, neither is true of the picture.
+    let stop = Memo::new(move |_| {
+        page.lesson.with_some(|it| Some(it.stop().clone())).filter(|_| !page.is_between_stops.get())
+    });
     let is_asking = Memo::new(move |_| stop.with_some(|stop| stop.question.is_some() || !stop.options.is_empty()));
     react(move || {
         let is_asking = is_asking.get();
@@ -86,7 +90,7 @@ pub fn LessonHead() -> impl IntoView {
                 <button
                     class="chooser"
                     on:click=move |_| {
-                        page.go(Place::Library(String::new()));
+                        page.go(chapter_link::contents());
                     }
                 >
                     <span id="lesson-name">{name}</span>
@@ -114,7 +118,7 @@ fn StopText(stop: Memo<Option<LessonStop>>) -> impl IntoView {
     let said = Memo::new(move |_| {
         authored(page.lesson.with_some(summary).unwrap_or_else(|| stop.with_some(|stop| stop.text.clone())))
     });
-    let is_still = Memo::new(move |_| !page.playing.get());
+    let is_still = Memo::new(move |_| !page.is_between_stops.get());
     lead_while(page, is_still, said);
     let after = move |text: fn(&OpenLesson) -> Option<Text>| {
         move || t(page.lesson.with_some(|it| text(it).filter(|_| is_still.get())).unwrap_or_default())
@@ -151,7 +155,8 @@ fn TrialLinks() -> impl IntoView {
         }
     };
     let links = move || {
-        let lesson = page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.playing.get())?;
+        let lesson =
+            page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.is_between_stops.get())?;
         let course = Course::first();
         let chapter = course.chapter(lesson.number?)?;
         let links: Vec<_> = TRIALS.iter().filter(|trial| trial.lesson == chapter.scenario).map(link).collect();
@@ -215,17 +220,18 @@ fn summary(lesson: &OpenLesson) -> Option<String> {
 #[component]
 fn GoOnButton() -> impl IntoView {
     let page = use_page();
-    let button = move || page.lesson.with_some(|lesson| lesson.stop().button.clone()).filter(|_| !page.playing.get());
+    let button =
+        move || page.lesson.with_some(|lesson| lesson.stop().button.clone()).filter(|_| !page.is_between_stops.get());
     // In a detour, a switch brings another fault and no rule.
     let is_switch =
         move || matches!(button(), Some(Button::Switch(_))) && page.lesson.with_some(|it| it.detour.is_none());
     let words = move || match button() {
-        _ if page.playing.get() => t(texts::SKIP),
+        _ if page.is_between_stops.get() => t(texts::SKIP),
         Some(Button::Deed(words) | Button::Switch(words)) => authored(words),
         _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.is_embed))),
     };
     view! {
-        <button id=CONTINUE class:primary=move || !page.playing.get() on:click=move |_| advance(page, None)>
+        <button id=CONTINUE class:primary=move || !page.is_between_stops.get() on:click=move |_| advance(page, None)>
             <When holds=is_switch>
                 <small>{t(texts::NEW_RULE)}</small>
                 " "
@@ -256,7 +262,7 @@ fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
 #[component]
 fn ControlRunButton() -> impl IntoView {
     let page = use_page();
-    let is_offered = move || page.lesson.with_some(OpenLesson::offers_control_run) && !page.playing.get();
+    let is_offered = move || page.lesson.with_some(OpenLesson::offers_control_run) && !page.is_between_stops.get();
     view! {
         <When holds=is_offered>
             <button id="to-control-run" on:click=move |_| watch_control_run(page)>
@@ -272,7 +278,8 @@ fn ControlRunButton() -> impl IntoView {
 fn ChapterEndLink() -> impl IntoView {
     let page = use_page();
     let link = move || {
-        let lesson = page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.playing.get())?;
+        let lesson =
+            page.lesson.get().filter(|it| it.is_at_end() && !it.is_summary() && !page.is_between_stops.get())?;
         let course = Course::first();
         let chapter = course.chapter(lesson.number?)?;
         let (route, label) = match chapter.comparison {
@@ -354,7 +361,7 @@ fn Prediction(quiz: Quiz) -> impl IntoView {
     }
 }
 
-/// The way back, and a dash for each stop. A detour stays at the dash of its choice.
+/// The way back, the pause button, and a dash for each stop. A detour stays at the dash of its choice.
 #[component]
 fn LessonProgress() -> impl IntoView {
     let page = use_page();
@@ -369,6 +376,7 @@ fn LessonProgress() -> impl IntoView {
         <button class="story-back" disabled=is_first on:click=move |_| go_back(page)>
             {t(texts::EARLIER)}
         </button>
+        <MotionButton />
         <div class="story-progress">
             <Dashes progress=Memo::new(move |_| ((place() + 1).min(count()), count())) />
         </div>

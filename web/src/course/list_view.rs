@@ -1,138 +1,118 @@
-//! The two courses in the library, each with the reader's progress and its chapters.
+//! The cards of the two courses on the library's first page, each with the reader's progress.
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::route::Place;
 use raft_sim_scenario::text::Text;
 
-use super::practice_view::PracticeRow;
 use super::{rule_course_text, rule_course_view, text as texts};
 use crate::components::done_sign::DoneSign;
-use crate::dom::browser;
-use crate::state::app_state::{Page, use_page};
+use crate::components::place_link::PlaceLink;
+use crate::state::app_state::use_page;
 use crate::state::course::Course;
-use crate::state::progress;
-use crate::state::{chapter_link, lesson_text};
-use crate::text::language::{self, authored, t};
+use crate::state::{chapter_link, progress};
+use crate::text::language::{authored, t};
 
 /// Both courses.
 #[component]
 pub fn Courses() -> impl IntoView {
     view! {
         <div class="courses">
-            <CourseCard course=Course::first() of=&CHAPTERS>
-                <CoursePageLink />
-                <PracticeRow />
+            <CourseCard course=Course::first()>
+                <CourseProgress />
+                <PlaceLink route=chapter_link::contents() class="to-contents">
+                    {t(texts::CONTENTS)}
+                </PlaceLink>
             </CourseCard>
-            <CourseCard course=Course::rules() of=&RULES />
+            <CourseCard course=Course::rules()>
+                <RuleSteps />
+            </CourseCard>
         </div>
     }
 }
 
-/// The link to the course as one page, which only a published page has.
 #[component]
-fn CoursePageLink() -> impl IntoView {
-    let file = if language::tag() == "zh-Hans" { "course/zh-Hans.html" } else { "course/" };
-    browser::root().has_attribute("data-docs").then(|| {
-        view! {
-            <a href=file target="_blank">
-                {t(lesson_text::AS_PAGE)}
-            </a>
-        }
-    })
-}
-
-/// The words of a course, and the function that opens a lesson of it.
-struct CourseWords {
-    start: &'static str,
-    continue_with: fn(usize) -> Text,
-    progress: fn(usize, usize) -> Text,
-    all: &'static str,
-    go: fn(Page, usize),
-}
-
-/// The words of the first course.
-const CHAPTERS: CourseWords = CourseWords {
-    start: texts::START,
-    continue_with: texts::continue_with,
-    progress: texts::progress,
-    all: texts::CHAPTERS,
-    go: chapter_link::go,
-};
-
-/// The words of the course in which the reader writes rules.
-const RULES: CourseWords = CourseWords {
-    start: rule_course_text::START,
-    continue_with: rule_course_text::continue_with,
-    progress: rule_course_text::progress,
-    all: rule_course_text::STEPS,
-    go: rule_course_view::go,
-};
-
-/// A course with the reader's progress and all lessons.
-#[component]
-fn CourseCard(course: Course, of: &'static CourseWords, #[prop(optional)] children: Option<Children>) -> impl IntoView {
-    let (page, done) = (use_page(), progress::done());
-    let (count, through) = (course.chapter_count(), course.chapters_done(&done));
-    let next = course.next(&done).map_or(1, |place| place + 1);
-    let say = match through {
-        0 => of.start.into(),
-        _ if through == count => texts::AGAIN.into(),
-        _ => (of.continue_with)(next),
-    };
-    let go = move |lesson: usize| (of.go)(page, lesson);
-    let open_name = match untrack(|| page.activity()).way_back().map(|back| back.place) {
-        Some(Place::Lesson(name)) => name,
-        _ => String::new(),
-    };
-    let current = course.chapters.iter().position(|lesson| lesson.scenario == open_name).map(|index| index + 1);
-    let items = course.chapters.iter().zip(1..).map(|(lesson, number)| {
-        // The first part has the course's own heading.
-        let part = course.parts.iter().skip(1).find(|part| part.chapters.start + 1 == number);
-        view! {
-            <li>
-                {part.map(|part| view! { <h4>{authored(&part.title)}</h4> })}
-                <button
-                    class="quiet"
-                    class:first=current == Some(number)
-                    aria-current=(current == Some(number)).to_string()
-                    on:click=move |_| go(number)
-                >
-                    <span>{if lesson.is_extra { "+".into() } else { number.to_string() }}</span>
-                    " "
-                    <span>{authored(&lesson.title)}</span>
-                    " "
-                    {lesson.is_done(&done).then(|| view! { <DoneSign /> })}
-                </button>
-            </li>
-        }
-    });
-    let part_two = course.parts.get(1).map(|part| {
-        let (first, name) = (part.chapters.start + 1, texts::part_two(&part.title));
-        view! {
-            <div class="why-row">
-                <button on:click=move |_| go(first)>{t(name)}</button>
-            </div>
-        }
-    });
+fn CourseCard(course: Course, children: Children) -> impl IntoView {
     view! {
         <section class="course" aria-label=authored(&course.title)>
             <h3>{authored(&course.title)}</h3>
             <p>{authored(&course.about)}</p>
-            <div class="why-row">
-                <button class="primary" on:click=move |_| go(next)>
-                    {t(say)}
-                </button>
-                <span class="until">
-                    <progress max=count.to_string() value=through.to_string() aria-hidden="true" />
-                    <span>{t((of.progress)(through, count))}</span>
-                </span>
-            </div>
-            {part_two}
-            {children.map(|children| children())}
-            <details open=current.is_some()>
-                <summary>{t(of.all)}</summary>
-                <ol role="list">{items.collect_view()}</ol>
-            </details>
+            {children()}
         </section>
+    }
+}
+
+/// The button that starts or continues the chapters, and the number of completed ones.
+#[component]
+pub fn CourseProgress() -> impl IntoView {
+    let page = use_page();
+    let course = Course::first();
+    let route = chapter_link::next_chapter();
+    let number = chapter_link::number_of(&route);
+    let done = course.chapters_done(&progress::done());
+    let words = match number {
+        None => texts::AGAIN.into(),
+        Some(1) if done == 0 && route.stop.is_none() && route.detour.is_none() => texts::START.into(),
+        Some(number) => texts::continue_with(number),
+    };
+    let go = Callback::new(move |()| match number {
+        Some(_) => _ = page.go(route.clone()),
+        None => chapter_link::go(page, 1),
+    });
+    view! { <ProgressRow words go done count=course.chapter_count() describe=texts::progress /> }
+}
+
+/// The progress in "Write Raft", and its steps.
+#[component]
+fn RuleSteps() -> impl IntoView {
+    let page = use_page();
+    let course = Course::rules();
+    let completed = progress::done();
+    let done = course.chapters_done(&completed);
+    let next = course.next(&completed).map(|index| index + 1);
+    let words = match next {
+        None => texts::AGAIN.into(),
+        Some(_) if done == 0 => rule_course_text::START.into(),
+        Some(number) => rule_course_text::continue_with(number),
+    };
+    let go = Callback::new(move |()| rule_course_view::go(page, next.unwrap_or(1)));
+    let items = course.chapters.iter().zip(1_usize..).map(|(step, number)| {
+        view! {
+            <li>
+                <button class="quiet" on:click=move |_| rule_course_view::go(page, number)>
+                    <span>{number.to_string()}</span>
+                    " "
+                    <span>{authored(&step.title)}</span>
+                    " "
+                    {step.is_done(&completed).then(|| view! { <DoneSign /> })}
+                </button>
+            </li>
+        }
+    });
+    view! {
+        <ProgressRow words go done count=course.chapter_count() describe=rule_course_text::progress />
+        <details>
+            <summary>{t(rule_course_text::STEPS)}</summary>
+            <ol role="list">{items.collect_view()}</ol>
+        </details>
+    }
+}
+
+#[component]
+fn ProgressRow(
+    words: Text,
+    go: Callback<()>,
+    done: usize,
+    count: usize,
+    describe: fn(usize, usize) -> Text,
+) -> impl IntoView {
+    view! {
+        <div class="why-row">
+            <button class="primary" on:click=move |_| go.run(())>
+                {t(words)}
+            </button>
+            <span class="until">
+                <progress max=count.to_string() value=done.to_string() aria-hidden="true" />
+                <span>{t(describe(done, count))}</span>
+            </span>
+        </div>
     }
 }

@@ -4,6 +4,7 @@
 //! contents is in `state/course.rs`.
 
 pub mod essay;
+pub mod inspection;
 pub mod lecture;
 pub mod lesson_link;
 pub mod next_step;
@@ -13,11 +14,15 @@ pub mod text;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod chunks;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod contents_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod essay_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod fault_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod found_rules_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod inspection_view;
 #[cfg(target_arch = "wasm32")]
 pub mod lesson_view;
 #[cfg(target_arch = "wasm32")]
@@ -26,7 +31,5 @@ pub(crate) mod list_view;
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod next_step_view;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod practice_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod rule_course_view;

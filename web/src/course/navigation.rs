@@ -12,16 +12,17 @@ use raft_sim_scenario::labels::Labelled;
 
 use super::{lesson_link, text as course_text};
 use crate::dom::browser;
-use crate::dom::signal::react;
+use crate::dom::signal::{SetIfNew as _, react};
 use crate::state::activity::Activity;
 use crate::state::app_state::Page;
-use crate::state::chapter_link::go;
+use crate::state::chapter_link::{self, go};
 use crate::state::course::{Course, Watch};
 use crate::state::keymap::Command;
 use crate::state::lesson_files;
 use crate::state::lesson_text as texts;
 use crate::state::open_lesson::OpenLesson;
-use crate::state::progress::add;
+use crate::state::playback::Playback;
+use crate::state::progress::{add, story_key};
 use crate::text::common;
 
 /// Opens a lesson of the course, or the text of one, at the stop of a route. Returns false if either has a mistake.
@@ -95,13 +96,16 @@ fn show(page: Page, lesson: OpenLesson, plays: bool) {
     if !is_same_run {
         page.replace_run(Labelled::plain(stop.run.scenario().clone()), Time::ZERO, false);
     }
+    page.selection.set_if_new(None);
     let animates = plays && is_same_run && !browser::reduced_motion();
     page.change(|playback| if animates { playback.play_to_stop(stop) } else { playback.jump_to_stop(stop) });
     if let Place::Lesson(name) = &lesson.source
-        && lesson.is_at_end()
         && !page.is_embed
     {
-        add(name);
+        chapter_link::remember(&lesson);
+        if lesson.is_at_end() {
+            add(name);
+        }
     }
     page.advance(Activity::Lesson(lesson));
 }
@@ -111,7 +115,7 @@ pub fn advance(page: Page, answer: Option<usize>) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     let course = Course::first();
     match lesson.number {
-        _ if page.read(|playback| playback.playing) => page.pause(),
+        _ if page.read(Playback::is_between_stops) => show(page, lesson, false),
         _ if lesson.ends_detour() => lesson.at_choice().into_iter().for_each(|choice| show(page, choice, false)),
         _ if !lesson.is_at_end() => show(page, lesson.at(lesson.stop_index + 1, answer), true),
         Some(number) if course.ends_part(number) && !lesson.is_summary() => {
@@ -121,6 +125,28 @@ pub fn advance(page: Page, answer: Option<usize>) {
         Some(_) if !page.is_embed => _ = page.go(Overlay::Map),
         _ => show(page, lesson.at(0, None), false),
     }
+}
+
+/// Pauses the way to the stop or resumes it. At the stop, it plays that way again.
+pub fn toggle_motion(page: Page) {
+    let Some(lesson) = page.lesson.get_untracked() else { return };
+    page.selection.set_if_new(None);
+    page.change(|playback| {
+        if playback.playing {
+            playback.pause_between_stops();
+        } else if playback.is_between_stops() {
+            playback.play_to_stop(lesson.stop());
+        } else if let Some(start) = lesson.start_of_motion() {
+            playback.jump_to_stop(start);
+            playback.play_to_stop(lesson.stop());
+        }
+    });
+}
+
+/// Closes the card of a server or message, and returns the focus to its button.
+pub fn close_card(page: Page) {
+    browser::find(".inspect-target[aria-expanded=true]").iter().for_each(browser::focus_on);
+    page.clear_selection();
 }
 
 /// Tries a wrong rule of the open lesson.
@@ -152,6 +178,8 @@ pub fn go_back(page: Page) {
 pub fn command(page: Page, command: Command) -> Option<bool> {
     use Command::{Close, FullScreen, Help, Present, SavedWork, Scenarios, Share};
     match command {
+        Command::Play if page.read(|playback| playback.is_between_stops() && !playback.playing) => toggle_motion(page),
+        Close if page.selection.get_untracked().is_some() => close_card(page),
         Command::Play | Command::StepForward | Command::NextSection => advance(page, None),
         Command::StepBack | Command::PreviousSection => go_back(page),
         Close | FullScreen | Help | Present | SavedWork | Scenarios | Share => return None,
@@ -176,7 +204,7 @@ fn watch_scenario(page: Page, name: &'static str) {
     react(move || {
         if !is_done && page.watch(|playback| watch.check(playback.run())) {
             is_done = true;
-            add(name);
+            add(&story_key(name));
         }
     });
 }

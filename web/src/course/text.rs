@@ -7,8 +7,14 @@ use raft_sim_scenario::text::Text;
 pub const START: &str = "Start the course";
 /// The button that restarts the course.
 pub const AGAIN: &str = "Start again";
-/// The list of lessons.
-pub const CHAPTERS: &str = "All chapters and extras";
+/// The link to the contents.
+pub const CONTENTS: &str = "All chapters and practice";
+/// The description of "Test yourself" in the contents.
+pub const ABOUT_TEST: &str = "Fifteen questions on both parts. A wrong answer names the chapter to revisit.";
+/// The same for the game.
+pub const ABOUT_GAME: &str = "You are the network, and decide which messages arrive.";
+/// The same for "Write Raft".
+pub const ABOUT_RULES: &str = "Write twelve rules as expressions, and have each one checked.";
 /// The button that opens the previous lesson.
 pub const PREVIOUS: &str = "Previous";
 /// The button that closes the course.
@@ -26,7 +32,7 @@ pub fn continue_with(lesson: usize) -> Text {
     text!("Continue with chapter {n}", n = lesson)
 }
 
-/// Returns the button that opens the second part of the course.
-pub fn part_two(title: &str) -> Text {
-    text!("Part two: {title}", title = title.to_owned())
+/// Returns the heading of a part in the contents.
+pub fn part(number: usize, title: &str) -> Text {
+    text!("Part {number}: {title}", number, title = title.to_owned())
 }

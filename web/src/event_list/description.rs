@@ -33,22 +33,28 @@ pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
             says.push(text!("{state}: {who}.", state = head, who = common::list(&those)));
         }
     }
-    let sides = sides(cluster);
-    match (sides.len(), cluster.cuts.len()) {
-        (0 | 1, 0) => {}
-        (0 | 1, 1) => says.push("One link is cut.".into()),
-        (0 | 1, n) => says.push(text!("{n} links are cut.", n)),
-        _ => says.extend(sides.iter().map(|side| match side.as_slice() {
-            [alone] => text!("{server} is isolated.", server = alone),
-            side => text!("{who} are connected.", who = common::list(side)),
-        })),
-    }
+    says.extend(network(cluster));
     says.push(match last {
         Index(0) => "The logs are empty.".into(),
         last => text!("Committed up to entry {index} of {last}.", index = commit, last),
     });
     says.extend(in_transit(world.flights().iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.kind())));
     says
+}
+
+/// Describes a partition, or else the cut links.
+pub fn network(cluster: &ClusterState) -> Vec<Text> {
+    let side = |side: &Vec<ServerId>| match side.as_slice() {
+        [alone] => text!("{server} is isolated.", server = alone),
+        side => text!("{who} are connected.", who = common::list(side)),
+    };
+    let sides = sides(cluster);
+    match (sides.len(), cluster.cuts.len()) {
+        (0 | 1, 0) => Vec::new(),
+        (0 | 1, 1) => vec!["One link is cut.".into()],
+        (0 | 1, n) => vec![text!("{n} links are cut.", n)],
+        _ => [text!("The network is cut.")].into_iter().chain(sides.iter().map(side)).collect(),
+    }
 }
 
 fn newest_term(cluster: &ClusterState) -> u64 {

@@ -7,7 +7,7 @@ use raft_sim_explain::narration::line_at;
 use raft_sim_picture::description::{in_words, mechanisms_in_words};
 use raft_sim_scenario::text::Text;
 
-use super::description::summary;
+use super::description::{network, summary};
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::history::main_records;
@@ -23,7 +23,7 @@ pub fn PictureSummary() -> impl IntoView {
     let says = move || {
         let sentences = page.cluster.with(|cluster| {
             page.watch(|playback| match playback.is_staged() {
-                true => in_words(&page.shown_moment(playback)),
+                true => [in_words(&page.shown_moment(playback)), network(cluster)].concat(),
                 false => {
                     [summary(cluster, playback.world()), mechanisms_in_words(&page.shown_moment(playback))].concat()
                 }

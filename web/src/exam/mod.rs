@@ -3,6 +3,8 @@
 
 pub mod practice;
 pub mod practice_text;
+pub mod revision;
+pub mod story_question;
 pub mod text;
 #[cfg(target_arch = "wasm32")]
 mod answer_view;
@@ -18,6 +20,8 @@ pub(crate) mod sample_view;
 mod settings_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod sheet_view;
+#[cfg(target_arch = "wasm32")]
+mod story_question_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 

@@ -1,4 +1,5 @@
-//! A round of "Test yourself": an exam with a seed of its own, whose answers are final one by one.
+//! A round of "Test yourself": an exam with a seed of its own, and then questions of the library about part two of
+//! the course. The answers are final one by one.
 
 use std::sync::Arc;
 
@@ -6,15 +7,54 @@ use raft_sim_classroom::possible_logs::exam::{ExamPlan, Level, QuestionKind, She
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
 use super::practice_text::PROOF;
+use super::revision::chapter_for;
+use super::story_question::{self, StoryQuestion};
 
-/// The number of questions in a round: two of each kind.
-pub const QUESTIONS: usize = 10;
+/// The number of exam questions: two of each kind. They come first, because earlier releases stored rounds of only them.
+const EXAM_QUESTIONS: usize = 10;
+
+/// The number of questions in a round.
+pub const QUESTIONS: usize = EXAM_QUESTIONS + story_question::COUNT;
+
+/// A question of a round.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Question {
+    /// One of the exam.
+    Exam(SheetQuestion),
+    /// One of a library story.
+    Story(StoryQuestion),
+}
+
+impl Question {
+    /// Returns the right answer.
+    pub fn right(&self) -> usize {
+        match self {
+            Question::Exam(question) => question.right,
+            Question::Story(question) => question.right,
+        }
+    }
+
+    /// Returns the name of the chapter to revisit; `None` after the right answer.
+    pub fn chapter_to_revisit(&self, answer: usize) -> Option<&'static str> {
+        (answer != self.right()).then(|| match self {
+            Question::Exam(question) => chapter_for(question, answer),
+            Question::Story(question) => question.chapter,
+        })
+    }
+
+    fn accepts(&self, answer: usize) -> bool {
+        match self {
+            Question::Exam(question) => question.field.accepts(answer),
+            Question::Story(question) => answer < question.quiz.answers.listed().len(),
+        }
+    }
+}
 
 /// The questions of a round, and the student's way through them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Round {
     exam: ExamPlan,
-    questions: Vec<SheetQuestion>,
+    questions: Vec<Question>,
     /// The answers to the first questions.
     answers: Vec<usize>,
     /// The question on the screen, at most the first open one. [`QUESTIONS`] stands for the result.
@@ -24,8 +64,10 @@ pub struct Round {
 impl Round {
     /// Draws the questions for a seed.
     pub fn new(level: Level, seed: u32) -> Round {
-        let exam = ExamPlan::new(QuestionKind::Mixed, level, QUESTIONS as u32, seed);
-        Round { questions: exam.sheet(0).questions(), exam, answers: Vec::new(), position: 0 }
+        let exam = ExamPlan::new(QuestionKind::Mixed, level, EXAM_QUESTIONS as u32, seed);
+        let mut questions: Vec<_> = exam.sheet(0).questions().into_iter().map(Question::Exam).collect();
+        questions.extend(StoryQuestion::draw(seed).into_iter().map(Question::Story));
+        Round { questions, exam, answers: Vec::new(), position: 0 }
     }
 
     /// Reads the text of [`Round::write`]. Returns `None` for any other text.
@@ -54,7 +96,7 @@ impl Round {
     }
 
     /// Returns the question on the screen with its position; `None` at the result.
-    pub fn question(&self) -> Option<(usize, &SheetQuestion)> {
+    pub fn question(&self) -> Option<(usize, &Question)> {
         Some((self.position, self.questions.get(self.position)?))
     }
 
@@ -65,7 +107,7 @@ impl Round {
 
     /// Answers the question on the screen. Only the first answer counts.
     pub fn submit(&mut self, answer: usize) {
-        if self.answer().is_none() && self.question().is_some_and(|(_, question)| question.field.accepts(answer)) {
+        if self.answer().is_none() && self.question().is_some_and(|(_, question)| question.accepts(answer)) {
             self.answers.push(answer);
         }
     }
@@ -86,13 +128,13 @@ impl Round {
     }
 
     /// Returns the answered questions, each with its answer.
-    pub fn answered(&self) -> impl Iterator<Item = (&SheetQuestion, usize)> {
+    pub fn answered(&self) -> impl Iterator<Item = (&Question, usize)> {
         self.questions.iter().zip(self.answers.iter().copied())
     }
 
     /// Returns the number of right answers.
     pub fn points(&self) -> usize {
-        self.answered().filter(|(question, answer)| question.right == *answer).count()
+        self.answered().filter(|(question, answer)| question.right() == *answer).count()
     }
 }
 
@@ -114,20 +156,26 @@ mod tests {
     fn only_the_first_answer_counts_and_the_grader_agrees() {
         let mut round = Round::new(Level::Easy, 7);
         let mut sheet = round.exam().sheet(0);
-        while let Some((position, &SheetQuestion { right, .. })) = round.question() {
+        while let Some((position, question)) = round.question() {
+            let right = question.right();
             let answer = if position < 3 { usize::from(right == 0) } else { right };
-            sheet.answers[position] = Some(answer);
+            assert_eq!(question.chapter_to_revisit(answer).is_some(), position < 3);
+            if position < EXAM_QUESTIONS {
+                sheet.answers[position] = Some(answer);
+            }
             round.submit(answer);
             round.submit(right);
             round.advance();
         }
         assert!(round.is_complete());
-        assert_eq!((round.points(), round.exam().grade(&sheet.link()).expect("its sheet").points), (7, 7));
+        assert_eq!((round.points(), round.exam().grade(&sheet.link()).expect("its sheet").points), (12, 7));
     }
 
     #[test]
     fn a_stored_round_returns_to_its_verdict_or_its_open_question() {
-        for (numbers, position, answer) in [("0", 0, None), ("1 0 5", 1, Some(5)), ("2 0 5", 2, None)] {
+        for (numbers, position, answer) in
+            [("0", 0, None), ("1 0 5", 1, Some(5)), ("2 0 5", 2, None), ("10 0 0 0 0 0 0 0 0 0 0", 10, None)]
+        {
             let round = Round::read(&format!("#exam=2.mixed.easy.10.7 {numbers}")).expect(numbers);
             assert_eq!((round.position, round.answer()), (position, answer));
         }
@@ -135,7 +183,7 @@ mod tests {
 
     #[test]
     fn the_url_of_a_proving_run_keeps_its_way_back() {
-        let questions = Level::ALL.into_iter().flat_map(|level| Round::new(level, 7).questions);
+        let questions = Level::ALL.into_iter().flat_map(|level| Round::new(level, 7).exam.sheet(0).questions());
         for route in questions.map(|question| proof_of(&question)).filter(|route| route.overlay.is_none()) {
             assert!(route.to_string().ends_with("&back=practice"));
             assert_eq!(Route::parse(&route.to_string()), Ok(route));

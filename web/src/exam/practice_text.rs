@@ -18,6 +18,8 @@ pub const RIGHT: &str = "✓ Right.";
 pub const BELIEF: &str = "This wrong belief leads to your answer:";
 /// The description of a proof.
 pub const PROOF: &str = "This run shows the right answer to your question.";
+/// The button that opens the story of a question.
+pub const TO_STORY: &str = "See it in a story";
 /// The button after a verdict.
 pub const NEXT: &str = "Next question";
 /// The same after the last question.
@@ -35,6 +37,11 @@ pub fn position(number: usize, all: usize) -> Text {
 /// Returns the verdict on a wrong answer.
 pub fn wrong(right: &str) -> Text {
     text!("✕ The right answer is: {right}.", right = Text::verbatim(right))
+}
+
+/// Returns the link to the chapter for a wrong answer.
+pub fn revisit(number: usize, title: &str) -> Text {
+    text!("Revisit chapter {number}: {title}", number, title = title.to_owned())
 }
 
 /// Returns the result of a round.

@@ -1,17 +1,20 @@
 //! The dialog "Test yourself": one question at a time, then its verdict, its reason and its proof.
 
 use leptos::prelude::*;
-use leptos::web_sys::KeyboardEvent;
+use leptos::web_sys::{KeyboardEvent, MouseEvent};
 use raft_sim_classroom::possible_logs::exam::{AnswerField, Level, SheetQuestion};
+use raft_sim_engine::share_link::route::{Place, Route};
 
 use super::answer_view::OpenQuestion;
-use super::practice::{QUESTIONS, Round, proof_of};
+use super::practice::{QUESTIONS, Question, Round, proof_of};
 use super::practice_text as texts;
 use super::settings_view::ExamSelect;
+use super::story_question_view::{OpenStoryQuestion, said};
 use crate::components::modal::Modal;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::use_page;
+use crate::state::course::Course;
 use crate::text::common::TEST_YOURSELF;
 use crate::text::language::{t, verbatim};
 
@@ -91,7 +94,7 @@ pub fn PracticeDialog() -> impl IntoView {
 
 /// A question with its fields, and after the answer with its verdict.
 #[component]
-fn PracticeQuestion(position: usize, question: SheetQuestion) -> impl IntoView {
+fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
     let practice = use_page().state::<Practice>();
     let submitted = Memo::new(move |_| practice.0.with(Round::answer));
     let chosen = RwSignal::new(submitted.get_untracked());
@@ -108,6 +111,7 @@ fn PracticeQuestion(position: usize, question: SheetQuestion) -> impl IntoView {
             submit();
         }
     };
+    let is_set_of_servers = matches!(question, Question::Exam(SheetQuestion { field: AnswerField::Servers(_), .. }));
     let asked = question.clone();
     let outcome = move || match submitted.get() {
         Some(answer) => view! { <Verdict question=asked.clone() answer /> }.into_any(),
@@ -116,25 +120,33 @@ fn PracticeQuestion(position: usize, question: SheetQuestion) -> impl IntoView {
                 <button class="primary" disabled=move || chosen.get().is_none() on:click=move |_| submit()>
                     {t(texts::CHECK)}
                 </button>
-                {matches!(asked.field, AnswerField::Servers(_)).then(|| t(texts::TICK_ALL))}
+                {is_set_of_servers.then(|| t(texts::TICK_ALL))}
             </div>
         }
         .into_any(),
     };
     let rules = practice.0.with_untracked(|round| round.exam().sheet(0).rules());
+    // Only the exam is in English, and has assumptions.
+    let is_of_exam = matches!(question, Question::Exam(_));
+    let fields = match question {
+        Question::Exam(question) => {
+            view! { <OpenQuestion number=position question answer=chosen.into() choose /> }.into_any()
+        }
+        Question::Story(question) => view! { <OpenStoryQuestion question chosen /> }.into_any(),
+    };
     view! {
         <div class="exam">
             <fieldset
                 class="practice-fields"
-                lang="en"
-                dir="ltr"
+                lang=is_of_exam.then_some("en")
+                dir=is_of_exam.then_some("ltr")
                 disabled=move || submitted.get().is_some()
                 on:keydown=submit_on_enter
             >
-                <OpenQuestion number=position question answer=chosen.into() choose />
+                {fields}
             </fieldset>
             <Anew view=outcome />
-            <details open=position == 0>
+            <details hidden=!is_of_exam open=position == 0>
                 <summary>{t(texts::ASSUMPTIONS)}</summary>
                 <small lang="en">{verbatim(rules)}</small>
             </details>
@@ -144,24 +156,29 @@ fn PracticeQuestion(position: usize, question: SheetQuestion) -> impl IntoView {
 
 /// The verdict on an answer, the reason for the right one, and the ways on.
 #[component]
-fn Verdict(question: SheetQuestion, answer: usize) -> impl IntoView {
+fn Verdict(question: Question, answer: usize) -> impl IntoView {
     let page = use_page();
     let practice = page.state::<Practice>();
-    let is_right = answer == question.right;
-    let right = match &question.field {
-        AnswerField::OneOf(texts) => texts[question.right].clone(),
-        field => field.words(question.right),
+    let is_right = answer == question.right();
+    let revisit = question.chapter_to_revisit(answer).map(|chapter| view! { <RevisitLink chapter /> });
+    let (right, proof, reason) = match question.clone() {
+        Question::Exam(question) => {
+            let right = match &question.field {
+                AnswerField::OneOf(texts) => texts[question.right].clone(),
+                field => field.words(question.right),
+            };
+            (right, question.proof.words(), view! { <ExamReason question answer /> }.into_any())
+        }
+        Question::Story(question) => {
+            let right = said(&question.quiz.answers.listed()[question.right].text);
+            (right, texts::TO_STORY, view! { <p>{said(&question.reason)}</p> }.into_any())
+        }
     };
-    let belief = belief(&question, answer).map(|belief| {
-        view! { <p>{t(texts::BELIEF)} " " <span lang="en">{belief}</span></p> }
-    });
-    // A reason often has one sentence for each server.
-    let reason = question.reason.split_inclusive(". ").map(|sentence| view! { <p>{verbatim(sentence)}</p> });
-    let reason = reason.collect_view();
-    let note = texts::note(&question).map(|note| view! { <p>{t(note)}</p> });
-    let proof = question.proof.words();
     let prove = move |_| {
-        let route = proof_of(&question);
+        let route = match &question {
+            Question::Exam(question) => proof_of(question),
+            Question::Story(question) => question.route(),
+        };
         page.leave_dialog(move || _ = page.go(route));
     };
     let next = if practice.0.with_untracked(Round::is_complete) { texts::TO_RESULT } else { texts::NEXT };
@@ -169,18 +186,51 @@ fn Verdict(question: SheetQuestion, answer: usize) -> impl IntoView {
         <div class="exam">
             <div id=VERDICT class="exam-reason practice-verdict" tabindex="-1" data-right=is_right.to_string()>
                 <b>{if is_right { t(texts::RIGHT) } else { t(texts::wrong(&right)) }}</b>
-                {belief}
-                <div lang="en">{reason}</div>
-                {note}
+                {reason}
             </div>
             <div class="with">
                 <button class="primary" on:click=move |_| practice.turn(Round::advance)>
                     {t(next)}
                 </button>
                 <button on:click=prove>{t(proof)}</button>
+                {revisit}
             </div>
         </div>
     }
+}
+
+/// The belief behind an answer to an exam question, and the reason for the right one.
+#[component]
+fn ExamReason(question: SheetQuestion, answer: usize) -> impl IntoView {
+    let belief = belief(&question, answer).map(|belief| {
+        view! { <p>{t(texts::BELIEF)} " " <span lang="en">{belief}</span></p> }
+    });
+    // A reason often has one sentence for each server.
+    let reason = question.reason.split_inclusive(". ").map(|sentence| view! { <p>{verbatim(sentence)}</p> });
+    view! {
+        {belief}
+        <div lang="en">{reason.collect_view()}</div>
+        {texts::note(&question).map(|note| view! { <p>{t(note)}</p> })}
+    }
+}
+
+/// The link to the chapter that teaches the right answer.
+#[component]
+fn RevisitLink(chapter: &'static str) -> impl IntoView {
+    let page = use_page();
+    let course = Course::first();
+    let number = course.number(chapter)?;
+    let words = t(texts::revisit(number, &course.chapter(number)?.title));
+    let route = move || Route::from(Place::Lesson(chapter.into()));
+    let open = move |event: MouseEvent| {
+        event.prevent_default();
+        page.leave_dialog(move || _ = page.go(route()));
+    };
+    Some(view! {
+        <a class="revisit" href=route().to_string() on:click=open>
+            {words}
+        </a>
+    })
 }
 
 /// Returns the misconceptions behind an answer, if it is a typical wrong one.
@@ -194,13 +244,18 @@ fn belief(question: &SheetQuestion, answer: usize) -> Option<String> {
 fn RoundResult() -> impl IntoView {
     let practice = use_page().state::<Practice>();
     let round = practice.0.get_untracked();
-    let row = |(position, (question, answer)): (usize, (&SheetQuestion, usize))| {
-        let sign = if answer == question.right { '✓' } else { '✕' };
+    let row = |(position, (question, answer)): (usize, (&Question, usize))| {
+        let title = match question {
+            Question::Exam(question) => t(question.kind.title()),
+            Question::Story(question) => said(&question.quiz.question),
+        };
+        let sign = if answer == question.right() { '✓' } else { '✕' };
         view! {
             <li>
                 <button on:click=move |_| {
                     practice.turn(|round| round.review(position))
-                }>{verbatim(format!("{sign} {}. ", position + 1))} {t(question.kind.title())}</button>
+                }>{verbatim(format!("{sign} {}. ", position + 1))} {title}</button>
+                {question.chapter_to_revisit(answer).map(|chapter| view! { <RevisitLink chapter /> })}
             </li>
         }
     };

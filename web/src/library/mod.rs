@@ -25,7 +25,7 @@ use raft_sim_picture::{Arrangement, Picture, Seating, View};
 use raft_sim_scenario::text::Text;
 
 use self::text as texts;
-use crate::state::activity::EXERCISES_SECTION;
+use crate::state::activity::{COURSE_SECTION, EXERCISES_SECTION};
 use crate::state::course::{Chapter, Course};
 use crate::state::embed_options::is_about_logs;
 use crate::state::lesson_text;
@@ -38,6 +38,8 @@ pub const FIRST_STORIES: [&str; 4] = ["first-election", "write-and-commit", "lea
 pub enum Section {
     /// The first stories and the courses.
     Start,
+    /// The contents of the course.
+    Course,
     /// The stories of a topic, and all that relates to them.
     Topic(Topic),
     /// The trials of *Try this*.
@@ -52,7 +54,7 @@ impl Section {
     /// Returns all sections in their order.
     pub fn all() -> impl Iterator<Item = Section> {
         let after_topics = [Section::Trials, Section::Exercises, Section::SavedWork];
-        [Section::Start].into_iter().chain(TOPICS.map(Section::Topic)).chain(after_topics)
+        [Section::Start, Section::Course].into_iter().chain(TOPICS.map(Section::Topic)).chain(after_topics)
     }
 
     /// Returns the section of `#library=NAME`.
@@ -64,6 +66,7 @@ impl Section {
     pub fn name(self) -> &'static str {
         match self {
             Section::Start => "",
+            Section::Course => COURSE_SECTION,
             Section::Topic(topic) => topic.name,
             Section::Trials => "trials",
             Section::Exercises => EXERCISES_SECTION,
@@ -80,6 +83,7 @@ impl Section {
     pub fn words(self) -> (&'static str, &'static str) {
         match self {
             Section::Start => texts::START_HERE,
+            Section::Course => texts::COURSE,
             Section::Topic(topic) => (topic.title, topic.about),
             Section::Trials => texts::TRIALS,
             Section::Exercises => texts::EXERCISES,

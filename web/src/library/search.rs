@@ -10,6 +10,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_traces::problems::Advice;
 
 use super::search_text as texts;
+use crate::text::glossary;
 
 /// The maximum number of scenarios below the field.
 const MAX_RESULTS: usize = 5;
@@ -75,7 +76,7 @@ pub fn tool_for(answer: &Answer) -> Option<Opens> {
 }
 
 /// Returns the rows for a text, the best first. No row means that nothing was found.
-pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
+pub fn offers(library: &Library, text: &str, translate: fn(Text) -> String) -> Vec<Offer> {
     let text = text.trim();
     let of_reader = |title: &'static str, opens: Opens| Offer {
         title: title.into(),
@@ -118,6 +119,11 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
     // Trials follow an answer, and come before scenarios that have only some of the words.
     let position = usize::from(has_answer);
     offers.splice(position..position, trials::search(text).into_iter().map(trial_offer));
+    if let Some(definition) = glossary::look_up(text, translate) {
+        // A written answer says more than a definition, and a mere scenario less.
+        let has_written_answer = has_answer && matches!(offers.first(), Some(Offer { opens: Opens::Answer(_), .. }));
+        offers.insert(usize::from(has_written_answer), term_offer(definition));
+    }
     if OWN_RAFT.iter().any(|words| format!(" {}", text.to_lowercase()).contains(words)) {
         offers.insert(0, of_reader(texts::OWN_RAFT, Opens::Program));
     }
@@ -125,6 +131,12 @@ pub fn offers(library: &Library, text: &str) -> Vec<Offer> {
         offers.push(of_reader(texts::CHECK_LOG, Opens::Log(text.into())));
     }
     offers
+}
+
+fn term_offer(definition: &glossary::Definition) -> Offer {
+    let title =
+        scenario::text!("Glossary: {term} ({source})", term = definition.title, source = definition.source.words());
+    Offer { title, text: definition.means.into(), line: None, advice: None, opens: Opens::Scenario(definition.story) }
 }
 
 fn trial_offer(trial: &'static Trial) -> Offer {
@@ -135,6 +147,18 @@ fn trial_offer(trial: &'static Trial) -> Offer {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn offers(library: &Library, text: &str) -> Vec<Offer> {
+        super::offers(library, text, String::from)
+    }
+
+    #[test]
+    fn a_term_gets_its_definition_and_its_story() {
+        let rows = offers(&Library::new(), "what is a no-op?");
+        let row =
+            rows.iter().take(2).find(|row| row.title.as_str() == "Glossary: No-op (paper §8)").expect("a definition");
+        assert_eq!(row.opens, Opens::Scenario("power-cut"));
+    }
 
     #[test]
     fn what_a_reader_gives_decides_what_the_page_offers() {

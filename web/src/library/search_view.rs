@@ -20,7 +20,7 @@ use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::side_panel::PROGRAM;
 use crate::state::tasks::Task;
 use crate::state::{answer_link, own_cluster};
-use crate::text::language::{t, verbatim};
+use crate::text::language::{in_language, t, verbatim};
 
 /// The question of the reader, and the offers of the page.
 #[derive(Clone, PartialEq, Eq, Default)]
@@ -95,7 +95,7 @@ fn ask(page: Page, asked: RwSignal<Inquiry>, text: String) {
 }
 
 pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
-    if text.trim().is_empty() { Vec::new() } else { offers(page.state::<Library>(), text) }
+    if text.trim().is_empty() { Vec::new() } else { offers(page.state::<Library>(), text, in_language) }
 }
 
 /// Takes a text with several lines: the field itself would join them.

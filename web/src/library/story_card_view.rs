@@ -116,7 +116,7 @@ fn StoryCard(story: Story, run: Labelled, stops: usize, key_stop: KeyStop) -> im
             <div class="card-foot">
                 <span>{t(texts::stops(stops))}</span>
                 {counterpart}
-                {progress::done().has(story.name).then(|| view! { <DoneSign /> })}
+                {progress::done().has_story(story.name).then(|| view! { <DoneSign /> })}
                 <button aria-haspopup="dialog" aria-label=embed_label on:click=embed>
                     {t("Embed")}
                 </button>

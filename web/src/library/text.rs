@@ -8,6 +8,8 @@ use raft_sim_scenario::text::Text;
 pub const TITLE: &str = "Library";
 /// The heading of its first page, and the line below it.
 pub const START_HERE: (&str, &str) = ("Start here", "Four stories show how Raft works. The topics have the others.");
+/// The same for the contents of the course.
+pub const COURSE: (&str, &str) = ("The course", "Invent Raft rule by rule, and then prepare it for production.");
 /// The same for the trials.
 pub const TRIALS: (&str, &str) = ("Try this", "In each trial, you change a running cluster and measure the effect.");
 /// The same for the exercises.

@@ -39,6 +39,9 @@ pub fn LibraryPage(
     /// The cards of the courses.
     #[prop(into)]
     courses: ViewFn,
+    /// The contents of the first course.
+    #[prop(into)]
+    contents: ViewFn,
 ) -> impl IntoView {
     let page = use_page();
     // The view outlives its activity by a frame.
@@ -53,11 +56,12 @@ pub fn LibraryPage(
             // The log of a cluster says more than a symptom.
             Section::Topic(OPERATION) => Some(log_button.run()),
             Section::Topic(topic) => Some(view! { <LearnLink topic /> }.into_any()),
-            Section::Start | Section::Trials | Section::Exercises | Section::SavedWork => None,
+            Section::Start | Section::Course | Section::Trials | Section::Exercises | Section::SavedWork => None,
         };
         let body = match section {
             Section::Start => view! { <StartHere courses=courses.clone() /> }.into_any(),
             Section::Topic(topic) => view! { <TopicContent topic /> }.into_any(),
+            Section::Course => contents.run(),
             Section::Trials => view! { <TrialCards /> }.into_any(),
             Section::Exercises => view! { <AllExercises /> }.into_any(),
             Section::SavedWork => saved_work.run(),

@@ -28,7 +28,12 @@ pub fn store(page: Page) {
     if !has_own_run || page.with(|model| model.is_untouched || model.playback.is_recording) {
         return;
     }
-    let mut new = fragment(page);
+    // The bare run of a lesson has rules that only its captions explain.
+    let mut new = match page.lesson.get_untracked() {
+        Some(lesson) if lesson.number.is_some() => lesson.route().to_string(),
+        Some(_) => return,
+        None => fragment(page),
+    };
     if let Some(id) = untrack(|| page.saved_story()) {
         new.extend(["&story=", &id]);
     }

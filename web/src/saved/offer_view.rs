@@ -6,6 +6,7 @@ use js_sys::Function;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsValue;
 use leptos::web_sys::Event;
+use raft_sim_engine::share_link::route::Route;
 use raft_sim_engine::share_link::{Source, decode_ignoring_labels};
 use raft_sim_scenario::text::Text;
 
@@ -15,7 +16,9 @@ use crate::dom::flow::Anew;
 use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, js};
 use crate::state::app_state::{Page, use_page};
+use crate::state::course::Course;
 use crate::state::tasks::Task;
+use crate::state::{chapter_link, lesson_text};
 use crate::text::common;
 use crate::text::language::t;
 
@@ -61,8 +64,7 @@ pub fn follow(page: Page) {
 /// Offers a visitor without a link to continue the last run.
 pub fn begin(page: Page) {
     if browser::fragment().is_empty()
-        && let Some(link) = autosave::link()
-        && decode_ignoring_labels(&link).is_ok()
+        && let Some(link) = link_to_continue()
     {
         offered(page).set(Some(Offer::Continue(link)));
         for action in ["click", "keydown", "drop", "hashchange"] {
@@ -70,6 +72,19 @@ pub fn begin(page: Page) {
         }
     }
     follow(page);
+}
+
+fn link_to_continue() -> Option<String> {
+    let link = autosave::link()?;
+    let Some(number) = chapter_of(&link) else { return decode_ignoring_labels(&link).is_ok().then_some(link) };
+    // The reader may have gone on since, so a chapter continues where "Learn" does.
+    let is_extra = number > Course::first().chapter_count();
+    let link = if is_extra { link } else { chapter_link::next_chapter().to_string() };
+    chapter_of(&link).is_some().then_some(link)
+}
+
+fn chapter_of(link: &str) -> Option<usize> {
+    chapter_link::number_of(&Route::parse(link).ok()?)
 }
 
 /// Removes the offer to continue, because the visitor does something else.
@@ -127,6 +142,9 @@ fn OfferCard(offer: Offer) -> impl IntoView {
 }
 
 fn about(link: &str) -> Text {
+    if let Some(number) = chapter_of(link) {
+        return lesson_text::title(&Course::first(), number);
+    }
     let Ok(link) = decode_ignoring_labels(link) else { return Text::default() };
     let Source::Scenario(scenario, _) = link.source else { return Text::default() };
     let title = if scenario.title.is_empty() { common::UNTITLED } else { &scenario.title };

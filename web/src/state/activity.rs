@@ -39,6 +39,9 @@ pub enum Activity {
 /// The name of the library's section with all exercises, to which the game leads.
 pub const EXERCISES_SECTION: &str = "exercises";
 
+/// The name of the library's section with the contents of the course.
+pub const COURSE_SECTION: &str = "course";
+
 /// The library, and the place from which the user came.
 #[derive(Clone, PartialEq)]
 pub struct OpenLibrary {

@@ -166,6 +166,8 @@ pub struct PageState {
     pub fixed_times: RwSignal<bool>,
     /// The current notice.
     pub notice: RwSignal<Option<Notice>>,
+    /// True while a lesson is on the way to its stop, moving or paused.
+    pub is_between_stops: RwSignal<bool>,
     /// The current announcement for screen readers.
     pub announcement: RwSignal<Text>,
     /// True if the sandbox shows the side panel, and with it the tools of the picture and of time.
@@ -239,6 +241,7 @@ impl Page {
             branches: RwSignal::new(0),
             fixed_times: RwSignal::new(false),
             notice: RwSignal::new(None),
+            is_between_stops: RwSignal::default(),
             announcement: RwSignal::default(),
             is_panel_open: RwSignal::new(is_embed || was_panel_open()),
             panel: RwSignal::new(side_panel::EVENT_LIST),

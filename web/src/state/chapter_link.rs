@@ -2,9 +2,15 @@
 
 use raft_sim_engine::share_link::route::{Place, Route};
 
+use super::activity::COURSE_SECTION;
 use super::app_state::Page;
 use super::course::Course;
+use super::open_lesson::OpenLesson;
 use super::progress::done;
+use crate::dom::{browser, storage};
+
+/// The name under which the browser stores the URL of the reader's stop in an unfinished chapter.
+const UNFINISHED: &str = "chapter";
 
 /// Opens a chapter of the course at its beginning. The first chapter has the number 1.
 pub fn go(page: Page, number: usize) {
@@ -12,11 +18,33 @@ pub fn go(page: Page, number: usize) {
     page.go(Route { stop: Some("1".into()), ..route_to(number) });
 }
 
-/// Returns the route that starts the course, or continues it. After the last chapter, the library offers what is left.
+/// Returns the route that starts the course, or continues it. After the last chapter, the contents offer what is left.
 pub fn next_chapter() -> Route {
-    match Course::first().next(&done()) {
-        Some(index) => route_to(index + 1),
-        None => Place::Library(String::new()).into(),
+    unfinished().or_else(|| Some(route_to(Course::first().next(&done())? + 1))).unwrap_or_else(contents)
+}
+
+/// Returns the route to the contents of the course.
+pub fn contents() -> Route {
+    Place::Library(COURSE_SECTION.into()).into()
+}
+
+/// Returns the stop at which the reader has left a chapter.
+pub fn unfinished() -> Option<Route> {
+    let route = Route::parse(&browser::stored(UNFINISHED)?).ok()?;
+    number_of(&route).is_some().then_some(route)
+}
+
+/// Returns the number of the chapter that a route opens.
+pub fn number_of(route: &Route) -> Option<usize> {
+    if let Place::Lesson(name) = &route.place { Course::first().number(name) } else { None }
+}
+
+/// Stores the reader's stop in a chapter, and forgets it at the chapter's end. A look at an extra changes nothing.
+pub fn remember(lesson: &OpenLesson) {
+    if lesson.number.is_some_and(|number| number <= Course::first().chapter_count()) {
+        let stop = (!lesson.is_at_end()).then(|| lesson.route().to_string());
+        // If this fails, the course continues at the start of a chapter.
+        _ = storage::set(UNFINISHED, stop.as_deref());
     }
 }
 

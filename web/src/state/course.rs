@@ -203,6 +203,11 @@ impl Course {
         (start..self.chapter_count()).chain(0..start).find(|index| !is_done(*index))
     }
 
+    /// Returns true if the chapter with this scenario is one of the first `count`.
+    pub fn is_among_first(&self, scenario: &str, count: usize) -> bool {
+        self.chapters.iter().take(count).any(|chapter| chapter.scenario == scenario)
+    }
+
     /// Returns the number of completed chapters.
     pub fn chapters_done(&self, done: &Done) -> usize {
         self.chapters.iter().filter(|chapter| !chapter.is_extra && chapter.is_done(done)).count()

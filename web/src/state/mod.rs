@@ -5,6 +5,7 @@
 pub mod activity;
 pub mod answer_link;
 pub mod course;
+pub mod facts;
 pub mod membership;
 pub mod fixed_times;
 pub mod first_run;

@@ -11,6 +11,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text::Text;
 
 use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_moment};
 use super::app_state::Page;
@@ -42,6 +43,10 @@ impl Page {
     pub(super) fn enter_with(&self, activity: Activity, release: &dyn Fn(&mut Playback)) {
         self.dispatch(Task::LeavePlace);
         self.visit.update(|visit| *visit += 1);
+        // These announce no events, so the last one of the previous place would stay for a screen reader to find.
+        if matches!(activity.layout(false), Layout::Lesson | Layout::Level | Layout::Viewer | Layout::Library) {
+            self.announcement.set_if_new(Text::default());
+        }
         if !activity.can_be_presented() {
             self.is_presenting.set_if_new(false);
         }

@@ -59,6 +59,17 @@ impl OpenLesson {
         self.stops().get(self.stop_index.checked_sub(1)?)
     }
 
+    /// Returns the stop from which the run moves to this one; `None` at the first stop of a run, and in the summary.
+    pub fn start_of_motion(&self) -> Option<&LessonStop> {
+        let stop = self.stop();
+        self.previous().filter(|previous| Arc::ptr_eq(&previous.run, &stop.run) && previous.event < stop.event)
+    }
+
+    /// Returns the number of chapters whose rules are no secret at this stop; `None` for a file of the user.
+    pub fn passed_chapters(&self) -> Option<usize> {
+        self.number.map(|number| if self.is_at_end() { number } else { number - 1 })
+    }
+
     /// Returns true at the last stop of the lesson, and after it.
     pub fn is_at_end(&self) -> bool {
         self.detour.is_none() && self.stop_index + 1 >= self.stops().len()

@@ -240,7 +240,7 @@ impl Playback {
         self.fixed_clock = FixedClock::default();
     }
 
-    /// Pauses. A lesson only waits at its stops, so it skips to the next one.
+    /// Pauses. A moving lesson skips to its next stop.
     pub fn pause(&mut self) {
         self.skip_to_stop();
         self.autoplay(Autoplay::Off);

@@ -4,6 +4,7 @@
 use raft_core::compact::SortedSet;
 use raft_sim_scenario::{Action, Scenario};
 
+use super::course::Course;
 use super::{lesson_files, scenarios};
 #[cfg(target_arch = "wasm32")]
 use crate::dom::storage;
@@ -38,6 +39,14 @@ impl Tried {
     }
 }
 
+/// The prefix of a story whose plain name stands for a chapter.
+const STORY: &str = "story:";
+
+/// Returns the name under which a scenario of the library is completed, so that reading it completes no chapter.
+pub fn story_key(name: &str) -> String {
+    if Course::first().number(name).is_some() { [STORY, name].concat() } else { name.to_owned() }
+}
+
 /// The completed scenarios of the library. They are stored as names with spaces between them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Done(SortedSet<String>);
@@ -45,7 +54,9 @@ pub struct Done(SortedSet<String>);
 impl Done {
     /// Reads stored names, and omits names that neither the library nor the course contains.
     pub fn read(stored: &str) -> Done {
-        let is_known = |name: &&str| scenarios::name(name).is_some() || lesson_files::exists(name);
+        let is_known = |name: &&str| {
+            scenarios::name(name.strip_prefix(STORY).unwrap_or(name)).is_some() || lesson_files::exists(name)
+        };
         Done(stored.split_whitespace().filter(is_known).map(String::from).collect())
     }
 
@@ -57,6 +68,11 @@ impl Done {
     /// Returns true if this scenario is completed.
     pub fn has(&self, name: &str) -> bool {
         self.0.contains(name)
+    }
+
+    /// Returns true if this story is completed. Releases up to 0.1.5 stored each story under its plain name.
+    pub fn has_story(&self, name: &str) -> bool {
+        self.has(name) || self.has(&[STORY, name].concat())
     }
 
     /// Adds a completed scenario. Returns true if it is new.
@@ -102,4 +118,17 @@ pub fn take_in(other: &Done) -> bool {
 #[cfg(target_arch = "wasm32")]
 pub fn add(name: &str) {
     take_in(&Done(SortedSet::from_iter([name.to_owned()])));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_story_completes_no_chapter_and_no_extra() {
+        let stories = ["first-election", "split-vote", "pre-vote"];
+        let done = Done::read(&stories.map(story_key).join(" "));
+        assert!(stories.iter().all(|name| done.has_story(name)));
+        assert!(!Course::first().chapters.iter().any(|chapter| chapter.is_done(&done)));
+    }
 }

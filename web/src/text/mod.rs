@@ -5,4 +5,5 @@ pub mod table;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod language;
 pub mod common;
+pub mod glossary;
 pub mod setting_text;

@@ -5,16 +5,16 @@
 
 use leptos::prelude::*;
 use raft_sim_explain::figure_2::{fields, on_arrival};
-use raft_sim_scenario::text::Text;
+use raft_sim_scenario::text;
 
 use super::contents_view::read_story;
 use crate::components::board::mark_deciding;
+use crate::components::facts_card::FactsCard;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
-use crate::dom::widgets::CloseButton;
-use crate::drawing::checks::CheckList;
 use crate::state::app_state::{Selection, use_page};
-use crate::text::language::{t, verbatim};
+use crate::state::facts::Facts;
+use crate::text::language::t;
 
 /// The card of a message. On a narrow page, a button opens it, unless the user has selected the message.
 #[component]
@@ -53,7 +53,7 @@ pub fn ChecksCard() -> impl IntoView {
     let is_forecast = move || selected.with(|card| card.as_ref().is_some_and(|card| !card.verdict.is_empty()));
     let is_open = RwSignal::new(false);
     react(move || is_open.set(card.with(Option::is_some) && selected.with(Option::is_some)));
-    let close = move || {
+    let close = Callback::new(move |()| {
         // The close button disappears, so the focus returns to the picture.
         if let Some(selection) = page.selection.get_untracked() {
             selection.focus();
@@ -61,23 +61,18 @@ pub fn ChecksCard() -> impl IntoView {
         is_open.set(false);
         page.pin(None);
         page.clear_selection();
-    };
+    });
     let content = move || {
-        let card = card.get()?;
-        let field = |(name, value): (&'static str, Text)| view! { <span>{verbatim(name)} " " <b>{t(value)}</b></span> };
-        let words = if card.checks.is_empty() { t("Show the message") } else { t("Show the checks") };
+        let mut facts = Facts::from(card.get()?);
+        if is_forecast() {
+            facts.condition = text!("If it arrives now (Figure 2)");
+        }
+        let words = if facts.checks.is_empty() { t("Show the message") } else { t("Show the checks") };
         Some(view! {
             <button class="small show-checks" hidden=move || is_open.get() on:click=move |_| is_open.set(true)>
                 {words}
             </button>
-            <section class="story-card" data-open=move || is_open.get() tabindex="0" aria-labelledby="story-card">
-                <h2 id="story-card">{t(card.name)} " · " {t(card.route)}</h2>
-                <CloseButton name="Close" close />
-                <p class="story-fields">{card.fields.into_iter().map(field).collect_view()}</p>
-                <p hidden=move || !is_forecast()>{t("If it arrives now (Figure 2)")}</p>
-                <CheckList checks=card.checks />
-                <p class="check-verdict">{t(card.verdict)}</p>
-            </section>
+            <FactsCard facts is_open close />
         })
     };
     view! { <Anew view=content /> }

@@ -1,5 +1,5 @@
 //! The playback of a lesson, which is a chapter of the course. Its *stops* are the moments at which it shows a text.
-//! The run moves from stop to stop, and waits nowhere else.
+//! The run moves from stop to stop, unless the reader pauses it on the way.
 
 use std::sync::Arc;
 
@@ -28,6 +28,16 @@ impl Playback {
         self.head_for(stop);
         // A lesson pauses by skipping to its stop.
         self.pause();
+    }
+
+    /// Pauses a lesson where it is. [`Playback::pause`] would skip to its stop.
+    pub fn pause_between_stops(&mut self) {
+        self.playing = false;
+    }
+
+    /// Returns true if a lesson is on the way to its stop, moving or paused.
+    pub fn is_between_stops(&self) -> bool {
+        self.is_lesson() && (self.playing || !self.is_at_stop())
     }
 
     fn head_for(&mut self, stop: &LessonStop) {

@@ -1,0 +1,123 @@
+//! The contents of the course: its parts with the reader's progress, the extras, and the ways to practise.
+
+use std::ops::Range;
+
+use leptos::prelude::*;
+use raft_sim_engine::share_link::route::{Overlay, Place, Route};
+
+use super::list_view::CourseProgress;
+use super::text as texts;
+use crate::components::done_sign::DoneSign;
+use crate::components::place_link::PlaceLink;
+use crate::dom::browser;
+use crate::state::app_state::use_page;
+use crate::state::course::{Course, Part};
+use crate::state::{chapter_link, lesson_text, progress};
+use crate::text::common::TEST_YOURSELF;
+use crate::text::language::{self, authored, t};
+
+/// The page below its heading.
+#[component]
+pub fn CourseContents() -> impl IntoView {
+    let course = Course::first();
+    let part = |(part, number): (&Part, usize)| {
+        view! {
+            <section class="course">
+                <h3>{t(texts::part(number, &part.title))}</h3>
+                <p>{authored(&part.about)}</p>
+                <ChapterList indexes=part.chapters.clone() />
+            </section>
+        }
+    };
+    let extras = course.chapter_count()..course.chapters.len();
+    view! {
+        <div class="course contents-head">
+            <CourseProgress />
+            <ReadingLinks />
+        </div>
+        <div class="courses contents">
+            {course.parts.iter().zip(1..).map(part).collect_view()}
+            <Practice />
+            <section class="course">
+                <h3>{t("Extras")}</h3>
+                <ChapterList indexes=extras />
+            </section>
+        </div>
+    }
+}
+
+/// The links to some chapters. That of the chapter which the reader has left returns to its stop.
+#[component]
+fn ChapterList(indexes: Range<usize>) -> impl IntoView {
+    let page = use_page();
+    let course = Course::first();
+    let done = progress::done();
+    let left = untrack(|| page.activity()).way_back().map(|back| *back).or_else(chapter_link::unfinished);
+    let item = |index: usize| {
+        let chapter = &course.chapters[index];
+        let place = Place::Lesson(chapter.scenario.clone());
+        let stop = left.clone().filter(|left| left.place == place);
+        let is_left = stop.is_some();
+        let number = if chapter.is_extra { "+".into() } else { (index + 1).to_string() };
+        let title = authored(&chapter.title);
+        let is_done = chapter.is_done(&done);
+        view! {
+            <li>
+                <PlaceLink
+                    route=stop.unwrap_or(place.into())
+                    class=if is_left { "button first" } else { "button" }
+                    is_current=Signal::from(is_left)
+                >
+                    <span>{number}</span>
+                    " "
+                    <span>{title}</span>
+                    " "
+                    {is_done.then(|| view! { <DoneSign /> })}
+                </PlaceLink>
+            </li>
+        }
+    };
+    view! { <ol role="list">{indexes.map(item).collect_view()}</ol> }
+}
+
+/// The ways to use what the course has taught.
+#[component]
+fn Practice() -> impl IntoView {
+    let rules = Course::rules();
+    let next_rule = &rules.chapters[rules.next(&progress::done()).unwrap_or(0)];
+    let ways = [
+        (Overlay::Practice.into(), TEST_YOURSELF, texts::ABOUT_TEST),
+        (Overlay::Map.into(), lesson_text::PLAY, texts::ABOUT_GAME),
+        (Place::Demo(next_rule.scenario.clone()).into(), lesson_text::WRITE, texts::ABOUT_RULES),
+    ];
+    let way = |(route, name, about): (Route, &'static str, &'static str)| {
+        view! {
+            <PlaceLink route class="button row">
+                <b>{t(name)}</b>
+                " "
+                <small>{t(about)}</small>
+            </PlaceLink>
+        }
+    };
+    view! {
+        <section class="course">
+            <h3>{t("Practise")}</h3>
+            {ways.map(way).collect_view()}
+        </section>
+    }
+}
+
+/// The links to the essay and the glossary, which only a published page has.
+#[component]
+fn ReadingLinks() -> impl IntoView {
+    let docs = browser::root().get_attribute("data-docs")?;
+    let essay = if language::tag() == "zh-Hans" { "course/zh-Hans.html" } else { "course/" };
+    Some(view! {
+        <a href=essay target="_blank">
+            {t(lesson_text::AS_PAGE)}
+        </a>
+        <a href=format!("{docs}glossary.html") target="_blank">
+            {t("Glossary")}
+        </a>
+    })
+}

@@ -1,0 +1,135 @@
+//! Looking closer at a chapter: the button that pauses or replays, and the cards of servers and messages.
+//!
+//! The picture of a chapter is inert, because its own controls change the run and use all words of Raft. So buttons
+//! lie over its servers and messages.
+
+use leptos::prelude::*;
+use raft_sim_picture::description::{message_in_words, message_name};
+use raft_sim_picture::geometry::Rect;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use super::inspection::{of_message, of_server};
+use super::navigation::{close_card, toggle_motion};
+use crate::components::board::pixels;
+use crate::components::facts_card::FactsCard;
+use crate::dom::flow::{Anew, Each};
+use crate::dom::icons::{PauseIcon, PlayIcon};
+use crate::dom::signal::WithSome as _;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::playback::Playback;
+use crate::text::language::t;
+
+/// The smallest width and height of a button.
+const MIN_SIZE: f64 = 26.0;
+
+/// The button that pauses the way to a stop, resumes it, and at the stop replays it.
+#[component]
+pub fn MotionButton() -> impl IntoView {
+    let page = use_page();
+    let is_between = page.is_between_stops;
+    let words = move || {
+        if page.playing.get() {
+            t("Pause")
+        } else if is_between.get() {
+            t("Resume")
+        } else {
+            t("Replay this step")
+        }
+    };
+    let sign = move || {
+        if page.playing.get() {
+            view! { <PauseIcon /> }.into_any()
+        } else if is_between.get() {
+            view! { <PlayIcon /> }.into_any()
+        } else {
+            view! { <i aria-hidden="true">"↺"</i> }.into_any()
+        }
+    };
+    let has_no_motion = move || page.lesson.with_some(|lesson| lesson.start_of_motion().is_none());
+    view! {
+        <button
+            class="story-play"
+            aria-label=words
+            title=words
+            disabled=has_no_motion
+            on:click=move |_| toggle_motion(page)
+        >
+            <Anew view=sign />
+        </button>
+    }
+}
+
+/// A button over each server, and over each message while the run waits.
+#[component]
+pub fn InspectTargets() -> impl IntoView {
+    let page = use_page();
+    let target = move |(selection, name, area): (Selection, Text, Rect)| {
+        let area = area.grown((MIN_SIZE - area.width().min(area.height())).max(0.0) / 2.0);
+        let is_open = move || page.selection.get() == Some(selection);
+        let press = move |_| {
+            page.selection.set(if untrack(is_open) { None } else { Some(selection) });
+            page.change(Playback::pause_between_stops);
+            scheduler::soon(|| browser::find(".story-card").iter().for_each(browser::focus_in_place));
+        };
+        view! {
+            <button
+                class="inspect-target"
+                aria-label=t(text!("Inspect: {name}", name))
+                aria-expanded=move || is_open().to_string()
+                style:left=pixels(area.left)
+                style:top=pixels(area.top)
+                style:width=pixels(area.width())
+                style:height=pixels(area.height())
+                on:click=press
+            />
+        }
+    };
+    view! { <Each items=move || targets(page) children=target /> }
+}
+
+fn targets(page: Page) -> Vec<(Selection, Text, Rect)> {
+    // The summary covers the picture.
+    if page.lesson.with_some(|lesson| lesson.is_summary()) {
+        return Vec::new();
+    }
+    let seats = page.roster.get().servers.into_iter().zip(page.seats.get());
+    let mut all: Vec<_> = seats.map(|(id, body)| (Selection::Server(id), id.into(), body)).collect();
+    let messages = page.targets.get();
+    page.read(|playback| {
+        let moment = page.shown_moment(playback);
+        for target in messages {
+            if let Some(message) = moment.messages.iter().find(|message| message.id == target.id) {
+                let name = message_in_words(message_name(&moment, message), message);
+                all.push((Selection::Message(target.id), name, target.area));
+            }
+        }
+    });
+    all
+}
+
+/// The card of the selected server or message.
+#[component]
+pub fn InspectCard() -> impl IntoView {
+    let page = use_page();
+    let facts = Memo::new(move |_| {
+        let selection = page.selection.get()?;
+        let lesson = page.lesson.get()?;
+        page.watch(|playback| {
+            let moment = page.shown_moment(playback);
+            match selection {
+                Selection::Server(id) => of_server(&moment, playback.world(), id),
+                Selection::Message(id) => of_message(&lesson, &moment, playback.world(), id),
+                Selection::Client(_) | Selection::Link(..) => None,
+            }
+        })
+    });
+    let close = Callback::new(move |()| close_card(page));
+    let card = move || facts.get().map(|facts| view! { <FactsCard facts is_open=true close /> });
+    view! {
+        <div class="story-margin">
+            <Anew view=card />
+        </div>
+    }
+}

@@ -1,0 +1,69 @@
+//! The fields of a question from a library story, below its captions and its picture.
+
+use leptos::prelude::*;
+use raft_sim_explain::storyboard::Walk;
+use raft_sim_picture::description::in_words;
+use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
+use raft_sim_scenario::Answer;
+
+use super::story_question::StoryQuestion;
+use crate::drawing::still::WidePicture;
+use crate::text::language::in_language;
+
+/// The smallest height of the picture. It grows with its rows.
+const HEIGHT: f64 = 260.0;
+
+/// The width of the picture until its box is measured.
+const MIN_WIDTH: f64 = 280.0;
+
+/// A question that the student can answer.
+#[component]
+pub fn OpenStoryQuestion(question: StoryQuestion, chosen: RwSignal<Option<usize>>) -> impl IntoView {
+    let walk = StoredValue::new_local(question.walk());
+    let picture = Box::new(move |width| walk.with_value(|walk| draw(walk, width)));
+    let sentences = Box::new(move || walk.with_value(|walk| in_words(&moment(walk))));
+    let choice = |(position, answer): (usize, &Answer)| {
+        view! {
+            <label>
+                <input
+                    type="radio"
+                    name="story-question"
+                    prop:checked=move || chosen.get() == Some(position)
+                    on:change=move |_| chosen.set(Some(position))
+                />
+                <span>{said(&answer.text)}</span>
+            </label>
+        }
+    };
+    view! {
+        <div class="practice-scene">
+            {question.scene.iter().map(|caption| view! { <p>{said(caption)}</p> }).collect_view()}
+            <WidePicture picture sentences />
+        </div>
+        <fieldset>
+            <legend>{said(&question.quiz.question)}</legend>
+            <div class="exam-choices">{question.quiz.answers.listed().iter().enumerate().map(choice).collect_view()}</div>
+        </fieldset>
+    }
+}
+
+/// Translates a text of the story. The run behind the dialog can have its own names for the servers.
+pub fn said(text: &str) -> String {
+    in_language(text.to_owned().into())
+}
+
+fn moment(walk: &Walk) -> Moment<'_> {
+    let mut moment = walk.moment();
+    moment.hide_verdicts();
+    moment
+}
+
+fn draw(walk: &Walk, width: f64) -> Picture {
+    let moment = moment(walk);
+    let mut view = View::new(width.max(MIN_WIDTH), HEIGHT, Arrangement::Rows);
+    view.has_key = false;
+    view.has_facts = false;
+    view.translate = in_language;
+    view.height = Seating::of(&moment, &view).height;
+    raft_sim_picture::picture(&moment, &view)
+}
