@@ -27,9 +27,9 @@ const texts = (page, selector) => page.locator(`.picture ${selector}`).allTextCo
 test("a write travels in AppendEntries, its copies are counted, and then the client hears that it is saved", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: run([], "115ms") });
   await atRest(page);
-  assert.deepEqual(await texts(page, ".server .value"), Array(5).fill("no x"));
-  assert.deepEqual(await texts(page, ".capsule .kind"), Array(4).fill("AppendEntries"), "a wide lane has room for each name");
-  assert.ok((await texts(page, ".capsule .cmd")).includes("x=1"));
+  assert.deepEqual(await texts(page, ".server .value"), []);
+  assert.deepEqual(await texts(page, ".exchange"), ["AppendEntries"]);
+  assert.deepEqual(await texts(page, ".capsule .cmd"), Array(4).fill("x=1"));
   assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies"]);
   assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["waiting"]);
   await goTo(page, 145_000);
