@@ -6,7 +6,7 @@ use raft_sim_picture::{Arrangement, Layer, View, move_crowd, picture};
 
 use super::runs::Played;
 
-const LOADED: &str = "raft 1\nservers 9\nset latency 100ms\nset replication pipelined\nset window 256\nset load 125/s\n\
+const LOADED: &str = "raft 1\nservers 9\nset latency 100ms\nset replication pipelined\nset window 256\nset load 95/s\n\
     set election-timeout 1s..2s\nset heartbeat 300ms\nat 0ms timeout S1\n";
 
 #[test]

@@ -281,7 +281,7 @@ fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
 }
 
 /// Returns true if a log consists mainly of entries that have only a term, as in Figure 7.
-fn has_bare_terms(moment: &Moment<'_>) -> bool {
+pub fn has_bare_terms(moment: &Moment<'_>) -> bool {
     let middle = moment.last_index() / 2 + 1;
     let mut entries = moment.servers.iter().filter_map(|server| server.entry(middle));
     entries.any(|entry| Caption::in_log(moment, entry).text.is_empty())

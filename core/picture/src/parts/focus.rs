@@ -97,5 +97,6 @@ pub fn indexes(sheet: &Sheet<'_>) -> Vec<u64> {
     let facts = mechanisms.violation.iter().flat_map(|clash| &clash.facts);
     all.extend(facts.filter_map(|(_, index)| index.map(|index| index.0)));
     all.extend(sheet.moment.servers.iter().filter_map(|server| Some(server.replaced?.at.index.0)));
+    all.extend(sheet.moment.checks.iter().map(|check| check.index.0));
     all
 }

@@ -7,7 +7,7 @@ use raft_core::{Index, RoleName, ServerId, Tally, Term};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
-use super::columns::Grid;
+use super::columns::{Grid, has_bare_terms};
 use super::glyphs::{self, CROWN, NO, YES};
 use super::messages::{Dots, held_sign};
 use super::{Layer, Line, Sheet, checks, entries, logs, network, servers};
@@ -182,7 +182,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
     items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
     // The signs that come and go stand last, so that they move little.
     if (grid.step < 52.0 || grid.height < 34.0) && moment.parts.has(RaftPart::EntryTerms) {
-        if grid.shows_content() && moment.given_term == Term(0) {
+        if grid.shows_content() && !has_bare_terms(moment) {
             items.push(item(Sign::Nothing, text!("t1 means term 1")));
         } else {
             items.push((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));

@@ -106,6 +106,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     );
     marks.extend(harm.into_iter().find(|label| sheet.claim(label.area())).map(Mark::from));
     marks.extend(labels.into_iter().filter(|label| sheet.claim(label.area())).map(Mark::from));
-    sheet.taken.push(Rect::new(left, top, seating.width, top + height));
+    // The key can use the gaps between the times in the last line.
+    sheet.taken.push(Rect::new(left, top, seating.width, top + height - 20.0));
     sheet.add(Layer::Links, Group::part("leases", marks).into());
 }

@@ -125,7 +125,7 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
             (&short, under),
             (&long, before_logs(&long)),
             (&short, before_logs(&short)),
-            (&short, 10.0),
+            (&short, 30.0), (&short, 10.0),
         ];
         let label = |(words, x): (&String, f64)| {
             Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start)
@@ -188,14 +188,13 @@ pub fn open_streams(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     sheet.moment.streams.iter().copied().filter(|stream| !sheet.moment.cuts.contains(stream)).collect()
 }
 
-/// Returns the slow links that are drawn. Between sites, slow links are normal.
+/// Returns the slow links that are drawn. Between sites, they are normal, and a pipe would hide them.
 pub fn slow_links(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     let moment = sheet.moment;
-    if !moment.sites.is_empty() || !moment.parts.has(RaftPart::Names) {
+    if !moment.sites.is_empty() || !moment.streams.is_empty() || !moment.parts.has(RaftPart::Names) {
         return Vec::new();
     }
-    let has_pipe = |(from, to)| moment.streams.contains(&(from, to)) || moment.streams.contains(&(to, from));
-    moment.slow_links.iter().copied().filter(|link| !moment.cuts.contains(link) && !has_pipe(*link)).collect()
+    moment.slow_links.iter().copied().filter(|link| !moment.cuts.contains(link)).collect()
 }
 
 /// Draws a tinted band under each slow link. An arrow would pass for a message.

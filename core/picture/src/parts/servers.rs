@@ -28,6 +28,12 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let place = moment.members_for(server).and_then(|members| text::seat(server.id, members));
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
         add_name_and_value(&mut marks, sheet, server, is_lit);
+        // The corners of these texts reach beyond a small disc.
+        for mark in &marks {
+            if let Mark::Label(label) = mark {
+                sheet.taken.push(label.area().moved(seat.at));
+            }
+        }
         sheet.solid.push(Solid { area: seating.body(seat), corner: seating.half.y });
         marks.splice(0..0, pointer_targets(sheet, seat));
         add_words(&mut marks, sheet, seat, words(sheet, server, place, is_lit));

@@ -51,7 +51,9 @@ impl<'m> Placed<'m> {
         };
         let widest = if seating.is_spread { (seating.oval.width() * 0.6).max(116.0) } else { seating.lane - 14.0 };
         let mut token = Token::of(sheet, &queue, form);
-        while token.size.x > widest && token.form != Form::Dot {
+        // Hiding the arrowhead is better than having no words.
+        let fits = |token: &Token| token.size.x <= widest + if token.form == Form::Brief { 10.0 } else { 0.0 };
+        while !fits(&token) && token.form != Form::Dot {
             token = Token::of(sheet, &queue, token.form.smaller());
         }
         Some(Placed { queue, way, token, share: 0.0, growth: 1.0, area: Rect::default() })
