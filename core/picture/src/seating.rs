@@ -15,7 +15,7 @@ use alloc::vec::Vec;
 use raft_core::ServerId;
 use raft_sim_engine::world::kv_store::ClientId;
 
-use crate::geometry::{Point, Rect, bounded, mix, point};
+use crate::geometry::{Point, Rect, mix, point};
 use crate::moment::Moment;
 use crate::view::{Arrangement, View};
 pub use board::BoardRow;
@@ -44,6 +44,8 @@ pub struct Seating {
     pub(crate) is_spread: bool,
     /// 1 for a ring without logs, 0 for rows, and a number between them during a slide.
     pub(crate) ring: f64,
+    /// 0 at rest, and up to 1 in the middle of a slide in which rows pass each other.
+    pub(crate) crossing: f64,
     /// The area inside the ring.
     pub(crate) oval: Rect,
     /// Half the width and half the height of a server.
@@ -240,13 +242,18 @@ impl Seating {
     /// Returns the places at a share of the slide from earlier places to these.
     #[must_use]
     pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
+        let midway = 4.0 * share * (1.0 - share);
         for (seat, before) in self.servers.iter_mut().zip(&earlier.servers) {
             // Words on the left end at their distance, so they start about their width further out.
             let turned = if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
             seat.to_words = mix(turned, seat.to_words, share);
-            // Servers that change rows keep to their right, so that two pass each other instead of merging.
-            let direction = bounded(before.row as f64 - seat.row as f64, -1.0, 1.0);
-            let swerve = if self.is_spread { direction * 4.0 * share * (1.0 - share) * self.half.y * 0.8 } else { 0.0 };
+            // A server that moves up takes the inside of the ring, so that it passes one that moves down.
+            let rises = self.is_spread && seat.row < before.row;
+            let inwards = (self.oval.centre().x - mix(before.at.x, seat.at.x, 0.5)).signum();
+            let swerve = if rises { inwards * midway * 2.6 * self.half.x } else { 0.0 };
+            if seat.row != before.row {
+                self.crossing = midway;
+            }
             seat.at = before.at.towards(seat.at, share).plus(swerve, 0.0);
             if self.arrangement != Arrangement::Ring {
                 seat.to_words -= swerve;

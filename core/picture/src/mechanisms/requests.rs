@@ -174,8 +174,10 @@ pub fn retry(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Opt
     let client = found.client;
     let request = &found.request;
     let (copies, serial) = (copies_of(found), request.serial);
-    let name = if world.settings().all().sessions { request_name(client, serial) } else { text!("{client}'s write", client) };
-    let mut retry = Retry { client, serial, name, holder: holder.id, copies, effects: Vec::new(), sessions: Vec::new() };
+    let name =
+        if world.settings().all().sessions { request_name(client, serial) } else { text!("{client}'s write", client) };
+    let mut retry =
+        Retry { client, serial, name, holder: holder.id, copies, effects: Vec::new(), sessions: Vec::new() };
     for server in world.servers() {
         let session = server.store().and_then(|store| store.sessions().find(|(id, ..)| *id == client));
         retry.sessions.extend(session.map(|(_, serial, _)| (server.id, serial)));

@@ -115,6 +115,7 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Ite
         lasting.push(item(Sign::Dot, text::HEARTBEAT));
         lasting.push(item(Sign::HollowDot, text::REPLY));
     }
+    lasting.extend(check_items(sheet));
     lasting
 }
 
@@ -140,6 +141,18 @@ fn message_items(sheet: &Sheet<'_>, signs: MessageSigns) -> Vec<Item> {
         (false, true) => items.push(item(Sign::Lost, text!("cut link"))),
         (false, false) => {}
     }
+    items.extend(check_items(sheet));
+    if let Some(n) = signs.queued {
+        items.push(item(Sign::Nothing, text!("×{n}: {n} messages", n)));
+    }
+    items
+}
+
+fn check_items(sheet: &Sheet<'_>) -> Vec<Item> {
+    let mut items = Vec::new();
+    if sheet.moment.checks.is_empty() {
+        return items;
+    }
     if sheet.has_shape(Layer::Logs, "check-passes") {
         let words = Wording { long: text!("previous entry matches"), short: text!("match") };
         items.push((Sign::Check { passes: true }, words));
@@ -147,9 +160,6 @@ fn message_items(sheet: &Sheet<'_>, signs: MessageSigns) -> Vec<Item> {
     if sheet.has_shape(Layer::Logs, "check-fails") {
         let words = Wording { long: text!("previous entry does not match"), short: text!("no match") };
         items.push((Sign::Check { passes: false }, words));
-    }
-    if let Some(n) = signs.queued {
-        items.push(item(Sign::Nothing, text!("×{n}: {n} messages", n)));
     }
     items
 }

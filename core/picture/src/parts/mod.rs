@@ -117,7 +117,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     if view.arrangement == Arrangement::Rows {
         rails::draw_reads(&mut sheet);
     }
-    network::draw_majorities(&mut sheet);
+    if seating.crossing == 0.0 {
+        network::draw_majorities(&mut sheet);
+    }
     if has_logs
         && rails::shown(&sheet).is_none()
         && let Some(grid) = entry_grid
@@ -135,8 +137,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     key::draw(&mut sheet, entry_grid, signs);
     pointer::draw(&mut sheet, columns.as_ref().filter(|_| has_logs), &messages);
     let layer = |(marks, (layer, name))| {
-        // The logs fade in while the ring closes.
-        let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { 1.0 - seating.ring % 1.0 } else { 1.0 };
+        // The logs fade in while the ring makes room, and are faint while their rows pass each other.
+        let of_logs = (1.0 - seating.ring % 1.0) * (1.0 - 0.7 * seating.crossing);
+        let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { of_logs } else { 1.0 };
         Mark::from(Group { opacity: opacity * opacity, ..Group::part(name, marks) })
     };
     let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer).collect();

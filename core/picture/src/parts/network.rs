@@ -125,7 +125,8 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
             (&short, under),
             (&long, before_logs(&long)),
             (&short, before_logs(&short)),
-            (&short, 30.0), (&short, 10.0),
+            (&short, 30.0),
+            (&short, 10.0),
         ];
         let label = |(words, x): (&String, f64)| {
             Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start)

@@ -58,11 +58,13 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
         Parcel::Answer { .. } => return ("not the leader|no".into(), Some(false)),
     };
     let (words, answer) = match message {
-        Message::RequestVote { .. } => ("RequestVote|vote?", None),
+        Message::RequestVote { .. } => return (format!("RequestVote|vote?|for {}?", flight.from), None),
         Message::RequestPreVote { .. } => ("PreVote|pre-vote?|vote?", None),
-        Message::RequestVoteReply { refused: None } => ("vote|yes", Some(true)),
+        Message::RequestVoteReply { refused: None } => return (format!("vote|yes|to {}", flight.to), Some(true)),
         Message::PreVoteReply { refused: None, .. } => ("pre-vote|yes", Some(true)),
-        Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => ("no vote|no", Some(false)),
+        Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => {
+            return (format!("no vote|no|to {}", flight.to), Some(false));
+        }
         Message::AppendEntries { entries, .. } | Message::StreamEntries { entries, .. } if !entries.is_empty() => {
             ("AppendEntries", None)
         }

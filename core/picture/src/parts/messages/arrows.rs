@@ -56,13 +56,15 @@ impl Arrows {
         for ((stroke, colour), path) in self.paths {
             let thin = Pen::new(colour, 1.2).pale(true);
             let shape = Shape::path(path);
-            marks.push(Mark::from(match stroke {
+            let mark = Mark::from(match stroke {
                 Stroke::Untravelled => shape.named("untravelled").lined(thin.dashed(1.0, 5.0)),
                 Stroke::Ahead => shape.named("trail").lined(thin),
                 Stroke::Travelled => shape.named("trail").lined(Pen::new(colour, 2.2)),
                 Stroke::FaintTip => shape.named("arrowhead").filled(Colour::Card).lined(thin),
                 Stroke::Tip => shape.named("arrowhead").filled(colour).lined(Pen::new(colour, 1.5)),
-            }));
+            });
+            // A heartbeat on the same line must not hide the arrowhead of a message with words.
+            marks.insert(if stroke == Stroke::FaintTip { 0 } else { marks.len() }, mark);
         }
         for at in self.losses {
             glyphs::add_fault(&mut marks, at);

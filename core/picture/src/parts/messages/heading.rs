@@ -12,7 +12,7 @@ use super::{crowd, words};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Shape, Subject};
-use crate::moment::{MessageState, RaftPart};
+use crate::moment::{MessageState, RaftPart, request_of};
 use crate::parts::{Layer, Line, Sheet};
 use crate::text;
 
@@ -70,9 +70,7 @@ fn line(sheet: &Sheet<'_>, titles: &[Title], shortening: usize) -> Line {
 /// Returns the exchanges, the most important one first.
 fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
     let moment = sheet.moment;
-    // The latest request keeps its place while its replies return, and for a moment after them.
-    let latest = moment.latest_request.iter().filter(|it| sheet.view.is_moving && !crowd::is_in_flow(moment, it));
-    let mut telling: Vec<&MessageState<'_>> = latest.collect();
+    let mut telling: Vec<&MessageState<'_>> = lingering(sheet, messages).into_iter().collect();
     // The tokens of clients speak for themselves, so they come last.
     for of_client in [false, true] {
         let is_told =
@@ -96,6 +94,15 @@ fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
         titles.push(Title { name, term: first.term, details: details(sheet, &exchange) });
     }
     titles
+}
+
+/// Returns the latest request, which keeps the heading while its replies return and until another exchange begins.
+fn lingering<'s>(sheet: &Sheet<'s>, messages: &[&MessageState<'_>]) -> Option<&'s MessageState<'s>> {
+    let latest = sheet.moment.latest_request.as_ref()?;
+    let between_servers = || messages.iter().filter(|it| it.has_words() && it.asker().server().is_some());
+    let goes_on = between_servers().any(|it| request_of(it.kind) == latest.kind);
+    let is_current = goes_on || between_servers().next().is_none();
+    (is_current && sheet.view.is_moving && !crowd::is_in_flow(sheet.moment, latest)).then_some(latest)
 }
 
 fn flow_title(sheet: &Sheet<'_>) -> Option<Title> {

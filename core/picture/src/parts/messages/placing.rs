@@ -75,12 +75,14 @@ impl<'m> Placed<'m> {
         !sheet.view.is_moving || self.queue.first().is_held || self.queue.first().has_ended
     }
 
-    /// Returns true for a lost message in a still that has no room for words. A dot would add nothing to its cross.
+    /// Returns true for a lost message that has reached its cross, or that rests without room for its words.
     pub fn is_only_a_cross(&self, sheet: &Sheet<'_>) -> bool {
-        self.token.form == Form::Dot
-            && self.way.untravelled.is_some()
-            && self.queue.first().has_words()
-            && self.rests(sheet)
+        let is_shown_by_cross = if self.rests(sheet) {
+            self.token.form == Form::Dot && self.queue.first().has_words()
+        } else {
+            self.way.time >= 1.0
+        };
+        self.way.untravelled.is_some() && is_shown_by_cross
     }
 
     /// Returns the share at which a resting token would be if it were alone.

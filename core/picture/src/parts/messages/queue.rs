@@ -10,8 +10,8 @@ use crate::moment::{MessageState, request_of};
 use crate::parts::Sheet;
 use crate::seating::Track;
 
-/// The share of a flight that two tokens on one line of a ring need between them.
-const TOKEN_DISTANCE: f64 = 0.45;
+/// The distance that two messages on one line need for tokens of their own, if they flew at a steady speed.
+const TOKEN_DISTANCE: f64 = 90.0;
 
 /// The distance between the two directions of a line in a ring, if a still shows both.
 const DIRECTION_GAP: f64 = 14.0;
@@ -43,7 +43,9 @@ impl<'m> Queue<'m> {
             return false;
         }
         // A branch has room for only one token.
-        let are_close = !sheet.seating.is_spread || (first.share - message.share).abs() < TOKEN_DISTANCE;
+        let line = sheet.seating.route(first.from, first.to, false);
+        let length = if sheet.seating.is_spread { line.map_or(0.0, |line| line.length()) } else { 0.0 };
+        let are_close = (first.share - message.share).abs() * length < TOKEN_DISTANCE;
         first.is_held || first.has_ended || are_close && first.has_words()
     }
 }

@@ -9,7 +9,7 @@ use super::words;
 use crate::geometry::{Point, Rect, draw, mix, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
-use crate::parts::glyphs::{NO, YES};
+use crate::parts::glyphs::{Glyph, NO, YES};
 use crate::parts::{Line, Sheet};
 
 /// The diameter of a message without words.
@@ -49,6 +49,8 @@ pub struct Token {
     content: Vec<Mark>,
     colour: Colour,
     is_hollow: bool,
+    /// The tick or cross of a reply.
+    answer: Option<Glyph>,
 }
 
 impl Token {
@@ -56,9 +58,9 @@ impl Token {
         let message = queue.first();
         let colour = queue.colour();
         let is_hollow = message.is_reply();
-        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow };
-        let ink = if is_hollow { colour } else { Colour::On };
         let answer = message.agrees.map(|agrees| if agrees { YES } else { NO });
+        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow, answer };
+        let ink = if is_hollow { colour } else { Colour::On };
         if form >= Form::Sign {
             let (Form::Sign, Some(answer)) = (form, answer) else { return dot };
             let content = Vec::from([answer.lined(point(9.0, 0.0), ink, 1.8)]);
@@ -95,6 +97,10 @@ impl Token {
         let mut marks = Vec::from([face.filled(fill).lined(Pen::new(rim, 1.6)).into()]);
         if growth >= 1.0 {
             marks.extend(self.content);
+        } else if let Some(answer) = self.answer
+            && size.y >= 13.0
+        {
+            marks.push(answer.lined(point(size.x / 2.0, 0.0), self.colour, 1.8));
         }
         marks
     }

@@ -49,6 +49,19 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     if message.body.is_some() {
         return exchange(message, parts);
     }
+    // Two trunks are close together, so the tokens of an election say whose they are.
+    let candidate = message.asker();
+    let is_rival = |it: &MessageState<'_>| request_of(it.kind) == MessageKind::Vote && it.asker() != candidate;
+    if request_of(message.kind) == MessageKind::Vote
+        && sheet.askers.len() > 1
+        && sheet.moment.messages.iter().any(is_rival)
+    {
+        return if message.is_reply() {
+            text!("to {receiver}", receiver = candidate)
+        } else {
+            text!("for {candidate}?", candidate)
+        };
+    }
     if message.is_reply() {
         let acknowledged = queue.messages.iter().filter_map(|it| it.acknowledged).max();
         return reply(message, acknowledged, parts, form == Form::Brief);
