@@ -8,7 +8,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
 use super::columns::{Grid, has_bare_terms};
-use super::glyphs::{self, CROWN, NO, YES};
+use super::glyphs::{self, CROWN, NEXT, NO, YES};
 use super::messages::{Dots, held_sign};
 use super::{Layer, Line, Sheet, checks, entries, logs, network, servers};
 use crate::geometry::{Point, Rect, path, point};
@@ -29,6 +29,7 @@ enum Sign {
     Entry(EntryState),
     Dot,
     HollowDot,
+    Tick,
     Answers,
     Held,
     Lost,
@@ -38,6 +39,7 @@ enum Sign {
     Stream,
     BlockedStream,
     Progress,
+    NextIndex,
 }
 
 /// The signs that the messages of a picture use.
@@ -55,6 +57,8 @@ pub struct MessageSigns {
     pub lost: bool,
     /// The count on one of the queues.
     pub queued: Option<usize>,
+    /// The index on one of the replies that have no room for the word "has".
+    pub bare_index: Option<Index>,
 }
 
 /// A sign with its meaning.
@@ -98,6 +102,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
 /// Returns the signs that need an explanation, the most important one first.
 fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Item> {
     let mut lasting = link_items(sheet);
+    let link_count = lasting.len();
     if sheet.seating.key.is_some() {
         if sheet.view.arrangement == Arrangement::Ring {
             lasting.push(item(Sign::Timer, text::TIMER));
@@ -106,7 +111,11 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Ite
     }
     if !sheet.view.is_moving {
         let mut all = message_items(sheet, signs);
+        let after_links = all.len() + link_count;
         all.append(&mut lasting);
+        if let Some(index) = signs.bare_index {
+            all.insert(after_links, item(Sign::Tick, text!("{index}: has entry {index}", index)));
+        }
         return all;
     }
     // In motion, the signs of single messages would come and go too fast to be read.
@@ -204,6 +213,11 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
     {
         items.push(item(Sign::Progress, text::progress(leader.id)));
     }
+    if moment.servers.iter().any(|it| moment.mechanisms.next_index(it.id).is_some())
+        && sheet.has_shape(Layer::Logs, "next-index")
+    {
+        items.push(item(Sign::NextIndex, Text::verbatim("nextIndex")));
+    }
     if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
         items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));
     }
@@ -215,7 +229,7 @@ impl Sign {
         match self {
             Sign::Nothing => 0.0,
             Sign::Entry(EntryState::Committed) | Sign::Answers => 27.0,
-            Sign::Dot | Sign::HollowDot => 11.0,
+            Sign::Dot | Sign::HollowDot | Sign::Tick => 11.0,
             _ => 16.0,
         }
     }
@@ -232,6 +246,7 @@ impl Sign {
             Sign::Entry(state) => marks.push(entries::plate(small(0.0, 16.0), 0, state, true).into()),
             Sign::Dot => marks.extend(Dots::one(at, Colour::Soft, false)),
             Sign::HollowDot => marks.extend(Dots::one(at, Colour::Soft, true)),
+            Sign::Tick => marks.push(YES.lined(at, Colour::Soft, 1.8)),
             Sign::Answers => {
                 marks.push(YES.lined(at.plus(-7.0, 0.0), Colour::Soft, 1.8));
                 marks.push(NO.lined(at.plus(7.0, 0.0), Colour::Soft, 1.8));
@@ -242,9 +257,10 @@ impl Sign {
                 marks.push(held_sign(token, Colour::Soft));
             }
             Sign::Check { passes } => checks::add_sign(marks, at, passes),
+            Sign::NextIndex => marks.push(NEXT.filled(at, Colour::Ink)),
             Sign::Lost => glyphs::add_fault(marks, at),
             Sign::SlowLink => {
-                marks.push(Shape::path(path(&[("M", at.x - 4.0), (" ", at.y)], "h8")).lined(network::SLOW_PEN).into());
+                marks.push(Shape::path(path(&[("M", at.x - 4.0), (" ", at.y)], "h9")).lined(network::SLOW_PEN).into());
             }
             Sign::Timer => {
                 let follower = ServerState { timer: Some(0.65), ..ServerState::new(ServerId(0)) };

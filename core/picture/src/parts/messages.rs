@@ -17,7 +17,7 @@ use super::{Layer, Sheet};
 use crate::geometry::{Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Group, Label, Pen, Shape, Subject};
-use crate::moment::MessageState;
+use crate::moment::{MessageState, RaftPart};
 use arrows::Arrows;
 pub use flight::Flight;
 use placing::Placed;
@@ -48,14 +48,14 @@ pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     signs.lost = all.iter().any(|placed| placed.way.untravelled.is_some());
     all.retain(|placed| !placed.is_only_a_cross(sheet));
     for placed in &all {
-        note_signs(&mut signs, placed);
+        note_signs(sheet, &mut signs, placed);
     }
     draw_tokens(sheet, all);
     draw_pointed(sheet, &areas);
     (areas, signs)
 }
 
-fn note_signs(signs: &mut MessageSigns, placed: &Placed<'_>) {
+fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) {
     let message = placed.queue.first();
     if placed.token.form == Form::Dot {
         signs.reply |= message.is_reply();
@@ -63,6 +63,9 @@ fn note_signs(signs: &mut MessageSigns, placed: &Placed<'_>) {
         signs.request |= !message.is_reply() && !message.is_routine;
     }
     signs.answer |= placed.token.form == Form::Sign;
+    if placed.token.form == Form::Brief && sheet.moment.parts.has(RaftPart::Logs) {
+        signs.bare_index = signs.bare_index.or(message.acknowledged.filter(|index| index.0 > 0));
+    }
     signs.held |= message.is_held;
     if placed.token.form < Form::Sign && placed.queue.messages.len() > 1 {
         signs.queued = Some(placed.queue.messages.len());

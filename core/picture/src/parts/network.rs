@@ -22,7 +22,7 @@ use crate::text;
 const NAMED_CUTS: usize = 3;
 
 /// The line of a slow link.
-pub const SLOW_PEN: Pen = Pen { colour: Colour::FaultTint, width: 10.0, dashes: None, is_pale: false };
+pub const SLOW_PEN: Pen = Pen { colour: Colour::Fault, width: 5.0, dashes: Some((0.1, 8.0)), is_pale: true };
 
 pub fn draw_ground(sheet: &mut Sheet<'_>) {
     let seating = sheet.seating;
@@ -198,7 +198,7 @@ pub fn slow_links(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     moment.slow_links.iter().copied().filter(|link| !moment.cuts.contains(link)).collect()
 }
 
-/// Draws a tinted band under each slow link. An arrow would pass for a message.
+/// Draws thick dots under each slow link. An arrow would pass for a message.
 fn draw_slow_links(sheet: &mut Sheet<'_>) {
     let links = slow_links(sheet);
     if links.is_empty() {

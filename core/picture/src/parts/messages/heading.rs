@@ -143,10 +143,14 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
         let earlier = |message: &Text| text!("{message}, before the cut", message);
         return Vec::from([earlier(&ends), earlier(&short), text!("before the cut")]);
     }
+    let flying = exchange.iter().filter(|it| !it.has_ended).count();
     let long = if is_still && exchange.iter().all(|it| it.never_arrives()) {
         text!("{message}, lost", message = &ends)
     } else if is_still && !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {
         text!("{message}, delayed", message = &ends)
+    } else if 0 < flying && flying < exchange.len() {
+        // On a trunk, the thin rest of a line is hidden under those that have arrived.
+        text!("{message}, {n} still in flight", message = &ends, n = flying)
     } else {
         with_content(sheet, &requests, &ends)
             .or_else(|| with_last_entry(sheet, exchange, &ends))
