@@ -246,12 +246,17 @@ impl Writes {
 
     /// Completes the ticks that end by a time. `terms_are_final` is false if a new leader can give an entry its term.
     pub(super) fn advance(&mut self, until: Time, committed: Index, terms_are_final: bool) {
+        if self.tick.counts.to > until {
+            return;
+        }
+        // The terms in a log never decrease, so an entry cannot follow a committed entry of a later term.
+        let min_term = if terms_are_final { self.committed_term } else { Term(0) };
+        self.lose(|write| write.entry.is_some_and(|entry| entry.index <= committed || entry.term < min_term));
         while self.tick.counts.to <= until {
-            // The terms in a log never decrease, so an entry cannot follow a committed entry of a later term.
-            let min_term = if terms_are_final { self.committed_term } else { Term(0) };
-            self.lose(|write| write.entry.is_some_and(|entry| entry.index <= committed || entry.term < min_term));
             self.complete_tick();
         }
+        let per_second = (Time::seconds(1).0 / TICK.0) as usize;
+        self.recent = Span::merged(&self.latest_ticks[self.latest_ticks.len().saturating_sub(per_second)..]).figures();
     }
 
     fn complete_tick(&mut self) {
@@ -272,8 +277,6 @@ impl Writes {
             ticks.remove(0);
         }
         ticks.push(tick);
-        let per_second = (Time::seconds(1).0 / TICK.0) as usize;
-        self.recent = Span::merged(&ticks[ticks.len().saturating_sub(per_second)..]).figures();
     }
 
     fn lose(&mut self, is_lost: impl Fn(&OpenWrite) -> bool) {

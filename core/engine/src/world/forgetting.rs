@@ -73,6 +73,7 @@ fn entries_in(flight: &Flight) -> Option<Range<u64>> {
         {
             Some(previous.index.0..previous.index.0 + entries.len() as u64 + MARGIN)
         }
+        Message::InstallSnapshot { last, .. } => Some(last.index.0..last.index.0 + MARGIN),
         _ => None,
     }
 }
