@@ -238,7 +238,15 @@ pub fn of(scenario: &Scenario) -> Option<&'static Shipped> {
     let title = format!("\ntitle {}\n", scenario.title);
     let all = SHIPPED.iter().chain(BROKEN).chain(FIXES);
     all.filter(|shipped| shipped.text.contains(&title))
-        .find(|shipped| parse(shipped.text).is_ok_and(|parsed| parsed.scenario == *scenario))
+        .find(|shipped| parse(shipped.text).is_ok_and(|parsed| without_choices(parsed.scenario) == without_choices(scenario.clone())))
+}
+
+/// Removes the lines `point messages`, which the copies from earlier releases lack.
+fn without_choices(mut scenario: Scenario) -> Scenario {
+    for step in &mut scenario.steps {
+        step.actions.retain(|action| action.message_choice().is_none());
+    }
+    scenario
 }
 
 /// The scenario of a first visit: five servers that have just started, shortly before the first election. It needs no

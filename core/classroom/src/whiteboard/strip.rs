@@ -166,7 +166,10 @@ pub fn with_caption(scenario: &Scenario, step: usize, caption: Option<String>) -
     let mut scenario = scenario.clone();
     let actions = &mut scenario.steps[step].actions;
     if let Some(place) = actions.iter().position(|action| matches!(action, Action::Stop(_))) {
-        actions.splice(place..=place, caption.map(Action::Stop));
+        // The choice of its messages goes with a caption.
+        let choices = actions[place + 1..].iter().take_while(|it| it.message_choice().is_some()).count();
+        let last = if caption.is_none() { place + choices } else { place };
+        actions.splice(place..=last, caption.map(Action::Stop));
     }
     // The next step can count its time from this one.
     let is_timed = |step: &Step| matches!(step.trigger, Trigger::At(_));

@@ -58,7 +58,11 @@ fn with_text(scenario: &Scenario, line: Line, text: String) -> Scenario {
     let mut edited = scenario.clone();
     let Some(Step { trigger, actions }) = edited.steps.get_mut(line.step) else { return edited };
     match actions.get_mut(line.action) {
-        Some(Action::Note(_) | Action::Stop(_)) if text.is_empty() => _ = actions.remove(line.action),
+        Some(Action::Note(_) | Action::Stop(_)) if text.is_empty() => {
+            // The choice of its messages goes with a caption.
+            let choices = actions[line.action + 1..].iter().take_while(|it| it.message_choice().is_some()).count();
+            actions.drain(line.action..=line.action + choices);
+        }
         Some(Action::Note(old) | Action::Stop(old)) => *old = text,
         _ => {}
     }
