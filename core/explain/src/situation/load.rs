@@ -30,12 +30,21 @@ impl Cluster<'_> {
         // Figures from before a change of the load would contradict the setting.
         let is_measured = recent.to >= self.world.load_since() + Time::seconds(1);
         let throughput = if is_measured {
-            throughput(&recent, rate)
+            throughput(&recent, rate, self.is_backlog_growing(&recent))
         } else {
             text!("{leader} receives {rate} writes per second.", leader = leader.id, rate = grouped(rate))
         };
         let remark = self.longest_queue().or_else(|| self.fault(leader));
         Measured.says(Text::sentences([throughput].into_iter().chain(limit(&recent)).chain(remark)))
+    }
+
+    /// Returns true if a load is slightly too high, which the figures of one second do not show.
+    fn is_backlog_growing(&self, recent: &WriteFigures) -> bool {
+        let Some(writes) = self.world.metrics().writes() else { return false };
+        // The first second of a load only fills the pipeline.
+        let from = recent.to.since(Time::seconds(3));
+        let figures = writes.between(from, recent.to);
+        from >= self.world.load_since() + Time::seconds(1) && figures.offered > figures.committed + figures.offered / 50 + 2
     }
 
     /// Returns the caption of a load during which elections go on although no fault explains them.
@@ -93,10 +102,10 @@ impl Cluster<'_> {
     }
 }
 
-fn throughput(recent: &WriteFigures, rate: u64) -> Text {
+fn throughput(recent: &WriteFigures, rate: u64, is_backlog_growing: bool) -> Text {
     // Commits come in batches, so a second has a few more or fewer than were offered.
     let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= rate / 20 + 1;
-    let has_backlog = recent.waiting > rate / 4 + 1;
+    let has_backlog = is_backlog_growing || recent.waiting > rate / 4 + 1;
     let committed = grouped(recent.committed);
     let waiting = grouped(recent.waiting);
     let is_catching_up = recent.committed > rate;
