@@ -25,7 +25,7 @@ test("a line drawn across the ring parts it, and says so while it is drawn", asy
   await atRest(page);
   const [s2, s3, s4] = [await centreOf(page, "S2"), await centreOf(page, "S3"), await centreOf(page, "S4")];
   const y = (s3.y + s4.y) / 2;
-  await drawLine(page, { x: s2.x - 90, y }, { x: s3.x + 70, y });
+  await drawLine(page, { x: s2.x - 24, y }, { x: s3.x + 70, y });
   assert.equal(await page.locator("#stroke-words").textContent(), "S1 S2 S3 | S4 S5");
   await page.mouse.up();
   assert.match(await scenario(page), /at 300ms partition S1 S2 S3 \| S4 S5/);
