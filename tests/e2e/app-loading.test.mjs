@@ -194,7 +194,8 @@ describe("the first chunk", { skip: DRAFT }, () => {
 describe("the tools", { skip: DRAFT }, () => {
   const doors = {
     "a dialog": [(page) => button(page, "Share").click(), "dialog[open]"],
-    "a card": [(page) => button(page, "Cluster settings").click(), ".pop"],
+    "a card": [(page) => button(page, "Partition …").click(), ".pop"],
+    "the settings": [(page) => button(page, /^Settings$/).click(), ".settings-panel"],
     "a panel": [(page) => button(page, /^Tools$/).click().then(() => page.getByRole("tab", { name: "Text" }).click()), "#pane textarea"],
     "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
     "the link of a dialog": [(page) => openLink(page, "#exam=2.mixed.easy.4.1"), "dialog[open]"],

@@ -48,7 +48,7 @@ const OPENED = {
     await page.keyboard.press("Enter");
     await button(page, "Links …").click();
   },
-  "the cluster": (page) => button(page, "Cluster settings").click(),
+  "the settings": (page) => button(page, /^Settings$/).click(),
   "parting the network": key("x"),
   "going to an event": dialog("f"),
   "the lens of a majority": key("q"),

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
-import { button, clusterCard, state } from "./lib/play.mjs";
+import { button, openSettings, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -34,7 +34,7 @@ const WORK = "raft 1\nservers 3\nset latency 20ms\nset bandwidth 1MB/s\nset entr
 
 test("protocols are chosen, played on one clock and measured", async (t) => {
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(WORK)}&at=0ms` });
-  await clusterCard(page, "Protocol …");
+  await openSettings(page, "Replication and snapshots");
   await button(page, "Compare protocols …").click();
   const dialog = dialogOf(page);
   assert.equal(await dialog.locator(".dialog-body").evaluate((body) => body.scrollTop), 0, "it opens at its top");
@@ -120,7 +120,7 @@ test("on a phone, in the dark", async (t) => {
 test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the run of Paxos alone", async (t) => {
   const text = "raft 1\nservers 3\nset heartbeat 140ms\nat 0ms timeout S1\nat 60ms isolate S3\nwrite x=1\nat 140ms crash S1\nheal\ntimeout S3\n";
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=1s` });
-  await clusterCard(page, "Protocol …");
+  await openSettings(page, "Replication and snapshots");
   await button(page, "Raft beside Paxos …").click();
   const dialog = dialogOf(page);
   const inVotes = () => measured(dialog, "Entries sent to candidates");

@@ -4,17 +4,13 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, clusterCard, leader, scenario, scrubTo, skipElection, speed, state, until } from "./lib/play.mjs";
+import { button, openSettings, leader, scenario, scrubTo, skipElection, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
 const RUN = `#text=${encodeURIComponent("raft 1\nservers 5\nset latency 10ms\nat 400ms note the end\n")}&at=300ms`;
 
-const dials = async (page) => {
-  await clusterCard(page, "Protocol …");
-  await page.getByRole("button", { name: /^Timeouts and their effect/ }).click();
-  return page.getByRole("dialog", { name: "Timeouts and their effect" });
-};
+const dials = (page) => openSettings(page, "Elections", "Measure 1,000 elections");
 const counted = (card) => card.getByRole("status").filter({ hasText: /Of 1000 elections/ }).waitFor();
 const bars = (card) =>
   card
@@ -42,7 +38,7 @@ test("a thousand runs are counted, the same each time, and none of them holds up
   assert.equal(names.length, 12);
   assert.equal(runs.reduce((sum, n) => sum + n, 0), 1_000);
   await axe(page);
-  await page.keyboard.press("Escape");
+  await button(page, /^Settings$/).click();
   await card.waitFor({ state: "detached" });
   const again = await dials(page);
   await counted(again);
@@ -67,8 +63,8 @@ test("by keyboard: a thumb moves, the runs are counted anew, a warning says what
   await most.focus();
   await page.keyboard.press("Home");
   assert.equal(await least.inputValue(), await most.inputValue());
-  await card.getByRole("button", { name: "Apply from now on" }).press("Enter");
-  await card.getByRole("button", { name: "These settings are in use" }).waitFor();
+  await most.blur();
+  assert.match(await scenario(page), /set election-timeout 10ms\n/);
 });
 
 test("a bar opens the run that it counted", async (t) => {
@@ -87,29 +83,26 @@ test("a bar opens the run that it counted", async (t) => {
 test("how servers replicate can be changed while they run", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   await skipElection(page);
-  await clusterCard(page, "Protocol …");
-  const card = page.getByRole("dialog", { name: "Protocol settings (apply from now on)" });
-  await card.getByLabel("Replication").selectOption({ label: "streaming" });
+  const card = await openSettings(page, "Elections");
+  await button(card, /^Streaming$/).click();
   await card.getByLabel("PreVote").check();
-  await card.getByRole("button", { name: "Close" }).click();
+  await button(page, /^Settings$/).click();
   await speed(page, "1×");
   await page.locator(".picture .stream").waitFor({ state: "attached" });
-  await clusterCard(page, "Protocol …");
+  await openSettings(page);
   assert.ok(await card.getByLabel("PreVote").isChecked());
   assert.deepEqual((await state(page)).violations, []);
 });
 
 test("the network of all: what a link carries, and what gets lost", async (t) => {
   const page = await openPage(t, { hash: LEADER });
-  await clusterCard(page, "Network …");
-  const card = page.getByRole("dialog", { name: "Network settings (apply from now on)" });
-  const lost = card.getByRole("spinbutton", { name: "Lost messages, in percent" });
+  const card = await openSettings(page, "Network and disks");
+  const lost = card.getByRole("textbox", { name: "Lost messages" });
   await lost.fill("100");
   await lost.press("Tab");
-  const carried = card.getByRole("spinbutton", { name: /^Bandwidth per link in kB\/s/ });
-  await carried.fill("8");
-  await carried.press("Tab");
-  await page.keyboard.press("Escape");
+  const carried = card.getByRole("textbox", { name: "Bandwidth per link" });
+  await carried.fill("8 kB/s");
+  await carried.blur();
   const text = await scenario(page);
   assert.match(text, /set loss 100%/);
   assert.match(text, /set bandwidth 8/);

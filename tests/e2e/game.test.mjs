@@ -272,5 +272,5 @@ test("an exercise has the calm frame, and is solved there", async (t) => {
   await button(page, "Let time run").click();
   await page.getByText(/You reached the goal.*Election Safety allows this/).first().waitFor({ timeout: 60_000 });
   await button(page, "All tools").click();
-  await button(page, "Cluster settings").waitFor();
+  await button(page, /^Settings$/).waitFor();
 });

@@ -45,9 +45,12 @@ async function switchRule(page) {
 async function newSeed(page) {
   // With some seeds, the first second has no leader.
   await page.evaluate(() => (crypto.getRandomValues = (bytes) => bytes.fill(7)));
-  await button(page, "Cluster settings").click();
+  const tab = await page.locator(".tale [aria-selected=true]").evaluateAll((tabs) => tabs[0]?.id);
+  await button(page, /^Settings$/).click();
+  await button(page, "New cluster").click();
   await button(page, "Run again with another random seed").click();
-  await page.locator(".pop").waitFor({ state: "detached" });
+  await page.locator(".dropdown-sheet").waitFor({ state: "detached" });
+  await page.locator(`#${tab ?? "open-settings"}`).click();
 }
 
 test("the program of the tab Code keeps its own runs, and the page says when the built-in Raft takes over", { timeout: 180_000 }, async (t) => {

@@ -18,17 +18,17 @@ const caption = (page, text) => page.locator(".says").filter({ hasText: text }).
 /** Each task starts with five paused servers, of which S3 leads. `press` clicks buttons by their names. */
 const TASKS = {
   async "three servers"(page, press) {
-    await press("Cluster settings", "3 servers");
+    await press("Settings", "New cluster", "3 servers");
     await until(page, "a leader of three", (now) => now.servers.length === 3 && leader(now));
   },
   async "grow to four"(page, press) {
-    await press("Cluster settings", "3 servers", "Add server");
+    await press("Settings", "New cluster", "3 servers", "Add server");
     await speed(page, "1/20");
     await page.locator("#server-4 .seat", { hasText: "learner" }).waitFor();
     await caption(page, "The new configuration with 4 voters is committed.");
   },
   async "replace two servers at once"(page, press) {
-    await press("Cluster settings", "Change voters …");
+    await press("Settings", "Leader, voters and regions", "Change voters …");
     for (const name of ["S4", "S5", "S6", "S7"]) await press(new RegExp(`^${name}( ?new)?$`));
     await press("Change voters");
     await caption(page, /old servers \(S1, S2, S3, S4 and S5\).*new servers \(S1, S2, S3, S6 and S7\)/);
@@ -85,7 +85,7 @@ const TASKS = {
     await caption(page, "S1 cannot hear S3");
   },
   async "streaming against stop-and-wait"(page, press) {
-    await press("Cluster settings", "Compare replication modes");
+    await press("Settings", "Replication and snapshots", "Compare replication modes");
     const mode = (name) => page.getByRole("region", { name, exact: true });
     await mode("Streaming").getByText("■■■■ 4/4").waitFor();
     await mode("Streaming").locator(".stream").first().waitFor({ state: "attached" });

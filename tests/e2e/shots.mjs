@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { launch, open } from "./lib/browser.mjs";
 import { openLibrary, picturesDrawn } from "./lib/library.mjs";
-import { button, clusterCard, command, leader, raftlab, state, until } from "./lib/play.mjs";
+import { button, openSettings, command, leader, raftlab, state, until } from "./lib/play.mjs";
 import { PROGRAM_STATES } from "./lib/program-shots.mjs";
 import { servePage } from "./lib/server.mjs";
 
@@ -205,13 +205,12 @@ const STATES = {
       await page.getByRole("heading", { name: /^Link S/ }).waitFor();
     },
   },
-  faults: { screens: BOTH, hash: CRASH, act: async (page) => clusterCard(page, "Network …") },
+  faults: { screens: BOTH, hash: CRASH, act: async (page) => openSettings(page) },
   dial: {
     screens: BOTH,
     hash: CRASH,
     act: async (page) => {
-      await clusterCard(page, "Protocol …");
-      await button(page, /^Timeouts and their effect/).click();
+      await openSettings(page, "Elections", "Measure 1,000 elections");
       await page.getByRole("status").filter({ hasText: /Of 1000 elections/ }).waitFor();
     },
   },

@@ -115,11 +115,11 @@ const VIEWS = [
   { name: "all events", keys: ["1"], clicks: ["#tab-story", ".tale .panel-head > [aria-pressed=false]"] },
   { name: "the metrics", keys: ["3"], clicks: ["#tab-metrics"] },
   { name: "the text", clicks: ["#tab-text"], move: "edit the text" },
-  { name: "the network settings", clicks: ["#open-cluster", "#open-network"], move: "change a setting" },
+  { name: "the network settings", clicks: ["#tab-settings"], move: "change a setting" },
   { name: "a client", keys: ["0"] },
   { name: "the story and a server's knowledge", keys: ["2", "b"], clicks: ["#tab-story"] },
   { name: "a server and the safety of entries", keys: ["1", "g"] },
-  { name: "the protocol settings", clicks: ["#open-cluster", "#open-protocol"], move: "change a setting" },
+  { name: "the protocol settings", clicks: ["#tab-settings", ".settings-fold:nth-of-type(3)"], move: "change a setting" },
   // An answer is about the moment of its question, so the reader asks again.
   { name: "Why?", clicks: ["#tab-why"], last: "#tab-why" },
 ];
@@ -127,6 +127,7 @@ const VIEWS = [
 async function open(page, view) {
   await click(page, ".lens-head .icon");
   await keys(page, ...Array(5).fill("Escape"));
+  await click(page, ".settings-fold[aria-expanded=true]");
   await click(page, "#tab-story");
   await click(page, ".tale .panel-head > [aria-pressed=true]");
   await keys(page, ...(view.keys ?? []));
@@ -174,13 +175,11 @@ const MOVES = {
     await seek(page, to);
     return `${to}us`;
   },
-  async "switch to a branch"({ page, roll, view }) {
+  async "switch to a branch"({ page, roll }) {
     if (!(await click(page, "#open-branches"))) return "none";
     const n = roll(16);
     await click(page, ".branches .future > button", n);
     await frames(page);
-    // The card of the branches has replaced the card of the view.
-    if (view.clicks?.[0].startsWith("#open-")) await open(page, view);
     return n;
   },
   async "open another seed at the same time"({ page, roll, view, run }) {
@@ -209,9 +208,8 @@ const MOVES_OF_VIEWS = {
   },
   async "change a setting"({ page, roll }) {
     const n = roll(8);
-    const fields = await page.locator(".pop [type=number]").all();
-    if (fields.length > 0) await fill(fields[1 + (n % 3)], 20 + n);
-    else await click(page, ".pop [type=checkbox]", n);
+    const field = page.locator(`[data-setting=${["latency", "loss", "fsync"][n % 3]}] [type=text]`);
+    if (!(await click(page, ".settings-group [type=checkbox]", n))) await fill(field, 20 + n);
     await finishInstant(page);
     return n;
   },

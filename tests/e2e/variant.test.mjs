@@ -56,7 +56,8 @@ test("the controls for another seed drop the captions of a story", async (t) => 
   await page.evaluate(() => {
     crypto.getRandomValues = (bytes) => bytes.fill(7);
   });
-  await button(page, "Cluster settings").click();
+  await button(page, /^Settings$/).click();
+  await button(page, "New cluster").click();
   await button(page, "Run again with another random seed").click();
   await isPlain(0x07070707);
   await axe(page);

@@ -55,10 +55,13 @@ export async function skipElection(page) {
 /** A button by its name. */
 export const button = (page, name) => page.getByRole("button", { name }).first();
 
-/** Opens a card that is reached through "Cluster settings". */
-export async function clusterCard(page, name) {
-  await button(page, "Cluster settings").click();
-  await button(page, name).click();
+/** Opens the Settings panel, and then the menus or groups and the buttons with these names. Returns the panel. */
+export async function openSettings(page, ...names) {
+  for (const name of ["Settings", ...names]) {
+    const control = page.getByRole("button", { name, exact: true });
+    if ((await control.getAttribute("aria-expanded")) !== "true") await control.click();
+  }
+  return page.locator(".settings-panel");
 }
 
 /** A link by its name. */
@@ -119,7 +122,7 @@ export const openLink = (page, link) => page.evaluate((link) => (location.hash =
  * microseconds. A tap on a telephone is the same press.
  */
 export async function scrubTo(page, share) {
-  const box = await page.getByRole("slider", { name: "Time" }).boundingBox();
+  const box = await page.getByRole("slider", { name: "Time", exact: true }).boundingBox();
   // The free space at both ends of the bar.
   const pad = 34;
   await page.mouse.click(box.x + pad + (box.width - 2 * pad) * share, box.y + box.height / 2);

@@ -67,7 +67,7 @@ export const STORIES = {
       await author.type("First index", "8\n");
       await author.logs("A", "1 1c 1", "1 1c", "1 1c");
       await author.breakRule(/^A message from the leader proves that the two logs match/);
-      await author.protocol("Replication", "pipelined");
+      await author.protocol("Replication", "Pipelined");
       await author.keep("Only A has entry 10.");
       await author.press("Time out: B", QUIET);
       await author.menu("A", "Crash");

@@ -106,8 +106,13 @@ export class Author {
   }
 
   async protocol(setting, option) {
-    await this.press(/^(Correct Raft|Broken rules)/, "Protocol …");
-    await this.choose(setting, option);
+    await this.press(/^(Correct Raft|Broken rules)/, "Settings …");
+    if (setting === "Replication") {
+      await this.press(option);
+    } else {
+      await this.press("Replication and snapshots");
+      await this.choose(setting, option);
+    }
     await this.press("Close");
   }
 

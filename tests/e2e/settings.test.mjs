@@ -1,0 +1,166 @@
+// The Settings panel: sliders, typed values, new clusters and random faults.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { frames } from "./lib/frames.mjs";
+import { button, command, leader, openSettings, pause, play, scenario, speed, state, until } from "./lib/play.mjs";
+
+const openPage = pages({ before, after });
+
+const SANDBOX = { hash: "#sandbox&at=1s", viewport: { width: 1280, height: 800 } };
+
+const slider = (page, name) => page.getByRole("slider", { name, exact: true });
+const field = (page, name) => page.getByRole("textbox", { name: `${name}, value`, exact: true });
+
+/** Drags a thumb to the right until its slider shows a value. */
+async function drag(page, name, wanted) {
+  const thumb = slider(page, name);
+  await frames(page);
+  await thumb.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await thumb.boundingBox();
+  const last = Number(await thumb.getAttribute("max"));
+  const radius = 9;
+  const moveTo = (step) => page.mouse.move(x + radius + ((width - 2 * radius) * step) / last, y + height / 2);
+  let step = Number(await thumb.inputValue());
+  await moveTo(step);
+  await page.mouse.down();
+  while ((await thumb.getAttribute("aria-valuetext")) !== wanted) {
+    step += 1;
+    assert.ok(step <= last, `${name} has no step ${wanted}`);
+    await moveTo(step);
+  }
+  await page.mouse.up();
+}
+
+/** Returns the first action of each step. */
+async function steps(page) {
+  await page.evaluate(() => document.activeElement.blur());
+  return [...(await scenario(page)).matchAll(/^at \S+\s+(.*)/gm)].map(([, action]) => action);
+}
+
+/** Plays for some simulated seconds, and returns the entries that were committed per second. */
+async function commitRate(page, seconds) {
+  const commit = (now) => Math.max(...now.servers.map((server) => server.commit));
+  const start = await state(page);
+  await play(page);
+  await until(page, "the time", (now) => now.t >= start.t + seconds * 1e6, 60_000);
+  const end = await pause(page);
+  return ((commit(end) - commit(start)) * 1e6) / (end.t - start.t);
+}
+
+/** Opens the share link in a fresh browser, and checks that it reaches the same state. */
+async function openShared(t, page) {
+  const here = await state(page);
+  await button(page, /^Share$/).click();
+  const { hash } = new URL(await page.locator("#share-link").inputValue());
+  await button(page.getByRole("dialog"), "Close").click();
+  const fresh = await openPage(t, { ...SANDBOX, hash });
+  const there = await until(fresh, "the linked moment", (now) => now.t === here.t, 60_000);
+  assert.equal(there.digest, here.digest);
+  return fresh;
+}
+
+test("the mouse alone overloads a cluster, pipelines it and crashes its leader, and the link repeats it", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  const panel = await openSettings(page);
+  await drag(page, "Writes per second", "500");
+  await panel.getByText(/^Also switched on for the load: group commit/).waitFor();
+  assert.ok((await commitRate(page, 1)) > 450);
+  await drag(page, "Writes per second", "3,000");
+  const overloaded = await commitRate(page, 1.5);
+  assert.ok(overloaded > 1_800 && overloaded < 2_400, `${overloaded} per second`);
+  await panel.getByText("No effect with stop-and-wait.").waitFor();
+  await button(panel, "Pipelined").click();
+  assert.ok((await commitRate(page, 1)) > 3_000, "the backlog drains");
+  const old = leader(await state(page));
+  await button(page, "Crash leader").click();
+  assert.ok((await commitRate(page, 1.5)) > 1_500);
+  assert.ok(leader(await state(page)).term > old.term);
+
+  const fresh = await openShared(t, page);
+  await openSettings(fresh);
+  assert.equal(await field(fresh, "Writes per second").inputValue(), "3,000");
+  const charts = async (page) => {
+    await page.locator(".time .load-charts").waitFor();
+    await frames(page);
+    return page.locator(".time .load-charts path").evaluateAll((paths) => paths.map((path) => path.getAttribute("d")));
+  };
+  const drawn = await charts(page);
+  assert.ok(drawn.join("").length > 200);
+  assert.deepEqual(await charts(fresh), drawn);
+  const expected = ["set load 500/s", "set load 3000/s", "set replication pipelined", "crash leader"];
+  assert.deepEqual(await steps(page), expected);
+});
+
+test("a drag or a burst of keys adds one step, and a value out of range adds none", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  const panel = await openSettings(page);
+  for (const [name, typed, message, value] of [
+    ["Lost messages", "101", /100.*The value stays 0 %/, "0 %"],
+    ["Writes per second", "200,000", /100,?000.*The value stays 0/, "0"],
+    ["Election timeout", "300 to 150", /The value stays 150 to 300 ms/, "150 to 300 ms"],
+  ]) {
+    await field(page, name).fill(typed);
+    await page.keyboard.press("Enter");
+    assert.match(await panel.getByRole("alert").textContent(), message);
+    await page.keyboard.press("Escape");
+    assert.equal(await field(page, name).inputValue(), value);
+  }
+  assert.deepEqual(await steps(page), []);
+
+  await drag(page, "Network latency, minimum", "15 to 20 ms");
+  await drag(page, "Network latency, maximum", "15 to 70 ms");
+  await slider(page, "Entries per message").focus();
+  await Promise.all([1, 2, 3].map(() => page.keyboard.press("ArrowLeft")));
+  // The slider ends at 512.
+  await field(page, "Messages in flight").fill("2000");
+  const expected = ["set latency 15ms..20ms", "set latency 15ms..70ms", "set batch 8", "set window 2000"];
+  assert.deepEqual(await steps(page), expected);
+  assert.equal(await field(page, "Messages in flight").inputValue(), "2,000");
+
+  await openSettings(page, "Slow down one server");
+  await drag(page, "Latency to and from S1", "100 ms");
+  await panel.getByText("Set separately: 100 ms for S1–S2, S1–S3, S1–S4 and S1–S5.").waitFor();
+  assert.equal((await steps(page)).length, 5);
+  await command(page, "seek", { t: 900_000 });
+  assert.equal(await field(page, "Entries per message").inputValue(), "64");
+
+  await openSettings(page, "Elections", "Replication and snapshots", "Network and disks", "Clients and reads");
+  const names = await panel.locator("[data-setting]").evaluateAll((all) => all.map((one) => one.dataset.setting));
+  assert.equal(new Set(names).size, 37);
+  await axe(page);
+  await page.getByRole("tab", { name: "Details" }).click();
+  await page.getByRole("table", { name: "Persistent state" }).getByRole("row", { name: /^S3 ?leader 1 S3/ }).waitFor();
+  await page.getByRole("table", { name: "Volatile state" }).getByRole("row", { name: "S1 1 1 2 1" }).waitFor();
+});
+
+test("a new cluster in three regions moves its leader, and Back returns to a run with random faults", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  const panel = await openSettings(page);
+  await speed(page, "5×");
+  await panel.getByLabel("Random faults").check();
+  await panel.getByText(/^Faults survived: [2-9]/).waitFor();
+  await pause(page);
+  await panel.getByLabel("Random faults").uncheck();
+  const battered = await steps(page);
+  const count = (pattern) => battered.filter((action) => pattern.test(action)).length;
+  assert.ok(count(/^(crash|pause|partition)/) >= 2);
+  assert.equal(count(/^(restart|resume|heal)/), count(/^(crash|pause|partition)/));
+
+  await openSettings(page, "New cluster");
+  await panel.getByRole("combobox", { name: "Place" }).selectOption("Three regions");
+  await panel.getByRole("combobox", { name: "Preset" }).selectOption("etcd-3.6");
+  await button(panel, /^3 servers$/).click();
+  await speed(page, "5×");
+  const elected = await until(page, "a leader of three", (now) => now.servers.length === 3 && leader(now));
+  assert.equal(await field(page, "Latency east–asia").inputValue(), "100 ms");
+  const next = elected.servers.findIndex((server) => server.role !== "leader");
+  await panel.getByRole("group", { name: "Move the leader" }).getByRole("button").nth(next).click();
+  await until(page, "the transfer", (now) => now.servers[next].role === "leader");
+
+  await page.goBack();
+  await until(page, "the old run", (now) => now.servers.length === 5);
+  assert.deepEqual(await steps(page), battered);
+});
