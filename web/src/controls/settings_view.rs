@@ -16,6 +16,7 @@ use crate::components::popover::PopoverButton;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::When;
 use crate::dom::widgets::Expander;
+use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
@@ -70,6 +71,13 @@ pub fn SettingsPanel(
 fn FoldedGroup(group: Group) -> impl IntoView {
     let page = use_page();
     let open = page.state::<OpenGroups>().0[group as usize];
+    Effect::new(move |was_open: Option<bool>| {
+        let is_open = open.get();
+        if is_open && was_open == Some(false) {
+            scheduler::soon(move || reveal(group));
+        }
+        is_open
+    });
     let controls = move || {
         let settings = group.settings().filter(|setting| is_offered(page, setting));
         settings.map(|setting| view! { <SettingControl setting explains=true /> }).collect_view()
@@ -83,6 +91,17 @@ fn FoldedGroup(group: Group) -> impl IntoView {
             </div>
         </When>
     }
+}
+
+/// Scrolls the first controls of a group into view, because it usually unfolds at the lower edge. Only the panel
+/// scrolls, so that the picture stays in view on a phone.
+fn reveal(group: Group) {
+    const VISIBLE_PIXELS: f64 = 230.0;
+    let folds = browser::all(".settings-fold");
+    let Some(fold) = folds.get(group as usize) else { return };
+    let Some(pane) = browser::closest(fold, ".scroll, .pop") else { return };
+    let hidden = fold.get_bounding_client_rect().top() + VISIBLE_PIXELS - pane.get_bounding_client_rect().bottom();
+    pane.set_scroll_top(pane.scroll_top() + hidden.max(0.0) as i32);
 }
 
 /// The parts of a group that are not rows of the table of settings.

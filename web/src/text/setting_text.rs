@@ -1,6 +1,7 @@
 //! The names and values of the settings, as their controls show them.
 
 use raft_core::Time;
+use raft_sim_picture::text::grouped;
 use raft_sim_scenario::settings::{Setting, Takes};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, text};
@@ -70,8 +71,4 @@ pub fn value(change: &Change) -> Text {
 fn milliseconds(time: Time) -> String {
     let exact = format!("{}.{:03}", grouped(time.0 / 1_000), time.0 % 1_000);
     exact.trim_end_matches('0').trim_end_matches('.').to_owned()
-}
-
-fn grouped(number: u64) -> String {
-    if number < 1_000 { number.to_string() } else { format!("{},{:03}", grouped(number / 1_000), number % 1_000) }
 }

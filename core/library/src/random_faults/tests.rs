@@ -73,7 +73,7 @@ fn no_fault_takes_the_last_majority_or_a_later_step() {
 #[test]
 fn a_violation_stops_the_faults() {
     let lost_write = "at 0ms timeout S1\nat 100ms write x=1\nat 300ms wipe S1\nwipe S2\nwipe S3";
-    let (mut timeline, mut faults) = start(&format!("servers 3\n{lost_write}"));
+    let (mut timeline, mut faults) = start(&format!("servers 3\n{lost_write}\nrestart S1\nrestart S2\nrestart S3"));
     assert!((0..100).any(|_| frame(&mut timeline, &mut faults) == Next::Violated));
 }
 

@@ -109,6 +109,9 @@ fn other_values(world: &World, setting: &Setting, scopes: &[Scope]) -> Option<Te
         text!("{value} for {places}", value = setting_text::value(&change), places)
     };
     let values = groups.into_iter().map(describe).reduce(|first, second| text!("{first}; {second}", first, second))?;
+    if scopes != [Scope::All] {
+        return Some(text!("A change also replaces these values: {values}.", values));
+    }
     Some(text!("Set separately: {values}.", values))
 }
 
