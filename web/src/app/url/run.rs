@@ -180,9 +180,13 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
     page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
     go_to_event(page, &view, is_drawn);
-    // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
     let starts_trial = matches!(route.place, Place::Trial(_)) && !has_moment(&view);
-    let seek_target = if starts_trial { Some(trials::OPENING_TIME) } else { page.with(|model| model.seek_target) };
+    if starts_trial {
+        // A pause, as by a dialog, would cancel a seek over several frames, and leave no figures before the change.
+        page.change(|playback| while !playback.seek(trials::OPENING_TIME) {});
+    }
+    // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
+    let seek_target = page.with(|model| model.seek_target);
     restore_branches(page, left);
     if let Some(speed) = view.speed {
         page.set_pace(Some(Pace::of_speed(speed)));
