@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { frames } from "./lib/frames.mjs";
 import { button, command, openLink, state } from "./lib/play.mjs";
 import { loadAnew } from "./lib/reuse.mjs";
 
@@ -52,7 +51,6 @@ test("a chapter pauses between two stops, shows what it has introduced, and repl
   await button(page, "Pause").click();
   await button(page, "Resume").waitFor();
   const paused = await state(page);
-  await frames(page);
   assert.ok(paused.t < atStop.t && !paused.playing);
   assert.equal(await page.locator("#stop-says").textContent(), "");
 
