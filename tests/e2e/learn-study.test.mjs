@@ -39,6 +39,11 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
   await page.keyboard.press("o");
   await page.locator("[data-story=first-election] .done").waitFor();
   await page.getByText("0 of 21 chapters done").waitFor();
+
+  await openLink(page, "#lesson=copies&stop=8");
+  await button(page, "← Back").click();
+  await button(page, "Leave the course").click();
+  assert.equal(await link(page, /^Learn/).getAttribute("href"), "#lesson=one-server&stop=3");
 });
 
 test("a chapter pauses between two stops, shows what it has introduced, and replays", async (t) => {

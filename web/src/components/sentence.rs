@@ -107,7 +107,8 @@ pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMa
                 data-fact=fact.map(|fact| fact.to_string())
                 translate=is_verbatim.then_some("no")
                 data-term=term.map(|term| term.to_string())
-                role=term.map(|_| "doc-glossref")
+                role=term.map(|_| "button")
+                aria-haspopup=term.map(|_| "dialog")
                 tabindex=term.map(|_| "0")
             >
                 {words}

@@ -39,13 +39,19 @@ pub fn number_of(route: &Route) -> Option<usize> {
     if let Place::Lesson(name) = &route.place { Course::first().number(name) } else { None }
 }
 
-/// Stores the reader's stop in a chapter, and forgets it at the chapter's end. A look at an extra changes nothing.
+/// Stores the reader's stop in a chapter, and forgets it at the chapter's end.
 pub fn remember(lesson: &OpenLesson) {
-    if lesson.number.is_some_and(|number| number <= Course::first().chapter_count()) {
-        let stop = (!lesson.is_at_end()).then(|| lesson.route().to_string());
-        // If this fails, the course continues at the start of a chapter.
-        _ = storage::set(UNFINISHED, stop.as_deref());
+    let course = Course::first();
+    let Some(chapter) = lesson.number.and_then(|number| course.chapter(number)) else { return };
+    let is_finished = lesson.is_at_end() || chapter.is_done(&done());
+    let is_stored = unfinished().is_some_and(|route| route.place == lesson.source);
+    // A look at an extra or a finished chapter must not cost the reader their stop in another one.
+    if chapter.is_extra || (is_finished && !is_stored) {
+        return;
     }
+    let stop = (!lesson.is_at_end()).then(|| lesson.route().to_string());
+    // If this fails, the course continues at the start of a chapter.
+    _ = storage::set(UNFINISHED, stop.as_deref());
 }
 
 fn route_to(number: usize) -> Route {
