@@ -216,7 +216,8 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
     if moment.servers.iter().any(|it| moment.mechanisms.next_index(it.id).is_some())
         && sheet.has_shape(Layer::Logs, "next-index")
     {
-        items.push(item(Sign::NextIndex, Text::verbatim("nextIndex")));
+        let place = if sheet.view.is_moving { items.len() } else { 0 };
+        items.insert(place, item(Sign::NextIndex, Text::verbatim("nextIndex")));
     }
     if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
         items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));

@@ -196,7 +196,7 @@ fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -
 
 /// Counts the arrowheads that a token would hide, and the other lines that it would seem to be on.
 fn confusions(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, area: Rect) -> usize {
-    if all[n].token.form == Form::Dot {
+    if !all[n].queue.first().has_words() {
         return 0;
     }
     let ends = |placed: &Placed<'_>| (placed.queue.first().from, placed.queue.first().to, placed.queue.track);
