@@ -71,7 +71,7 @@ function hiddenThings() {
   const [app, frame] = [".app", ".picture-frame"].map((selector) => document.querySelector(selector));
   const scrolls = (element) => element.scrollHeight > element.clientHeight + 1 || element.scrollWidth > element.clientWidth + 1;
   const wrong = ["html", ".picture-frame", ".talk-text", ".viewer"].filter((selector) => scrolls(document.querySelector(selector))).map((it) => `${it} scrolls`);
-  for (const control of document.querySelectorAll("#lesson button")) if (!isInside(control, app)) wrong.push(control.textContent);
+  for (const control of document.querySelectorAll("#lesson button:not([hidden])")) if (!isInside(control, app)) wrong.push(control.textContent);
   for (const [, kind, number] of document.querySelector("#stop-says").textContent.matchAll(/\b([SC])(\d)\b/g)) {
     const thing = document.querySelector(`#${kind === "S" ? "server" : "client"}-${number}`);
     if (!thing || !isInside(thing, frame)) wrong.push(kind + number);

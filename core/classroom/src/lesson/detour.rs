@@ -90,7 +90,12 @@ impl LessonScript {
     }
 
     /// Plays the runs of a detour, and records their false claims.
-    fn play_detour(&mut self, option: &StepOption, runs: &[DocumentRun], wrong: Wrong<'_>) -> Result<Detour, LineMistake> {
+    fn play_detour(
+        &mut self,
+        option: &StepOption,
+        runs: &[DocumentRun],
+        wrong: Wrong<'_>,
+    ) -> Result<Detour, LineMistake> {
         let price = price_of(runs, wrong)?;
         let is_control = |run: &DocumentRun| run.extras.control.is_some() || !has_stop(&run.scenario);
         let (of_rule, control) = match runs {

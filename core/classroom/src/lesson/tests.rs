@@ -121,12 +121,9 @@ fn a_wrong_rule_has_stops_of_its_own_and_a_control_run_whose_claims_count() {
 
 #[test]
 fn the_stops_of_a_last_run_belong_to_the_right_rule_only_if_it_says_control() {
-    for (added, of_rule, of_control) in [
-        ("", 1, 0),
-        ("only 2 control", 1, 0),
-        ("stop S1 waits.", 2, 0),
-        ("stop S1 waits.\nonly 2 control", 1, 1),
-    ] {
+    for (added, of_rule, of_control) in
+        [("", 1, 0), ("only 2 control", 1, 0), ("stop S1 waits.", 2, 0), ("stop S1 waits.\nonly 2 control", 1, 1)]
+    {
         let script = LessonScript::read(&[WITH_CHOICE, added].concat()).expect(added);
         let detour = &script.stops()[0].options[0];
         assert_eq!((detour.script.stops().len(), detour.control_stops().len()), (of_rule, of_control), "{added}");
