@@ -38,6 +38,16 @@ struct KnownSeries {
     columns: Vec<WriteFigures>,
 }
 
+/// A mark that has room for its name.
+#[derive(PartialEq)]
+struct PlacedMark {
+    mark: LoadMark,
+    /// Its position, in percent of the width.
+    left: f64,
+    /// Its room, as a CSS length.
+    max_width: String,
+}
+
 /// The charts and the limits of the model; nothing for a run without load.
 #[component]
 pub fn LoadCharts() -> impl IntoView {
@@ -161,7 +171,7 @@ fn Marks(span: Memo<Time>) -> impl IntoView {
         let min_distance = time_of(MIN_BUTTON_WIDTH);
         let mut named = marks.get();
         named.dedup_by(|later, earlier| later.at.since(earlier.at).0 < min_distance);
-        named
+        place_marks(&named, span.get())
     });
     let lines = move |of_faults: bool| {
         let mut path = String::new();
@@ -186,36 +196,50 @@ fn Marks(span: Memo<Time>) -> impl IntoView {
                 <path class="failed" d=move || lines(true) />
             </svg>
             <Repeat count=move || named.with(Vec::len) let:place>
-                <MarkButton named place span />
+                <MarkButton named place />
             </Repeat>
         </div>
     }
 }
 
-/// The name of a mark, which has the room up to the next one.
+/// The name of a mark.
 #[component]
-fn MarkButton(named: Memo<Vec<LoadMark>>, place: usize, span: Memo<Time>) -> impl IntoView {
+fn MarkButton(named: Memo<Vec<PlacedMark>>, place: usize) -> impl IntoView {
     let page = use_page();
-    let mark = Memo::new(move |_| named.with(|named| named.get(place).cloned()));
-    let at = move || mark.get().map_or(Time::ZERO, |mark| mark.at);
-    let name = move || mark.get().map_or_else(Text::default, |mark| mark.name);
-    let title = move || t(text!("{change}: go to {time}", change = name(), time = length(at())));
-    let room = move || match named.with(|named| named.get(place + 1).map(|next| next.at)) {
-        Some(next) => share(percent(next.since(at()), span.get())),
-        None => format!("calc({} + var(--after))", share(100.0 - percent(at(), span.get()))),
+    let of = move |read: fn(&PlacedMark) -> String| move || named.read().get(place).map(read).unwrap_or_default();
+    let title =
+        of(|PlacedMark { mark, .. }| t(text!("{change}: go to {time}", change = &mark.name, time = length(mark.at))));
+    let click = move |_| {
+        if let Some(at) = named.with(|named| named.get(place).map(|placed| placed.mark.at)) {
+            go_to(page, at);
+        }
     };
     view! {
         <button
-            class:failed=move || mark.get().is_some_and(|mark| mark.kind == MarkKind::Fault)
-            style:left=move || share(percent(at(), span.get()))
-            style:max-width=room
+            class=of(|placed| if placed.mark.kind == MarkKind::Fault { "failed".into() } else { String::new() })
+            style:left=of(|placed| share(placed.left))
+            style:max-width=of(|placed| placed.max_width.clone())
             title=title
             aria-label=title
-            on:click=move |_| go_to(page, at())
+            on:click=click
         >
-            {move || t(name())}
+            {of(|placed| t(&placed.mark.name))}
         </button>
     }
+}
+
+/// Gives each mark the room up to the next one.
+fn place_marks(marks: &[LoadMark], span: Time) -> Vec<PlacedMark> {
+    let mut placed = Vec::new();
+    for (index, mark) in marks.iter().enumerate() {
+        let left = percent(mark.at, span);
+        let max_width = match marks.get(index + 1) {
+            Some(next) => share(percent(next.at, span) - left),
+            None => format!("calc({} + var(--after))", share(100.0 - left)),
+        };
+        placed.push(PlacedMark { mark: mark.clone(), left, max_width });
+    }
+    placed
 }
 
 fn go_to(page: Page, time: Time) {

@@ -96,7 +96,7 @@ impl Plot {
         {
             let has_lost = columns.iter().any(|column| column.lost > 0);
             let text = if has_lost { text!("refused or lost") } else { text!("refused") };
-            let is_late = middle(worst, span) > 70.0;
+            let is_late = middle(worst, span) > 65.0;
             let (edge, class) = if is_late { (worst.from, "failed before") } else { (worst.to, "failed") };
             plot.labels.push(Label { at: Point { x: percent(edge, span), y: 78.0 }, class, text });
         }
