@@ -1,6 +1,6 @@
 // Measures the page in Chromium and prints the figures beside what is promised; see docs/benchmarks.md. The part
 // `browsers` also measures Firefox and WebKit.
-// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [browsers] [tasks] [seeks] [heap] [search] [rules] [logs]
+// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [search] [rules] [logs]
 
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
@@ -39,6 +39,23 @@ const WORLDS = [
   { name: "9 servers, 200 messages", text: world(9, 125), messages: 190, promised: 8 },
   { name: "15 servers, 1,000 messages", text: world(15, 360), messages: 950, promised: 16 },
 ];
+
+/** Five servers in one data centre, with 15,000 writes per second. */
+const BUSY = `raft 1
+servers 5
+set ordered-links on
+set latency 1ms
+set fsync 1ms
+set disk-blocks on
+set backtrack term
+set snapshot-every 10000
+set snapshot-margin 5000
+set replication pipelined
+set window 64
+set load 15000/s
+
+at 0ms timeout S1
+`;
 
 /** The speeds at which frames are measured. */
 const PACES = [0.05, 1, 10];
@@ -87,7 +104,7 @@ const FIRST = { name: "first visit", text: null, stored: [] };
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, loads, frames: frameCost, browsers, tasks: longTasks, seeks, heap, search, rules, logs };
+const PARTS = { start: firstVisit, loads, frames: frameCost, browsers, tasks: longTasks, seeks, heap, writes, sliders, search, rules, logs };
 if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
@@ -407,6 +424,72 @@ async function heap() {
     const most = Math.max(...samples.map(({ script, wasm }) => script + wasm));
     row(place.name, `${pace}: ${(t / 1e6).toFixed(0)} s of the run`, said, nodes, verdict(most, 100));
   })));
+}
+
+/** A heavy load for `minutes` of simulated time. Frames are traced for a part of each round, to keep the trace small. */
+async function writes() {
+  console.log(`\n15,000 writes per second for ${minutes} simulated minutes; frames in milliseconds of processor time`);
+  row("cluster", "commits per second", "speed", "frame p50", "p95 and aim", "max", "MB after each round", "MB and aim");
+  const clusters = { healthy: BUSY, "one server down": `${BUSY}at 500ms crash S5\n` };
+  for (const [name, text] of Object.entries(clusters)) {
+    await opened({ text, stored: ["tools"] }, { at: 1 }, async (page) => {
+      const cpu = [];
+      const megabytes = [];
+      let simulatedMillis = 0;
+      let realMillis = 0;
+      let now = await state(page);
+      while (now.t < minutes * 60e6) {
+        cpu.push(...frames(await played(page, seconds / 2)).map((frame) => frame.cpu));
+        // Tracing costs time, so the speed is measured without it.
+        const before = await state(page);
+        const began = performance.now();
+        await command(page, "play");
+        await page.waitForTimeout(seconds * 2_500);
+        await command(page, "pause");
+        realMillis += performance.now() - began;
+        now = await state(page);
+        if (now.t === before.t) throw new Error(`the run stands still at ${now.t} µs`);
+        simulatedMillis += (now.t - before.t) / 1_000;
+        const { script, wasm } = await weigh(page);
+        megabytes.push(Math.round(script + wasm));
+      }
+      const rate = Math.round((Math.max(...now.servers.map(({ commit }) => commit ?? 0)) * 1e6) / now.t);
+      const times = [percentile(cpu, 0.5).toFixed(1), verdict(percentile(cpu, 0.95), 16), percentile(cpu, 1).toFixed(1)];
+      const speed = `${(simulatedMillis / realMillis).toFixed(2)}×`;
+      row(name, rate, speed, ...times, megabytes.join(" "), verdict(Math.max(...megabytes), 150));
+    });
+  }
+}
+
+/** Each slider of the Settings panel at both ends, in a new run under a heavy load. `--slider=WORD` chooses some. */
+async function sliders() {
+  console.log("\nEach slider at both ends, at 15,000 writes per second; frames in milliseconds of processor time");
+  row("slider", "value", "frame p95", "longest frame and aim", "MB");
+  const withSliders = (act) =>
+    opened({ text: BUSY, stored: ["tools"] }, { at: 1 }, async (page) => {
+      await page.getByRole("button", { name: "Settings", exact: true }).click();
+      const all = page.locator(".side").getByRole("slider");
+      await all.first().waitFor();
+      for (const group of await page.locator(".side summary").all()) await group.click();
+      await act(page, all);
+    });
+  let names = [];
+  await withSliders(async (_, all) => {
+    names = await all.evaluateAll((found) => found.map((one) => one.ariaLabel ?? one.labels[0].textContent));
+  });
+  for (const [index, name] of names.entries()) {
+    if (!name.includes(option("slider", ""))) continue;
+    for (const key of ["Home", "End"]) {
+      await withSliders(async (page, all) => {
+        await all.nth(index).press(key);
+        await all.nth(index).blur();
+        const cpu = frames(await played(page, seconds / 2)).map((frame) => frame.cpu);
+        const { script, wasm } = await weigh(page);
+        const value = await all.nth(index).getAttribute("aria-valuetext");
+        row(name, value, percentile(cpu, 0.95).toFixed(1), verdict(percentile(cpu, 1), 200), Math.round(script + wasm));
+      });
+    }
+  }
 }
 
 /**
