@@ -291,6 +291,20 @@ fn a_message_whose_link_is_cut_in_flight_ends_at_the_wall() {
 }
 
 #[test]
+fn a_heavy_load_is_a_flow_to_each_running_follower_and_an_election_is_still_drawn() {
+    let run = "raft 1\nset load 500/s\nat 0ms timeout S1\nat 100ms crash S4\nat 200ms timeout S2";
+    let mut played = Played::new(parse(run).unwrap().scenario);
+    let view = View::new(DESKTOP.0, DESKTOP.1, Arrangement::Rows);
+    played.advance(Time::millis(190));
+    let drawn = picture(&played.moment(), &view);
+    let ends = |line: Vec<Point>| format!("{}>{}", nearest(&drawn.seating, line[0]), nearest(&drawn.seating, line[1]));
+    assert_eq!(lines(&drawn, "entry-flow").into_iter().map(ends).collect::<Vec<_>>(), ["S1>S2", "S1>S3", "S1>S5"]);
+    assert_eq!(drawn.messages, []);
+    played.advance(Time::millis(205));
+    assert_eq!(picture(&played.moment(), &view).messages.len(), 4);
+}
+
+#[test]
 fn a_growing_log_moves_no_server() {
     for (_, size) in SIZES {
         let run = format!("raft 1\nat 0ms timeout S1\n{}", "after 100ms write x=1\n".repeat(20));

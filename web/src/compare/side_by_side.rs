@@ -240,6 +240,8 @@ fn draw(compared: &Compared, side: usize, arrangement: Arrangement, width: f64, 
     if compared.sides.len() > 2 {
         // The modes write only a load, whose values mean nothing.
         moment.servers.iter_mut().for_each(|server| server.store = None);
+        // They differ in their single messages, which a flow would hide.
+        moment.is_heavy_load = false;
     }
     let ids: Vec<_> = moment.servers.iter().map(|server| server.id).collect();
     let found = (arrangement == Arrangement::Rows).then(|| found(compared)).flatten().unwrap_or_default();

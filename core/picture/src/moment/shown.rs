@@ -102,6 +102,8 @@ impl Moment<'_> {
     /// Leaves out all parts but these.
     pub fn show_only(&mut self, parts: ShownParts) {
         self.parts = parts;
+        // A lesson explains single entries and messages, and introduces neither bars nor flows.
+        self.is_heavy_load = false;
         self.messages.retain(|message| parts.has_message(message));
         self.latest_request.take_if(|request| !parts.has_message(request));
         if !parts.has(RaftPart::Names) {

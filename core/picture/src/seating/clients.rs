@@ -32,7 +32,8 @@ fn visible<'m>(moment: &'m Moment<'_>, view: &View<'_>) -> Vec<&'m ClientState<'
 /// Returns the number of cards that need room.
 fn seats(moment: &Moment<'_>, view: &View<'_>) -> usize {
     match visible(moment, view).len() {
-        0 if view.arrangement != Arrangement::Logs => view.extent.idle_clients,
+        // Under a heavy load, the charts need the height more than a client who may never ask.
+        0 if view.arrangement != Arrangement::Logs && !moment.is_heavy_load => view.extent.idle_clients,
         count => count,
     }
 }

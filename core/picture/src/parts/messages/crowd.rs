@@ -101,7 +101,7 @@ pub fn flows(moment: &Moment<'_>) -> Vec<(ServerId, ServerId)> {
     let running = || moment.servers.iter().filter(|server| server.condition == Condition::Up);
     for leader in running().filter(|server| server.leads()) {
         for follower in running().filter(|server| server.id != leader.id && server.term == leader.term) {
-            let is_member = leader.members.is_none_or(|members| members.listens(follower.id));
+            let is_member = leader.members.is_none_or(|members| members.contains(follower.id));
             if is_member && !moment.cuts.contains(&(leader.id, follower.id)) {
                 flows.push((leader.id, follower.id));
             }
