@@ -74,7 +74,7 @@ impl Run {
     pub fn height(&self) -> i32 {
         let embed = EmbedOptions::read(|name| (name == "view" && self.has_logs).then(|| WITH_LOGS.into()));
         // A trial has no texts in its run.
-        let room_for_text = if self.has_logs && !self.dashboard.has_trial { ROOM_FOR_TEXT } else { 0 };
+        let room_for_text = if self.has_logs && self.dashboard.trial.is_none() { ROOM_FOR_TEXT } else { 0 };
         embed.height(WIDTH) + room_for_text + self.dashboard.height()
     }
 

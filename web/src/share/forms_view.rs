@@ -107,8 +107,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
         };
         let mut dashboard = Dashboard::default();
         if takes_dashboard() {
-            dashboard =
-                Dashboard { has_charts: has_charts.get(), has_trial: trial.is_some(), settings: settings.get() };
+            dashboard = Dashboard { has_charts: has_charts.get(), trial, settings: settings.get() };
             if let Some(trial) = trial
                 && restarts_trial.get()
             {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::trials::{Control, Figure, Measurement, Periods, TRIALS, Trial};
-use raft_sim_engine::share_link::route::Place;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::{Scope, text};
 
@@ -53,10 +53,22 @@ pub fn TrialMenu() -> impl IntoView {
 fn start(page: Page, trial: &'static Trial) {
     // The new run replaces the clicked button, whose event must end first.
     scheduler::soon(move || {
-        page.go(Place::Trial(trial.name.into()));
+        page.go(start_route(page, trial));
         page.poster.set(page.embed_options.poster);
         browser::focus_soon(HEADING);
     });
+}
+
+/// Returns the start of a trial. In an embed, that includes the changes and the moment that its author chose.
+fn start_route(page: Page, trial: &Trial) -> Route {
+    let place = Place::Trial(trial.name.into());
+    if page.is_embed
+        && let Ok(embedded) = Route::parse(&browser::fragment())
+        && (embedded.place == place || embedded.trial.as_deref() == Some(trial.name))
+    {
+        return embedded;
+    }
+    place.into()
 }
 
 /// The card of the open trial, if there is one.

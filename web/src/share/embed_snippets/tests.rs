@@ -19,7 +19,7 @@ fn run(title: &str, has_logs: bool) -> Run {
 
 #[test]
 fn each_snippet_names_the_charts_and_the_settings() {
-    let dashboard = Dashboard { has_charts: true, has_trial: false, settings: vec!["load", "batch"] };
+    let dashboard = Dashboard { has_charts: true, trial: None, settings: vec!["load", "batch"] };
     let run = Run { dashboard, ..run("Load", false) };
     assert!(run.embed_url().contains("?embed=1&charts=1&settings=load,batch#"));
     assert!(run.component().contains(" charts=\"1\" settings=\"load,batch\" "));

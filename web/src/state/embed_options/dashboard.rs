@@ -1,5 +1,6 @@
 //! The dashboard of an embed: the charts, a trial, and the author's choice of settings.
 
+use raft_library::trials::Trial;
 use raft_sim_scenario::settings::{Setting, TABLE};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{distance, text};
@@ -17,8 +18,8 @@ const MAX_TYPOS: usize = 2;
 pub struct Dashboard {
     /// True if the embed has the charts.
     pub has_charts: bool,
-    /// True if its link opens a trial.
-    pub has_trial: bool,
+    /// The trial that its link opens.
+    pub trial: Option<&'static Trial>,
     /// The names of the settings that have a control.
     pub settings: Vec<&'static str>,
 }
@@ -27,8 +28,8 @@ impl Dashboard {
     /// Returns the names and values of its options.
     pub fn options(&self) -> Vec<(&'static str, String)> {
         let mut options = Vec::new();
-        // A trial has its charts by default.
-        if self.has_charts != self.has_trial {
+        // A trial with load has its charts by default.
+        if self.has_charts != self.trial.is_some_and(Trial::has_load) {
             options.push(("charts", u8::from(self.has_charts).to_string()));
         }
         if !self.settings.is_empty() {
@@ -40,7 +41,7 @@ impl Dashboard {
     /// Returns the pixels that it adds to the height of an iframe.
     pub fn height(&self) -> i32 {
         let charts = if self.has_charts { CHARTS_HEIGHT } else { 0 };
-        let trial = if self.has_trial { TRIAL_HEIGHT } else { 0 };
+        let trial = if self.trial.is_some() { TRIAL_HEIGHT } else { 0 };
         charts + trial + SETTINGS_ROW_HEIGHT * self.settings.len().div_ceil(2) as i32
     }
 }
