@@ -132,7 +132,10 @@ test("a drag or a burst of keys adds one step, and a value out of range adds non
   assert.equal(new Set(names).size, 37);
   await axe(page);
   await page.getByRole("tab", { name: "Details" }).click();
-  await page.getByRole("table", { name: "Persistent state" }).getByRole("row", { name: /^S3 ?leader 1 S3/ }).waitFor();
+  await page
+    .getByRole("table", { name: "Persistent state" })
+    .getByRole("row", { name: /^S3 ?leader 1 S3/ })
+    .waitFor();
   await page.getByRole("table", { name: "Volatile state" }).getByRole("row", { name: "S1 1 1 2 1" }).waitFor();
 });
 

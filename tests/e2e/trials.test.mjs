@@ -70,14 +70,20 @@ test("a chapter and the search lead to trials, and an unknown name is an error",
   await button(card(page, "A distant leader"), /^S4/).click();
   await page.getByText("Play the run to measure the effect.").waitFor();
   await openLink(page, "#trial=bach");
-  await page.locator(".notice").getByText(/No trial has this name.*pipelining, batch/).waitFor();
+  await page
+    .locator(".notice")
+    .getByText(/No trial has this name.*pipelining, batch/)
+    .waitFor();
 });
 
 test("the snippets of Share embed a trial, and a run with chosen settings", async (t) => {
   const page = await openPage(t, { hash: "#library", reducedMotion: "reduce" });
   // A release names its published URL.
   const snippet = async () =>
-    (await page.locator("#share-embed").inputValue()).replace(/(?<=src=")[^"]*?(?=\?embed|embed\/v1)/, openPage.server.url());
+    (await page.locator("#share-embed").inputValue()).replace(
+      /(?<=src=")[^"]*?(?=\?embed|embed\/v1)/,
+      openPage.server.url(),
+    );
   await chooseSection(page, "Try this");
   await button(page, "Embed: Batch size").click();
   const iframe = await snippet();
@@ -90,7 +96,9 @@ test("the snippets of Share embed a trial, and a run with chosen settings", asyn
   const component = await snippet();
   assert.match(component, / charts="1" settings="batch,load" /);
 
-  const site = await serveSite({ "/": `<!doctype html><title>A post</title><div style="width:640px">${iframe}${component}</div>` });
+  const site = await serveSite({
+    "/": `<!doctype html><title>A post</title><div style="width:640px">${iframe}${component}</div>`,
+  });
   t.after(site.close);
   const post = await openPage(t, { url: site.url(), wait: null });
   const hiddenPixels = (embed) => embed.locator(".dashboard").evaluate((it) => it.scrollHeight - it.clientHeight);

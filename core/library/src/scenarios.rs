@@ -237,8 +237,9 @@ pub fn fix_of(name: &str) -> Option<&'static Shipped> {
 pub fn of(scenario: &Scenario) -> Option<&'static Shipped> {
     let title = format!("\ntitle {}\n", scenario.title);
     let all = SHIPPED.iter().chain(BROKEN).chain(FIXES);
-    all.filter(|shipped| shipped.text.contains(&title))
-        .find(|shipped| parse(shipped.text).is_ok_and(|parsed| without_choices(parsed.scenario) == without_choices(scenario.clone())))
+    all.filter(|shipped| shipped.text.contains(&title)).find(|shipped| {
+        parse(shipped.text).is_ok_and(|parsed| without_choices(parsed.scenario) == without_choices(scenario.clone()))
+    })
 }
 
 /// Removes the lines `point messages`, which the copies from earlier releases lack.

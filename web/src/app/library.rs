@@ -32,7 +32,12 @@ pub fn LibraryParts() -> impl IntoView {
             <HelpAndShare />
             <CloseButton name="Close the library" close=move || page.close_library() />
         </header>
-        <LibraryPage saved_work=|| view! { <SavedWorkSection /> } log_button courses=|| view! { <Courses /> } contents=|| view! { <CourseContents /> } />
+        <LibraryPage
+            saved_work=|| view! { <SavedWorkSection /> }
+            log_button
+            courses=|| view! { <Courses /> }
+            contents=|| view! { <CourseContents /> }
+        />
     }
 }
 

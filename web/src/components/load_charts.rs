@@ -55,9 +55,7 @@ pub fn LoadCharts() -> impl IntoView {
     view! {
         <When holds=move || page.watch(Playback::has_load_series)>
             <Charts />
-            <p class="load-limits">
-                {move || t(page.watch(|playback| limit(playback.world())))}
-            </p>
+            <p class="load-limits">{move || t(page.watch(|playback| limit(playback.world())))}</p>
         </When>
     }
 }

@@ -123,7 +123,9 @@ fn Meaning(setting: &'static Setting) -> impl IntoView {
         <p class="setting-meaning">
             <Prose words=setting.does />
             " "
-            <span class="ref" hidden=setting.section.is_empty()>{t(common::section(setting.section))}</span>
+            <span class="ref" hidden=setting.section.is_empty()>
+                {t(common::section(setting.section))}
+            </span>
         </p>
     }
 }
@@ -174,9 +176,9 @@ fn WordChoice(binding: Binding, name: Text) -> impl IntoView {
     view! {
         <label class="setting-head">
             <span>{t(name)}</span>
-            <select on:change=on_number(move |word| binding.choose(word as usize))>
-                {(0..binding.setting.words.len()).map(option).collect_view()}
-            </select>
+            <select on:change=on_number(move |word| {
+                binding.choose(word as usize)
+            })>{(0..binding.setting.words.len()).map(option).collect_view()}</select>
         </label>
     }
 }

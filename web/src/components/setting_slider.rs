@@ -121,7 +121,9 @@ pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> imp
             {inputs}
         </div>
         <When holds=move || error.with(Option::is_some)>
-            <p class="warm" role="alert">{move || error.get().map(t)}</p>
+            <p class="warm" role="alert">
+                {move || error.get().map(t)}
+            </p>
         </When>
     }
 }

@@ -128,6 +128,13 @@ fn StoryLink(story: &'static str) -> impl IntoView {
         let href = format!("{}{route}", browser::published());
         page.embed_options.links.then(|| view! { <OuterLink href>{words}</OuterLink> }.into_any())
     } else {
-        Some(view! { <PlaceLink route class="term-story">{words}</PlaceLink> }.into_any())
+        Some(
+            view! {
+                <PlaceLink route class="term-story">
+                    {words}
+                </PlaceLink>
+            }
+            .into_any(),
+        )
     }
 }

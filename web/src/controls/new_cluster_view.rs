@@ -75,8 +75,12 @@ fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
             <legend class="setting-head">{t("Start with this many servers")}</legend>
             <div class="sizes">{(1..=MAX_SERVERS).map(size).collect_view()}</div>
         </fieldset>
-        <p class="setting-meaning" hidden=move || load.get() == 0>{t("The new cluster gets the same load.")}</p>
-        <button class="new-seed" on:click=reseed>{t("Run again with another random seed")}</button>
+        <p class="setting-meaning" hidden=move || load.get() == 0>
+            {t("The new cluster gets the same load.")}
+        </p>
+        <button class="new-seed" on:click=reseed>
+            {t("Run again with another random seed")}
+        </button>
     }
 }
 
@@ -88,9 +92,9 @@ fn ListField(name: &'static str, options: Vec<Text>, chosen: RwSignal<usize>) ->
     view! {
         <label class="setting-head">
             <span>{t(name)}</span>
-            <select on:change=on_number(move |index| chosen.set(index as usize))>
-                {options.into_iter().enumerate().map(option).collect_view()}
-            </select>
+            <select on:change=on_number(move |index| {
+                chosen.set(index as usize)
+            })>{options.into_iter().enumerate().map(option).collect_view()}</select>
         </label>
     }
 }

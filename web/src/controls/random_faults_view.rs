@@ -55,7 +55,9 @@ pub fn RandomFaultsSwitch() -> impl IntoView {
                 <input type="checkbox" prop:checked=move || is_on.get() on:change=toggle />
                 {t("Random faults")}
             </label>
-            <p class="setting-remark" role="status">{move || t(status.get())}</p>
+            <p class="setting-remark" role="status">
+                {move || t(status.get())}
+            </p>
         </div>
     }
 }

@@ -39,7 +39,10 @@ pub fn OneServerSettings() -> impl IntoView {
     view! {
         <div class="segments" role="group" aria-label=t("Server to change")>
             <Each items=move || servers.get() let:id>
-                <button aria-pressed=move || (chosen.get() == Some(id)).to_string() on:click=move |_| wanted.set(Some(id))>
+                <button
+                    aria-pressed=move || (chosen.get() == Some(id)).to_string()
+                    on:click=move |_| wanted.set(Some(id))
+                >
                     {t(Text::from(id))}
                     <small hidden=move || !leads(id)>{t("leader")}</small>
                 </button>

@@ -58,11 +58,23 @@ pub fn SettingsPanel(
     };
     view! {
         <div class="settings-panel">
-            {has_menus.then(|| view! { <div class="settings-menus"><NewClusterMenu /> {menu.map(|menu| menu())}</div> })}
-            {card.map(|card| card())}
-            {ON_TOP.map(block).collect_view()}
-            {(!is_whiteboard(page)).then(|| view! { <div class="settings-block"><RandomFaultsSwitch /></div> })}
-            {Group::ALL.map(|group| view! { <FoldedGroup group /> }).collect_view()}
+            {has_menus
+                .then(|| {
+                    view! {
+                        <div class="settings-menus">
+                            <NewClusterMenu />
+                            {menu.map(|menu| menu())}
+                        </div>
+                    }
+                })} {card.map(|card| card())} {ON_TOP.map(block).collect_view()}
+            {(!is_whiteboard(page))
+                .then(|| {
+                    view! {
+                        <div class="settings-block">
+                            <RandomFaultsSwitch />
+                        </div>
+                    }
+                })} {Group::ALL.map(|group| view! { <FoldedGroup group /> }).collect_view()}
         </div>
     }
 }
@@ -109,7 +121,11 @@ fn reveal(group: Group) {
 fn GroupTools(group: Group) -> impl IntoView {
     let page = use_page();
     let button = move |name: &'static str, task: fn() -> Task| {
-        view! { <button aria-haspopup="dialog" on:click=move |_| _ = page.dispatch(task())>{t(name)}</button> }
+        view! {
+            <button aria-haspopup="dialog" on:click=move |_| _ = page.dispatch(task())>
+                {t(name)}
+            </button>
+        }
     };
     match group {
         Group::OneServer => view! { <OneServerSettings /> }.into_any(),

@@ -36,9 +36,7 @@ pub fn CourseContents() -> impl IntoView {
             <ReadingLinks />
         </div>
         <div class="courses contents">
-            {course.parts.iter().zip(1..).map(part).collect_view()}
-            <Practice />
-            <section class="course">
+            {course.parts.iter().zip(1..).map(part).collect_view()} <Practice /> <section class="course">
                 <h3>{t("Extras")}</h3>
                 <ChapterList indexes=extras />
             </section>

@@ -48,9 +48,13 @@ pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: Childr
     });
     let label = t(&name);
     let sheet = move || {
-        open.get().then(
-            || view! { <div class="dropdown-sheet" role="group" aria-label=t(&name)>{untrack(|| children())}</div> },
-        )
+        open.get().then(|| {
+            view! {
+                <div class="dropdown-sheet" role="group" aria-label=t(&name)>
+                    {untrack(|| children())}
+                </div>
+            }
+        })
     };
     view! {
         <div class="dropdown" node_ref=root on:keydown=escape>

@@ -42,7 +42,9 @@ pub fn OpenStoryQuestion(question: StoryQuestion, chosen: RwSignal<Option<usize>
         </div>
         <fieldset>
             <legend>{said(&question.quiz.question)}</legend>
-            <div class="exam-choices">{question.quiz.answers.listed().iter().enumerate().map(choice).collect_view()}</div>
+            <div class="exam-choices">
+                {question.quiz.answers.listed().iter().enumerate().map(choice).collect_view()}
+            </div>
         </fieldset>
     }
 }

@@ -18,7 +18,9 @@ pub fn ServerOverview() -> impl IntoView {
         <StateTable title="Persistent state" columns=0..3 has_roles=true />
         <StateTable title="Volatile state" columns=3..OVERVIEW.len() has_roles=false />
         <p class="empty">
-            {t("The leader keeps nextIndex and matchIndex. For more details, click a server or a message, or press a digit.")}
+            {t(
+                "The leader keeps nextIndex and matchIndex. For more details, click a server or a message, or press a digit.",
+            )}
         </p>
     }
 }
@@ -31,7 +33,10 @@ fn StateTable(title: &'static str, columns: std::ops::Range<usize>, has_roles: b
         <table class="grid-table overview">
             <caption>{t(title)}</caption>
             <thead>
-                <tr><th scope="col">{t("server")}</th> {heads}</tr>
+                <tr>
+                    <th scope="col">{t("server")}</th>
+                    {heads}
+                </tr>
             </thead>
             <tbody>
                 <Each items=move || page.roster.get().servers let:id>

@@ -83,8 +83,7 @@ fn MetricsCharts(report: Memo<Report>) -> impl IntoView {
         <LoadCharts />
         <div class="charts">
             {latency("Commit latency", "entries including no-ops", |report| &report.commits)}
-            {latency("Election time", "elections", |report| &report.elections)}
-            <LeaderlessChart report />
+            {latency("Election time", "elections", |report| &report.elections)} <LeaderlessChart report />
             {gauge("Entries committed per second", |part| part.committed.into(), Reading::Rate)}
             {gauge("Messages per second", |part| part.messages.into(), Reading::Rate)}
             {gauge("Bytes per second", |part| part.traffic, Reading::Bytes)}

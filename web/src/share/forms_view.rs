@@ -148,7 +148,8 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
                 {trial.is_some().then(|| view! { <TickBox name="Without my changes" is_on=restarts_trial /> })}
             </When>
             // A code block has only the scenario, without the card of a trial.
-            {(form == Form::Component && trial.is_none()).then(|| view! { <TickBox name=texts::AS_BLOCK is_on=is_block /> })}
+            {(form == Form::Component && trial.is_none())
+                .then(|| view! { <TickBox name=texts::AS_BLOCK is_on=is_block /> })}
         </div>
         <When holds=takes_dashboard>
             <SettingsChoice chosen=settings />

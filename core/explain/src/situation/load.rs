@@ -44,7 +44,8 @@ impl Cluster<'_> {
         // The first second of a load only fills the pipeline.
         let from = recent.to.since(Time::seconds(3));
         let figures = writes.between(from, recent.to);
-        from >= self.world.load_since() + Time::seconds(1) && figures.offered > figures.committed + figures.offered / 50 + 2
+        from >= self.world.load_since() + Time::seconds(1)
+            && figures.offered > figures.committed + figures.offered / 50 + 2
     }
 
     /// Returns the caption of a load during which elections go on although no fault explains them.

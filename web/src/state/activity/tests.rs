@@ -93,6 +93,7 @@ fn only_the_plain_link_to_an_exercise_differs_in_an_embed() {
 #[test]
 fn the_url_of_a_run_opens_the_same_activity_also_in_an_embed() {
     let sandboxes = (0..16).map(|bits| Sandbox {
+        trial: None,
         mode: Mode::Auto(Tools::Shown),
         library_scenario: (bits & 1 != 0).then_some("terms"),
         answer: (bits & 2 != 0).then(|| answer("about".into())),

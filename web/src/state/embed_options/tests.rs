@@ -31,7 +31,11 @@ fn a_query_selects_the_visible_parts() {
     check("view=logs,ring", "ring rows logs", default);
     check("view=ring+time", "ring time", default);
     check("view=events,hologram", "events", default);
-    check("view=all&controls=all", "ring rows legend title logs events time", "step play clock scrub speed next faults");
+    check(
+        "view=all&controls=all",
+        "ring rows legend title logs events time",
+        "step play clock scrub speed next faults",
+    );
     check("controls=0", "ring legend", "");
     check("controls=play", "ring legend", "play");
     check("controls=all&readonly", "ring legend", "step play clock scrub speed next");

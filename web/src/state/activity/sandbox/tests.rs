@@ -17,6 +17,7 @@ fn route(url: &str) -> Route {
 /// Returns a sandbox with every field set, so that a test sees each field that a transition drops.
 fn full() -> Sandbox {
     Sandbox {
+        trial: None,
         mode: AUTO,
         library_scenario: Some("terms"),
         answer: Some(ShownAnswer { name: "term".into(), question: "Why?", text: "Because.", lesson: None }),

@@ -65,7 +65,8 @@ fn a_membership_change_is_told_in_its_phases() {
 #[test]
 fn a_write_of_an_older_term_is_not_said_to_wait_for_a_majority() {
     let figure = crate::state::scenarios::find("figure-8").expect("a shipped scenario").text;
-    let without_notes: Vec<&str> = figure.lines().skip(1).filter(|line| !line.starts_with("note") && !line.starts_with("point")).collect();
+    let without_notes: Vec<&str> =
+        figure.lines().skip(1).filter(|line| !line.starts_with("note") && !line.starts_with("point")).collect();
     check_captions(&without_notes.join("\n"), &["S1 has x=2 from an older term. C1 waits for its commit."]);
 }
 
