@@ -113,7 +113,7 @@ impl MessageState<'_> {
 
     /// Returns the type in its JSON, if a program has sent it.
     pub(crate) fn program_kind(&self) -> Option<String> {
-        self.body.map(|body| contract::kind(body).into())
+        self.body.map(contract::kind)
     }
 
     /// Returns true for a reply, which is hollow.
