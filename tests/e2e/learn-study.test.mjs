@@ -42,6 +42,14 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
 
   await openLink(page, "#lesson=copies&stop=8");
   await button(page, "← Back").click();
+  await page.waitForURL(/#lesson=copies&stop=7/);
+  await loadAnew(page, page.url().split("#")[0]);
+  await page.locator(".offer", { hasText: "Chapter 2 of 12" }).getByRole("button", { name: "Continue" }).click();
+  await page.waitForURL(/#lesson=copies&stop=7/);
+
+  // Neither that finished chapter nor the first stop of another one replaces the stored stop.
+  await openLink(page, "#lesson=old-leader");
+  await says(page, "S1 is the leader of term 1.");
   await button(page, "Leave the course").click();
   assert.equal(await link(page, /^Learn/).getAttribute("href"), "#lesson=one-server&stop=3");
 });
@@ -95,6 +103,10 @@ test("a term opens by touch and by keyboard, unless it would give an answer away
   await page.waitForURL(/#demo=terms/);
   await link(page, "Back to the chapter").tap();
   await says(page, "Two leaders, from two terms.");
+
+  await openLink(page, "#lesson=old-leader&stop=4");
+  await says(page, "The old leader speaks first.");
+  assert.equal(await term(page, "").count(), 0);
 
   await openLink(page, "#demo=learner-promotion&stop=1");
   await page.locator(".story-question").waitFor();

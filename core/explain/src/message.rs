@@ -8,7 +8,7 @@ use raft_core::{Entry, Envelope, Message, Position, ServerId, VoteRefusal};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::Outcome;
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
-use raft_sim_picture::text::caption;
+use raft_sim_picture::text::caption_under;
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::programs::contract;
 use raft_sim_scenario::text::Text;
@@ -65,8 +65,9 @@ pub fn fields(world: &World, flight: &Flight) -> Vec<Field> {
     }
     match &flight.parcel {
         Parcel::Raft(envelope) => {
-            let of_paxos = of_paxos(&envelope.message, flight).filter(|_| world.protocol() == Protocol::MultiPaxos);
-            let mut fields = of_paxos.unwrap_or_else(|| of_raft(envelope));
+            let of_paxos =
+                of_paxos(world, &envelope.message, flight).filter(|_| world.protocol() == Protocol::MultiPaxos);
+            let mut fields = of_paxos.unwrap_or_else(|| of_raft(world, envelope));
             fields.insert(0, field("term", envelope.term, "the sender’s"));
             fields
         }
@@ -93,7 +94,7 @@ pub fn outcome(outcome: &Outcome) -> Text {
     }
 }
 
-fn of_raft(Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
+fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
     let last_log_index = |last: &Position| field("lastLogIndex", last.index, "the end of the sender’s log");
     let last_log_term = |last: &Position| field("lastLogTerm", last.term, "");
     let next_term = |next| field("nextTerm", next, "the term of the election it would start");
@@ -111,7 +112,7 @@ fn of_raft(Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
             field("leaderId", from, ""),
             field("prevLogIndex", previous.index, "the entry before the new ones"),
             field("prevLogTerm", previous.term, ""),
-            listed(entries),
+            listed(world, entries),
             field("leaderCommit", commit, ""),
         ],
         // Figure 2 lacks the fields after `success`, which spare the leader from remembering its request.
@@ -156,7 +157,7 @@ fn of_raft(Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
 const HINT: &str = "the last entry at which the logs can match";
 
 /// Returns the fields of a message that has another meaning in Multi-Paxos.
-fn of_paxos(message: &Message, flight: &Flight) -> Option<Vec<Field>> {
+fn of_paxos(world: &World, message: &Message, flight: &Flight) -> Option<Vec<Field>> {
     Some(match (message, &flight.vote) {
         (_, Some(vote)) => {
             let snapshot = vote.snapshot.as_ref().map(|snapshot| text!("up to {index}", index = snapshot.last.index));
@@ -164,13 +165,13 @@ fn of_paxos(message: &Message, flight: &Flight) -> Option<Vec<Field>> {
                 field("voteGranted", Text::verbatim(true), "Paxos calls it \"promise\""),
                 field("snapshot", snapshot.unwrap_or("none".into()), ""),
                 field("firstIndex", vote.first, if vote.is_last { "" } else { "more follow" }),
-                listed(&vote.entries),
+                listed(world, &vote.entries),
             ]
         }
         (Message::RequestVote { last, .. }, _) => vec![field("wantsAfter", last.index, "Paxos calls it \"prepare\"")],
         (Message::AppendEntries { previous, entries, commit, .. }, _) => vec![
             field("firstIndex", previous.index.next(), "Paxos calls it \"accept\""),
-            listed(entries),
+            listed(world, entries),
             field("leaderCommit", commit, ""),
         ],
         (Message::AppendRefused { previous, last, .. }, _) if last < previous => {
@@ -190,11 +191,12 @@ fn vote_granted(voter: ServerId, refused: Option<VoteRefusal>) -> Field {
 }
 
 /// Returns the terms of the first entries, and as their meaning the commands.
-fn listed(entries: &[Entry]) -> Field {
+fn listed(world: &World, entries: &[Entry]) -> Field {
     let (first, rest) = entries.split_at(entries.len().min(LISTED_ENTRIES));
     let terms: Vec<_> = first.iter().map(|entry| entry.term.to_string()).collect();
     let value = Text::verbatim(format!("[{}{}]", terms.join(" "), if rest.is_empty() { "" } else { " …" }));
-    let commands = first.iter().map(caption).filter(|command| !command.is_empty());
+    let rules = Some(&world.in_force().rules);
+    let commands = first.iter().map(|entry| caption_under(entry, rules)).filter(|command| !command.is_empty());
     let meaning = match (commands.reduce(|list, s| text!("{list}, {s}", list, s)), rest.len()) {
         (None, _) => Text::default(),
         (Some(list), 0) => text!("their terms; they hold {list}", list),

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Payload, RuleSet as _};
+use raft_core::{Entry, Index, Payload};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::text::Text;
 
@@ -33,11 +33,8 @@ impl<'a> Caption<'a> {
     /// Returns the content of an entry. It is empty if the author has given only the entry's term.
     pub fn of_entry(moment: &Moment<'_>, entry: &'a Entry) -> Self {
         let text = moment.caption_of(entry);
-        if text.is_empty() {
+        if text.is_empty() || text::only_announces_change(entry, moment.rules) {
             return Caption::plain(text);
-        }
-        if only_announces_change(moment, entry) {
-            return Caption::plain(text!("plan"));
         }
         if let Payload::Membership(new) = &entry.payload
             && let Some(old) = moment.members_before(new)
@@ -74,10 +71,4 @@ impl<'a> Caption<'a> {
             Source::Plain => Vec::new(),
         }
     }
-}
-
-/// Returns true for the first entry of a change if a rule lets only the old voters count, so that nothing is joint.
-fn only_announces_change(moment: &Moment<'_>, entry: &Entry) -> bool {
-    matches!(&entry.payload, Payload::Membership(members) if members.is_joint())
-        && moment.rules.is_some_and(|rules| rules.joint_agreement(false, true) && !rules.joint_agreement(true, false))
 }

@@ -56,12 +56,13 @@ fn entries_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Text {
 }
 
 fn entry_in_words(moment: &Moment<'_>, entry: &Entry) -> Text {
+    let caption = drawn::caption_under(entry, moment.rules);
     if !moment.parts.has(RaftPart::EntryTerms) {
-        drawn::caption(entry)
+        caption
     } else if moment.is_drawn(entry) {
         drawn::term(entry.term)
     } else {
-        text!("{entry} of term {term}", entry = drawn::caption(entry), term = entry.term)
+        text!("{entry} of term {term}", entry = caption, term = entry.term)
     }
 }
 

@@ -5,11 +5,12 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Membership, Payload, RoleName, ServerId, Tally, Term};
+use raft_core::{Entry, Index, Membership, Payload, RoleName, RuleSet as _, ServerId, Tally, Term};
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::kv_store::{self, Operation, Outcome, Request};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::MessageKind;
+use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
 use crate::moment::{ClientState, Counted, RaftPart, ShownParts, Standing, request_of};
@@ -121,6 +122,18 @@ pub fn payload(payload: &Payload) -> Text {
             caption => Text::verbatim(caption),
         },
     }
+}
+
+/// Returns the text of an entry under the rules of its run; `None` stands for those of the paper.
+#[doc(hidden)]
+pub fn caption_under(entry: &Entry, rules: Option<&RuleTable>) -> Text {
+    if only_announces_change(entry, rules) { text!("plan") } else { caption(entry) }
+}
+
+/// Returns true for the first entry of a change if a rule lets only the old voters count, so that nothing is joint.
+pub(crate) fn only_announces_change(entry: &Entry, rules: Option<&RuleTable>) -> bool {
+    matches!(&entry.payload, Payload::Membership(members) if members.is_joint())
+        && rules.is_some_and(|rules| rules.joint_agreement(false, true) && !rules.joint_agreement(true, false))
 }
 
 /// Returns the text of an entry. In Multi-Paxos, a log has term 0 where its server has accepted nothing yet.

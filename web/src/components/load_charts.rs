@@ -22,7 +22,7 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::Control;
 use crate::state::playback::Playback;
 use crate::text::common::length;
-use crate::text::language::t;
+use crate::text::language::{t, verbatim};
 
 /// The least width of a mark's button, in pixels. A mark with less room has only its line.
 const MIN_BUTTON_WIDTH: f64 = 24.0;
@@ -105,7 +105,7 @@ fn Charts() -> impl IntoView {
                         " "
                         <span class="load-key">{t("median")}</span>
                     </span>
-                    <span class="load-key dashed">{move || format!("p99 {}", latency(recent.get().p99))}</span>
+                    <span class="load-key dashed">{verbatim("p99")} " " {move || latency(recent.get().p99)}</span>
                 </p>
                 <PlotView plot=latencies />
                 <Marks span />

@@ -37,17 +37,14 @@ pub fn marks_in(page: Page, said: &str) -> Vec<TermMark> {
     if said.is_empty() || page.embed_options.exam || page.scenario().protocol != Protocol::Raft {
         return Vec::new();
     }
-    let course = Course::first();
-    if let Some(passed) = page.lesson.with_some(OpenLesson::passed_chapters)
-        && passed < course.chapter_count()
-    {
-        return glossary::marks(said, in_language, &|word| course.is_among_first(word.chapter, passed));
-    }
+    // This also subscribes to the lesson's question, so it comes before the return.
+    let passed = page.lesson.with_some(OpenLesson::passed_chapters);
     page.halt.track();
     if page.read(|playback| page.has_open_question(playback)) {
         return Vec::new();
     }
-    glossary::marks(said, in_language, &|_| true)
+    let course = Course::first();
+    glossary::marks(said, in_language, &|word| passed.is_none_or(|count| course.is_among_first(word.chapter, count)))
 }
 
 /// Opens the term that a click, Enter or Space has hit, if there is one.

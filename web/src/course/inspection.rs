@@ -7,7 +7,7 @@ use raft_sim_explain::figure_2;
 use raft_sim_picture::Moment;
 use raft_sim_picture::card::Check;
 use raft_sim_picture::description::{listed, message_name};
-use raft_sim_picture::moment::{RaftPart, ShownParts};
+use raft_sim_picture::moment::RaftPart;
 use raft_sim_picture::text as drawn;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
@@ -31,7 +31,7 @@ pub fn of_server(moment: &Moment<'_>, world: &World, id: ServerId) -> Option<Fac
     }
     let value = shown.store.map(|store| drawn::value(moment.key, store.value(moment.key)));
     fields.push((text!("in memory"), value.unwrap_or(text!("nothing"))));
-    fields.push((text!("on disk"), entries(server.disk().log.iter().collect(), moment.parts)));
+    fields.push((text!("on disk"), entries(server.disk().log.iter().collect(), moment)));
     let base = server.log().base().index;
     if has(RaftPart::Names) && base > Index(0) {
         fields.push((text!("snapshot up to"), base.into()));
@@ -71,7 +71,7 @@ pub fn of_message(lesson: &OpenLesson, moment: &Moment<'_>, world: &World, id: u
     let mut facts = Facts::from(card);
     if !has_names {
         facts.name = message_name(moment, shown).capital();
-        facts.fields = plain_fields(flight, facts.fields, moment.parts, &knows);
+        facts.fields = plain_fields(flight, facts.fields, moment, &knows);
         facts.checks = plain_checks(flight.kind(), facts.checks, &knows);
         facts.verdict = Text::default();
     }
@@ -85,9 +85,10 @@ pub fn of_message(lesson: &OpenLesson, moment: &Moment<'_>, world: &World, id: u
 fn plain_fields(
     flight: &Flight,
     fields: Vec<(Text, Text)>,
-    parts: ShownParts,
+    moment: &Moment<'_>,
     knows: &dyn Fn(&str) -> bool,
 ) -> Vec<(Text, Text)> {
+    let parts = moment.parts;
     let mut plain = Vec::new();
     for (name, value) in fields {
         let name = match name.as_str() {
@@ -109,7 +110,7 @@ fn plain_fields(
     if let Parcel::Raft(envelope) = &flight.parcel
         && let Message::AppendEntries { entries: carried, .. } = &envelope.message
     {
-        plain.push((text!("carries"), entries(carried.iter().collect(), parts)));
+        plain.push((text!("carries"), entries(carried.iter().collect(), moment)));
     }
     plain
 }
@@ -142,17 +143,18 @@ fn plain_checks(kind: MessageKind, checks: Vec<Check>, knows: &dyn Fn(&str) -> b
 }
 
 /// Lists the last entries.
-fn entries(all: Vec<&Entry>, parts: ShownParts) -> Text {
+fn entries(all: Vec<&Entry>, moment: &Moment<'_>) -> Text {
     let omitted = all.len().saturating_sub(MAX_ENTRIES);
     let mut words = Vec::new();
     if omitted > 0 {
         words.push(Text::verbatim("…"));
     }
     for entry in &all[omitted..] {
-        words.push(if parts.has(RaftPart::EntryTerms) {
-            text!("{entry} of term {term}", entry = drawn::caption(entry), term = entry.term)
+        let caption = drawn::caption_under(entry, moment.rules);
+        words.push(if moment.parts.has(RaftPart::EntryTerms) {
+            text!("{entry} of term {term}", entry = caption, term = entry.term)
         } else {
-            drawn::caption(entry)
+            caption
         });
     }
     if words.is_empty() { text!("none") } else { listed(words) }
@@ -162,10 +164,19 @@ fn entries(all: Vec<&Entry>, parts: ShownParts) -> Text {
 mod tests {
     use std::sync::Arc;
 
+    use raft_sim_picture::description::in_words;
+
     use super::*;
     use crate::state::lesson_files;
     use crate::state::playback::Playback;
     use crate::text::glossary::WORDS;
+
+    fn open(name: &str) -> OpenLesson {
+        let course = Course::first();
+        let number = course.number(name).expect("a chapter");
+        let script = course.chapters[number - 1].script(&|name| lesson_files::text(name).map(String::from));
+        OpenLesson { number: Some(number), script: Arc::new(script.expect("a lesson")), ..OpenLesson::default() }
+    }
 
     /// Returns the cards of all servers and messages at a stop.
     fn cards(lesson: &OpenLesson) -> Vec<Facts> {
@@ -184,9 +195,7 @@ mod tests {
         let course = Course::first();
         let mut checks = 0;
         for (chapter, number) in course.chapters[course.parts[0].chapters.clone()].iter().zip(1..) {
-            let script =
-                Arc::new(chapter.script(&|name| lesson_files::text(name).map(String::from)).expect("a lesson"));
-            let lesson = OpenLesson { number: Some(number), script, ..OpenLesson::default() };
+            let lesson = open(&chapter.scenario);
             let later: Vec<_> = course.chapters[number..].iter().flat_map(|chapter| &chapter.words).collect();
             for facts in (0..lesson.stops().len()).flat_map(|stop| cards(&lesson.at(stop, None))) {
                 checks += facts.checks.len();
@@ -200,6 +209,21 @@ mod tests {
             }
         }
         assert!(checks > 0);
+    }
+
+    #[test]
+    fn cards_and_the_description_name_an_entry_as_the_picture_does() {
+        let detour = open("three-to-five").trying("old-approve").expect("a detour");
+        for (stop, name, other) in [(1, "plan", "old + new"), (detour.stops().len() - 1, "old + new", "plan")] {
+            let lesson = detour.at(stop, None);
+            let mut playback = Playback::plain(lesson.stop().run.scenario().clone());
+            playback.jump_to_stop(lesson.stop());
+            let first_server = in_words(&playback.moment()).remove(0);
+            assert!(first_server.contains(name) && !first_server.contains(other), "{first_server:?}");
+            let fields: Vec<_> = cards(&lesson).into_iter().flat_map(|facts| facts.fields).collect();
+            let has = |word: &str| fields.iter().any(|(_, value)| value.contains(word));
+            assert!(has(name) && !has(other), "{fields:?}");
+        }
     }
 
     #[test]

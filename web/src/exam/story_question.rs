@@ -3,8 +3,14 @@
 use raft_library::scenarios;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 use raft_sim_explain::storyboard::{Reached, Walk, stops_in};
+use raft_sim_picture::Moment;
+use raft_sim_picture::description::in_words;
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, parse};
+
+use crate::drawing::ClusterState;
+use crate::event_list::description::network;
 
 /// The number of these questions in a round.
 pub const COUNT: usize = 5;
@@ -95,6 +101,18 @@ impl StoryQuestion {
     }
 }
 
+/// Returns the moment of a question, without the verdicts that would answer it.
+pub fn moment(walk: &Walk) -> Moment<'_> {
+    let mut moment = walk.moment();
+    moment.hide_verdicts();
+    moment
+}
+
+/// Describes the picture of a question for screen readers.
+pub fn description(walk: &Walk) -> Vec<Text> {
+    [in_words(&moment(walk)), network(&ClusterState::of(walk.world()))].concat()
+}
+
 #[cfg(test)]
 mod tests {
     use std::collections::BTreeSet;
@@ -114,6 +132,15 @@ mod tests {
                 assert!(!question.reason.is_empty() && !question.scene.is_empty(), "{name}");
             }
         }
+    }
+
+    #[test]
+    fn the_description_has_the_partition() {
+        let source = "raft 1\nservers 3\nat 1ms partition S1 S2 | S3\nat 2ms stop S3 is cut off.\n";
+        let mut walk = Walk::new(&Labelled::plain(parse(source).expect("a story").scenario));
+        while !matches!(walk.advance(1_000, &mut Vec::new()), Reached::Stop(_) | Reached::End(_)) {}
+        let sentences = description(&walk);
+        assert!(sentences.iter().any(|said| said.as_str() == "S3 is isolated."), "{sentences:?}");
     }
 
     #[test]

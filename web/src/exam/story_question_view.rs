@@ -2,11 +2,10 @@
 
 use leptos::prelude::*;
 use raft_sim_explain::storyboard::Walk;
-use raft_sim_picture::description::in_words;
-use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View};
+use raft_sim_picture::{Arrangement, Picture, Seating, View};
 use raft_sim_scenario::Answer;
 
-use super::story_question::StoryQuestion;
+use super::story_question::{StoryQuestion, description, moment};
 use crate::drawing::still::WidePicture;
 use crate::text::language::in_language;
 
@@ -21,7 +20,7 @@ const MIN_WIDTH: f64 = 280.0;
 pub fn OpenStoryQuestion(question: StoryQuestion, chosen: RwSignal<Option<usize>>) -> impl IntoView {
     let walk = StoredValue::new_local(question.walk());
     let picture = Box::new(move |width| walk.with_value(|walk| draw(walk, width)));
-    let sentences = Box::new(move || walk.with_value(|walk| in_words(&moment(walk))));
+    let sentences = Box::new(move || walk.with_value(description));
     let choice = |(position, answer): (usize, &Answer)| {
         view! {
             <label>
@@ -52,12 +51,6 @@ pub fn OpenStoryQuestion(question: StoryQuestion, chosen: RwSignal<Option<usize>
 /// Translates a text of the story. The run behind the dialog can have its own names for the servers.
 pub fn said(text: &str) -> String {
     in_language(text.to_owned().into())
-}
-
-fn moment(walk: &Walk) -> Moment<'_> {
-    let mut moment = walk.moment();
-    moment.hide_verdicts();
-    moment
 }
 
 fn draw(walk: &Walk, width: f64) -> Picture {

@@ -77,9 +77,10 @@ pub fn begin(page: Page) {
 fn link_to_continue() -> Option<String> {
     let link = autosave::link()?;
     let Some(number) = chapter_of(&link) else { return decode_ignoring_labels(&link).is_ok().then_some(link) };
-    // The reader may have gone on since, so a chapter continues where "Learn" does.
     let is_extra = number > Course::first().chapter_count();
-    let link = if is_extra { link } else { chapter_link::next_chapter().to_string() };
+    // The reader may have gone on since the link was stored.
+    let latest = chapter_link::reread().unwrap_or_else(chapter_link::next_chapter);
+    let link = if is_extra { link } else { latest.to_string() };
     chapter_of(&link).is_some().then_some(link)
 }
 

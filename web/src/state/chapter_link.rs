@@ -12,6 +12,9 @@ use crate::dom::{browser, storage};
 /// The name under which the browser stores the URL of the reader's stop in an unfinished chapter.
 const UNFINISHED: &str = "chapter";
 
+/// The name under which it stores the reader's latest stop, if that is in the middle of a finished chapter.
+const REREAD: &str = "chapter.reread";
+
 /// Opens a chapter of the course at its beginning. The first chapter has the number 1.
 pub fn go(page: Page, number: usize) {
     // An embed can take a route without a stop for a link to an earlier course: see `lesson_link::former_scenario`.
@@ -30,7 +33,16 @@ pub fn contents() -> Route {
 
 /// Returns the stop at which the reader has left a chapter.
 pub fn unfinished() -> Option<Route> {
-    let route = Route::parse(&browser::stored(UNFINISHED)?).ok()?;
+    stored_stop(UNFINISHED)
+}
+
+/// Returns the reader's latest stop, if that is in the middle of a finished chapter.
+pub fn reread() -> Option<Route> {
+    stored_stop(REREAD)
+}
+
+fn stored_stop(name: &str) -> Option<Route> {
+    let route = Route::parse(&browser::stored(name)?).ok()?;
     number_of(&route).is_some().then_some(route)
 }
 
@@ -44,9 +56,16 @@ pub fn remember(lesson: &OpenLesson) {
     let course = Course::first();
     let Some(chapter) = lesson.number.and_then(|number| course.chapter(number)) else { return };
     let is_finished = lesson.is_at_end() || chapter.is_done(&done());
-    let is_stored = unfinished().is_some_and(|route| route.place == lesson.source);
-    // A look at an extra or a finished chapter must not cost the reader their stop in another one.
-    if chapter.is_extra || (is_finished && !is_stored) {
+    let is_at_start = lesson.stop_index == 0 && lesson.detour.is_none();
+    let is_reread = is_finished && !is_at_start && !lesson.is_at_end();
+    // If this fails, "Continue" leads where "Learn" does.
+    _ = storage::set(REREAD, is_reread.then(|| lesson.route().to_string()).as_deref());
+
+    let stored = unfinished();
+    let is_stored = stored.as_ref().is_some_and(|route| route.place == lesson.source);
+    // A look at an extra, a finished chapter or a first stop must not cost the reader their stop in another chapter.
+    let is_look = is_finished || (is_at_start && stored.is_some());
+    if chapter.is_extra || (is_look && !is_stored) {
         return;
     }
     let stop = (!lesson.is_at_end()).then(|| lesson.route().to_string());

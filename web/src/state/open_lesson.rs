@@ -67,7 +67,8 @@ impl OpenLesson {
 
     /// Returns the number of chapters whose rules are no secret at this stop; `None` for a file of the user.
     pub fn passed_chapters(&self) -> Option<usize> {
-        self.number.map(|number| if self.is_at_end() { number } else { number - 1 })
+        let knows_rule = self.has_rule() || self.is_in_control_run();
+        self.number.map(|number| if knows_rule { number } else { number - 1 })
     }
 
     /// Returns true at the last stop of the lesson, and after it.

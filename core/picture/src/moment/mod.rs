@@ -298,12 +298,12 @@ impl<'a> Moment<'a> {
 
     /// Returns the text inside an entry; empty if it has only a term.
     pub fn caption_of(&self, entry: &Entry) -> Text {
-        if self.is_drawn(entry) { Text::default() } else { crate::text::caption(entry) }
+        if self.is_drawn(entry) { Text::default() } else { crate::text::caption_under(entry, self.rules) }
     }
 
     /// Returns the words for an entry in a sentence: its content, or else its index.
     pub fn name_of(&self, index: Index, entry: &Entry) -> Text {
-        if self.is_drawn(entry) { crate::text::entry(index.0) } else { crate::text::caption(entry) }
+        if self.is_drawn(entry) { crate::text::entry(index.0) } else { self.caption_of(entry) }
     }
 
     /// Returns true if an entry was committed, and no server has it any more.

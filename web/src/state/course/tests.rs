@@ -249,6 +249,17 @@ fn neither_the_place_nor_the_length_of_a_rule_shows_that_it_is_right() {
 }
 
 #[test]
+fn the_words_of_a_chapter_unlock_with_the_right_rule_and_in_a_control_run() {
+    let script = script(&Course::first().chapters[4]).into();
+    let choice = OpenLesson { number: Some(5), script, stop_index: 2, ..OpenLesson::default() };
+    let chosen = choice.at(3, None);
+    assert!(!chosen.is_at_end());
+    let trying = choice.trying("deputy").expect("a detour");
+    let [failure, control] = [3, 4].map(|index| trying.at(index, None));
+    assert_eq!([choice, failure, control, chosen].map(|lesson| lesson.passed_chapters()), [4, 4, 5, 5].map(Some));
+}
+
+#[test]
 fn a_detour_has_its_own_address_and_leads_back_to_its_choice() {
     let script = script(&Course::first().chapters[4]).into();
     let source = Place::Lesson("silent-leader".into());

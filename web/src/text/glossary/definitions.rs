@@ -1,7 +1,7 @@
 //! The definitions of the glossary. None gives away a rule of a later chapter than that of its word.
 
 use super::Definition;
-use super::Source::{Paper, Thesis};
+use super::Source::{Figure, Paper, Thesis};
 
 /// The definitions, in the order of their words.
 pub static DEFINITIONS: &[Definition] = &[
@@ -104,7 +104,7 @@ pub static DEFINITIONS: &[Definition] = &[
     Definition {
         title: "State machine",
         means: "The program on each server that executes the commands of the log. Here it is a store of keys and values.",
-        source: Paper("§5.3"),
+        source: Thesis("§2.1"),
         story: "write-and-commit",
     },
     Definition {
@@ -146,7 +146,7 @@ pub static DEFINITIONS: &[Definition] = &[
     Definition {
         title: "matchIndex",
         means: "The highest index up to which the leader knows that a follower has its entries.",
-        source: Paper("§5.3"),
+        source: Figure(2),
         story: "figure-7",
     },
     Definition {

@@ -25,7 +25,7 @@ const QUESTION_WORDS: &str = "what|what's|is|are|does|a|an|the|mean|meaning|of|d
 pub struct Word {
     /// Its forms and synonyms, with `|` between them. A catalog translates them as a whole.
     pub forms: &'static str,
-    /// The chapter before whose end the definition would give a rule away.
+    /// The chapter whose rule the definition would give away.
     pub chapter: &'static str,
 }
 
@@ -41,11 +41,13 @@ pub struct Definition {
     pub story: &'static str,
 }
 
-/// A section of one of the two texts about Raft.
+/// A section or figure of one of the two texts about Raft.
 #[derive(Clone, Copy)]
 pub enum Source {
     /// The extended paper.
     Paper(&'static str),
+    /// A figure of the extended paper.
+    Figure(usize),
     /// Ongaro's dissertation.
     Thesis(&'static str),
 }
@@ -55,6 +57,7 @@ impl Source {
     pub fn words(self) -> Text {
         match self {
             Source::Paper(section) => text!("paper {section}", section = Text::verbatim(section)),
+            Source::Figure(number) => text!("paper Figure {number}", number),
             Source::Thesis(section) => text!("thesis {section}", section = Text::verbatim(section)),
         }
     }
