@@ -131,7 +131,7 @@ fn long_notes_start_with_a_step_and_say_at_their_end_that_they_are_cut() {
 fn only_an_entry_whose_term_still_has_its_leader_needs_copies() {
     let deck = slides(
         "set network manual\nat 0ms timeout S1\nat 5ms deliver S1->S2 vote\nat 10ms deliver S2->S1 vote-reply\n\
-         at 15ms mark leads\nat 20ms crash S1\ntimeout S2\nmark gone\n",
+         at 15ms note S1 has entry 1.\nat 20ms crash S1\ntimeout S2\nnote Only S1 has entry 1.\n",
     );
     let [leads, gone] = deck.slides() else { panic!("two slides") };
     assert!(leads.svg().contains(">needs 2 copies<") && gone.svg().contains(">of an old term<"));
@@ -139,7 +139,7 @@ fn only_an_entry_whose_term_still_has_its_leader_needs_copies() {
 
 #[test]
 fn a_slide_does_not_grow_with_the_log() {
-    let svg = |seconds: u8| slides(&format!("set load 200/s\nat {seconds}s note The end.\n")).slides()[0].svg();
+    let svg = |seconds: u8| slides(&format!("set load 90/s\nat {seconds}s note The end.\n")).slides()[0].svg();
     let (short, long) = (svg(1), svg(4));
     assert!(long.contains("earlier entries") && long.len() < short.len() * 3 / 2, "{} {}", short.len(), long.len());
 }

@@ -155,6 +155,13 @@ fn texts(picture: &str, percent: Option<u64>) -> Vec<&str> {
     texts
 }
 
+/// Returns the texts but those about heartbeats: an animation always has them in its key, and a still in its heading.
+fn lasting_texts(picture: &str, percent: Option<u64>) -> Vec<&str> {
+    let is_about_heartbeats =
+        |text: &str| ["heartbeat", "repl", "from S", "lost"].iter().any(|it| text.starts_with(it));
+    texts(picture, percent).into_iter().filter(|text| !is_about_heartbeats(text)).collect()
+}
+
 fn between<'t>(text: &'t str, start: &str, end: &str) -> Option<&'t str> {
     Some(text.split_once(start)?.1.split_once(end)?.0)
 }
@@ -170,11 +177,13 @@ const FAULTS: &str = "raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\nat
 #[test]
 fn each_picture_of_the_cluster_has_its_parts() {
     let part = until(FAULTS, 0, 115);
-    // The value of a server, the name of a message, a client, and an entry.
+    // A missing value, the name of a message, a client, and an entry.
     let parts = ["no x", "AppendEntries", "waiting", "no-op"];
-    for (picture, expected) in
-        [(ring(&part), [true, true, true, false]), (log(&part), [true, false, false, true]), (rows(&part), [true; 4])]
-    {
+    for (picture, expected) in [
+        (ring(&part), [true, true, true, false]),
+        (log(&part), [false, false, false, true]),
+        (rows(&part), [false, true, true, true]),
+    ] {
         assert_eq!(parts.map(|part| texts(&picture, None).contains(&part)), expected, "{picture}");
     }
 }
@@ -195,12 +204,13 @@ fn an_animation_has_the_texts_of_the_picture_at_each_moment() {
         // A message keeps one shape for its whole flight, and a change can be 2 ms late.
         let is_calm = part.records.last().is_some_and(|last| last.at + Time::millis(2) < part.to);
         if is_calm && part.end.moment().messages.iter().all(|message| message.is_routine) {
-            assert_eq!(texts(&picture, Some(percent)), texts(&ring(&part), None), "at {}", part.to);
+            assert_eq!(lasting_texts(&picture, Some(percent)), lasting_texts(&ring(&part), None), "at {}", part.to);
             compared += 1;
         }
     }
     assert!(compared > 30, "{compared}");
-    assert!(texts(&picture, Some(1)).contains(&"vote"), "the votes are on their way");
+    let election = texts(&picture, Some(1));
+    assert!(election.contains(&"vote") && election.contains(&"RequestVote"), "{election:?}");
 }
 
 #[test]
@@ -209,7 +219,7 @@ fn an_animation_stops_with_reduced_motion() {
     let picture = moving(&part, 20);
     let (before, style) = picture.split_once("<style>").expect("a style");
     assert!(style.starts_with("@media (prefers-reduced-motion: no-preference)"));
-    assert_eq!(texts(&picture, None), texts(&ring(&part), None));
+    assert_eq!(lasting_texts(&picture, None), lasting_texts(&ring(&part), None));
     assert!(texts(&picture, None).contains(&"crashed"));
     let names = before.split("animation-name:").skip(1).filter_map(|rest| rest.split('"').next());
     let names: BTreeSet<&str> = names.collect();

@@ -136,8 +136,12 @@ impl Animation {
     /// servers skip some moments, and only the messages follow each one.
     pub fn add(&mut self, now: Time, moment: Moment<'_>, timeout: Time) {
         let (tick, mut scene) = (self.tick(now), moment);
-        let (held, moving) = core::mem::take(&mut scene.messages).into_iter().partition(|message| message.is_held);
+        let (held, moving): (Vec<_>, Vec<_>) =
+            core::mem::take(&mut scene.messages).into_iter().partition(|message| message.is_held);
         scene.messages = held;
+        // The moving messages are not in the scene, so its heading has to be told of their exchange.
+        let has_heading = |it: &&MessageState<'_>| it.has_words() && it.asker().server().is_some();
+        scene.latest_request = moving.iter().rfind(has_heading).map(|it| MessageState { position: None, ..*it });
         // The scene changes only with events, so a running time would be wrong between them.
         let is_waiting = |id| scene.clients.iter().any(|client| client.id == id && client.verdict.is_none());
         scene.mechanisms.calls.iter_mut().filter(|call| is_waiting(call.client)).for_each(|call| call.waited = None);
