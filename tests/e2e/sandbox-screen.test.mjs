@@ -107,6 +107,22 @@ test("a phone shows each server once, under a header of one line", async (t) => 
   assert.ok(title.height < 20 && title.width > 90, JSON.stringify(title));
 });
 
+test("a phone shows the figures of a load between the picture and the sliders", async (t) => {
+  const script = "raft 1\nset load 200/s\nat 0ms timeout S1\n";
+  const hash = `#text=${encodeURIComponent(script)}&at=2s`;
+  const page = await openPage(t, { viewport: { width: 390, height: 844 }, hash });
+  await (await openSettings(page)).waitFor();
+  const figures = page.locator(".time .load-figure");
+  await figures.last().waitFor();
+  await page.evaluate(() => scrollTo(0, 0));
+  const picture = await page.locator(".stage > .picture-box").boundingBox();
+  const panel = await page.locator(".side").boundingBox();
+  for (const figure of await figures.all()) {
+    const { y, height } = await figure.boundingBox();
+    assert.ok(y >= picture.y + picture.height && y + height <= panel.y, await figure.textContent());
+  }
+});
+
 test("an exam and `caption=0` have no caption", async (t) => {
   for (const option of ["exam=1", "caption=0"]) {
     const page = await openPage(t, { query: `?embed=1&${option}`, hash: "#demo=figure-8&at=30ms" });
