@@ -62,9 +62,10 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   await card.getByRole("alert").getByText(/Write a key and a value/).waitFor();
   await field.fill("a=1");
   await field.press("Enter");
+  await card.getByRole("button", { name: "Close" }).click();
+  await frame.getByRole("tab", { name: "Events" }).click();
   await frame.getByRole("tabpanel").getByText(/sends a=1/).first().waitFor();
 
-  await card.getByRole("button", { name: "Close" }).click();
   await frame.getByRole("button", { name: "Go to …" }).click();
   const condition = frame.getByRole("combobox", { name: "Condition" });
   await condition.fill("commit >= 3 on all");
