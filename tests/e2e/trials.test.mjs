@@ -68,7 +68,7 @@ test("a chapter and the search lead to trials, and an unknown name is an error",
   await page.locator("#library-words").fill("where should the leader of three regions be?");
   await page.getByRole("option", { name: /^Try this: A distant leader/ }).click();
   await button(card(page, "A distant leader"), /^S4/).click();
-  await page.getByText("Play the run to measure the effect.").waitFor();
+  await page.getByText("Play the run for at least 1 s of simulated time to measure the effect.").waitFor();
   await openLink(page, "#trial=bach");
   await page
     .locator(".notice")

@@ -74,6 +74,14 @@ fn pipelining_and_streaming_lift_the_limit_of_one_batch_per_round_trip() {
 }
 
 #[test]
+fn pipelining_with_a_window_of_one_has_the_limit_of_stop_and_wait() {
+    let mut timeline = open("pipelining");
+    act(&mut timeline, "set window 1", 100);
+    let [_, after] = change(&mut timeline, "set replication pipelined");
+    check_rate(after, 64 * 1_000 / 30);
+}
+
+#[test]
 fn throughput_is_the_batch_size_per_round_trip_up_to_the_load() {
     for batch in [2, 16, 20, 64] {
         let [before, after] = change(&mut open("batch"), &format!("set batch {batch}"));

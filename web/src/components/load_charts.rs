@@ -24,7 +24,7 @@ use crate::state::playback::Playback;
 use crate::text::common::length;
 use crate::text::language::{t, verbatim};
 
-/// The least width of a mark's button, in pixels. A mark with less room has only its line.
+/// The least width of a mark's button, in pixels. A mark with less room has its line, and shares a tooltip.
 const MIN_BUTTON_WIDTH: f64 = 24.0;
 
 /// The distance in pixels up to which a click means a mark's line.
@@ -42,6 +42,8 @@ struct KnownSeries {
 #[derive(PartialEq)]
 struct PlacedMark {
     mark: LoadMark,
+    /// The marks that follow too closely for a button of their own.
+    crowded: Vec<LoadMark>,
     /// Its position, in percent of the width.
     left: f64,
     /// Its room, as a CSS length.
@@ -99,7 +101,7 @@ fn Charts() -> impl IntoView {
                 </p>
                 <PlotView plot=rates />
                 <p class="load-figure">
-                    <span>{t("Commit latency")}</span>
+                    <span>{t("Commit latency, last 1 s")}</span>
                     <span class="load-value">
                         <b>{move || latency(recent.get().median)}</b>
                         " "
@@ -165,12 +167,7 @@ fn Marks(span: Memo<Time>) -> impl IntoView {
     layer.on_load(move |layer| watch_size(&layer, move |wide, _| _ = width.try_set(wide)));
     let marks = Memo::new(move |_| page.watch(|playback| marks(&playback.history)));
     let time_of = move |pixels: f64| (span.get().0 as f64 * pixels / width.get().max(1.0)) as u64;
-    let named = Memo::new(move |_| {
-        let min_distance = time_of(MIN_BUTTON_WIDTH);
-        let mut named = marks.get();
-        named.dedup_by(|later, earlier| later.at.since(earlier.at).0 < min_distance);
-        place_marks(&named, span.get())
-    });
+    let named = Memo::new(move |_| place_marks(&marks.read(), span.get(), Time(time_of(MIN_BUTTON_WIDTH))));
     let lines = move |of_faults: bool| {
         let mut path = String::new();
         for mark in marks.read().iter().filter(|mark| (mark.kind == MarkKind::Fault) == of_faults) {
@@ -205,8 +202,6 @@ fn Marks(span: Memo<Time>) -> impl IntoView {
 fn MarkButton(named: Memo<Vec<PlacedMark>>, place: usize) -> impl IntoView {
     let page = use_page();
     let of = move |read: fn(&PlacedMark) -> String| move || named.read().get(place).map(read).unwrap_or_default();
-    let title =
-        of(|PlacedMark { mark, .. }| t(text!("{change}: go to {time}", change = &mark.name, time = length(mark.at))));
     let click = move |_| {
         if let Some(at) = named.with(|named| named.get(place).map(|placed| placed.mark.at)) {
             go_to(page, at);
@@ -217,8 +212,8 @@ fn MarkButton(named: Memo<Vec<PlacedMark>>, place: usize) -> impl IntoView {
             class=of(|placed| if placed.mark.kind == MarkKind::Fault { "failed".into() } else { String::new() })
             style:left=of(|placed| share(placed.left))
             style:max-width=of(|placed| placed.max_width.clone())
-            title=title
-            aria-label=title
+            title=of(tooltip)
+            aria-label=of(button_name)
             on:click=click
         >
             {of(|placed| t(&placed.mark.name))}
@@ -226,16 +221,33 @@ fn MarkButton(named: Memo<Vec<PlacedMark>>, place: usize) -> impl IntoView {
     }
 }
 
-/// Gives each mark the room up to the next one.
-fn place_marks(marks: &[LoadMark], span: Time) -> Vec<PlacedMark> {
-    let mut placed = Vec::new();
-    for (index, mark) in marks.iter().enumerate() {
+fn button_name(PlacedMark { mark, .. }: &PlacedMark) -> String {
+    t(text!("{change}: go to {time}", change = &mark.name, time = length(mark.at)))
+}
+
+/// Returns the whole text of each mark under a button.
+fn tooltip(placed: &PlacedMark) -> String {
+    let mut lines = vec![button_name(placed)];
+    for mark in &placed.crowded {
+        lines.push(format!("{} ({})", t(&mark.name), length(mark.at)));
+    }
+    lines.join("\n")
+}
+
+/// Gives each mark the room up to the next one that is far enough away.
+fn place_marks(marks: &[LoadMark], span: Time, min_distance: Time) -> Vec<PlacedMark> {
+    let mut placed: Vec<PlacedMark> = Vec::new();
+    for mark in marks {
         let left = percent(mark.at, span);
-        let max_width = match marks.get(index + 1) {
-            Some(next) => share(percent(next.at, span) - left),
-            None => format!("calc({} + var(--after))", share(100.0 - left)),
-        };
-        placed.push(PlacedMark { mark: mark.clone(), left, max_width });
+        if let Some(previous) = placed.last_mut() {
+            if mark.at.since(previous.mark.at) < min_distance {
+                previous.crowded.push(mark.clone());
+                continue;
+            }
+            previous.max_width = share(left - previous.left);
+        }
+        let max_width = format!("calc({} + var(--after))", share(100.0 - left));
+        placed.push(PlacedMark { mark: mark.clone(), crowded: Vec::new(), left, max_width });
     }
     placed
 }

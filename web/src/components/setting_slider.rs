@@ -104,9 +104,11 @@ pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> imp
     let from = move || if is_range { thousandths(Thumb::Lower) } else { 0 };
     let to = move || thousandths(if is_range { Thumb::Upper } else { Thumb::Single });
     let inputs = thumbs.iter().map(|&thumb| view! { <ThumbInput slider thumb name=name.clone() /> }).collect_view();
+    // A latency is easily mistaken for a round trip.
+    let is_latency = binding.setting.name == "latency";
     view! {
         <label class="setting-head">
-            <span>{t(&name)}</span>
+            <span>{t(&name)} {is_latency.then(|| view! { " " <small>{t("each way")}</small> })}</span>
             <input
                 use:for_code
                 aria-label=t(text!("{name}, value", name = &name))

@@ -6,7 +6,7 @@ use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::history::History;
+use super::history::{History, ListedRecord};
 
 /// The number of marks: the latest ones.
 const MAX_MARKS: usize = 200;
@@ -35,20 +35,42 @@ pub enum MarkKind {
 
 /// Returns the marks of a run in order.
 pub fn marks(history: &History) -> Vec<LoadMark> {
-    let mut marks: Vec<LoadMark> = Vec::new();
-    for item in history.listed.iter().rev() {
-        let Some((kind, name)) = describe(&item.record.what) else { continue };
-        let at = item.record.at;
-        marks.pop_if(|last| last.at == at && last.kind <= kind);
-        if marks.len() == MAX_MARKS {
-            break;
-        }
-        if marks.last().is_none_or(|last| last.at != at) {
-            marks.push(LoadMark { at, name, kind });
-        }
-    }
+    let moments = history.listed.chunk_by(|earlier, later| earlier.record.at == later.record.at);
+    let mut marks: Vec<LoadMark> = moments.rev().filter_map(mark).take(MAX_MARKS).collect();
     marks.reverse();
     marks
+}
+
+/// Returns the mark of one moment, which names the first of its most important changes.
+fn mark(moment: &[ListedRecord]) -> Option<LoadMark> {
+    let changes = moment.iter().rev().filter_map(|item| Some((&item.record, describe(&item.record.what)?)));
+    let (record, (kind, name)) = changes.max_by_key(|(_, (kind, _))| *kind)?;
+    let name = describe_links(&record.what, moment).unwrap_or(name);
+    Some(LoadMark { at: record.at, name, kind })
+}
+
+/// Names all links that get the same setting at one moment, because each direction has a record of its own.
+fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
+    let (setting, ..) = link_setting(what)?;
+    let changes = moment.iter().filter_map(|item| link_setting(&item.record.what));
+    let directions: Vec<_> = changes.filter(|(other, ..)| *other == setting).map(|(_, from, to)| (from, to)).collect();
+    let mut links = Vec::new();
+    for &(from, to) in &directions {
+        if !directions.contains(&(to, from)) {
+            links.push(format!("{from}→{to}"));
+        } else if from < to {
+            links.push(format!("{from}–{to}"));
+        }
+    }
+    Some(Text::verbatim(format!("{setting} on {}", links.join(", "))))
+}
+
+/// Splits `set latency 40ms on S1->S2` into the setting and the two ends of the link.
+fn link_setting(what: &What) -> Option<(&str, &str, &str)> {
+    let What::Changed(action) = what else { return None };
+    let (setting, link) = action.strip_prefix("set ")?.rsplit_once(" on ")?;
+    let (from, to) = link.split_once("->")?;
+    Some((setting, from, to))
 }
 
 fn describe(what: &What) -> Option<(MarkKind, Text)> {

@@ -12,7 +12,9 @@ pub const MAKE_CHANGE: &str = "Make a change to see its effect, and the reason."
 /// The same right after a change.
 pub const MEASURING: &str = "Measuring …";
 /// The same while the run is paused.
-pub const PLAY_TO_MEASURE: &str = "Play the run to measure the effect.";
+pub const PLAY_TO_MEASURE: &str = "Play the run for at least 1 s of simulated time to measure the effect.";
+/// The periods of the two columns, which are longer than that of the figures beside the charts.
+pub const PERIODS: &str = "“Before” covers up to 2 s before your latest change, and “After” the last 1 to 2 s.";
 
 /// Returns the heading of a figure's row.
 pub fn name(figure: Figure) -> &'static str {

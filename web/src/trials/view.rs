@@ -172,6 +172,7 @@ fn Results(trial: &'static Trial) -> impl IntoView {
                 </thead>
                 <tbody>{trial.figures.iter().map(row).collect_view()}</tbody>
             </table>
+            <small>{t(texts::PERIODS)}</small>
             <p role="status">{move || t(status.get())}</p>
         </div>
     }

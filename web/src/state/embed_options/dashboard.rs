@@ -7,7 +7,7 @@ use raft_sim_scenario::{distance, text};
 
 /// The heights in pixels at the width of a snippet, where `styles/trials.css` has two columns.
 const CHARTS_HEIGHT: i32 = 200;
-const TRIAL_HEIGHT: i32 = 200;
+const TRIAL_HEIGHT: i32 = 270;
 const SETTINGS_ROW_HEIGHT: i32 = 70;
 
 /// The greatest number of wrong letters for which an error suggests a name.
