@@ -21,11 +21,11 @@ import { frames, percentile, tasks, traced } from "./lib/trace.mjs";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** A leader that sends without waiting: so many servers and writes a second make so many messages. */
-const world = (servers, writes) => `raft 1
+const world = (servers, writes, latency = 100) => `raft 1
 servers ${servers}
 clients 2
 seed 3
-set latency 100ms
+set latency ${latency}ms
 set replication pipelined
 set window 256
 set load ${writes}/s
@@ -38,6 +38,8 @@ at 0ms timeout S1
 const WORLDS = [
   { name: "9 servers, 200 messages", text: world(9, 125), messages: 190, promised: 8 },
   { name: "15 servers, 1,000 messages", text: world(15, 360), messages: 950, promised: 16 },
+  // The loads above are drawn as flows. Only below 100 writes per second does each message have a shape.
+  { name: "9 servers, 200 single messages", text: world(9, 99, 128), messages: 190, promised: 8 },
 ];
 
 /** Five servers in one data centre, with 15,000 writes per second. */
@@ -470,7 +472,7 @@ async function sliders() {
       await page.getByRole("button", { name: "Settings", exact: true }).click();
       const all = page.locator(".side").getByRole("slider");
       await all.first().waitFor();
-      for (const group of await page.locator(".side summary").all()) await group.click();
+      for (const group of await page.locator(".side .settings-fold").all()) await group.click();
       await act(page, all);
     });
   let names = [];

@@ -90,7 +90,7 @@ test("in joint consensus every server says where it votes", async (t) => {
 test("a learner is told from a follower, and a stream from a link", async (t) => {
   const learner = await openPage(t, { hash: "#demo=learner-promotion&at=600ms" });
   await learner.getByRole("button", { name: /^S4 .*learner/ }).waitFor();
-  await learner.locator(".cell").getByText(/^3( voters \+ S4|\+1)$/).first().waitFor();
+  await learner.locator(".cell").getByText(/^\+S4$/).first().waitFor();
   const streams = await openPage(t, { hash: "#demo=streaming-heartbeats&at=2.950s" });
   await streams.locator(".picture .stream").waitFor({ state: "attached" });
   const snapshots = await openPage(t, { hash: "#demo=snapshot-laggard&at=715ms" });

@@ -63,7 +63,8 @@ test("reduced motion: the page starts paused, and nothing moves between events",
 
 test("a rush happens in one frame and is drawn in the next; what an eye can follow is drawn in each", async (t) => {
   const header = ["raft 1", "servers 9", "clients 2", "set latency 100ms", "set election-timeout 1s..2s"];
-  const load = ["set heartbeat 300ms", "set replication pipelined", "set window 256", "set load 110/s"];
+  // From 100 writes per second, flows replace the single messages.
+  const load = ["set heartbeat 300ms", "set replication pipelined", "set window 256", "set load 99/s"];
   const text = [...header, ...load, "at 0ms timeout S1", ""].join("\n");
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}`, prepare });
   await speed(page, "1×");
