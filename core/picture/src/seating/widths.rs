@@ -95,6 +95,8 @@ impl Seating {
             return match entries {
                 ..=2 => 100.0,
                 4 => 165.0,
+                // The signs at the end of a log must not fold Figure 7.
+                12 if view.has_progress => 165.0,
                 _ => PHONE_LOGS,
             };
         }
