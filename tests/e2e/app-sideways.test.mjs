@@ -25,7 +25,10 @@ function hidden(parts) {
   const isHidden = (part) => {
     const { left, top, right, bottom } = part.getBoundingClientRect();
     const isOutside = left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
-    const above = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+    // In a chapter, each server lies under the transparent button that inspects it.
+    const ownButton = `Inspect: ${part.closest(".server")?.id.replace("server-", "S")}`;
+    const stack = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
+    const above = stack.find((element) => element.ariaLabel !== ownButton);
     return isOutside || !(part.closest(".picture-box") ?? part).contains(above);
   };
   return parts.filter(isHidden).map((part) => part.outerHTML.slice(0, 70));

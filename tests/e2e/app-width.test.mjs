@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { openLibrary } from "./lib/library.mjs";
-import { button, pause, until } from "./lib/play.mjs";
+import { button, openSettings, pause, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -24,7 +24,6 @@ const visibleText = (page) =>
 
 const OPENED = {
   "the side panel": async () => {},
-  rows: (page) => button(page, /^Rows$/).click(),
   "the calm screen": (page) => button(page, /^Tools$/).click(),
   "the event list": tab("Events"),
   "details of a server": async (page) => {
@@ -49,6 +48,8 @@ const OPENED = {
     await button(page, "Links …").click();
   },
   "the settings": (page) => button(page, /^Settings$/).click(),
+  "a new cluster": (page) => openSettings(page, "New cluster"),
+  "the trials": (page) => openSettings(page, "Try this"),
   "parting the network": key("x"),
   "going to an event": dialog("f"),
   "the lens of a majority": key("q"),

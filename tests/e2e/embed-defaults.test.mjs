@@ -21,9 +21,13 @@ test("the run chooses rows or the ring, and a write of the reader keeps them", a
 });
 
 test("view, exam and like keep the ring", async (t) => {
-  for (const option of ["view=ring,legend", "exam=1", "like=raftscope"]) {
+  for (const option of ["view=ring,legend", "exam=1"]) {
     assert.equal(await arrangement(await openPage(t, { ...FIGURE_8, query: `?embed=1&${option}` })), "ring", option);
   }
+  const page = await openPage(t, { ...FIGURE_8, query: "?embed=1&like=raftscope", paused: true });
+  assert.equal(await arrangement(page), "rows", "RaftScope has logs beside its ring");
+  const [left, top, right] = await Promise.all(["S2", "S1", "S3"].map((server) => centreOf(page, server)));
+  assert.ok(left.x + 40 < top.x && top.x + 40 < right.x, "the servers stand in a ring");
 });
 
 test("the title is above an uncovered picture, and a click on the picture plays", async (t) => {

@@ -154,7 +154,7 @@ test("Back restores the other branches of a run", async (t) => {
 test("the name of a chapter opens the chapters, and a presentation keeps its layout in an experiment", async (t) => {
   const page = await visit(t, "#lesson=one-server");
   await button(page, /^Chapter 1 of 12/).click();
-  await button(page.locator(".library"), /^2 /).click();
+  await link(page.locator(".library"), /^2 /).click();
   assert.equal(await fragment(page), "#lesson=copies");
   await button(page, /^Help/).click();
   await button(page, "Present").click();
