@@ -134,8 +134,8 @@ describe("a figure that pauses shows why", () => {
   };
 
   /** Waits for a text, which must be inside the figure without any scrolling. */
-  async function shows(page, text) {
-    const element = page.getByRole("region", { name: "What happens" }).getByText(text).first();
+  async function shows(page, text, area = page.getByRole("region", { name: "What happens" })) {
+    const element = area.getByText(text).first();
     await element.waitFor();
     const { y, height } = await element.boundingBox();
     assert.ok(y >= 0 && y + height <= viewport.height, `${text} is at ${y}`);
@@ -171,13 +171,17 @@ describe("a figure that pauses shows why", () => {
 
   test("a violation is named without the ring, and an exam says only that the run pauses", async (t) => {
     const hash = `#text=${encodeURIComponent("raft 1\nservers 3\nrule majority = 1\nat 0ms stop Two leaders will come.\nafter 1ms timeout S1\ntimeout S2\n")}`;
-    for (const [query, first, second] of [["view=logs", "Two leaders will come.", "Election Safety"], ["exam=1", "The run pauses here.", "The run pauses here."]]) {
+    for (const [query, first, second, area] of [
+      ["view=logs", "Two leaders will come.", "Election Safety", "main .notes"],
+      ["view=events", "Two leaders will come.", "Election Safety", ".halt"],
+      ["exam=1", "The run pauses here.", "The run pauses here.", ".halt"],
+    ]) {
       const page = await openPage(t, { query: `?embed=1&${query}`, hash, viewport });
       await play(page);
       await shows(page, first);
       await button(page, "Continue").click();
       await until(page, "the violation", ({ playing, violations }) => !playing && violations.length > 0);
-      await shows(page, second);
+      await shows(page, second, page.locator(area));
     }
   });
 });
