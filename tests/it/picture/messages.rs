@@ -242,6 +242,18 @@ fn a_broadcast_has_one_form_for_its_whole_flight() {
 }
 
 #[test]
+fn the_heading_stays_the_same_while_the_replies_return() {
+    let mut details = Vec::new();
+    let run = "set latency 10ms\nat 0ms timeout S2";
+    film(run, Time::millis(40), moving(DESKTOP, Arrangement::Rows), |_, drawn| {
+        let labels = drawn.labels().into_iter().filter(|(label, _)| label.name.starts_with("exchange"));
+        details.push(labels.map(|(label, _)| label.words.as_str()).collect::<Vec<_>>().join(" "));
+    });
+    details.dedup();
+    assert_eq!(details, ["RequestVote from S2", "AppendEntries from S2: entry 1"]);
+}
+
+#[test]
 fn a_token_grows_out_of_its_sender_and_moves_without_a_jump() {
     for servers in [3, 5, 9] {
         for (size, arrangement) in

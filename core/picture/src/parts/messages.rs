@@ -97,7 +97,8 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
         if token.form != Form::Dot || way.opacity < 1.0 {
             let group =
                 Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.marks(growth));
-            tokens.push(Group { opacity: way.opacity, ..group }.into());
+            // A token that is still growing passes behind those that can be read.
+            tokens.insert(if growth < 1.0 { 0 } else { tokens.len() }, Group { opacity: way.opacity, ..group }.into());
         } else if !sheet.is_behind_solid(area) {
             dots.add(area.centre(), queue.colour(), message.is_reply());
         }

@@ -101,7 +101,8 @@ fn lingering<'s>(sheet: &Sheet<'s>, messages: &[&MessageState<'_>]) -> Option<&'
     let latest = sheet.moment.latest_request.as_ref()?;
     let between_servers = || messages.iter().filter(|it| it.has_words() && it.asker().server().is_some());
     let goes_on = between_servers().any(|it| request_of(it.kind) == latest.kind);
-    let is_current = goes_on || between_servers().next().is_none();
+    let is_replaced = between_servers().any(|it| it.kind == latest.kind);
+    let is_current = goes_on && !is_replaced || between_servers().next().is_none();
     (is_current && sheet.view.is_moving && !crowd::is_in_flow(sheet.moment, latest)).then_some(latest)
 }
 
@@ -139,7 +140,7 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
         _ => short.clone(),
     };
     // Otherwise, an arrow through a wall would look as if the wall were open.
-    if exchange.iter().any(|it| it.has_ended && !it.is_lost && is_link_cut(sheet, it.from, it.to)) {
+    if is_still && exchange.iter().any(|it| it.has_ended && !it.is_lost && is_link_cut(sheet, it.from, it.to)) {
         let earlier = |message: &Text| text!("{message}, before the cut", message);
         return Vec::from([earlier(&ends), earlier(&short), text!("before the cut")]);
     }
@@ -148,7 +149,7 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
         text!("{message}, lost", message = &ends)
     } else if is_still && !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {
         text!("{message}, delayed", message = &ends)
-    } else if 0 < flying && flying < exchange.len() {
+    } else if is_still && 0 < flying && flying < exchange.len() {
         // On a trunk, the thin rest of a line is hidden under those that have arrived.
         text!("{message}, {n} still in flight", message = &ends, n = flying)
     } else {

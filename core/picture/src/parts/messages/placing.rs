@@ -3,6 +3,8 @@
 
 use alloc::vec::Vec;
 
+use raft_sim_scenario::MessageKind;
+
 use super::queue::{Queue, is_same_broadcast};
 use super::token::{Form, Token};
 use super::way::{Way, wall_ahead};
@@ -42,8 +44,12 @@ impl<'m> Placed<'m> {
         let ends_early = way.untravelled.is_some() && sheet.view.is_moving && way.curve.length() < 90.0;
         let ends_on_trunk =
             !seating.is_spread && way.untravelled.is_some() && wall_ahead(sheet, queue.first()).is_some();
+        // In a split vote, most replies say no, and must leave room for the votes that count.
+        let refuses_vote = (queue.first().kind, queue.first().agrees) == (MessageKind::VoteReply, Some(false));
         let form = if !queue.first().has_words() || ends_early || ends_on_trunk {
             Form::Dot
+        } else if refuses_vote && sheet.view.is_moving && seating.has_ring_beside_logs() {
+            Form::Brief
         } else if is_roomy && !sheet.is_busy() {
             Form::Named
         } else {

@@ -62,8 +62,9 @@ impl Way {
         }
         let at_wall = wall_ahead(sheet, message).and_then(|y| curve.share_at_height(y));
         let end = at_wall.unwrap_or_else(|| {
-            // In motion, the cross of a cut link is already there. Otherwise, a longer line leaves room for the token.
-            let ends_at_cross = sheet.view.is_moving && is_link_cut(sheet, message.from, message.to);
+            // A cut link that is drawn already has a cross. Otherwise, a longer line leaves room for the token.
+            let is_cut_drawn = sheet.view.is_moving || !message.replaces_cut();
+            let ends_at_cross = is_cut_drawn && is_link_cut(sheet, message.from, message.to);
             if ends_at_cross || !sheet.seating.is_spread {
                 place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
             } else {
