@@ -106,6 +106,12 @@ impl MessageState<'_> {
         self.is_lost || self.cut_at.is_some()
     }
 
+    /// Returns true if its own cross stands for its cut link in a resting picture. A message that merely was in flight
+    /// does not, because a link that the user has just cut must show at once, with its direction.
+    pub(crate) fn replaces_cut(&self) -> bool {
+        self.is_lost || self.is_cause && self.never_arrives()
+    }
+
     /// Returns false for a message that is only a dot.
     pub(crate) fn has_words(&self) -> bool {
         !self.is_routine || self.is_cause

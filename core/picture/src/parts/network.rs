@@ -219,7 +219,7 @@ fn draw_cuts(sheet: &mut Sheet<'_>) {
         // A lost message already shows where its link is cut.
         let ends = [Place::Server(from), Place::Server(to)];
         let is_lost_here =
-            |it: &MessageState<'_>| it.never_arrives() && ends.contains(&it.from) && ends.contains(&it.to);
+            |it: &MessageState<'_>| it.replaces_cut() && ends.contains(&it.from) && ends.contains(&it.to);
         if !sheet.view.is_moving && moment.messages.iter().any(is_lost_here) {
             continue;
         }
