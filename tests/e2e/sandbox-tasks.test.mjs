@@ -4,9 +4,9 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { atRest } from "./lib/picture.mjs";
+import { atRest, centreOf } from "./lib/picture.mjs";
 import { eventually, fragment, place } from "./lib/place.mjs";
-import { command, leader, speed, state, until } from "./lib/play.mjs";
+import { button, command, leader, speed, state, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -22,14 +22,16 @@ const TASKS = {
     await until(page, "a leader of three", (now) => now.servers.length === 3 && leader(now));
   },
   async "grow to four"(page, press) {
-    await press("Settings", "New cluster", "3 servers", "Add server");
+    // On a phone, the open settings take the room of the other actions.
+    await press("Settings", "New cluster", "3 servers", "Settings", "Add server");
     await speed(page, "1/20");
     await page.locator("#server-4 .seat", { hasText: "learner" }).waitFor();
     await caption(page, "The new configuration with 4 voters is committed.");
   },
   async "replace two servers at once"(page, press) {
     await press("Settings", "Leader, voters and regions", "Change voters …");
-    for (const name of ["S4", "S5", "S6", "S7"]) await press(new RegExp(`^${name}( ?new)?$`));
+    const card = page.getByRole("dialog");
+    for (const name of ["S4", "S5", "S6", "S7"]) await button(card, new RegExp(`^${name}( ?new)?$`)).click();
     await press("Change voters");
     await caption(page, /old servers \(S1, S2, S3, S4 and S5\).*new servers \(S1, S2, S3, S6 and S7\)/);
     await atRest(page);
@@ -40,7 +42,12 @@ const TASKS = {
   },
   async "a split vote"(page, press) {
     await press("Crash leader");
-    for (const id of [1, 2, 4, 5]) await press(new RegExp(`^S${id} `), /^Time out/);
+    for (const id of [1, 2, 4, 5]) {
+      // The middle between a server and its words is inside the ring, where a message can be.
+      const { x, y } = await centreOf(page, `S${id}`);
+      await page.mouse.click(x, y);
+      await button(page.getByRole("dialog", { name: `Actions for S${id}` }), /^Time out/).click();
+    }
     await caption(page, "4 candidates compete for the votes of term 2.");
     await press("Play");
     await caption(page, "Split vote");
