@@ -108,7 +108,16 @@ pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> imp
     let is_latency = binding.setting.name == "latency";
     view! {
         <label class="setting-head">
-            <span>{t(&name)} {is_latency.then(|| view! { " " <small>{t("each way")}</small> })}</span>
+            <span>
+                {t(&name)}
+                {is_latency
+                    .then(|| {
+                        view! {
+                            " "
+                            <small>{t("each way")}</small>
+                        }
+                    })}
+            </span>
             <input
                 use:for_code
                 aria-label=t(text!("{name}, value", name = &name))

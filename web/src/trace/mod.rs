@@ -493,7 +493,11 @@ mod tests {
         };
         let vote = MessageKind::Vote;
         assert_eq!(flying(&walk), [("S2".into(), vote, 0.5, false), ("S3".into(), vote, 0.625, true)]);
-        assert_eq!(words(&walk, "kind"), ["vote", "RequestVote"], "each message has the name that it was recorded with");
+        assert_eq!(
+            words(&walk, "kind"),
+            ["vote", "RequestVote"],
+            "each message has the name that it was recorded with"
+        );
         assert_eq!(walk.traced_servers()[1].term, Term(0));
         assert!(walk.go_to_time(Time::millis(12)) && flying(&walk).is_empty());
         assert_eq!((walk.here(), walk.traced_servers()[1].term), (walk.at_line(6), Term(1)));

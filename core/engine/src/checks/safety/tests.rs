@@ -134,7 +134,10 @@ fn entries_that_no_disk_contains_are_removed() {
     let mut checker = applied(&[(1, 1), (1, 1), (1, 1)]);
     checker.stored(Time::ZERO, ServerId(1), at(3, 1), Term(1), &Payload::Noop);
     checker.forget(Index(3));
-    assert_eq!((checker.committed.complete_from(), checker.created.complete_from(), checker.committed()), (2, 2, Index(3)));
+    assert_eq!(
+        (checker.committed.complete_from(), checker.created.complete_from(), checker.committed()),
+        (2, 2, Index(3))
+    );
 }
 
 /// A server that restarts with fewer entries than all others applies entries again that no log contains any more.
