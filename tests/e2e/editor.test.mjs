@@ -300,8 +300,9 @@ test("a key in a text of 500 lines draws one line", async (t) => {
 test("at any width, in the dark, in a figure that is only read", async (t) => {
   const page = await open(t, START, { viewport: { width: 320, height: 640 }, colorScheme: "dark" });
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing sticks out");
-  // axe takes a control that has scrolled under the sticky header for a small one.
+  // axe takes a control that has scrolled under the sticky header or bar for a small one.
   await page.evaluate(() => scrollTo(0, 0));
+  await page.locator(".bar").evaluate((bar) => (bar.style.position = "static"));
   await axe(page);
   const figure = await openPage(t, { query: "?embed=1&readonly=1", hash: hashOf(START) });
   assert.equal(await figure.getByRole("tab", { name: "Text" }).count(), 0);

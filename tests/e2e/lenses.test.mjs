@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { atRest, centreOf } from "./lib/picture.mjs";
 import { button, goTo } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -20,8 +21,12 @@ test("quorum: servers are chosen by click and by key, and it says whether they d
   const page = await openPage(t, { stored: ["panel"], hash: WRITE });
   await button(page, "Highlight …").click();
   await lens(page).getByRole("button", { name: /^Quorum/ }).click();
-  await server(page, "S2").click();
-  await server(page, "S4").click();
+  for (const id of ["S2", "S4"]) {
+    await atRest(page);
+    // The middle between a server and its words is inside the ring, where a message can be.
+    const { x, y } = await centreOf(page, id);
+    await page.mouse.click(x, y);
+  }
   assert.match((await says(page))[0], /S2 and S4: no majority \(2 of 5, 3 needed\)/);
   await page.keyboard.press("5");
   const lines = await says(page);
