@@ -1,9 +1,12 @@
 //! The partitions of the network while links are cut.
 
-use raft_core::ServerId;
+use raft_core::{ServerId, compact};
 pub use raft_sim_picture::moment::sides;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
+
+use super::ClusterState;
+use crate::text::common;
 
 /// The maximum number of cut links that are named if the network is not partitioned. Of more links, only the number
 /// is shown.
@@ -19,6 +22,30 @@ pub fn minority(leader: Option<ServerId>, servers: &[ServerId]) -> Vec<ServerId>
 pub fn names(sides: &[Vec<ServerId>]) -> String {
     let names = |side: &Vec<ServerId>| side.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" ");
     sides.iter().map(names).collect::<Vec<_>>().join(" | ")
+}
+
+/// Describes a partition, or else the cut links, in sentences for screen readers.
+pub fn network(cluster: &ClusterState) -> Vec<Text> {
+    let side = |side: &Vec<ServerId>| match side.as_slice() {
+        [alone] => text!("{server} is isolated.", server = alone),
+        side => text!("{who} are connected.", who = common::list(side)),
+    };
+    let sides = sides_of(cluster);
+    match (sides.len(), cluster.cuts.len()) {
+        (0 | 1, 0) => Vec::new(),
+        (0 | 1, 1) => vec!["One link is cut.".into()],
+        (0 | 1, n) => vec![text!("{n} links are cut.", n)],
+        _ => [text!("The network is cut.")].into_iter().chain(sides.iter().map(side)).collect(),
+    }
+}
+
+/// Returns the groups of servers between which all links are cut in both directions.
+fn sides_of(cluster: &ClusterState) -> Vec<Vec<ServerId>> {
+    let cuts = cluster.cuts.iter().filter(|cut| cut.both).flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]);
+    let servers: Vec<ServerId> = cluster.servers.iter().map(|server| server.id).collect();
+    let mut sides = sides(&cuts.collect::<Vec<_>>(), &servers);
+    compact::sort(&mut sides);
+    sides
 }
 
 /// Describes a partition, such as `S1 S2 | S3 S4 S5`. Without a partition, it lists the cut links.

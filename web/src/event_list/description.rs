@@ -1,12 +1,13 @@
 //! The description of a moment in a few sentences, for readers who do not see the picture.
 
-use raft_core::{Index, RoleName, ServerId, compact};
+use raft_core::{Index, RoleName};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MessageKind, text};
 
-use crate::drawing::{ClusterState, ServerState, partition};
+use crate::drawing::partition::network;
+use crate::drawing::{ClusterState, ServerState};
 use crate::text::common;
 
 /// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
@@ -42,32 +43,8 @@ pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
     says
 }
 
-/// Describes a partition, or else the cut links.
-pub fn network(cluster: &ClusterState) -> Vec<Text> {
-    let side = |side: &Vec<ServerId>| match side.as_slice() {
-        [alone] => text!("{server} is isolated.", server = alone),
-        side => text!("{who} are connected.", who = common::list(side)),
-    };
-    let sides = sides(cluster);
-    match (sides.len(), cluster.cuts.len()) {
-        (0 | 1, 0) => Vec::new(),
-        (0 | 1, 1) => vec!["One link is cut.".into()],
-        (0 | 1, n) => vec![text!("{n} links are cut.", n)],
-        _ => [text!("The network is cut.")].into_iter().chain(sides.iter().map(side)).collect(),
-    }
-}
-
 fn newest_term(cluster: &ClusterState) -> u64 {
     cluster.servers.iter().map(|server| server.term.0).max().unwrap_or_default()
-}
-
-/// Returns the groups of servers between which all links are cut in both directions.
-fn sides(cluster: &ClusterState) -> Vec<Vec<ServerId>> {
-    let cuts = cluster.cuts.iter().filter(|cut| cut.both).flat_map(|cut| [(cut.from, cut.to), (cut.to, cut.from)]);
-    let servers: Vec<ServerId> = cluster.servers.iter().map(|server| server.id).collect();
-    let mut sides = partition::sides(&cuts.collect::<Vec<_>>(), &servers);
-    compact::sort(&mut sides);
-    sides
 }
 
 /// Returns the number of messages of each kind.

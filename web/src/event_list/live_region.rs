@@ -7,10 +7,11 @@ use raft_sim_explain::narration::line_at;
 use raft_sim_picture::description::{in_words, mechanisms_in_words};
 use raft_sim_scenario::text::Text;
 
-use super::description::{network, summary};
+use super::description::summary;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::history::main_records;
+use crate::drawing::partition::network;
 use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
 use crate::state::playback::Playback;
 use crate::text::common;

@@ -10,7 +10,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, parse};
 
 use crate::drawing::ClusterState;
-use crate::event_list::description::network;
+use crate::drawing::partition::network;
 
 /// The number of these questions in a round.
 pub const COUNT: usize = 5;
