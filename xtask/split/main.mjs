@@ -43,7 +43,6 @@ copyFileSync(join(page, folder, "later.css"), join(page, "later.css"));
 const [js, wasm] = [`${folder}playground.js`, `${folder}playground_bg.wasm`];
 const tags = `<script type="module" src="./boot.js?${version}" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}"></script>
 <script defer src="${folder}still.js"></script>
-<link rel="modulepreload" href="${js}" crossorigin="anonymous">
-<link rel="preload" href="${wasm}" as="fetch" type="application/wasm" crossorigin="anonymous">`;
+<link rel="modulepreload" href="${js}" crossorigin="anonymous">`;
 const index = join(page, "index.html");
 writeFileSync(index, changed(readFileSync(index, "utf8"), /<\/head>/, `${tags}</head>`));
