@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { holdModule } from "./lib/held-module.mjs";
 import { button, paste } from "./lib/play.mjs";
 import { DRAFT } from "./lib/server.mjs";
 
@@ -11,17 +12,9 @@ const openPage = pages({ before, after }, { fresh: true });
 
 /** Opens the page without its first chunk, which comes with `arrive`. */
 async function openStill(t, options = {}) {
-  let release;
-  const released = new Promise((done) => {
-    release = done;
-  });
-  const prepare = (page) => page.route(/playground_bg\.wasm$/, (route) => released.then(() => route.continue()));
+  const { prepare, arrive } = holdModule();
   const page = await openPage(t, { wait: "#boot", prepare, ...options });
-  const arrive = () => {
-    release();
-    return page.locator("html[data-boot=ready]").waitFor({ state: "attached" });
-  };
-  return { page, arrive };
+  return { page, arrive: () => arrive(page) };
 }
 
 const searchField = (page) => page.getByRole("search").getByRole("combobox");
@@ -68,9 +61,9 @@ describe("the still", { skip: DRAFT }, () => {
   }
 
   test("does not stand in for a link, an embed or another language", async (t) => {
-    for (const options of [{ hash: "#demo=figure-8" }, { query: "?embed=1" }, { query: "?lang=zh" }]) {
+    for (const options of [{ hash: "#lesson=one-vote" }, { query: "?embed=1" }, { query: "?lang=zh" }]) {
       const { page } = await openStill(t, options);
-      await page.locator(".boot-ring").waitFor();
+      await page.locator(".boot-progress").waitFor();
       assert.equal(await page.locator(".boot-still").count(), 0);
     }
   });

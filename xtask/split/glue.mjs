@@ -33,6 +33,12 @@ export function glueOf(folder) {
   return buildSync({ ...options, logOverride: { "duplicate-object-key": "silent" } }).outputFiles[0].text;
 }
 
+/** Returns `still.js` with its imports as a plain script, which a sandboxed frame gets from any host. */
+export function stillScript() {
+  const entry = fileURLToPath(new URL("../../www/loader/still.js", import.meta.url));
+  return buildSync({ entryPoints: [entry], bundle: true, format: "iife", minify: true, write: false }).outputFiles[0].text;
+}
+
 /**
  * Adds an import to a script, and replaces a pattern in it.
  * @param {string} path

@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 import { shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
 import { inColumns } from "./columns.mjs";
-import { changed, glueOf } from "./glue.mjs";
+import { changed, glueOf, stillScript } from "./glue.mjs";
 
 const [page, chunks] = process.argv.slice(2);
 
@@ -17,7 +17,7 @@ const VERSIONED = ["program", "search", "simulator", "lang", "film.js", "later.c
 
 const files = new Map([
   ["playground.js", glueOf(chunks)],
-  ["still.js", `(() => {\n${readFileSync(new URL("../../www/loader/still.js", import.meta.url))}})();`],
+  ["still.js", stillScript()],
 ]);
 for (const name of readdirSync(chunks).filter((name) => name.endsWith(".wasm")).sort()) {
   files.set(name, inColumns(Uint8Array.from(readFileSync(join(chunks, name)))));
@@ -40,9 +40,11 @@ copyFileSync(join(page, folder, "later.css"), join(page, "later.css"));
 
 // The counterpart of `pattern_script` and `pattern_preload` in Trunk.toml. `boot.js` keeps its path, so that it can
 // reload a cached page of an earlier version. Its query keeps an earlier copy of it away from this page.
+// A still needs both scripts and the styles, so they come in one round trip, before `boot.js` asks for the module.
 const [js, wasm] = [`${folder}playground.js`, `${folder}playground_bg.wasm`];
-const tags = `<script type="module" src="./boot.js?${version}" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}"></script>
-<script defer src="${folder}still.js"></script>
+const tags = `<script type="module" src="./boot.js?${version}" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}" fetchpriority="high"></script>
+<script defer src="${folder}still.js" fetchpriority="high"></script>
+<link rel="preload" href="${folder}later.css" as="style">
 <link rel="modulepreload" href="${js}" crossorigin="anonymous">`;
 const index = join(page, "index.html");
 writeFileSync(index, changed(readFileSync(index, "utf8"), /<\/head>/, `${tags}</head>`));

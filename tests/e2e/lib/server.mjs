@@ -54,6 +54,7 @@ const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;
  * - `cached`: browsers keep each file for ten minutes, as on GitHub Pages;
  * - `brotli`: false for a host that sends only gzip, as GitHub Pages does;
  * - `unpacked`: no compression, and modules without their columns, which saves each load the work of restoring them;
+ * - `stills`: sends the stills of stories. By default they are empty, so that no test mistakes one for the page;
  * - `types`: other types by the ending of a file, `null` for none;
  * - `clean`: addresses without `.html`. The others redirect to them, as on Cloudflare Pages;
  * - `beside`: the texts of more files, by their path.
@@ -67,6 +68,7 @@ export async function servePage({
   cached = false,
   brotli = true,
   unpacked = false,
+  stills = false,
   types = {},
   clean = false,
   beside = {},
@@ -103,6 +105,7 @@ export async function servePage({
     if (cached) response.setHeader("Cache-Control", "max-age=600");
     const type = { ...TYPES, ...types }[extname(file)];
     if (type !== null) response.setHeader("Content-Type", type ?? "application/octet-stream");
+    if (!stills && path.includes("/stills/")) return void response.writeHead(200).end();
     const packed = plain || unpacked ? undefined : encoding(request, file, brotli);
     if (packed) response.setHeader("Content-Encoding", packed.name);
     response.writeHead(200);

@@ -1,0 +1,132 @@
+// Loads the still of the library story that the URL names, and fits it to the window.
+
+import { linkHash } from "./link-hash.mjs";
+import { showUntilMount } from "./still-input.js";
+
+/**
+ * @typedef {object} Recording The beginning of a story in a window of one size.
+ * @property {number} width
+ * @property {number} height
+ * @property {string} view the parts of an embed, as in its attribute `data-view`; empty for a link
+ * @property {string} markup
+ */
+
+const html = document.documentElement;
+const query = new URLSearchParams(location.search);
+const isEmbed = query.get("embed") === "1";
+/** Embed codes of earlier releases name the rows of a story that has them anyway, which only hides the title bar. */
+const namesRows = isEmbed && query.get("view") === "rows,legend";
+
+/** The options with which an embed can look like its recording. */
+const KNOWN_OPTIONS = /^(embed|lang|theme|channel)=|^(poster=0|view=rows,legend)$/;
+
+function hasRecordedLook() {
+  if (html.lang !== "en" || html.dataset.theme === "projector") return false;
+  return !isEmbed || [...query].every((option) => KNOWN_OPTIONS.test(option.join("=")));
+}
+
+/** The offline copy has no stills, and starts at once. A frame without an origin must not ask for it. */
+const isOfflineCopy = () =>
+  origin !== "null" && navigator.serviceWorker?.controller?.scriptURL === new URL("sw.js", location.href).href;
+
+/**
+ * Returns the name of the story whose beginning the URL opens.
+ * @param {string} stories `NAME:HASH` for each story, with the hash of its share link
+ * @returns {string | undefined}
+ */
+function linkedStory(stories) {
+  const ownHash = linkHash(location.hash);
+  for (const story of stories.split(" ")) {
+    const [name, hash] = story.split(":");
+    if (location.hash === `#demo=${name}` || hash === ownHash) return name;
+  }
+}
+
+/**
+ * Loads a story's file. It is a script, because a host without CORS headers gives a sandboxed frame no data.
+ * @param {string} src
+ * @returns {Promise<Recording[]>} none if the file does not come
+ */
+async function loadRecordings(src) {
+  const script = Object.assign(document.createElement("script"), { src, fetchPriority: "high" });
+  await new Promise((done) => document.head.append(Object.assign(script, { onload: done, onerror: done })));
+  script.remove();
+  return Reflect.get(globalThis, "raftStill") ?? [];
+}
+
+/** Waits for the viewer's styles, which `boot.js` loads. */
+async function untilStyled() {
+  while (![...document.styleSheets].some(({ href }) => href?.endsWith("/later.css"))) {
+    await new Promise((loaded) => document.addEventListener("load", loaded, { capture: true, once: true }));
+  }
+}
+
+/**
+ * Returns the elements of the recording whose window is most like this one.
+ * @param {Recording[]} recordings
+ * @returns {DocumentFragment}
+ */
+function nearestOf(recordings) {
+  /** @param {Recording} recording */
+  const distance = ({ width, height }) => Math.hypot(width - innerWidth, height - innerHeight);
+  const [{ markup }] = recordings.toSorted((a, b) => distance(a) - distance(b));
+  const { content } = Object.assign(document.createElement("template"), { innerHTML: markup });
+  for (const element of /** @type {NodeListOf<HTMLElement>} */ (content.querySelectorAll("[data-style]"))) {
+    element.style.cssText = element.dataset.style ?? "";
+  }
+  return content;
+}
+
+/**
+ * Returns the height that `report_height` in `web/src/embed/embedded_page.rs` will ask for.
+ * @param {string} view
+ * @returns {number}
+ */
+function embedHeight(view) {
+  if (innerWidth < 560) return 600;
+  if (view.includes("rows")) return namesRows ? 488 : 474;
+  return Math.max(474, Math.floor((innerWidth * 62) / 100) + 78);
+}
+
+/**
+ * @param {Element} still
+ * @param {string} view
+ */
+function fitEmbed(still, view) {
+  html.dataset.view = view;
+  still.querySelector("h1")?.classList.toggle("unseen", namesRows);
+  still.querySelector(".open-full")?.setAttribute("href", location.pathname + location.hash);
+  if (parent === window || innerWidth === 0) return;
+  const channel = query.get("channel") ?? "";
+  parent.postMessage({ raftPlayground: 1, channel, type: "resize", height: embedHeight(view) }, "*");
+}
+
+/** @param {Element} still */
+function fitLink(still) {
+  // Only a link with the story's name knows its topic.
+  if (!location.hash.startsWith("#demo=")) still.querySelector(".chooser small")?.replaceChildren("Library");
+  if (parent === window) document.getElementById("story-next")?.focus({ preventScroll: true });
+}
+
+/**
+ * Shows the still of the linked story, if it has one and the page is not there first.
+ * @param {HTMLElement} list the element that lists the stories, and whose place the still takes
+ */
+export async function showStory(list) {
+  const { stories = "", stills } = list.dataset;
+  const { hash } = location;
+  const name = linkedStory(stories);
+  if (!name || !hasRecordedLook() || isOfflineCopy()) return;
+  const [all] = await Promise.all([loadRecordings(`${stills}${name}.js`), untilStyled()]);
+  const recordings = all.filter(({ view }) => (namesRows ? view.includes("rows") : isEmbed === (view !== "")));
+  if (recordings.length === 0 || html.dataset.boot !== "loading" || location.hash !== hash) return;
+
+  const still = showUntilMount(list, nearestOf(recordings));
+  if (isEmbed) fitEmbed(still, recordings[0].view);
+  else fitLink(still);
+  // The styles fit all other parts to the window.
+  addEventListener("resize", () => {
+    if (!still.isConnected) return;
+    still.querySelector(".picture")?.replaceWith(nearestOf(recordings).querySelector(".picture") ?? "");
+  });
+}
