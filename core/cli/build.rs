@@ -66,10 +66,7 @@ fn source(folder: &Path) -> Result<PathBuf, &'static str> {
 fn build(root: &Path, folder: &Path) -> PathBuf {
     let (file, built) = (folder.join("built.html"), folder.join("target"));
     let mut cargo = Command::new(path_in("CARGO"));
-    cargo
-        .current_dir(root)
-        .args(["run", "--quiet", "--locked", "--package", "xtask", "--", "installed-page"])
-        .arg(&file);
+    cargo.current_dir(root).args(["run", "--quiet", "--locked", "--package", "xtask", "--", "single-file"]).arg(&file);
     // The cargo that runs this script has locked its own folders.
     cargo.env("CARGO_TARGET_DIR", &built).env("CARGO_BUILD_BUILD_DIR", &built);
     for variable in OF_THIS_BUILD {

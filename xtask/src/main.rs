@@ -78,6 +78,11 @@ enum Task {
     },
     /// Build the page once, as `serve` does, into `target/serve`
     Build,
+    /// Build the page as one HTML file, which `serve` needs to save stories; no Node.js or Chromium required
+    SingleFile {
+        /// Write only this file [default: target/raft-playground.html, and a copy for `serve`]
+        file: Option<PathBuf>,
+    },
     /// Run the quick tests, which find most mistakes, or the named parts
     Test(test::Options),
     /// Format the Rust code with its views, and JavaScript and CSS
@@ -97,7 +102,8 @@ enum Task {
         #[arg(long, hide = true)]
         single: bool,
     },
-    /// Write a built page as one file
+    /// For the browser tests: write a built page as one file
+    #[command(hide = true)]
     OneFile {
         /// The folder of the page, such as `dist`
         folder: PathBuf,
@@ -178,15 +184,14 @@ enum Task {
     /// The hook of trunk: add the workers and the editor to its build
     #[command(hide = true)]
     Parts,
-    /// For the build script of `raftlab`: build the page as one file with cargo alone
-    #[command(hide = true)]
-    InstalledPage { file: PathBuf },
 }
 
 fn main() -> ExitCode {
     let outcome = match Task::parse() {
         Task::Serve { no_open, options } => serve::serve(!no_open, &options),
         Task::Build => serve::build().map(drop),
+        Task::SingleFile { file: Some(file) } => one_file::with_cargo_alone(&file),
+        Task::SingleFile { file: None } => one_file::build_for_serve(),
         Task::Test(options) => test::test(&options),
         Task::Format => format::write(),
         Task::E2e { name, title } => browser::feature(&name, title.as_deref()),
@@ -207,7 +212,6 @@ fn main() -> ExitCode {
         Task::Translations { prune } => translations::update(prune),
         Task::Deny { checks } => deny::deny(&checks),
         Task::Parts => parts::hook(),
-        Task::InstalledPage { file } => one_file::with_cargo_alone(&file),
     };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use crate::run::{Outcome, beside, cargo, root, run, target_dir};
 use crate::tools::PAGE_TARGET;
-use crate::{bindgen, dist, files, node, styles, tools, translations};
+use crate::{bindgen, dist, files, node, one_file, styles, tools, translations};
 
 /// The folder of the workers' module in the page, and the name of its files.
 const SIMULATOR: &str = "simulator";
@@ -22,7 +22,7 @@ const EDITOR: &str = "program/dist";
 pub enum Build {
     /// `trunk serve`: no optimisation.
     Draft,
-    /// The page in a `raftlab` from the source: a little optimisation.
+    /// `cargo xtask single-file`, also for a `raftlab` from the source: a little optimisation.
     Installed,
     /// `cargo xtask dist`: the workers are compiled for speed, and the page by another command for its size.
     Release,
@@ -59,7 +59,9 @@ pub fn hook() -> Outcome {
         }
         Ok(())
     };
-    beside(editor, || write_simulator(build, &prepare(build)?, &page)).map(drop)
+    beside(editor, || write_simulator(build, &prepare(build)?, &page))?;
+    // Trunk replaces its whole folder with each build.
+    one_file::add_to(&page)
 }
 
 /// Writes the stylesheets and the language tables, compiles the workers, and meanwhile installs wasm-bindgen. Returns

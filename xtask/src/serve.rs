@@ -18,7 +18,7 @@ const SOURCES: [&str; 5] = ["www", "web", "core", "docs/model.md", "Cargo.toml"]
 const BINDINGS: Duration = Duration::from_secs(60);
 
 /// The folder of the served page. The folder `dist` is for releases.
-fn folder() -> PathBuf {
+pub fn folder() -> PathBuf {
     target_dir().join("serve")
 }
 
