@@ -220,7 +220,7 @@ test("in order, as a file, from a file", async (t) => {
   await button(page, "Format").click();
   await text(page, (now) => now === "raft 1\nseed 5\nat 0ms crash S1\n" || now === "raft 1\n\nseed 5\nat 0ms\n  crash S1 # why not\n", "in order");
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download .raft").click()]);
-  assert.equal(download.suggestedFilename(), "scenario.raft");
+  assert.equal(download.suggestedFilename(), "raft-run.raft");
   assert.equal(await readFile(await download.path(), "utf8"), await field(page).inputValue());
   const file = join(tmpdir(), `editor-${process.pid}.raft`);
   await writeFile(file, START.replaceAll("\n", "\r\n"));

@@ -30,13 +30,13 @@ test("the share dialog gives what raftlab gives, and a file of it", async (t) =>
   const page = await openPage(t, RUN);
   await button(page, "Share").click();
   await between(page, "", "800");
-  for (const [format, name, ...asked] of FORMATS) {
+  for (const [format, ending, ...asked] of FORMATS) {
     const text = await exportedText(page, format);
-    const address = name.endsWith(".svg") ? ["--url", openPage.server.url()] : [];
+    const address = ending.endsWith(".svg") ? ["--url", openPage.server.url()] : [];
     const printed = raftlab("export", "core/library/scenarios/leader-crash.raft", "--to", "800ms", ...address, "--as", ...asked);
     assert.equal(text.trim(), printed.trim(), format);
-    const file = await download(page, name.endsWith(".svg") ? "Save the SVG" : "Save as a file");
-    assert.equal(file.name, name);
+    const file = await download(page, ending.endsWith(".svg") ? "Save the SVG" : "Save as a file");
+    assert.equal(file.name, `leader-crash${ending}`);
     assert.equal(file.bytes.toString(), printed, format);
   }
   await axe(page);
@@ -122,7 +122,7 @@ test("a picture becomes a PNG of twice its size", async (t) => {
   await chooseFormat(page, "servers at the end, as SVG");
   await button(page, "Create a PNG").click();
   const { name, bytes } = await download(page, "Save the PNG");
-  assert.equal(name, "ring.png");
+  assert.equal(name, "leader-crash-ring.png");
   assert.equal(bytes.toString("latin1", 1, 4), "PNG");
   assert.deepEqual([bytes.readUInt32BE(16), bytes.readUInt32BE(20)], [1280, 1040]);
   const { colours } = await decoded(page, bytes, "image/png");
@@ -166,7 +166,7 @@ test("a stretch becomes a GIF that the browser plays, with as many pictures as i
   await link.waitFor({ timeout: 60_000 });
   await page.getByText(/^11 frames, \d+ kB$/).waitFor();
   const { name, bytes } = await download(page, "Save as a file");
-  assert.equal(name, "moving.gif");
+  assert.equal(name, "leader-crash-moving.gif");
   assert.ok(bytes.length < 400_000, `${bytes.length} bytes`);
   const film = await decoded(page, bytes, "image/gif");
   assert.deepEqual([film.frameCount, film.width, film.height, film.durations], [11, 640, 520, [80_000]]);

@@ -27,7 +27,7 @@ test("a page without its one file says why it cannot save a run", async (t) => {
   t.after(server.close);
   const page = await openPage(t, { url: server.url(RUN), allow: /404/ });
   await pressSave(page);
-  await page.getByRole("status").getByText(DRAFT ? "This development build cannot save the file" : "raft-playground.html did not load").waitFor();
+  await page.getByRole("status").getByText(DRAFT ? "cargo xtask single-file" : "raft-playground.html did not load").waitFor();
 });
 
 describe("one run as one file", { skip: DRAFT }, () => {
@@ -42,7 +42,7 @@ describe("one run as one file", { skip: DRAFT }, () => {
   /** Saves the run of a page, and returns the path of the file. */
   async function save(page, name) {
     const [download] = await Promise.all([page.waitForEvent("download"), pressSave(page)]);
-    assert.equal(download.suggestedFilename(), "raft-run.html");
+    assert.equal(download.suggestedFilename(), "script-script-alert-1-script.html");
     await download.saveAs(join(folder, name));
     return join(folder, name);
   }

@@ -79,7 +79,7 @@ test("a presentation has editable texts, the answer in the notes, and a link to 
   const count = Number((await page.getByText(/^Slide 1 of/).textContent()).split(" ").pop());
   const { name, zip } = await saved(page, "Save for PowerPoint");
   assert.ok(asked.some((url) => url.endsWith("slides.js")), "the library loads on demand");
-  assert.deepEqual([name, zip.file(/slides\/slide\d+\.xml$/).length], ["raft-figure-8.pptx", count]);
+  assert.deepEqual([name, zip.file(/slides\/slide\d+\.xml$/).length], ["figure-8-an-old-entry-on-a-majority-is-not-yet-committed.pptx", count]);
   const read = (path) => zip.file(`ppt/${path}`).async("string");
   for (const [place, panel] of [..."abcde"].entries()) assert.ok((await read(`slides/slide${place + 1}.xml`)).includes(`<a:t>(${panel}) `), panel);
   const slide = await read("slides/slide3.xml");

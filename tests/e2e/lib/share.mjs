@@ -38,23 +38,23 @@ export function shownPicture(page) {
   });
 }
 
-/** The other formats: each with its label, its file, and its words after `raftlab export --as`. */
+/** The other formats: each with its label, the ending of its file, and its words after `raftlab export --as`. */
 export const FORMATS = [
-  ["space-time diagram, as SVG", "space-time.svg", "svg"],
-  ["logs at the end, as SVG", "logs.svg", "svg", "--view", "log"],
-  ["servers at the end, as SVG", "ring.svg", "svg", "--view", "ring"],
-  ["servers with their logs at the end, as SVG", "rows.svg", "svg", "--view", "rows"],
-  ["animated servers with their logs, as SVG", "moving-rows.svg", "svg", "--view", "moving-rows"],
-  ["client requests and responses, as SVG", "history.svg", "svg", "--view", "history"],
-  ["metrics until the end, as SVG", "metrics.svg", "svg", "--view", "metrics"],
-  ["animated servers, as SVG", "moving.svg", "svg", "--view", "moving"],
-  ["sequence diagram for Mermaid", "run.mmd", "mermaid"],
-  ["sequence diagram for PlantUML", "run.puml", "plantuml"],
-  ["log with vector clocks for ShiViz", "run.log", "shiviz"],
-  ["transcript as text", "run.txt", "transcript"],
-  ["events and state, as JSON", "run.json", "json"],
-  ["trace from the start, one change per line", "run.jsonl", "trace"],
-  ["report with pictures at each stop and mark, as a web page", "report.html", "report"],
+  ["space-time diagram, as SVG", "-space-time.svg", "svg"],
+  ["logs at the end, as SVG", "-logs.svg", "svg", "--view", "log"],
+  ["servers at the end, as SVG", "-ring.svg", "svg", "--view", "ring"],
+  ["servers with their logs at the end, as SVG", "-rows.svg", "svg", "--view", "rows"],
+  ["animated servers with their logs, as SVG", "-moving-rows.svg", "svg", "--view", "moving-rows"],
+  ["client requests and responses, as SVG", "-history.svg", "svg", "--view", "history"],
+  ["metrics until the end, as SVG", "-metrics.svg", "svg", "--view", "metrics"],
+  ["animated servers, as SVG", "-moving.svg", "svg", "--view", "moving"],
+  ["sequence diagram for Mermaid", ".mmd", "mermaid"],
+  ["sequence diagram for PlantUML", ".puml", "plantuml"],
+  ["log with vector clocks for ShiViz", ".log", "shiviz"],
+  ["transcript as text", ".txt", "transcript"],
+  ["events and state, as JSON", ".json", "json"],
+  ["trace from the start, one change per line", ".jsonl", "trace"],
+  ["report with pictures at each stop and mark, as a web page", "-report.html", "report"],
 ];
 
 /**

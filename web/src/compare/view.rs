@@ -16,13 +16,15 @@ use super::modes_view::{ModePanes, WorkloadChoice};
 use super::protocols_view::ProtocolNumbers;
 use super::side_by_side::{BothClusters, BothMetrics, Differences, FirstDivergence};
 use super::text as texts;
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
-use crate::dom::browser;
+use crate::components::one_file::OneFile;
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
 use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::link_base;
 use crate::state::playback::Pace;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
@@ -309,12 +311,16 @@ fn ComparisonLink(desk: Desk) -> impl IntoView {
         }
         let view = View { at: Some(desk.read(|compared| compared.at)?), compare: Some(contrast), ..View::default() };
         let fragment = Route { view, ..Place::Scenario(page.labelled()).into() }.to_string();
-        Some([browser::published(), fragment].concat())
+        Some([link_base::get(), fragment].concat())
     });
+    let file = move || OneFile { title: page.shared_title(""), link: link.get().unwrap_or_default() };
     let field = |link: String| view! { <CopyField id="compare-link" name=texts::LINK text=move || link.clone() /> };
     view! {
         <div>
             <Anew view=move || link.get().map(field) />
+            <When holds=move || link.with(Option::is_some)>
+                <LinkNotice file />
+            </When>
         </div>
     }
 }

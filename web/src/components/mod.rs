@@ -3,10 +3,12 @@
 pub(crate) mod board;
 pub(crate) mod done_sign;
 pub(crate) mod facts_card;
+pub(crate) mod link_notice;
 pub(crate) mod load_charts;
 pub(crate) mod modal;
 pub(crate) mod mode_switch;
 pub(crate) mod move_leader;
+pub(crate) mod one_file;
 pub(crate) mod place_link;
 pub(crate) mod popover;
 pub(crate) mod range_fields;

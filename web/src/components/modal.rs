@@ -22,6 +22,9 @@ pub fn Modal(
     /// True if the first field takes the focus, and not the dialog itself.
     #[prop(optional)]
     has_fields: bool,
+    /// A notice about the whole dialog, which stays in view while the content scrolls.
+    #[prop(optional, into)]
+    notice: ViewFn,
     children: Children,
 ) -> impl IntoView {
     let (page, before) = (use_page(), browser::document().active_element());
@@ -63,6 +66,7 @@ pub fn Modal(
                 <h2 id="dialog-title">{t(title)}</h2>
                 <CloseButton name="Close" close />
             </div>
+            {notice.run()}
             // The dialog takes the focus before a field that copies a text, so that it opens at its top.
             <div class="dialog-body" tabindex="0" autofocus=!has_fields node_ref=body>
                 {missing}

@@ -10,13 +10,17 @@ use raft_sim_scenario::{MAX_BYTES, ParseError};
 use super::text as texts;
 use super::view::Editor;
 use super::{field, fixed, fragment_with_comments, has_comments, line_and_column, tidied};
+use crate::components::link_notice::LinkNotice;
+use crate::components::one_file::OneFile;
 use crate::dom::browser;
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::{copy, save_file};
 use crate::state::app_state::use_page;
+use crate::state::link_base;
 use crate::state::tasks::Task;
 use crate::text::common;
+use crate::text::file_name::file_name;
 use crate::text::language::t;
 
 /// The maximum number of errors below the text.
@@ -55,13 +59,19 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
                 said,
             )>{move || t(if said.get() == texts::COPIED { texts::COPIED } else { texts::COPY })}</button>
             {link}
-            <button on:click=move |_| save_file("scenario.raft", &field.text())>{t(texts::DOWNLOAD)}</button>
+            <button on:click=move |_| download(&field.text())>{t(texts::DOWNLOAD)}</button>
             <label class="button">
                 <input type="file" accept=".raft,text/plain" on:change=on_file(move |file| open(editor, file)) />
                 {t(texts::OPEN)}
             </label>
         </div>
     }
+}
+
+/// Saves a text under its own title, because it can differ from the open run.
+fn download(text: &str) {
+    let title = Document::parse(text).map(|document| document.first_run().labelled().scenario.title.clone());
+    save_file(&file_name(&title.unwrap_or_default(), ".raft"), text);
 }
 
 fn in_order(editor: Editor) {
@@ -171,21 +181,22 @@ fn MistakeItem(editor: Editor, wrong: ParseError) -> impl IntoView {
 pub fn TextLinkCard(text: String) -> impl IntoView {
     let page = use_page();
     let view = View { at: Some(page.now()), digest: Some(page.world(World::digest)), ..View::default() };
-    let whole = fragment_with_comments(&text, &view).map(|fragment| [browser::published(), fragment].concat());
+    let whole = fragment_with_comments(&text, &view);
     let carries = match &whole {
         Some(_) => texts::LINK_WITH,
         None if has_comments(&text) => texts::LINK_TOO_LONG,
         None => texts::LINK_PLAIN,
     };
-    let link = whole.unwrap_or_else(|| page.link());
-    let (shown, said) = (link.clone(), RwSignal::new(""));
+    let link = Memo::new(move |_| whole.as_ref().map_or_else(|| page.link(), |fragment| link_base::get() + fragment));
+    let said = RwSignal::new("");
     view! {
         <div class="editor-card">
             <div class="with">
-                <input type="text" id="editor-link" readonly value=shown aria-label=t(texts::LINK) />
-                <button on:click=move |_| copy("editor-link", link.clone(), said)>{t(texts::COPY_LINK)}</button>
+                <input type="text" id="editor-link" readonly value=move || link.get() aria-label=t(texts::LINK) />
+                <button on:click=move |_| copy("editor-link", link.get(), said)>{t(texts::COPY_LINK)}</button>
             </div>
             <small>{t(carries)}</small>
+            <LinkNotice file=move || OneFile { title: page.shared_title(""), link: link.get() } />
             <small role="status">{move || t(said.get())}</small>
         </div>
     }

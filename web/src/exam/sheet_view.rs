@@ -8,6 +8,7 @@ use raft_sim_classroom::possible_logs::exam::{AnswerSheet, SheetQuestion};
 use super::answer_view::OpenQuestion;
 use super::paper_view::ExamPaper;
 use super::text as texts;
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::flow::When;
@@ -16,6 +17,7 @@ use crate::dom::storage::{self, Refusal, Value};
 use crate::dom::take_away::CopyField;
 use crate::dom::versions::StorageWarning;
 use crate::state::app_state::{Page, use_page};
+use crate::state::link_base;
 use crate::text::language::t;
 
 /// The sheet of the last link.
@@ -53,8 +55,9 @@ fn SheetForm(given: AnswerSheet) -> impl IntoView {
             <CopyField
                 id="sheet-link"
                 name=texts::HAND_IN
-                text=move || browser::published() + &sheet.with(AnswerSheet::link)
+                text=move || link_base::get() + &sheet.with(AnswerSheet::link)
             />
+            <LinkNotice is_hand_in=true />
         </div>
     }
 }

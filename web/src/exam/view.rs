@@ -9,13 +9,15 @@ use super::key_view::ExamKey;
 use super::settings_view::ExamNumber;
 pub use super::settings_view::ExamSettings;
 use super::{sheet_view, text as texts};
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
-use crate::dom::browser;
+use crate::components::one_file::OneFile;
 use crate::dom::flow::Anew;
 use crate::dom::signal::react;
 use crate::dom::take_away::{CopyField, save_file};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
+use crate::state::link_base;
 use crate::text::common;
 use crate::text::common::SAMPLE_LOGS;
 use crate::text::language::t;
@@ -45,7 +47,7 @@ pub fn ExamDialog() -> impl IntoView {
     react(move || page.dialog_content.set(Some(Overlay::Exam(chosen.get().link()))));
     let students = RwSignal::new(30u32);
     let save = move |name: &'static str, file: fn(&ExamPlan, u32, &str) -> String| {
-        move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &browser::published()))
+        move |_| save_file(name, &file(&chosen.get(), students.get_untracked(), &link_base::get()))
     };
     let save_sheet = save("raft-sheet.html", |exam, _, _| exam_files::sheet_page(&exam.sheet(0)));
     let save_key = save("raft-key.html", |exam, _, page| exam_files::key_page(exam, &exam.sheet(0), page));
@@ -53,8 +55,10 @@ pub fn ExamDialog() -> impl IntoView {
     let save_links = save("raft-links.csv", exam_files::class_links);
     let draw_logs = move |_| page.leave_dialog(move || _ = page.go(Overlay::PossibleLogs(SAMPLE_LOGS.into())));
     let key = move || view! { <ExamKey sheet=chosen.get().sheet(0) /> };
+    // The link of the exam itself would show students the key.
+    let file = move || OneFile { title: texts::SHEET.into(), link: page.state::<ChosenExam>().get().sheet(0).link() };
     view! {
-        <Modal title=texts::TITLE>
+        <Modal title=texts::TITLE notice=move || view! { <LinkNotice file /> }>
             <div class="exam exam-maker">
                 <div class="exam">
                     <ExamSettings is_brief=true />
@@ -85,7 +89,7 @@ pub fn ExamDialog() -> impl IntoView {
                     <CopyField
                         id="exam-link"
                         name=texts::LINK
-                        text=move || browser::published() + &chosen.get().link()
+                        text=move || link_base::get() + &chosen.get().link()
                     />
                 </div>
                 <section class="exam" aria-labelledby="exam-preview">

@@ -11,6 +11,8 @@ use super::chunks::COURSE;
 use super::text as texts;
 use super::writing_view::MomentCaption;
 use super::{Attempt, Standing};
+use crate::components::link_notice::LinkNotice;
+use crate::components::one_file::OneFile;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
@@ -114,7 +116,7 @@ fn StartOverButton(class: &'static str) -> impl IntoView {
 #[component]
 fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
     let page = use_page();
-    let link = page.exercise_link().filter(|_| !page.is_embed);
+    let has_link = !page.is_embed && page.exercise_link().is_some();
     let is_at_start = move |playback: &Playback| {
         let CurrentAttempt(attempt) = page.state();
         playback.halt().is_some() && attempt.borrow().as_ref().is_none_or(|it| it.is_untouched(playback.scenario()))
@@ -125,7 +127,7 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
             " "
             <span>{directed(t(Text::sentences(about.into_iter().map(Text::from))))}</span>
             " "
-            {link.map(|link| view! { <StudentsLinkButton link /> })}
+            {has_link.then(|| view! { <StudentsLinkButton /> })}
             " "
             <When holds=move || !page.watch(is_at_start)>
                 <StartOverButton class="small" />
@@ -137,7 +139,7 @@ fn TaskCard(about: Vec<String>, children: Children) -> impl IntoView {
 
 /// The button that copies the link of the exercise, without the reader's own steps.
 #[component]
-fn StudentsLinkButton(link: String) -> impl IntoView {
+fn StudentsLinkButton() -> impl IntoView {
     let (page, said) = (use_page(), RwSignal::new(""));
     // Without a clipboard, the reader copies the link from the share dialog.
     react(move || {
@@ -145,10 +147,20 @@ fn StudentsLinkButton(link: String) -> impl IntoView {
             page.dialog.set(Some(Dialog::Share));
         }
     });
+    let link = move || page.exercise_link().unwrap_or_default();
+    // Students see this card too, so the notice waits for a click.
+    let was_clicked = RwSignal::new(false);
+    let copy_link = move |_| {
+        was_clicked.set(true);
+        copy("students-link", link(), said);
+    };
     view! {
-        <button class="small" on:click=move |_| copy("students-link", link.clone(), said)>
+        <button class="small" on:click=copy_link>
             {move || t(if said.get() == COPIED { COPIED } else { texts::FOR_STUDENTS })}
         </button>
+        <When holds=move || was_clicked.get()>
+            <LinkNotice file=move || OneFile { title: page.shared_title(""), link: link() } />
+        </When>
     }
 }
 

@@ -76,7 +76,7 @@ pub fn LevelMapDialog() -> impl IntoView {
             <p>{t(if is_linked { texts::FROM_LINK } else { texts::ABOUT })}</p>
             <div class="why-row">{first} <span class="until">{t(texts::progress(won, levels::NAMES.len()))}</span></div>
             <div class="level-map">{groups.collect_view()}</div>
-            {(!is_linked).then(|| view! { <SolutionsField /> })}
+            {(!is_linked).then(|| view! { <SolutionsField has_notice=true /> })}
             {promise}
         }
     };

@@ -5,10 +5,12 @@ use raft_sim_engine::share_link::route::Route;
 
 use super::table::solutions;
 use super::text as texts;
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
-use crate::dom::browser;
+use crate::components::one_file::OneFile;
 use crate::dom::take_away::CopyField;
 use crate::state::app_state::use_page;
+use crate::state::link_base;
 use crate::text::language::t;
 
 /// The share dialog of a level. `embed` creates the field with the embed code from a fragment and a title.
@@ -17,17 +19,18 @@ pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
     let open = use_page().game.get_untracked()?;
     let (level, made, source) = (open.game.level(), open.game.made(), open.source.clone());
     let fragment = Route::from(open.route.place.clone()).to_string();
-    let whole = [browser::published(), fragment.clone()].concat();
-    let with_moves = Route { back: None, ..open.route.clone() };
-    let with_moves = (!made.is_empty()).then(|| browser::published() + &with_moves.to_string());
     let title = level.title().to_owned();
+    let level_link = fragment.clone();
+    let file = OneFile { title: title.clone(), link: fragment.clone() };
+    let file = Callback::new(move |()| file.clone());
+    let moves = Route { back: None, ..open.route.clone() }.to_string();
+    let with_moves = (!made.is_empty()).then(|| {
+        view! { <CopyField id="moves-link" name=texts::MOVES_LINK rows=1 text=move || link_base::get() + &moves /> }
+    });
     Some(view! {
-        <Modal title=texts::SHARE has_fields=true>
-            <CopyField id="share-link" name=texts::LEVEL_LINK text=move || whole.clone() />
-            {with_moves
-                .map(|link| {
-                    view! { <CopyField id="moves-link" name=texts::MOVES_LINK rows=1 text=move || link.clone() /> }
-                })}
+        <Modal title=texts::SHARE has_fields=true notice=move || view! { <LinkNotice file /> }>
+            <CopyField id="share-link" name=texts::LEVEL_LINK text=move || link_base::get() + &level_link />
+            {with_moves}
             <SolutionsField />
             {embed(fragment[1..].into(), title)}
             <CopyField id="share-text" name=texts::AS_TEXT rows=7 text=move || source.to_string() />
@@ -37,8 +40,15 @@ pub fn ShareLevelDialog(embed: fn(String, String) -> AnyView) -> impl IntoView {
 
 /// The link with all wins of this browser, if it has one.
 #[component]
-pub(super) fn SolutionsField() -> impl IntoView {
-    let link = Some(solutions()).filter(|all| !all.is_empty()).map(|all| browser::published() + &all.link())?;
-    let notes = || view! { <small>{t(texts::HAND_IN)}</small> };
-    Some(view! { <CopyField id="solutions-link" name=texts::SOLUTIONS rows=2 text=move || link.clone() notes /> })
+pub(super) fn SolutionsField(#[prop(optional)] has_notice: bool) -> impl IntoView {
+    let fragment = Some(solutions()).filter(|all| !all.is_empty())?.link();
+    let notes = move || {
+        view! {
+            <small>{t(texts::HAND_IN)}</small>
+            {has_notice.then(|| view! { <LinkNotice is_hand_in=true /> })}
+        }
+    };
+    Some(
+        view! { <CopyField id="solutions-link" name=texts::SOLUTIONS rows=2 text=move || link_base::get() + &fragment notes /> },
+    )
 }

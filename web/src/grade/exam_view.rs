@@ -7,10 +7,11 @@ use raft_sim_classroom::exam_files;
 use super::results_view::{SaveResults, identity_cells, identity_heads};
 use super::view::with_class;
 use super::{Assignment, text as texts};
-use crate::dom::browser;
+use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::NamedTable;
 use crate::dom::take_away::save_file;
 use crate::state::app_state::use_page;
+use crate::state::link_base;
 use crate::text::language::t;
 
 /// Both tables; nothing if the class has an exercise.
@@ -24,7 +25,7 @@ pub fn ExamResults() -> impl IntoView {
             let report = row.sheet_marks().map(|marks| {
                 let (exam, sheet) = (exam.clone(), marks.sheet.clone());
                 let save = move |_| {
-                    let report = exam_files::key_page(&exam, &sheet, &browser::published());
+                    let report = exam_files::key_page(&exam, &sheet, &link_base::get());
                     save_file(&format!("report-{}.html", n + 1), &report);
                 };
                 view! {
@@ -65,6 +66,8 @@ pub fn ExamResults() -> impl IntoView {
                 />
                 <FilledTable name=texts::RESULTS heads rows=students.map(IntoAny::into_any).collect() />
                 <SaveResults />
+                // Each report links to the proofs of its answers.
+                <LinkNotice />
             </div>
         })
     })

@@ -11,15 +11,17 @@ use raft_sim_scenario::text::Text;
 
 use super::seeds::{BARS, Bar, Comparison, bars};
 use super::text as texts;
+use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::{GridTable, Histogram};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::When;
+use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::WithSome as _;
 use crate::dom::take_away::save_file;
-use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
+use crate::state::link_base;
 use crate::state::playback::Playback;
 use crate::text::language::{t, verbatim};
 
@@ -158,15 +160,18 @@ fn SeedProgress() -> impl IntoView {
 #[component]
 fn SeedResults() -> impl IntoView {
     let page = use_page();
+    // The file has a link to each run.
+    let was_saved = RwSignal::new(false);
     let save = move |_| {
         let text = known(page).with_untracked(|known| {
             let known = known.as_ref()?;
             let run = page.labelled().with_scenario(known.plan.scenario().clone());
-            let link = browser::published() + &Route::from(Place::Scenario(run)).to_string();
+            let link = link_base::get() + &Route::from(Place::Scenario(run)).to_string();
             let of_seed = |seed| format!("{link}{}", View { seed: Some(seed), ..View::default() });
             Some(csv(&known.samples, &known.summary, of_seed))
         });
-        save_file("seeds.csv", &text.unwrap_or_default());
+        save_file(&page.file_name("-seeds.csv"), &text.unwrap_or_default());
+        was_saved.set(true);
     };
     let row = |n: usize| {
         let measure = &MEASURES[n];
@@ -188,6 +193,9 @@ fn SeedResults() -> impl IntoView {
                     {t(texts::SAVE_CSV)}
                 </button>
             </div>
+            <When holds=move || was_saved.get()>
+                <LinkNotice />
+            </When>
         </div>
     }
 }

@@ -36,15 +36,16 @@ const GAUGES: [Gauge; 8] = [
 /// The buttons that save all metrics.
 #[component]
 pub fn SaveButtons(report: Memo<Report>) -> impl IntoView {
-    let button = |words: &'static str, file: &'static str, text: fn(&Report) -> String| {
-        let save = move |_| save_file(file, &report.with_untracked(text));
+    let page = use_page();
+    let button = |words: &'static str, ending: &'static str, text: fn(&Report) -> String| {
+        let save = move |_| save_file(&page.file_name(ending), &report.with_untracked(text));
         view! {
             <button class="small" on:click=save>
                 {t(words)}
             </button>
         }
     };
-    (button(texts::SAVE_JSON, "metrics.json", to_json), button(texts::SAVE_CSV, "metrics.csv", Report::csv))
+    (button(texts::SAVE_JSON, "-metrics.json", to_json), button(texts::SAVE_CSV, "-metrics.csv", Report::csv))
 }
 
 /// The tables with the numbers of the charts.

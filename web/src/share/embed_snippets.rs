@@ -20,6 +20,10 @@ pub struct Run {
     pub names_view: bool,
     /// True if the embed is dark, whatever the system of the reader prefers.
     pub is_dark: bool,
+    /// True if the embed has the shape and the large type of a slide.
+    pub is_slide: bool,
+    /// The name of the library's story whose picture stands in for a component that has not loaded.
+    pub picture: Option<&'static str>,
     /// The charts and controls under the picture.
     pub dashboard: Dashboard,
 }
@@ -33,8 +37,8 @@ const WIDTH: i32 = 640;
 /// The height that a frame keeps for a question or a text, so that these hide no row of the logs.
 const ROOM_FOR_TEXT: i32 = 100;
 
-/// The permissions of a frame: scripts, and the link to the full page.
-const SANDBOX: &str = "sandbox=\"allow-scripts allow-popups allow-popups-to-escape-sandbox\"";
+/// The permissions of a frame: scripts, the HTTP cache (which needs an origin), and the link to the full page.
+const SANDBOX: &str = "sandbox=\"allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox\"";
 
 impl Run {
     /// Returns a scenario of the library at its start, on the page of this address.
@@ -44,8 +48,10 @@ impl Run {
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
             has_logs: is_about_logs(scenario),
-            names_view: is_about_logs(scenario),
+            names_view: false,
             is_dark: false,
+            is_slide: false,
+            picture: None,
             dashboard: Dashboard::default(),
         }
     }
@@ -60,6 +66,8 @@ impl Run {
             has_logs: false,
             names_view: false,
             is_dark: false,
+            is_slide: false,
+            picture: None,
             dashboard: Dashboard::default(),
         }
     }
@@ -91,7 +99,18 @@ impl Run {
         let link = escaped(&self.fragment);
         let title = escaped(&self.title);
         let options = self.options(" ", "\"");
-        format!("{}\n<raft-playground title=\"{title}\"{options} link=\"#{link}\"></raft-playground>", self.script(""))
+        let clicker = if self.is_slide { " clicker=\"1\"" } else { "" };
+        let attributes = format!("title=\"{title}\"{options}{clicker} same-origin=\"1\" link=\"#{link}\"");
+        format!("{}\n<raft-playground {attributes}>{}</raft-playground>", self.script(""), self.fallback())
+    }
+
+    /// Returns the content of the element, for print and for readers without JavaScript.
+    fn fallback(&self) -> String {
+        let url = escaped(&format!("{}#{}", self.page, self.fragment));
+        let link = format!("<a href=\"{url}\">{}</a>", escaped(&self.title));
+        let Some(name) = self.picture else { return link };
+        // MDX needs the closing slash.
+        format!("{link}<img src=\"{}/s/{name}.png\" alt=\"\" width=\"100%\" loading=\"lazy\" />", self.folder())
     }
 
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
@@ -106,11 +125,6 @@ impl Run {
         format!("[![{}]({file})]({}#{})", plain(&self.title), self.page, self.fragment)
     }
 
-    /// Returns true if only this computer can open the address of the page.
-    pub fn is_local(&self) -> bool {
-        ["file:", "http://127.0.0.1:", "http://localhost:"].iter().any(|start| self.page.starts_with(start))
-    }
-
     /// Returns the options that differ from their defaults, each after a separator and with its value in quotes.
     fn options(&self, separator: &str, quote: &str) -> String {
         let mut options = self.dashboard.options();
@@ -118,12 +132,19 @@ impl Run {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
             options.insert(0, ("view", parts.into()));
         }
+        if self.is_slide {
+            options.push(("slide", "1".into()));
+        }
         options.iter().flat_map(|(name, value)| [separator, name, "=", quote, value, quote]).collect()
     }
 
     fn script(&self, attributes: &str) -> String {
-        let folder = escaped(self.page.rsplit_once('/').map_or("", |(folder, _)| folder));
-        format!("<script src=\"{folder}/embed/v1.js\"{attributes} async></script>")
+        format!("<script src=\"{}/embed/v1.js\"{attributes} async></script>", self.folder())
+    }
+
+    /// Returns the escaped URL of the page's folder, without its last slash.
+    fn folder(&self) -> String {
+        escaped(self.page.rsplit_once('/').map_or("", |(folder, _)| folder))
     }
 }
 

@@ -13,12 +13,12 @@ use raft_sim_scenario::{labels, parse_time};
 use raft_sim_traces as foreign_traces;
 
 use super::raster_export::{GifMaker, PngMaker};
-use super::text as texts;
-use crate::dom::browser;
+use super::{subject_view, text as texts};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::Anew;
 use crate::dom::take_away::{CopyField, url_of};
 use crate::state::app_state::{Page, use_page};
+use crate::state::link_base;
 use crate::text::language::t;
 
 /// The maximum number of events for an export on the page. `raftlab` has no such limit.
@@ -41,37 +41,38 @@ enum Make {
     Film,
 }
 
-/// An export: its label, its file name, its kind.
+/// An export: its label, the ending of its file name, its kind.
 type Format = (&'static str, &'static str, Make);
 
 const FORMATS: [Format; 16] = [
-    (texts::SPACE_TIME, "space-time.svg", Make::Picture(export::space_time)),
-    (texts::LOGS, "logs.svg", Make::Picture(export::log)),
-    (texts::RING, "ring.svg", Make::Picture(export::ring)),
-    (texts::ROWS, "rows.svg", Make::Picture(export::rows)),
-    (texts::HISTORY, "history.svg", Make::Picture(export::history)),
-    (texts::METRICS, "metrics.svg", Make::Picture(export::metrics)),
-    (texts::MOVING, "moving.svg", Make::Picture(|excerpt| export::moving(excerpt, SLOWER))),
-    (texts::MOVING_ROWS, "moving-rows.svg", Make::Picture(|excerpt| export::moving_rows(excerpt, SLOWER))),
-    (texts::GIF, "moving.gif", Make::Film),
-    (texts::MERMAID, "run.mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
-    (texts::PLANTUML, "run.puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),
-    (texts::SHIVIZ, "run.log", Make::Data(export::shiviz)),
-    (texts::TRANSCRIPT, "run.txt", Make::Text(|excerpt| export::transcript(excerpt, false))),
-    (texts::JSON, "run.json", Make::Data(export::json)),
+    (texts::SPACE_TIME, "-space-time.svg", Make::Picture(export::space_time)),
+    (texts::LOGS, "-logs.svg", Make::Picture(export::log)),
+    (texts::RING, "-ring.svg", Make::Picture(export::ring)),
+    (texts::ROWS, "-rows.svg", Make::Picture(export::rows)),
+    (texts::HISTORY, "-history.svg", Make::Picture(export::history)),
+    (texts::METRICS, "-metrics.svg", Make::Picture(export::metrics)),
+    (texts::MOVING, "-moving.svg", Make::Picture(|excerpt| export::moving(excerpt, SLOWER))),
+    (texts::MOVING_ROWS, "-moving-rows.svg", Make::Picture(|excerpt| export::moving_rows(excerpt, SLOWER))),
+    (texts::GIF, "-moving.gif", Make::Film),
+    (texts::MERMAID, ".mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
+    (texts::PLANTUML, ".puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),
+    (texts::SHIVIZ, ".log", Make::Data(export::shiviz)),
+    (texts::TRANSCRIPT, ".txt", Make::Text(|excerpt| export::transcript(excerpt, false))),
+    (texts::JSON, ".json", Make::Data(export::json)),
     (
         texts::TRACE,
-        "run.jsonl",
+        ".jsonl",
         Make::Whole(|story, to, budget| foreign_traces::write(story.scenario.clone(), to, budget)),
     ),
-    (texts::REPORT, "report.html", Make::Whole(export::story_report)),
+    (texts::REPORT, "-report.html", Make::Whole(export::story_report)),
 ];
 
 /// The choice of a format and a time range, and the export.
 #[component]
 pub fn ExportForm() -> impl IntoView {
     let made: RwSignal<Option<usize>> = RwSignal::new(None);
-    let last = last_time(use_page());
+    let page = use_page();
+    let last = last_time(page);
     let from = RwSignal::new(Ok(None));
     let to = RwSignal::new(Ok(last));
     let pick = move |event| made.set(event_target_value(&event).parse().ok());
@@ -81,6 +82,8 @@ pub fn ExportForm() -> impl IntoView {
         .map(|(n, &(name, ..))| view! { <Choice value=n.to_string() name is_chosen=false /> });
     let shown = move || {
         let format = made.get().and_then(|n| FORMATS.get(n))?;
+        page.title.track();
+        link_base::track();
         Some(match (from.get(), to.get()) {
             (Ok(from), Ok(to)) if from.zip(to).is_none_or(|(from, to)| from < to) => {
                 view! { <ExportResult format from to /> }.into_any()
@@ -171,10 +174,11 @@ fn read(typed: &str) -> Result<Option<Time>, NoTime> {
 #[component]
 fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -> impl IntoView {
     let page = use_page();
-    let &(words, file, ref make) = format;
+    let &(words, ending, ref make) = format;
+    let file = page.file_name(ending);
     let story = page.labelled();
     let told = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MAX_EVENTS);
-    let saved_text = |text| view! { <SavedText text words file /> }.into_any();
+    let saved_text = |text| view! { <SavedText text words file=file.clone() /> }.into_any();
     let made = match make {
         Make::Film => told().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
         Make::Picture(make) => told().map(|excerpt| {
@@ -198,7 +202,7 @@ pub fn TooLong() -> impl IntoView {
 
 /// A text, with the buttons that copy and save it.
 #[component]
-fn SavedText(text: String, words: &'static str, file: &'static str) -> impl IntoView {
+fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
     let address = url_of("text/plain", &text);
     view! {
         <div class="field">
@@ -214,7 +218,7 @@ fn SavedText(text: String, words: &'static str, file: &'static str) -> impl Into
 
 /// A picture, with the buttons that save it as SVG and as PNG. Both contain the link.
 #[component]
-pub fn SavedPicture(svg: String, link: String, file: &'static str) -> impl IntoView {
+pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
     let svg = export::linked(&svg, &link);
     let address = url_of("image/svg+xml", &svg);
     view! {
@@ -222,7 +226,7 @@ pub fn SavedPicture(svg: String, link: String, file: &'static str) -> impl IntoV
             <img src=address.clone() alt=t(texts::PREVIEW) />
         </div>
         <div class="with">
-            <a class="button" href=address download=file>
+            <a class="button" href=address download=file.clone()>
                 {t(texts::SAVE_SVG)}
             </a>
             <PngMaker svg file />
@@ -232,9 +236,13 @@ pub fn SavedPicture(svg: String, link: String, file: &'static str) -> impl IntoV
 
 /// Returns the link to a moment of the open run.
 pub fn link_to_view(page: Page, view: View) -> String {
+    // The bare run of a lesson has rules that only its captions explain.
+    if page.has_lesson() {
+        return subject_view::link(page, false);
+    }
     let story = page.labelled();
     let needs_program = story.scenario.programs.are_needed();
-    browser::published() + &Route { view, needs_program, ..Place::of_run(&story).into() }.to_string()
+    link_base::get() + &Route { view, needs_program, ..Place::of_run(&story).into() }.to_string()
 }
 
 /// Returns the picture of the cluster and its moment, unless the run is too long for the page.

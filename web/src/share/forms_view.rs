@@ -19,9 +19,10 @@ use crate::dom::take_away::{CopyField, url_of};
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::embed_options::{STAGED_HEIGHT, is_about_logs};
+use crate::state::link_base;
 use crate::state::playback::Playback;
 use crate::state::share_form::{ChosenForm, Form};
 use crate::text::common;
@@ -59,8 +60,22 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
         scheduler::soon(|| browser::find(".forms [aria-pressed=true]").iter().for_each(browser::focus_on));
         browser::reveal(".forms");
         Some(match form {
-            Form::Slides => slides.run(),
-            Form::Picture => view! { <PictureForm has_logs /> }.into_any(),
+            Form::Slides => {
+                let slides = slides.clone();
+                let deck = move || {
+                    page.title.track();
+                    link_base::track();
+                    slides.run()
+                };
+                view! { <Anew view=deck /> }.into_any()
+            }
+            Form::Picture => {
+                let picture = move || {
+                    page.title.track();
+                    view! { <PictureForm has_logs /> }
+                };
+                view! { <Anew view=picture /> }.into_any()
+            }
             _ => view! { <EmbedForm form has_logs is_story /> }.into_any(),
         })
     };
@@ -82,24 +97,28 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
     let page = use_page();
     let moments = moments(page);
     let choices: Vec<_> = moments.iter().map(|moment| moment.name.clone()).collect();
-    // The whiteboard always has its logs.
-    let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
+    // The whiteboard and a chapter have a layout of their own, which always has the logs.
+    let is_lesson = page.has_lesson();
+    let is_staged = is_lesson || page.layout.get_untracked() == Layout::Whiteboard;
     let chosen = RwSignal::new(0);
     let is_block = RwSignal::new(false);
-    let trial = if is_whiteboard { None } else { untrack(|| page.trial()) };
+    let is_slide = RwSignal::new(false);
+    let trial = if is_staged { None } else { untrack(|| page.trial()) };
     let restarts_trial = RwSignal::new(trial.is_some());
     let is_sandbox = page.layout.get_untracked() == Layout::Tools;
     let has_charts = RwSignal::new(is_sandbox && page.read(Playback::has_load_series));
     let settings = RwSignal::new(Vec::new());
-    // The viewer and the whiteboard have no dashboard.
-    let takes_dashboard = move || !is_whiteboard && !is_story.get();
+    // Only the sandbox has a dashboard.
+    let takes_dashboard = move || !is_staged && !is_story.get();
+    // A code block has only the scenario, without the card of a trial or the other runs of a chapter.
+    let takes_block = form == Form::Component && trial.is_none() && !is_lesson;
     let result = move || {
         let &Moment { at, until, digest, .. } = moments.get(chosen.get())?;
         let is_story = is_story.get();
         let is_drawn = page.labelled().is_drawn();
         let mut link =
-            if is_story || is_whiteboard { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
-        let mut until = match (is_story, is_whiteboard) {
+            if is_story || is_staged { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
+        let mut until = match (is_story, is_staged) {
             (true, _) if is_drawn => Until::FirstStop,
             (true, _) => Until::Event(0),
             (false, true) => until,
@@ -115,29 +134,40 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
                 until = Until::Time(OPENING_TIME);
             }
         }
-        let title = untrack(|| page.title_or(common::NAME));
-        let has_logs = has_logs.get() || is_whiteboard;
-        let names_view = has_logs != (is_drawn || is_about_logs(&page.scenario()));
-        let run = Run { has_logs, names_view, dashboard, ..Run::of_link(browser::published(), &link, title) };
+        let mut story = page.labelled();
+        if let Some(lesson) = page.lesson.get_untracked() {
+            let stop = if is_story { lesson.script.stops().first()? } else { lesson.stop() };
+            story = Labelled::plain(stop.run.scenario().clone());
+            until = Until::Event(stop.event);
+        }
+        let title = page.shared_title(common::NAME);
+        let has_logs = has_logs.get() || is_staged;
+        let names_view = !is_lesson && has_logs != (is_drawn || is_about_logs(&page.scenario()));
+        let run = Run {
+            has_logs,
+            names_view,
+            dashboard,
+            is_slide: is_slide.get(),
+            picture: hosted_picture(page),
+            ..Run::of_link(link_base::get(), &link, title)
+        };
         let is_block = is_block.get();
         let code = match form {
             Form::Component if is_block => {
                 run.code_block(&page.text(), (!is_story && at > Time::ZERO).then(|| at.to_string()))
             }
             Form::Component => run.component(),
-            _ => run.frame(if is_whiteboard { STAGED_HEIGHT as i32 } else { run.height() }),
+            _ => run.frame(if is_staged { STAGED_HEIGHT as i32 } else { run.height() }),
         };
-        let is_local = run.is_local();
-        let notes = move || is_local.then(|| view! { <small>{t(texts::LOCAL)}</small> });
         let rows = if is_block { 5 } else { 2 };
         Some(view! {
-            <EmbedPreview story=page.labelled() until run />
-            <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() notes />
+            <EmbedPreview story until run />
+            <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
         })
     };
     view! {
         <div class="with">
-            <span class="with" hidden=is_whiteboard>
+            <span class="with" hidden=is_staged>
                 <span hidden=move || is_story.get() || restarts_trial.get()>
                     <MomentField name=texts::STARTS choices chosen />
                 </span>
@@ -147,15 +177,25 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
                 <TickBox name="With the charts" is_on=has_charts />
                 {trial.is_some().then(|| view! { <TickBox name="Without my changes" is_on=restarts_trial /> })}
             </When>
-            // A code block has only the scenario, without the card of a trial.
-            {(form == Form::Component && trial.is_none())
-                .then(|| view! { <TickBox name=texts::AS_BLOCK is_on=is_block /> })}
+            <When holds=move || form == Form::Component && !is_block.get()>
+                <TickBox name=texts::FOR_SLIDE is_on=is_slide />
+            </When>
+            <When holds=move || takes_block && !is_slide.get()>
+                <TickBox name=texts::AS_BLOCK is_on=is_block />
+            </When>
         </div>
         <When holds=takes_dashboard>
             <SettingsChoice chosen=settings />
         </When>
         <Anew view=result />
     }
+}
+
+/// Returns the name of the open story, if the host of the links has its picture.
+fn hosted_picture(page: Page) -> Option<&'static str> {
+    // A development build has neither these pictures nor reference pages.
+    let is_release = link_base::public_url().is_some() || browser::root().has_attribute("data-docs");
+    if is_release { subject_view::library_story(page) } else { None }
 }
 
 /// The first picture of an embed, as a link to the embed itself. The policy of the page allows no frame.
@@ -175,6 +215,7 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
 
 /// Returns the field with the embed code of a level.
 pub fn level_embed_code(fragment: String, title: String) -> AnyView {
-    let code = Run::of_link(browser::published(), &format!("#{fragment}"), title).frame(STAGED_HEIGHT as i32);
-    view! { <CopyField id="share-embed" name=texts::CODE rows=2 text=move || code.clone() /> }.into_any()
+    let code =
+        move || Run::of_link(link_base::get(), &format!("#{fragment}"), title.clone()).frame(STAGED_HEIGHT as i32);
+    view! { <CopyField id="share-embed" name=texts::CODE rows=2 text=code /> }.into_any()
 }

@@ -11,7 +11,7 @@ mod moments;
 #[cfg(target_arch = "wasm32")]
 mod settings_view;
 #[cfg(target_arch = "wasm32")]
-mod one_file_view;
+mod title_view;
 #[cfg(target_arch = "wasm32")]
 mod picture_view;
 #[cfg(target_arch = "wasm32")]

@@ -12,10 +12,10 @@ use super::embed_snippets::Run;
 use super::export::{SavedPicture, TooLong, cluster_picture, link_to_view};
 use super::moments::{MomentField, TickBox, moments};
 use super::text as texts;
-use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::dom::take_away::CopyField;
 use crate::state::app_state::use_page;
+use crate::state::link_base;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -38,7 +38,8 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
         let Some(index) = moment() else {
             return board.clone().map(|board| view! { <StopsFigure board /> }.into_any());
         };
-        let file = if has_logs.get() { "rows.svg" } else { "ring.svg" };
+        let file = page.file_name(if has_logs.get() { "-rows.svg" } else { "-ring.svg" });
+        link_base::track();
         Some(match cluster_picture(&story, moments.get(index)?.until, has_logs.get()) {
             Some((svg, opens)) => view! { <PictureResult svg opens file /> }.into_any(),
             None => view! { <TooLong /> }.into_any(),
@@ -58,6 +59,7 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
 /// A tick box for each stop, and the figure of the ticked ones.
 #[component]
 fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
+    let page = use_page();
     let ticks: Vec<RwSignal<bool>> = board.stops.iter().map(|_| RwSignal::new(true)).collect();
     let tick_box = |(index, stop): (usize, &Stop)| {
         view! { <TickBox name=texts::stop(index + 1, export::stop_caption(&stop.text)) is_on=ticks[index] /> }
@@ -75,8 +77,9 @@ fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
         if stops.is_empty() {
             return view! { <p role="status">{t(texts::NO_STOP)}</p> }.into_any();
         }
+        link_base::track();
         let svg = export::figure(&board, &stops, t);
-        view! { <PictureResult svg opens=View::default() file="figure.svg" /> }.into_any()
+        view! { <PictureResult svg opens=View::default() file=page.file_name(".svg") /> }.into_any()
     };
     view! {
         <div class="field stops-figure">
@@ -95,14 +98,13 @@ fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
 
 /// A picture with its files and its Markdown. `opens` is the moment of its link.
 #[component]
-fn PictureResult(svg: String, opens: View, file: &'static str) -> impl IntoView {
+fn PictureResult(svg: String, opens: View, file: String) -> impl IntoView {
     let page = use_page();
     let link = link_to_view(page, opens);
-    let run = Run::of_link(browser::published(), &link, untrack(|| page.title_or(common::NAME)));
-    let is_local = run.is_local();
-    let notes = move || is_local.then(|| view! { <small>{t(texts::LOCAL)}</small> });
+    let run = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
+    let markdown = run.picture(&file);
     view! {
         <SavedPicture svg link file />
-        <CopyField id="share-embed" name=texts::MARKDOWN rows=2 text=move || run.picture(file) notes />
+        <CopyField id="share-embed" name=texts::MARKDOWN rows=2 text=move || markdown.clone() />
     }
 }

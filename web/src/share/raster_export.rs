@@ -52,7 +52,7 @@ struct ScriptFunctions {
 
 /// A button that creates a PNG of a picture, and then a link to it. `file` is the name of the SVG.
 #[component]
-pub fn PngMaker(svg: String, file: &'static str) -> impl IntoView {
+pub fn PngMaker(svg: String, file: String) -> impl IntoView {
     let (page, stage) = (use_page(), RwSignal::new(Export::Idle));
     let make = Callback::new(move |()| {
         begin(page, stage, js::object(&[("svg", svg.as_str().into()), ("scale", SCALE.into())]), None);
@@ -75,7 +75,7 @@ pub fn PngMaker(svg: String, file: &'static str) -> impl IntoView {
 
 /// The controls that create an animation of the ring, show its progress, and save it.
 #[component]
-pub fn GifMaker(excerpt: Excerpt, file: &'static str) -> impl IntoView {
+pub fn GifMaker(excerpt: Excerpt, file: String) -> impl IntoView {
     let (page, stage) = (use_page(), RwSignal::new(Export::Idle));
     let frames = Reel::of(&excerpt, SLOWER).frames;
     let make = Callback::new(move |()| {
@@ -129,7 +129,7 @@ pub fn GifMaker(excerpt: Excerpt, file: &'static str) -> impl IntoView {
 
 /// The link that saves an export, once it is done.
 #[component]
-fn SaveLink(stage: RwSignal<Export>, #[prop(into)] file: String, words: &'static str) -> impl IntoView {
+fn SaveLink(stage: RwSignal<Export>, file: String, words: &'static str) -> impl IntoView {
     let link = move || {
         let Export::Done { url, .. } = stage.get() else { return None };
         Some(view! {

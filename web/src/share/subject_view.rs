@@ -1,21 +1,23 @@
-//! The subject of a link, which is the story or the present moment, and the preview of what it opens.
+//! The subject of a link, which is a whole story or chapter or else the present moment, and its preview.
 
 use leptos::prelude::*;
-use raft_sim_engine::share_link::route::Place;
+use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::storyboard::{StopText, Walk, stops_in};
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
+use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use crate::dom::browser;
 use crate::dom::direction::directed;
 use crate::dom::widgets::OuterLink;
 use crate::drawing::still::StillPicture;
 use crate::drawing::translated;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
+use crate::state::link_base;
 use crate::state::mode::ByHand;
 use crate::state::playback::{self, Playback};
+use crate::state::scenarios;
 use crate::state::share_form::AsksForStory;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -37,24 +39,58 @@ pub fn begins_with_story(page: Page) -> bool {
         Layout::Whiteboard => page.story_route().view.at.is_none(),
         _ => true,
     };
-    (is_asked || is_usual) && !stops(page).is_empty()
+    page.has_lesson() || ((is_asked || is_usual) && !stops(page).is_empty())
 }
 
-/// Returns the link to the story, or to the present moment.
+/// Returns the name of the open run in the library, if it is an unchanged story from there.
+pub fn library_story(page: Page) -> Option<&'static str> {
+    let run = page.labelled();
+    if page.has_lesson() || !run.scenario.goals.is_empty() {
+        return None;
+    }
+    let shipped = scenarios::of(&run.scenario)?;
+    // That search ignores the names of the servers and the choice of messages.
+    (Document::parse(shipped.text).ok()?.first_run().labelled() == run).then_some(shipped.name)
+}
+
+/// Returns the link to the start of the story or chapter, or to the present moment.
 pub fn link(page: Page, is_story: bool) -> String {
-    let route = match (page.layout.get_untracked() == Layout::Whiteboard, is_story) {
-        (true, false) => page.route_to_whiteboard(),
-        (_, true) => Place::of_run(&page.labelled()).into(),
-        (false, false) => return page.link(),
+    let route = if let Some(lesson) = page.lesson.get_untracked() {
+        let mut route = if is_story { Route::from(lesson.source) } else { lesson.route() };
+        // Without a stop, an embed takes some names for those of an earlier course.
+        route.stop.get_or_insert_with(|| "1".into());
+        route
+    } else if is_story {
+        Place::of_run(&page.labelled()).into()
+    } else if page.layout.get_untracked() == Layout::Whiteboard {
+        page.route_to_whiteboard()
+    } else {
+        return page.link();
     };
-    browser::published() + &route.to_string()
+    link_base::get() + &route.to_string()
+}
+
+/// Returns the sentence about what [`link`] opens.
+pub fn description(page: Page, is_story: bool) -> Text {
+    match (page.has_lesson(), is_story) {
+        (true, true) => text!("This link opens the chapter at its beginning."),
+        (true, false) => text!("This link opens the chapter at this stop."),
+        (false, true) => text!(
+            "This link opens the story at its beginning. The link contains the whole story: nothing is stored on a server."
+        ),
+        (false, false) => text!(
+            "This link opens the same run at {now}, with the same events. The link contains the whole run: nothing is stored on a server.",
+            now = common::moment(page.now())
+        ),
+    }
 }
 
 /// The choice between the story and the present moment, for a run with stops.
 #[component]
 pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
-    let count = stops(page).len();
+    let lesson = page.lesson.get_untracked();
+    let count = lesson.as_ref().map_or_else(|| stops(page).len(), |lesson| lesson.script.stops().len());
     let button = move |value: bool, name: Text, detail: Text| {
         view! {
             <button aria-pressed=move || (is_story.get() == value).to_string() on:click=move |_| is_story.set(value)>
@@ -65,8 +101,12 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
     };
     let length =
         if count == 1 { text!("1 stop, from the start") } else { text!("{count} stops, from the start", count) };
-    let story = button(true, text!("The story"), length);
-    let moment = button(false, text!("This moment"), Text::verbatim(common::moment(page.now())));
+    let story = button(true, if lesson.is_some() { text!("The chapter") } else { text!("The story") }, length);
+    let position = match lesson {
+        Some(lesson) => text!("Stop {number}", number = lesson.stop_index + 1),
+        None => Text::verbatim(common::moment(page.now())),
+    };
+    let moment = button(false, text!("This moment"), position);
     (count > 0).then(|| {
         view! {
             <div class="doors subjects" role="group" aria-label=t("What to share")>

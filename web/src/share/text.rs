@@ -41,7 +41,7 @@ pub const FRAME_USE: &str = "An embed for any page";
 /// The figure as an element.
 pub const COMPONENT: &str = "Component";
 /// Its use.
-pub const COMPONENT_USE: &str = "An embed for HTML or Markdown";
+pub const COMPONENT_USE: &str = "For HTML, Markdown or reveal.js";
 /// The picture of stops, or of one moment.
 pub const PICTURE: &str = "Picture";
 /// Its use.
@@ -54,6 +54,8 @@ pub const SLIDES_USE: &str = "One slide for each stop";
 pub const WITH_LOGS: &str = "With the logs";
 /// The tick box for a code block in place of the element.
 pub const AS_BLOCK: &str = "As a Markdown code block";
+/// The tick box for an embed in 16:9, which a clicker steps through.
+pub const FOR_SLIDE: &str = "For a reveal.js slide";
 /// The code of an embed.
 pub const CODE: &str = "Embed code";
 /// The code of a picture.
@@ -62,21 +64,8 @@ pub const MARKDOWN: &str = "Markdown for the saved picture";
 pub const PREVIEW: &str = "Preview";
 /// The link to the figure itself.
 pub const TRY: &str = "Try the embed in a new tab";
-/// The note under a code with a local address.
-pub const LOCAL: &str = "This URL works only on your computer. One HTML file works everywhere.";
-/// The button that saves the page with the run.
-pub const ONE_FILE: &str = "Save as one HTML file";
-/// Its use.
+/// The use of one HTML file.
 pub const ONE_FILE_USE: &str = "For Canvas or Moodle: the file opens at this run, and needs no network.";
-/// The message while the file loads.
-pub const LOADS: &str = "Loading …";
-/// The message after the download has begun.
-pub const SAVED: &str = "Your browser saves raft-run.html.";
-/// The error of a release that cannot load the page in one file.
-pub const NO_ONE_FILE: &str = "The file raft-playground.html did not load. Check the connection and try again.";
-/// The error of a build without the page in one file.
-pub const DRAFT: &str =
-    "This development build cannot save the file. Use the page of cargo xtask dist, or raftlab open.";
 /// The button that saves a picture.
 pub const SAVE_SVG: &str = "Save the SVG";
 /// The heading of the exports.

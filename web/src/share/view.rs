@@ -2,21 +2,22 @@
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_scenario::text;
 
 use super::export::ExportForm;
 use super::forms_view::Forms;
-use super::one_file_view::OneFileField;
 use super::qr_code;
 use super::subject_view::{self, CaptionWarning, LinkPreview, SubjectChoice};
+use super::title_view::TitleField;
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
+use crate::components::one_file::{OneFile, OneFileButton};
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
 use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, use_page};
+use crate::state::link_base;
 use crate::state::popover::Popover;
 use crate::state::scenarios;
-use crate::text::common;
 use crate::text::language::t;
 
 /// The dialog that shares the run. `lacks` describes the parts that the link leaves out, and `slides` creates the form
@@ -26,31 +27,41 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     let page = use_page();
     page.pause();
     let is_story = RwSignal::new(subject_view::begins_with_story(page));
-    let link = Memo::new(move |_| subject_view::link(page, is_story.get()));
-    let exercise = page.exercise_link();
-    let text = page.text();
-    let says = move || match is_story.get() {
-        true => text!(
-            "This link opens the story at its beginning. The link contains the whole story: nothing is stored on a server."
-        ),
-        false => text!(
-            "This link opens the same run at {now}, with the same events. The link contains the whole run: nothing is stored on a server.",
-            now = common::moment(page.now())
-        ),
+    let link = Memo::new(move |_| {
+        // A new title replays the run, which can take several frames.
+        page.moment.track();
+        subject_view::link(page, is_story.get())
+    });
+    let text = move || {
+        page.title.track();
+        page.text()
+    };
+    let says = move || {
+        link.track();
+        subject_view::description(page, is_story.get())
     };
     let is_too_long = move || link.with(String::len) > MAX_LINK;
+    let is_exercise = page.exercise_link().is_some();
     // With steps of the reader, the link is a solution.
-    let is_solution = exercise.is_some() && page.read(|playback| scenarios::of(playback.scenario()).is_none());
+    let is_solution = is_exercise && page.read(|playback| scenarios::of(playback.scenario()).is_none());
     let name = if is_solution { super::text::SOLUTION } else { "Link" };
-    let exercise = exercise.filter(|_| !is_solution);
-    // The sandbox of an embed refuses downloads.
-    let in_file = {
-        let exercise = exercise.clone();
-        move || (!page.is_embed && !is_too_long()).then(|| exercise.clone().unwrap_or_else(|| link.get()))
-    };
-    let for_students = exercise.map(|exercise| {
-        view! { <CopyField id="students-link" name=super::text::STUDENTS text=move || exercise.clone() /> }
+    let students_link = move || if is_solution { None } else { page.exercise_link() };
+    let for_students = students_link().is_some().then(|| {
+        view! { <CopyField id="students-link" name=super::text::STUDENTS text=move || students_link().unwrap_or_default() /> }
     });
+    let file = Callback::new(move |()| OneFile {
+        title: page.shared_title(""),
+        link: students_link().unwrap_or_else(|| link.get()),
+    });
+    let notice = move || {
+        view! {
+            <When holds=move || !is_too_long()>
+                <LinkNotice file is_hand_in=is_solution />
+            </When>
+        }
+    };
+    // The sandbox of an embed refuses downloads, and with local links the notice has the button.
+    let offers_file = move || !page.is_embed && !is_too_long() && !link_base::is_local();
     let notes = move || {
         view! {
             <When holds=is_too_long>
@@ -61,13 +72,14 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             {lacks.map(|words| view! { <small>{t(words)}</small> })}
         }
     };
-    // The link to a lesson's or a level's run opens the sandbox, which has another picture.
-    let has_preview = move || !is_too_long() && !page.has_lesson() && !page.has_level();
+    // The preview has the picture and the words of a story or a sandbox.
+    let has_preview = move || !is_too_long() && !page.has_lesson();
     let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
     let write_captions = move |_| page.leave_dialog(move || page.popover.set(Some(Popover::Captions)));
     view! {
-        <Modal title="Share this run" has_fields=true>
+        <Modal title="Share this run" has_fields=true notice>
             <CaptionWarning />
+            <TitleField />
             <SubjectChoice is_story />
             <p>{move || t(says())}</p>
             {for_students}
@@ -83,8 +95,13 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             <Anew view=preview />
             <QrCodeField link />
             <Forms slides is_story />
-            <Anew view=move || in_file().map(|link| view! { <OneFileField link /> }) />
-            <CopyField id="share-text" name="The same as text" rows=7 text=move || text.clone() />
+            <When holds=offers_file>
+                <div class="field one-file">
+                    <OneFileButton file />
+                    <small>{t(super::text::ONE_FILE_USE)}</small>
+                </div>
+            </When>
+            <CopyField id="share-text" name=if page.has_lesson() { "The run of this stop, as text" } else { "The same as text" } rows=7 text />
             <ExportForm />
         </Modal>
     }

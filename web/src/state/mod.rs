@@ -39,6 +39,8 @@ pub(crate) mod layout;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod library_texts;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod link_base;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod navigation;
 #[cfg(target_arch = "wasm32")]
 mod open_story;
@@ -64,6 +66,8 @@ pub(crate) mod side_panel;
 pub(crate) mod tasks;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod time;
+#[cfg(target_arch = "wasm32")]
+mod title;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod turns;
 #[cfg(target_arch = "wasm32")]

@@ -5,5 +5,6 @@ pub mod table;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod language;
 pub mod common;
+pub mod file_name;
 pub mod glossary;
 pub mod setting_text;

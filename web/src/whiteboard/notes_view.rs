@@ -27,8 +27,9 @@ pub fn UnsavedNote() -> impl IntoView {
     let failure = Memo::new(move |_| session::read(page, session::Session::why_unsaved));
     let unsaved = move || {
         let why = failure.get()?;
-        let download =
-            move |_| save_file("story.raft", &untrack(|| session::read(page, |it| it.editor.drawing().as_file())));
+        let download = move |_| {
+            save_file(&page.file_name(".raft"), &untrack(|| session::read(page, |it| it.editor.drawing().as_file())))
+        };
         Some(view! {
             <p class="board-note" role="alert">
                 <span>{t("This story is not saved.")} " " {t(why)}</span>

@@ -11,13 +11,16 @@ use raft_sim_scenario::text::Text;
 
 use super::draft::draft;
 use super::verdict_text as texts;
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::DialogButton;
+use crate::components::one_file::OneFile;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::take_away::CopyField;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::exam::ChosenExam;
+use crate::state::link_base;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
@@ -141,11 +144,13 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
 /// The ways to turn the logs into a question: a link, or a part of an exam.
 #[component]
 fn QuestionForms(table: Memo<LogTable>) -> impl IntoView {
+    let page = use_page();
     let as_question = RwSignal::new(false);
-    let link = move || browser::here() + &table.with(LogTable::link) + if as_question.get() { QUESTION } else { "" };
+    let link = move || link_base::get() + &table.with(LogTable::link) + if as_question.get() { QUESTION } else { "" };
     view! {
         <Fold title=texts::AS_TASK>
             <CopyField id="logs-link" name=texts::LINK rows=2 text=link />
+            <LinkNotice file=move || OneFile { title: page.shared_title(""), link: link() } />
             <label>
                 <input type="checkbox" on:change=move |event| as_question.set(event_target_checked(&event)) />
                 {t(texts::AS_QUESTION)}

@@ -1,7 +1,6 @@
 //! The whiteboard itself: the card of a message beside the picture, the moves over it, and those for all messages.
 
 use leptos::prelude::*;
-use raft_sim_scenario::{MAX_TITLE, Scenario, whole_clean_text};
 
 use super::card_view::MessagePanel;
 use super::decision_view::LineToEntry;
@@ -97,12 +96,9 @@ fn keep_focus(page: Page) {
 pub fn StoryTitle() -> impl IntoView {
     let page = use_page();
     let rename = move |event| {
-        let title = match whole_clean_text(&event_target_value(&event), MAX_TITLE) {
-            Ok(title) => title,
-            Err(why) => return page.refuse(why),
-        };
-        let (scenario, now) = (Scenario { title, ..Scenario::clone(&page.scenario()) }, page.now());
-        page.change(|playback| playback.show_moment(scenario, now, playback.world().events()));
+        if let Err(why) = page.set_title(&event_target_value(&event)) {
+            page.refuse(why);
+        }
     };
     view! {
         <input

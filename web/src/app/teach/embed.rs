@@ -11,14 +11,14 @@ use super::slides::FIGURE_8;
 use super::{TaskCard, text as texts};
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
+use crate::dom::scheduler;
 use crate::dom::take_away::CopyButton;
-use crate::dom::{browser, scheduler};
 use crate::share::embed_snippets::Run;
 use crate::share::forms_view::EmbedPreview;
-use crate::share::text::LOCAL;
 use crate::state::answer_link;
 use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::STAGED_HEIGHT;
+use crate::state::link_base;
 use crate::state::share_form::Form;
 use crate::text::language::t;
 
@@ -65,25 +65,25 @@ pub fn EmbedTask() -> impl IntoView {
     };
     view! {
         <TaskCard words=texts::EMBED choice>
-            <Anew view=move || view! { <EmbedOffer name=chosen.get() /> } />
+            <Anew view=move || view! { <EmbedOffer name=chosen.get() base=link_base::get() /> } />
         </TaskCard>
     }
 }
 
 /// The embed of a scenario at its start.
 #[component]
-fn EmbedOffer(name: &'static str) -> impl IntoView {
+fn EmbedOffer(name: &'static str, base: String) -> impl IntoView {
     let page = use_page();
     let scenario = shipped_run(page, name)?;
-    let mut run = Run::of_shipped(browser::published(), name, &scenario);
+    let mut run = Run::of_shipped(base, name, &scenario);
     let mut height = run.height();
     // Figure 8 has two endings, which takes a lesson instead of the library's single run.
     if name == "figure-8" {
         run.fragment = Route::from(Place::Text(FIGURE_8.into())).to_string().replace('#', "");
+        run.names_view = true;
         height = STAGED_HEIGHT as i32;
     }
     let is_dark = RwSignal::new(false);
-    let is_local = run.is_local();
     let embedded = run.clone();
     let code = move || Run { is_dark: is_dark.get(), ..embedded.clone() }.frame(height);
     let open = move || {
@@ -103,7 +103,6 @@ fn EmbedOffer(name: &'static str) -> impl IntoView {
                 <button aria-haspopup="dialog" on:click=move |_| page.leave_dialog(open)>
                     {t(texts::OTHER_FORMS)}
                 </button>
-                {is_local.then(|| view! { <small>{t(LOCAL)}</small> })}
             </div>
         </div>
     })

@@ -7,11 +7,11 @@ use raft_sim_engine::share_link::route::{Overlay, Route};
 
 use super::{TaskCard, text as texts};
 use crate::components::modal::DialogButton;
-use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::dom::take_away::CopyButton;
 use crate::library::Section;
 use crate::state::app_state::{Dialog, use_page};
+use crate::state::link_base;
 use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::{game, grade};
@@ -72,7 +72,7 @@ pub fn HomeworkTask() -> impl IntoView {
 
 /// Returns the text for the students, with a link to each level.
 fn task(homework: &Homework) -> String {
-    let page = browser::published();
+    let page = link_base::get();
     let mut lines = vec![t(texts::win(game::text::NAME)), String::new()];
     for (_, level) in homework.levels() {
         let number = levels::number(level.name()).unwrap_or_default();

@@ -11,7 +11,9 @@ use raft_sim_engine::share_link::route::{Overlay, Place};
 use self::embed::EmbedTask;
 use self::homework::HomeworkTask;
 use self::slides::SlidesTask;
+use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
+use crate::components::one_file::OneFile;
 use crate::exam;
 use crate::exam::sample_view::ExamSample;
 use crate::state::app_state::{Dialog, use_page};
@@ -23,8 +25,10 @@ use crate::text::language::t;
 #[component]
 pub fn TeachDialog() -> impl IntoView {
     use_page().pause();
+    // The home page leads to the chapters, stories and levels of all tasks.
+    let file = || OneFile { title: common::NAME.into(), link: String::new() };
     view! {
-        <Modal title=text::TITLE>
+        <Modal title=text::TITLE notice=move || view! { <LinkNotice file /> }>
             <p class="own-story">
                 {t("Draw your own story, and get a link, an embed and slides:")}
                 <WhiteboardButton name="" words="Empty whiteboard" />

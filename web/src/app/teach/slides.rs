@@ -21,7 +21,9 @@ use crate::slides::view::SlideDeck;
 use crate::state::app_state::{Page, use_page};
 use crate::state::course::Course;
 use crate::state::lesson_text;
+use crate::state::link_base;
 use crate::text::common;
+use crate::text::file_name::file_name;
 use crate::text::language::{authored, t};
 
 /// The values of three choices. A chapter has its number as its value, and a scenario its name.
@@ -60,6 +62,7 @@ pub fn SlidesTask() -> impl IntoView {
         <TaskCard words=texts::SLIDES choice>
             <Anew view=move || {
                 let chosen = chosen.get();
+                link_base::track();
                 untrack(|| slides(page, &chosen))
             } />
         </TaskCard>
@@ -74,7 +77,7 @@ pub fn of_page() -> AnyView {
 /// Returns the slides of a choice.
 fn slides(page: Page, chosen: &str) -> AnyView {
     let mut deck = Deck::new(translated);
-    let page_url = browser::published();
+    let page_url = link_base::get();
     let course = Course::first();
     let open_lesson = if chosen == THIS_RUN { page.lesson.get() } else { None };
     // An open chapter of the course gets the same slides as if it were chosen from the list.
@@ -83,14 +86,14 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         let view = View { event: Some(stop.event), ..View::default() };
         [page_url.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
     };
-    let (title, file_stem) = if let Some(number) = chapter_number
+    let title = if let Some(number) = chapter_number
         && let Some(lesson) = course.chapter(number)
     {
         lecture::add_chapter(&mut deck, number, &page_url);
-        (lesson.title.clone(), lesson.scenario.as_str())
+        lesson.title.clone()
     } else if let Some((part, _)) = course.parts.iter().zip([COURSE, PART_TWO]).find(|(_, value)| *value == chosen) {
         lecture::add_part(&mut deck, part, &page_url);
-        (part.title.clone(), chosen)
+        part.title.clone()
     } else if let Some(scenario) = shipped_run(page, chosen) {
         let title = scenario.title.clone();
         if chosen == "figure-8" {
@@ -100,9 +103,9 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         } else {
             deck.add_run(Arc::new(scenario), Time::ZERO, &[&page_url, "#demo=", chosen].concat());
         }
-        (title, chosen)
+        title
     } else {
-        let title = page.title_or(common::UNTITLED);
+        let title = page.shared_title(common::UNTITLED);
         match open_lesson {
             Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &link_of_stop),
             None => {
@@ -116,7 +119,9 @@ fn slides(page: Page, chosen: &str) -> AnyView {
                 deck.add_story(&run, page.now(), &link);
             }
         }
-        (title, THIS_RUN)
+        title
     };
-    view! { <SlideDeck deck title=authored(title) name=["raft-", file_stem].concat() /> }.into_any()
+    let title = authored(title);
+    let name = file_name(&title, "");
+    view! { <SlideDeck deck title name /> }.into_any()
 }

@@ -13,6 +13,8 @@ fn run(title: &str, has_logs: bool) -> Run {
         has_logs,
         names_view: has_logs,
         is_dark: false,
+        is_slide: false,
+        picture: None,
         dashboard: Dashboard::default(),
     }
 }
@@ -32,7 +34,8 @@ fn each_snippet_has_the_run_and_its_parts() {
     assert_eq!(
         ring.component(),
         "<script src=\"https://host/raft/embed/v1.js\" async></script>\n\
-         <raft-playground title=\"An election\" link=\"#s1.Kys&amp;at=1.2s\"></raft-playground>",
+         <raft-playground title=\"An election\" same-origin=\"1\" link=\"#s1.Kys&amp;at=1.2s\">\
+         <a href=\"https://host/raft/#s1.Kys&amp;at=1.2s\">An election</a></raft-playground>",
     );
     assert!(logs.component().contains(" view=\"rows,legend\" "));
     assert_eq!((ring.embed_url(), ring.height()), ("https://host/raft/?embed=1#s1.Kys&at=1.2s".into(), 474));
@@ -47,6 +50,14 @@ fn each_snippet_has_the_run_and_its_parts() {
         logs.code_block("raft 1\n", Some("1.2s".into())),
         format!("{script}\n\n```raft\n# embed: view=rows,legend at=1.2s\nraft 1\n```"),
     );
+}
+
+#[test]
+fn a_slide_has_a_clicker_and_a_library_story_its_picture() {
+    let run = Run { is_slide: true, picture: Some("terms"), ..run("Terms", false) };
+    assert!(run.embed_url().contains("?embed=1&slide=1#"));
+    assert!(run.component().contains(r#" slide="1" clicker="1" "#));
+    assert!(run.component().contains(r#"Terms</a><img src="https://host/raft/s/terms.png" "#));
 }
 
 #[test]

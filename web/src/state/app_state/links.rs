@@ -13,6 +13,7 @@ use raft_sim_scenario::labels::Labelled;
 use super::Page;
 use crate::dom::browser;
 use crate::state::activity::{Layout, stop_name};
+use crate::state::link_base;
 use crate::state::playback::Playback;
 
 impl Page {
@@ -20,10 +21,10 @@ impl Page {
     pub fn link(&self) -> String {
         if let Some(bookmark) = self.read(|playback| Some(playback.reader()?.bookmark())) {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
-            return browser::published() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
+            return link_base::get() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
         }
         if self.layout.get_untracked() == Layout::Whiteboard {
-            return browser::published() + &self.story_route().to_string();
+            return link_base::get() + &self.story_route().to_string();
         }
         self.link_at(self.now(), Some(self.world(World::digest)))
     }
@@ -33,18 +34,18 @@ impl Page {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.read(Playback::is_drawn_story_live).then_some(Frame::Tools);
         let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
-        browser::published() + &Route { frame, trial, ..route_to(&self.labelled(), at, digest) }.to_string()
+        link_base::get() + &Route { frame, trial, ..route_to(&self.labelled(), at, digest) }.to_string()
     }
 
     /// Returns the link to the open exercise of the library, without the steps of the user.
     pub fn exercise_link(&self) -> Option<String> {
         let name = self.library_scenario.get_untracked()?;
         let is_exercise = !self.scenario().goals.is_empty();
-        is_exercise.then(|| browser::published() + &Route::from(Place::Demo(name.into())).to_string())
+        is_exercise.then(|| link_base::get() + &Route::from(Place::Demo(name.into())).to_string())
     }
 }
 
-/// Returns the complete link to a moment of a run.
+/// Returns the link to a moment of a run for the user themselves. It reads no signal, so it works after a panic.
 pub fn link_to(run: &Labelled, now: Time, digest: Option<u64>) -> String {
     browser::published() + &route_to(run, now, digest).to_string()
 }

@@ -1,0 +1,92 @@
+//! The button that saves the single-file page, with a link inside it that the file opens.
+
+use js_sys::Array;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::JsValue;
+use leptos::web_sys::{Blob, Url};
+use raft_sim_explain::export::page_with_run;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::dom::flow::When;
+use crate::dom::{browser, scheduler, take_away};
+use crate::text::file_name::file_name;
+use crate::text::language::{authored, t, verbatim};
+
+/// The single-file page. It lies beside the page, and such a file answers this name with itself.
+const PAGE: &str = "raft-playground.html";
+
+/// The time in which a browser starts a download, in milliseconds.
+const DOWNLOAD: u64 = 60_000;
+
+/// The content of a saved file.
+#[derive(Clone)]
+pub struct OneFile {
+    /// The title after which the file is named.
+    pub title: String,
+    /// The link that the file opens. Only its fragment counts, and without one the file opens the home page.
+    pub link: String,
+}
+
+#[derive(Clone, PartialEq)]
+enum Saving {
+    Idle,
+    Loading,
+    Saved(String),
+    NotLoaded,
+    /// A development build has the single-file page only after a further command.
+    NotBuilt,
+}
+
+/// The button, and the state of its work.
+#[component]
+pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
+    let saving = RwSignal::new(Saving::Idle);
+    let start = move |_| {
+        if saving.get_untracked() == Saving::Loading {
+            return;
+        }
+        saving.set(Saving::Loading);
+        let file = file.run(());
+        leptos::task::spawn_local(async move {
+            let outcome = save(file).await.map_or_else(failure, Saving::Saved);
+            // The dialog can be closed by now.
+            saving.try_set(outcome);
+        });
+    };
+    let status = move || match saving.get() {
+        Saving::Idle => Text::default(),
+        Saving::Loading => text!("Loading …"),
+        Saving::Saved(name) => {
+            text!("Your browser saves {file}. It opens without a server.", file = Text::verbatim(name))
+        }
+        Saving::NotLoaded => text!("The file raft-playground.html did not load. Check the connection and try again."),
+        Saving::NotBuilt => text!("Run this command once in a second terminal, then click again:"),
+    };
+    view! {
+        <button on:click=start>{t("Save as one HTML file")}</button>
+        <small class="one-file-status" role="status" data-idle=move || saving.get() == Saving::Idle>
+            <span>{move || t(status())}</span>
+            <When holds=move || saving.get() == Saving::NotBuilt>
+                " "
+                <code translate="no">{verbatim("cargo xtask single-file")}</code>
+            </When>
+        </small>
+    }
+}
+
+/// Starts the download, and returns its name.
+async fn save(file: OneFile) -> Option<String> {
+    let html = page_with_run(&browser::fetch(PAGE).await?, &file.link)?;
+    let blob = Blob::new_with_str_sequence(&Array::of1(&JsValue::from(html))).ok()?;
+    let url = Url::create_object_url_with_blob(&blob).ok()?;
+    let name = file_name(&authored(file.title), ".html");
+    take_away::download(&name, &url);
+    scheduler::later(DOWNLOAD, move || _ = Url::revoke_object_url(&url));
+    Some(name)
+}
+
+fn failure() -> Saving {
+    // Only a release has reference pages.
+    if browser::root().has_attribute("data-docs") { Saving::NotLoaded } else { Saving::NotBuilt }
+}

@@ -1,0 +1,124 @@
+//! The URL with which all links for other people start.
+//!
+//! It is the page's own URL, unless that is local and the user has entered a public one. Only the form of `LinkNotice`
+//! sets the public URL: a link or a message that could do so would send the user's students to any site.
+
+use leptos::prelude::*;
+use leptos::web_sys::Url;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::dom::signal::react;
+use crate::dom::{browser, storage};
+
+/// The name under which the browser stores the public URL. An empty value means none.
+const PUBLIC_URL: &str = "public-url";
+
+thread_local! {
+    static CHANGED: ArcTrigger = ArcTrigger::new();
+}
+
+/// Returns the base of links, without query and fragment, and subscribes to it.
+pub fn get() -> String {
+    public_url().unwrap_or_else(browser::published)
+}
+
+/// Subscribes to the base, for a view whose components read it only once.
+pub fn track() {
+    CHANGED.with(Track::track);
+}
+
+/// Returns true if links open only on this computer, and subscribes to that.
+pub fn is_local() -> bool {
+    !is_public(&get())
+}
+
+/// Returns true for a local page that is not inside another one.
+pub fn takes_public_url() -> bool {
+    browser::is_top() && !is_public(&browser::published())
+}
+
+/// Returns the URL that the user has entered, and subscribes to it.
+pub fn public_url() -> Option<String> {
+    track();
+    if !takes_public_url() {
+        return None;
+    }
+    Some(storage::read(PUBLIC_URL).text).filter(|url| is_public(url))
+}
+
+/// Sets the public URL, or says what is wrong with it.
+pub fn set_public_url(typed: &str) -> Result<(), Text> {
+    parse(typed.trim()).map(store)
+}
+
+/// Lets links start with the page's own URL again.
+pub fn remove_public_url() {
+    store(String::new());
+}
+
+/// Returns false if the public URL lasts only as long as this tab.
+pub fn is_stored() -> bool {
+    storage::read(PUBLIC_URL).refusal.is_none()
+}
+
+/// Updates the links when another tab changes the public URL, while the current owner exists.
+pub fn follow_other_tabs() {
+    let shown = Memo::new(|_| public_url());
+    // A memo is lazy, and this one must hold the value from before a change.
+    react(move || _ = shown.get());
+    storage::watch(move || {
+        if shown.get_untracked() != untrack(public_url) {
+            CHANGED.with(Notify::notify);
+        }
+    });
+}
+
+fn store(url: String) {
+    storage::change(PUBLIC_URL, move |_| url.clone());
+    CHANGED.with(Notify::notify);
+}
+
+/// Returns the base for a typed URL, which can also be a link to a run on the hosted page.
+fn parse(typed: &str) -> Result<String, Text> {
+    let quoted = Text::verbatim(typed);
+    let Some(url) = web_url(typed) else {
+        return Err(text!(
+            "“{url}” is not an http or https URL. Write it like https://example.org/raft/.",
+            url = quoted
+        ));
+    };
+    if is_loopback(&url.hostname()) {
+        return Err(text!(
+            "“{url}” also opens only on your computer. Enter the URL of a hosted playground.",
+            url = quoted
+        ));
+    }
+    if !url.username().is_empty() || !url.password().is_empty() || !url.search().is_empty() {
+        return Err(text!("Write “{url}” without a user name, a password or a part after “?”.", url = quoted));
+    }
+    let mut base = url.origin() + &url.pathname();
+    // Snippets name files inside the folder.
+    if !["/", ".html", ".htm"].iter().any(|end| base.ends_with(end)) {
+        base.push('/');
+    }
+    Ok(base)
+}
+
+fn is_public(url: &str) -> bool {
+    web_url(url).is_some_and(|url| !is_loopback(&url.hostname()))
+}
+
+fn web_url(text: &str) -> Option<Url> {
+    // Some browsers accept a space even in the name of a host.
+    if text.contains(' ') {
+        return None;
+    }
+    Url::new(text).ok().filter(|url| matches!(url.protocol().as_str(), "http:" | "https:"))
+}
+
+/// Returns true if a host, as the browser normalizes it, is this computer.
+fn is_loopback(host: &str) -> bool {
+    let is_ipv4_loopback = host.starts_with("127.") && host.ends_with(|last: char| last.is_ascii_digit());
+    is_ipv4_loopback || host.ends_with(".localhost") || ["localhost", "0.0.0.0", "[::1]", "[::]"].contains(&host)
+}

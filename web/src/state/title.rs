@@ -1,0 +1,51 @@
+//! The title of the open run, which also names its downloads.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MAX_TITLE, Scenario, whole_clean_text};
+
+use super::activity::Layout;
+use super::app_state::Page;
+use super::course::Course;
+use crate::text::file_name::file_name;
+use crate::text::language::authored;
+
+impl Page {
+    /// Returns the title of the open lesson, or else of the run, and subscribes to it.
+    pub fn shared_title(&self, fallback: &str) -> String {
+        let Some(lesson) = self.lesson.get() else { return self.title_or(fallback) };
+        let of_chapter = lesson.number.and_then(|number| Some(Course::first().chapter(number)?.title.clone()));
+        of_chapter.unwrap_or_else(|| lesson.title.into())
+    }
+
+    /// Returns the name of a download with an ending such as `.html` or `-logs.svg`, and subscribes to it.
+    pub fn file_name(&self, ending: &str) -> String {
+        file_name(&authored(self.shared_title("")), ending)
+    }
+
+    /// Returns true where the user edits a run. Grading needs an exercise as it is, and a recording cannot change.
+    pub fn can_set_title(&self) -> bool {
+        let is_editor = matches!(self.layout.get_untracked(), Layout::Tools | Layout::Whiteboard) && !self.is_embed;
+        is_editor && self.read(|playback| playback.scenario().goals.is_empty() && !playback.is_recording)
+    }
+
+    /// Gives the run another title, and stays at its moment.
+    pub fn set_title(&self, typed: &str) -> Result<(), Text> {
+        let title = whole_clean_text(typed, MAX_TITLE)?;
+        let scenario = Scenario { title, ..Scenario::clone(&self.scenario()) };
+        let now = self.now();
+        self.change(|playback| {
+            let event = playback.world().events();
+            if playback.is_by_hand() {
+                playback.show_moment(scenario, now, event);
+            } else {
+                playback.show_version(scenario, now, event);
+            }
+        });
+        // A very long run returns only part of the way at once.
+        if self.now() < now {
+            self.seek(now);
+        }
+        Ok(())
+    }
+}
