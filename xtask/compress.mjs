@@ -15,12 +15,13 @@ const worth = /\.(html|css|js|mjs|wasm|svg|json|raft|txt|webmanifest)$/;
  * Compresses a file. A new block starts at each cut, so that each column of a module gets its own statistics.
  * @param {Buffer} bytes
  * @param {number[]} cuts
+ * @param {number} quality
  * @returns {Promise<Buffer>}
  */
-function brotli(bytes, cuts) {
+function brotli(bytes, cuts, quality) {
   const stream = createBrotliCompress({
     params: {
-      [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
+      [constants.BROTLI_PARAM_QUALITY]: quality,
       [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
       [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
     },
@@ -35,8 +36,10 @@ function brotli(bytes, cuts) {
 async function compress(entry) {
   const path = join(entry.parentPath ?? entry.path, entry.name);
   const bytes = readFileSync(path);
+  // The best quality would take half a minute for the many stills, and save each reader a few hundred bytes.
+  const quality = /[\\/]stills[\\/]/.test(path) ? 6 : constants.BROTLI_MAX_QUALITY;
   for (const [suffix, packed] of [
-    [".br", await brotli(bytes, headOfColumns(Uint8Array.from(bytes))?.places ?? [])],
+    [".br", await brotli(bytes, headOfColumns(Uint8Array.from(bytes))?.places ?? [], quality)],
     [".gz", gzipSync(bytes, { level: constants.Z_BEST_COMPRESSION })],
   ]) {
     if (packed.length < bytes.length) writeFileSync(path + suffix, packed);
