@@ -13,6 +13,7 @@ mod editor;
 mod moves;
 mod prelude;
 mod proposal;
+mod rounds;
 mod setup;
 mod stored;
 mod strip;

@@ -13,6 +13,7 @@ use raft_sim::scenario::pointer::Pointer;
 use raft_sim::scenario::{Action, Scenario, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::broken_rules::Bug;
+use raft_sim::world::digest::Digest;
 use raft_sim_classroom::whiteboard::{
     Cursor, Editor, MAX_FIRST_INDEX, Setup, SetupRole, StoredStory, has_bare_terms, proposed_caption, with_caption,
 };
@@ -311,5 +312,19 @@ fn the_strip_of_a_growing_sandbox_run_equals_that_of_a_replay() {
         editor.record_run(read(&text), Cursor::default(), None);
         assert_eq!(editor.strip().stops.len(), stops, "{step}");
         assert_eq!(editor.strip(), Editor::new(read(&text), Cursor::default(), String::from).strip(), "{step}");
+    }
+}
+
+#[test]
+fn a_proposal_of_release_0_1_5_stays_until_its_moves_change() {
+    let old = "S2 votes for S1. S3 votes for S1.";
+    let moves = "raft 1\nservers 3\nset network manual\nat 0ms timeout S1\nat 0ms deliver all";
+    let story = read(&format!("{moves}\nat 0ms stop {old}"));
+    let link = Editor::new(story, Cursor::default(), String::from).stored().link;
+    for draft in [Vec::new(), vec![format!("stop 2 proposed {}", Digest::of(&old))]] {
+        let mut editor = Editor::reopen(&StoredStory::new(link.clone(), draft), String::from).unwrap();
+        assert_eq!(editor.strip().stops[0].caption, old);
+        editor.remove_move(1).unwrap();
+        assert_eq!(editor.strip().stops[0].caption, "S1 starts an election for term 1, and asks for votes.");
     }
 }

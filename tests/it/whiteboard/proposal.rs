@@ -11,7 +11,8 @@ const DRAWN: &str = "set network manual\nat 0ms timeout S1\nsettle\nwrite _=_ to
 /// Plays a start, and then each move as a step of its own.
 fn played(start: &str, moves: &str) -> (Scenario, Vec<Record>) {
     let steps: Vec<String> = moves.split_terminator("; ").map(|action| format!("after 0ms {action}")).collect();
-    let scenario = parse(&format!("raft 1\nservers 3\n{start}\n{}", steps.join("\n"))).unwrap().scenario;
+    let size = if start.starts_with("servers") { "" } else { "servers 3\n" };
+    let scenario = parse(&format!("raft 1\n{size}{start}\n{}", steps.join("\n"))).unwrap().scenario;
     let mut trace = Trace::new();
     let mut run = Run::new(scenario.clone().into(), &mut trace);
     assert!(run.finish(1_000, &mut trace) && run.failures().is_empty(), "{moves}: {:?}", run.failures());
@@ -37,6 +38,32 @@ fn a_proposal_tells_the_main_changes_since_the_previous_stop() {
     ] {
         let (scenario, records) = played(start, moves);
         assert_eq!(proposed_caption(&scenario, &records), expected, "{moves}");
+    }
+}
+
+#[test]
+fn a_proposal_sums_up_a_round() {
+    let seven = "servers 7\nset network manual";
+    let ahead = "set network manual\nstart S1 log 1\nstart S2 log 1 1\nstart S3 log 1 1";
+    for (start, moves, expected) in [
+        (seven, "timeout S1; stop Asked.; deliver all", "S2, S3, S4, S5, S6 and S7 vote for S1."),
+        (seven, "timeout S1; deliver all; deliver all", "S2, S3, S4, S5, S6 and S7 vote for S1. S1 becomes the leader"),
+        (
+            seven,
+            "timeout S1; deliver all; drop all; crash S2; crash S3; stop Down.; timeout S1; deliver all",
+            "S1 starts an election for term 2, and asks for votes. S4, S5, S6 and S7 vote for S1.",
+        ),
+        (
+            seven,
+            "timeout S1; deliver S1->S2; drop all; timeout S1; deliver S1->S3",
+            "S1 starts an election for term 2, and asks for votes. S3 votes for S1.",
+        ),
+        (ahead, "timeout S1; stop Asked.; deliver all", "S2 and S3 do not vote for S1."),
+        (DRAWN, "write x=1 to S1; settle", "S2 and S3 store entry 3. C1 hears “saved”."),
+    ] {
+        let (scenario, records) = played(start, moves);
+        let caption = proposed_caption(&scenario, &records);
+        assert!(caption.starts_with(expected), "{moves}: {caption}");
     }
 }
 

@@ -145,7 +145,24 @@ impl Drawing {
 
     /// Plays the story, and lets the proposed captions follow it. `say` translates them.
     pub(super) fn replay(&mut self, say: fn(Text) -> String) -> Strip {
+        self.follow(Strip::of(&self.story), say)
+    }
+
+    /// Does the same for a story that has just been opened. That is no edit, so a proposal of release 0.1.5 stays.
+    pub(super) fn first_replay(&mut self, say: fn(Text) -> String) -> Strip {
         let strip = Strip::of(&self.story);
+        for stop in &strip.stops {
+            if let Some(state) = self.state_mut(stop.step)
+                && state.is_proposed
+                && state.written_for == Digest::of(&stop.proposals[1].as_str())
+            {
+                state.written_for = StopState::of(stop, true).written_for;
+            }
+        }
+        self.follow(strip, say)
+    }
+
+    fn follow(&mut self, strip: Strip, say: fn(Text) -> String) -> Strip {
         // A link does not say which captions were proposed, but their words do.
         let guess =
             |stop: &StripStop| StopState::of(stop, stop.proposals.iter().any(|it| say(it.clone()) == stop.caption));

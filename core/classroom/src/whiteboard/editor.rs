@@ -46,7 +46,7 @@ impl Editor {
     }
 
     fn of(mut drawing: Drawing, cursor: Cursor, say: fn(Text) -> String) -> Editor {
-        let strip = drawing.replay(say);
+        let strip = drawing.first_replay(say);
         Editor { drawing, strip, cursor, earlier: Vec::new(), undone: Vec::new(), is_typing: false, say }
     }
 

@@ -1,5 +1,6 @@
 //! The caption that the whiteboard proposes for the present moment.
 
+use alloc::vec;
 use alloc::vec::Vec;
 
 use raft_core::Note;
@@ -8,6 +9,7 @@ use raft_sim_explain::narration::{headline, headlines, line};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Network, Protocol, Scenario, Scope, Set, format_action};
 
+use super::rounds::Round;
 use super::setup::Setup;
 
 /// The greatest number of sentences in a proposal, apart from a rejection.
@@ -15,10 +17,21 @@ const MAX_SENTENCES: usize = 2;
 
 /// Returns the most important changes since the previous stop. `records` are those of the scenario's run so far.
 pub fn proposed_caption(scenario: &Scenario, records: &[Record]) -> Text {
+    let moves = since_previous_stop(scenario, records);
+    caption(moves, &Round::all_in(moves), scenario.protocol)
+}
+
+/// Returns the proposal of release 0.1.5, which sums up no round.
+pub(super) fn proposal_without_rounds(scenario: &Scenario, records: &[Record]) -> Text {
+    caption(since_previous_stop(scenario, records), &[], scenario.protocol)
+}
+
+/// Returns the records from the previous stop to the last move; none before the first move.
+fn since_previous_stop<'r>(scenario: &Scenario, records: &'r [Record]) -> &'r [Record] {
     // The hidden set-up is the first step, and so the first event.
     let hidden_events = Setup::steps_in(scenario) as u64;
     let records = &records[records.partition_point(|record| record.event <= hidden_events)..];
-    let Some(last) = records.iter().rposition(is_move) else { return text!("This is the start.") };
+    let Some(last) = records.iter().rposition(is_move) else { return &[] };
     // An election that the author has only watched must not outrank the first moves by hand.
     let by_hand = format_action(&Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All }));
     let is_boundary = |record: &Record| match &record.what {
@@ -26,24 +39,40 @@ pub fn proposed_caption(scenario: &Scenario, records: &[Record]) -> Text {
         what => what.is_text(),
     };
     let first = records[..last].iter().rposition(is_boundary).unwrap_or(0);
-    let sentence = |record| headline(record, scenario.protocol);
-    match main_changes(&records[first..=last]) {
-        chosen if chosen.is_empty() => sentence(&records[last]),
+    &records[first..=last]
+}
+
+fn caption(records: &[Record], rounds: &[Round], protocol: Protocol) -> Text {
+    let Some(last) = records.last() else { return text!("This is the start.") };
+    // The first record of a round stands for all of them.
+    let mut is_repeat = vec![false; records.len()];
+    for position in rounds.iter().flat_map(|round| &round.positions[1..]) {
+        is_repeat[*position] = true;
+    }
+    let distinct: Vec<&Record> = (0..records.len()).filter(|at| !is_repeat[*at]).map(|at| &records[at]).collect();
+    let sentence = |record: &Record| {
+        let round = rounds.iter().find(|round| core::ptr::eq(&records[round.positions[0]], record));
+        round.map_or_else(|| headline(record, protocol), Round::sentence)
+    };
+    match main_changes(&distinct) {
+        chosen if chosen.is_empty() => sentence(last),
         chosen => Text::sentences(chosen.into_iter().map(sentence)),
     }
 }
 
 /// Returns the headlines with the last rejected AppendEntries, which leaves no trace in the logs. It takes the place of
 /// the votes before it.
-fn main_changes(records: &[Record]) -> Vec<&Record> {
+fn main_changes<'r>(records: &[&'r Record]) -> Vec<&'r Record> {
     let is_rejection = |record: &Record| matches!(record.what, What::Decided(_, Note::RefusesAppend { .. }));
-    let Some(rejection) = records.iter().rposition(is_rejection) else { return headlines(records, MAX_SENTENCES) };
+    let Some(rejection) = records.iter().copied().rposition(is_rejection) else {
+        return headlines(records.iter().copied(), MAX_SENTENCES);
+    };
     let is_vote =
         |record: &Record| matches!(record.what, What::Decided(_, Note::GrantsVote { .. } | Note::Campaigns { .. }));
     let earlier = records[..rejection].iter().filter(|record| !is_vote(record));
-    let mut chosen = headlines(earlier.chain(&records[rejection..]), MAX_SENTENCES);
-    chosen.push(&records[rejection]);
-    records.iter().filter(|record| chosen.iter().any(|told| core::ptr::eq(*told, *record))).collect()
+    let mut chosen = headlines(earlier.chain(&records[rejection..]).copied(), MAX_SENTENCES);
+    chosen.push(records[rejection]);
+    records.iter().copied().filter(|record| chosen.iter().any(|told| core::ptr::eq(*told, *record))).collect()
 }
 
 /// Returns the most important changes of the last move alone.

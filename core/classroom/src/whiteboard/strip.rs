@@ -15,7 +15,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger};
 
 use super::moves::move_in_words;
-use super::proposal::{proposals_of_last_move, proposed_caption};
+use super::proposal::{proposal_without_rounds, proposals_of_last_move, proposed_caption};
 
 /// The number of indexes in a thumbnail.
 const THUMBNAIL_COLUMNS: u64 = 12;
@@ -42,7 +42,7 @@ pub struct StripStop {
     pub event: Option<u64>,
     /// Its small picture.
     pub thumbnail: Thumbnail,
-    /// The caption that the whiteboard proposes here, and then those that release 0.1.4 could propose.
+    /// The caption that the whiteboard proposes here, and then those that releases 0.1.5 and 0.1.4 could propose.
     pub(super) proposals: Vec<Text>,
     /// A digest of all that its caption can speak of.
     pub(super) picture: u64,
@@ -107,11 +107,14 @@ impl Strip {
                     caption: caption.into(),
                     event: world.map(World::events),
                     thumbnail: world.map(|it| Thumbnail::of(it, story.labels.first_index())).unwrap_or_default(),
-                    proposals: [proposed_caption(&story.scenario, &records)]
-                        .into_iter()
-                        .chain(proposals_of_last_move(&records))
-                        .map(|text| story.labels.named(text))
-                        .collect(),
+                    proposals: [
+                        proposed_caption(&story.scenario, &records),
+                        proposal_without_rounds(&story.scenario, &records),
+                    ]
+                    .into_iter()
+                    .chain(proposals_of_last_move(&records))
+                    .map(|text| story.labels.named(text))
+                    .collect(),
                     picture: picture_digest(&walk, caption),
                 }
             }));
