@@ -139,31 +139,37 @@ impl Seating {
     }
 
     fn of_servers(moment: &Moment<'_>, view: &View<'_>) -> Seating {
+        let mut blank = Seating {
+            width: view.width.max(View::NARROWEST),
+            arrangement: view.arrangement,
+            has_client_column: clients::has_column(moment, view),
+            ..Seating::default()
+        };
+        let rows = blank.divide_height(moment, view);
         let sized = |is_spread| {
-            let mut seating = Seating {
-                width: view.width.max(View::NARROWEST),
-                arrangement: view.arrangement,
-                has_client_column: clients::has_column(moment, view),
-                is_spread,
-                ..Seating::default()
-            };
-            seating.divide_height(moment, view);
+            let mut seating = Seating { is_spread, ..blank.clone() };
+            let overhang = seating.size_discs(moment, view, &rows);
             seating.size_servers(moment, view);
-            seating
+            (seating, overhang)
         };
         if view.arrangement == Arrangement::Ring {
-            let mut seating = Seating { ring: 1.0, ..sized(true) };
+            let (mut seating, overhang) = sized(true);
+            seating.ring = 1.0;
+            seating.stack(moment, rows, overhang);
             seating.spread_ring();
             return seating;
         }
-        let has_messages = view.arrangement == Arrangement::Rows && !view.is_board;
-        if has_messages && view.width >= TIGHT && (3..=7).contains(&seat_count(moment, view)) {
-            let mut seating = sized(true);
-            if seating.spread_beside_logs(moment, view) {
+        let seats = seat_count(moment, view);
+        if blank.shows_messages_in_rows(view) && view.width >= TIGHT && (3..=7).contains(&seats) {
+            let (mut seating, overhang) = sized(true);
+            if let Some(room) = seating.reserve_ring(moment, view) {
+                seating.stack(moment, rows, overhang);
+                seating.spread_beside_logs(room, seats);
                 return seating;
             }
         }
-        let mut seating = sized(false);
+        let (mut seating, overhang) = sized(false);
+        seating.stack(moment, rows, overhang);
         seating.line_up(moment, view);
         seating
     }

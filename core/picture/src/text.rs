@@ -243,8 +243,13 @@ pub fn ends_at(last: u64) -> Text {
     text!("ends at {last}", last)
 }
 
+/// Returns the words under the first of some removed entries. They name their unit, because the entry can be "5 voters".
 pub(crate) fn replaced(count: u64) -> Text {
-    if count > 1 { text!("and {n} more", n = count - 1) } else { REPLACED.into() }
+    match count {
+        ..=1 => REPLACED.into(),
+        2 => text!("+1 entry"),
+        _ => text!("+{n} entries", n = count - 1),
+    }
 }
 
 pub(crate) fn tally(tally: Tally) -> Text {

@@ -92,8 +92,7 @@ impl MessageState<'_> {
 
     /// Returns the end that began its exchange: the sender of a request, or the receiver of a reply.
     pub(crate) fn asker(&self) -> Place {
-        let returns = self.to.server().is_none() || self.is_reply() && self.from.server().is_some();
-        if returns { self.to } else { self.from }
+        if returns_to_asker(self.from, self.to, self.is_reply()) { self.to } else { self.from }
     }
 
     /// Returns the other end.
@@ -126,6 +125,11 @@ impl MessageState<'_> {
     pub(crate) fn is_reply(&self) -> bool {
         self.agrees.is_some() || request_of(self.kind) != self.kind
     }
+}
+
+/// Returns true if a message goes to the end that began its exchange. With a client, that is always the client.
+pub(crate) fn returns_to_asker(from: Place, to: Place, is_reply: bool) -> bool {
+    to.server().is_none() || is_reply && from.server().is_some()
 }
 
 /// Returns the kind of request that a kind of reply answers, and any other kind itself.

@@ -34,8 +34,8 @@ pub(crate) use from_world::message_state;
 pub(crate) use lag::Lag;
 #[doc(hidden)]
 pub use message::ConsistencyCheck;
-pub(crate) use message::request_of;
 pub use message::{Load, MessageState};
+pub(crate) use message::{request_of, returns_to_asker};
 #[doc(hidden)]
 pub use pointed::Pointed;
 pub use shown::{RaftPart, ShownParts};

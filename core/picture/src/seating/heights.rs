@@ -62,9 +62,18 @@ impl Frame {
     }
 }
 
+/// The part of the division that is the same with and without a ring.
+pub(super) struct Rows {
+    groups: Vec<Vec<ServerId>>,
+    frame: Frame,
+    count: f64,
+    /// The height that the rows share.
+    room: f64,
+}
+
 impl Seating {
-    /// Sets the height of the picture, the rows and the servers, and gives each server its row.
-    pub(super) fn divide_height(&mut self, moment: &Moment<'_>, view: &View<'_>) {
+    /// Sets the height of the picture and of its rows.
+    pub(super) fn divide_height(&mut self, moment: &Moment<'_>, view: &View<'_>) -> Rows {
         let groups = groups(moment);
         let rows = seat_count(moment, view) as f64;
         let frame = self.frame(moment, view, groups.len());
@@ -77,12 +86,7 @@ impl Seating {
         }
         let room = self.height - frame.height() - rows * self.under;
         self.pitch = (room / rows).min(self.highest_row(moment, view));
-        let overhang = self.size_discs(moment, view, room, frame.islands as f64);
-
-        let islands = groups.len().max(1);
-        let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
-        let top = frame.head + (self.height - used) / 2.0;
-        self.stack(moment, groups, Frame { head: top, ..frame }, overhang);
+        Rows { groups, frame, count: rows, room }
     }
 
     /// Returns the smallest frame, with as many extras as leave the rows readable.
@@ -164,8 +168,9 @@ impl Seating {
     }
 
     /// Sets the shape and the height of a server, and returns the part of it that is above its row.
-    fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, room: f64, islands: f64) -> f64 {
-        let rows = seat_count(moment, view) as f64;
+    pub(super) fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) -> f64 {
+        let Rows { frame, count: rows, room, .. } = *rows;
+        let islands = frame.islands as f64;
         let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
         let mut radius = self.pitch / 2.0 - gap;
         if self.is_spread && rows > islands && rows < 10.0 && self.width >= 340.0 {
@@ -191,12 +196,15 @@ impl Seating {
     }
 
     /// Gives each server its row, from the top.
-    fn stack(&mut self, moment: &Moment<'_>, groups: Vec<Vec<ServerId>>, frame: Frame, overhang: f64) {
+    pub(super) fn stack(&mut self, moment: &Moment<'_>, rows: Rows, overhang: f64) {
+        let Rows { groups, frame, count: rows, .. } = rows;
+        let islands = groups.len().max(1);
+        let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
         let unseated = |id| Seat { id, at: Point::default(), row: 0, island: 0, side: 1.0, to_words: 0.0 };
         self.servers = moment.servers.iter().map(|server| unseated(server.id)).collect();
         let count = groups.len();
         let largest = (0..count).max_by_key(|island| groups[*island].len());
-        let mut y = frame.head;
+        let mut y = frame.head + (self.height - used) / 2.0;
         let mut row = 0;
         for (island, servers) in groups.into_iter().enumerate() {
             let top = if island == 0 { 0.0 } else { y - UNDER_WALL };

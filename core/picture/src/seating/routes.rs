@@ -5,6 +5,7 @@ use raft_sim_engine::world::network::Place;
 
 use super::{Seat, Seating};
 use crate::geometry::{Curve, Point, Rect, point};
+use crate::moment::returns_to_asker;
 use crate::view::Arrangement;
 
 /// The distance between the end of a line and the rim of its server.
@@ -33,8 +34,7 @@ pub(crate) struct Track {
 impl Seating {
     /// Returns the curve of a message; `None` if one of its ends is not in the picture.
     pub fn route(&self, from: Place, to: Place, is_reply: bool) -> Option<Curve> {
-        let returns = to.server().is_none() || is_reply && from.server().is_some();
-        if returns {
+        if returns_to_asker(from, to, is_reply) {
             self.line(to, from, Track::default()).map(Curve::reversed)
         } else {
             self.line(from, to, Track::default())

@@ -24,6 +24,17 @@ const PHONE_LOGS: f64 = 152.0;
 /// Half the width of a usual token.
 const HALF_TOKEN: f64 = 36.0;
 
+/// The place of a ring beside the logs.
+#[derive(Clone, Copy)]
+pub(super) struct RingRoom {
+    /// The middle of its leftmost server.
+    leftmost: f64,
+    /// The distance from there to its rightmost server.
+    span: f64,
+    /// The left edge of the rows.
+    head: f64,
+}
+
 impl Seating {
     /// Sets the width of a server and the room for its words, which fits every role.
     pub(super) fn size_servers(&mut self, moment: &Moment<'_>, view: &View<'_>) {
@@ -116,8 +127,8 @@ impl Seating {
         readable.max(entries as f64 * 41.0 + self.reserved.remarks.min(Reserved::SHORT_REMARK))
     }
 
-    /// Puts the servers on a ring left of their rows. Returns false if the ring and the logs do not both fit.
-    pub(super) fn spread_beside_logs(&mut self, moment: &Moment<'_>, view: &View<'_>) -> bool {
+    /// Makes room for a ring left of the rows; `None` if the ring and the logs do not both fit.
+    pub(super) fn reserve_ring(&mut self, moment: &Moment<'_>, view: &View<'_>) -> Option<RingRoom> {
         let seats = seat_count(moment, view);
         let leftmost = clients::room_for_lines(self) + self.half.x;
         // Two of three servers are at the ring's right edge, with their line and the tokens on it.
@@ -135,16 +146,19 @@ impl Seating {
         let has_all_mechanisms = self.reserved.has_all_of(Reserved::of(moment, view, f64::MAX));
         let shared = shared - self.reserved.before_logs();
         if !has_all_mechanisms || shared < narrowest + self.needed_for_logs(moment, view) {
-            return false;
+            return None;
         }
         // The ring takes a third of the spare width even from long logs, which can fold.
         let fair = narrowest + (shared - narrowest - self.needed_for_logs(moment, view)) / 3.0;
         let span = (shared - self.wanted_for_logs(moment, view)).max(fair).min(widest);
+        Some(RingRoom { leftmost, span, head: leftmost + span + to_head })
+    }
 
+    /// Puts the servers on a ring left of their rows.
+    pub(super) fn spread_beside_logs(&mut self, RingRoom { leftmost, span, head }: RingRoom, seats: usize) {
         // Two parabolas bulge more than an ellipse, so a line along one side passes the server between its ends.
         let across = |row| (1.0 - 0.8 * squared(height_in_ring(row, seats))) * side_of(row);
         let (left, right) = extremes((0..seats).map(across));
-        let head = leftmost + span + to_head;
         for seat in &mut self.servers {
             seat.at.x = leftmost + span * (across(seat.row) - left) / (right - left);
             seat.to_words = head + self.name_width - seat.at.x;
@@ -152,7 +166,6 @@ impl Seating {
         self.logs = (head + self.head_width() + self.reserved.before_logs(), self.right_edge());
         self.oval = Rect::new(leftmost, self.rows_top(), leftmost + span, self.rows_bottom());
         self.lane = head - self.client_column();
-        true
     }
 
     /// Puts the servers above each other, between the lane of messages and the logs.

@@ -87,7 +87,8 @@ fn titles(sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec<Title> {
         let name = words::exchange(first, moment.parts);
         // A refusal can have a higher term than its request.
         let belongs = |it: &&MessageState<'_>| {
-            words::exchange(it, moment.parts) == name && (it.term == first.term || it.asker() == first.asker())
+            (it.term == first.term || it.asker() == first.asker())
+                && (words::are_alike(it, first) || words::exchange(it, moment.parts) == name)
         };
         let (exchange, rest): (Vec<_>, Vec<_>) = telling.into_iter().partition(belongs);
         telling = rest;

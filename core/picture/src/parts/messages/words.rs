@@ -33,6 +33,11 @@ pub fn exchange(message: &MessageState<'_>, parts: ShownParts) -> Text {
     }
 }
 
+/// Returns true if two messages agree in all that [`exchange`] reads, which is cheaper to find out than their names.
+pub fn are_alike(a: &MessageState<'_>, b: &MessageState<'_>) -> bool {
+    a.body.is_none() && b.body.is_none() && (a.kind, a.is_routine, a.is_reply()) == (b.kind, b.is_routine, b.is_reply())
+}
+
 /// Returns the name of a message where no heading names its exchange.
 pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
     if message.is_reply() { reply(message, None, parts, false) } else { exchange(message, parts) }
