@@ -8,8 +8,15 @@ import { launch, open } from "./lib/browser.mjs";
 import { serveLab } from "./lib/lab.mjs";
 import { examples } from "./lib/manual.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
+import { button, state } from "./lib/play.mjs";
 import { PROGRAM_STATES } from "./lib/program-shots.mjs";
 import { servePage } from "./lib/server.mjs";
+import { Author } from "./lib/whiteboard.mjs";
+import { Camera, stopClock } from "./pictures/camera.mjs";
+import { encode } from "./pictures/encode.mjs";
+import { MARKS, showMark } from "./pictures/marks.mjs";
+
+const MAX_BYTES = 1_000_000;
 
 const linkTo = (text) => `#text=${encodeURIComponent(text)}`;
 
@@ -68,11 +75,73 @@ async function serveFailingLab() {
   return { url: address, end: () => child.kill() };
 }
 
+/** Follows the tutorial of docs/whiteboard.md, and reads the story up to its last stop. */
+async function drawFirstStory(page) {
+  const author = new Author(page);
+  await author.logs("S1", "5 6 7", "5 8", "5 8");
+  await author.keep("S1 has the longest log.");
+  await author.press("Time out: S1");
+  await author.pile(1, 2);
+  await author.keep("What will S2 answer?");
+  await author.press("Deliver", /^Keep this stop/, /S1 has the longest log/);
+  await author.menu("S3", "Crash");
+  await author.press(/Read from the start/);
+  await page.locator(".stop-list button").last().click();
+}
+
+/** Makes shared links start with a host's URL instead of the test server's. */
+const setPublicUrl = (page) =>
+  page.addInitScript(() => {
+    if (window === top) localStorage["raft-playground.public-url"] = "https://example.org/raft/";
+  });
+
+/** Films an election, a write and the leader's crash in the sandbox. */
+async function filmSandbox(page, name) {
+  const camera = new Camera(page, await page.context().newCDPSession(page), { x: 700, y: 470 });
+  const committed = (index, count) => async () =>
+    (await state(page)).servers.filter(({ commit }) => commit >= index).length >= count;
+  await camera.until("the first leader's commit", committed(1, 5));
+  await camera.click(button(page, "Write x=1"));
+  await camera.until("the write on all servers", committed(2, 5));
+  camera.hold(1_000);
+  await camera.click(button(page, "Crash leader"));
+  await camera.until("the next leader's commit", committed(3, 4));
+  camera.hold(3_000);
+  save(name, await encode(camera.frames));
+}
+
+async function cutMarks(page) {
+  for (const [name, mark] of Object.entries(MARKS)) {
+    const clip = await showMark(page, mark);
+    save(`mark-${name}`, await screenshot(page, { clip, quality: 95 }));
+  }
+}
+
+async function photograph(page, name) {
+  save(name, await screenshot(page, { quality: 80 }));
+}
+
+/** Returns a screenshot as WebP, which keeps the repository small. */
+async function screenshot(page, options) {
+  const tools = await page.context().newCDPSession(page);
+  const { data } = await tools.send("Page.captureScreenshot", { format: "webp", ...options });
+  return Buffer.from(data, "base64");
+}
+
+function save(name, image) {
+  const path = `docs/pictures/${name}.webp`;
+  if (image.length >= MAX_BYTES) throw new Error(`${path} has ${image.length} bytes; keep it under ${MAX_BYTES}`);
+  writeFileSync(new URL(`../../${path}`, import.meta.url), image);
+  console.log(`${path} (${Math.ceil(image.length / 1_000)} KB)`);
+}
+
 const WIDE = { width: 1280, height: 800 };
 
-/** Each picture has the options of `open`. It is taken after `act`, once the element `shows` is visible. */
+/** Each picture has the options of `open`. `capture` takes it after `act`, once the element `shows` is visible. */
 const PICTURES = {
-  viewer: { hash: "#demo=joint-consensus&stop=3", viewport: WIDE, shows: "#story-says" },
+  // GitHub shows a README about this wide, so the text keeps its size.
+  readme: { stored: ["tools"], viewport: { width: 840, height: 620 }, prepare: stopClock, capture: filmSandbox },
+  marks: { stored: ["tools"], viewport: { width: 1100, height: 640 }, reducedMotion: "reduce", capture: cutMarks },
   library: { hash: "#library=elections", viewport: WIDE, shows: "main svg" },
   sandbox: { hash: "#demo=leader-crash&at=585ms", viewport: WIDE, stored: ["panel", "diagram"] },
   parts: {
@@ -84,8 +153,20 @@ const PICTURES = {
   course: { hash: "#lesson=one-vote&stop=6" },
   game: { hash: "#level=anyone&moves=w11s12t3" },
   whiteboard: { hash: "#board=figure-7", viewport: WIDE, shows: ".setup-row" },
+  "first-story": {
+    hash: "#whiteboard",
+    viewport: { width: 1024, height: 700 },
+    reducedMotion: "reduce",
+    act: drawFirstStory,
+    shows: "#story-says",
+  },
   checks: { hash: `${linkTo(LOG_REPAIR)}&in=board`, viewport: WIDE, shows: ".check.decides" },
-  teach: { hash: "#teach", viewport: WIDE, shows: "text=/^Slide \\d+ of/" },
+  teach: {
+    hash: "#teach",
+    viewport: { width: 1280, height: 900 },
+    prepare: setPublicUrl,
+    shows: "text=/^Slide \\d+ of/",
+  },
   exercise: { hash: linkTo(examples("docs/authoring.md")[0]), shows: "text=Make a second server the leader" },
   scenario: { hash: `${linkTo(examples("docs/scenario-guide.md")[0])}&stop=end`, shows: "#story-says" },
   embed: { query: "?embed=1", hash: "#demo=leader-crash&stop=3", viewport: { width: 640, height: 475 } },
@@ -113,19 +194,15 @@ if (unknown.length > 0) {
 const browser = await launch();
 const server = await servePage();
 
-async function take(name, { act, shows = ".picture .server", ...where }) {
+async function take(name, { act, shows = ".picture .server", capture = photograph, ...where }) {
   const { page, problems, close } = await open(browser, server, { viewport: { width: 1024, height: 640 }, ...where });
   await act?.(page);
   await page.locator(shows).filter({ visible: true }).first().waitFor({ timeout: 60_000 });
   // New elements fade in, and the library draws its cards one by one.
   await page.waitForTimeout(1500);
+  await capture(page, name);
   const found = await problems();
   if (found.length > 0) throw new Error(`${name}: ${found.join("\n")}`);
-  // WebP keeps the repository small.
-  const tools = await page.context().newCDPSession(page);
-  const { data } = await tools.send("Page.captureScreenshot", { format: "webp", quality: 80 });
-  writeFileSync(new URL(`../../docs/pictures/${name}.webp`, import.meta.url), data, "base64");
-  console.log(`docs/pictures/${name}.webp`);
   await close();
 }
 

@@ -145,5 +145,7 @@ pub fn shots(states: &[String]) -> Outcome {
 
 /// Retakes the named pictures of the manual, or all, on the page that `serve` builds.
 pub fn pictures(names: &[String]) -> Outcome {
+    // Installs the encoder, which the tests do not need.
+    crate::node::script(&e2e().join("pictures"))?;
     run(with_go(&mut node()?)?.env("PLAYGROUND_PAGE", serve::build()?).arg("tests/e2e/pictures.mjs").args(names))
 }

@@ -100,7 +100,7 @@ func (r *Raft) Snapshot(index int, data []byte) {
 	r.save(data)
 }
 
-func (r *Raft) Obey(list *List, obeys *bool) {
+func (r *Raft) AppendEntries(list *List, obeys *bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if len(list.Decrees) > len(r.list.Decrees) {
@@ -119,7 +119,7 @@ func (r *Raft) rule(subjects []*labrpc.ClientEnd) {
 	for range time.Tick(100 * time.Millisecond) {
 		list, all := r.list, true
 		for _, subject := range subjects {
-			all = subject.Call("Raft.Obey", &list, new(bool)) && all
+			all = subject.Call("Raft.AppendEntries", &list, new(bool)) && all
 		}
 		if all {
 			r.list.Valid = len(list.Decrees) - 1
