@@ -6,7 +6,8 @@ import { basename, join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { MOVED, references } from "../../xtask/publish/docs.mjs";
+import { contents } from "../../xtask/publish/contents.mjs";
+import { MOVED, references, withoutRepositoryLinks } from "../../xtask/publish/docs.mjs";
 import { readAnswers } from "../../xtask/publish/answer.mjs";
 import { pageOfScenario, readScenario } from "../../xtask/publish/scenario.mjs";
 import { axe, pages } from "./lib/browser.mjs";
@@ -116,11 +117,31 @@ test("a language model finds the guide from llms.txt", () => {
   for (const link of links) assert.ok(existsSync(join(DIST, link)), link);
 });
 
+test("the README's table must have exactly the pages of the manual", () => {
+  const readme = "[Game](docs/game.md)\n\n## Manual\n\n| To | Read |\n|---|---|\n| learn | [Course](docs/learn.md) |\n";
+  assert.throws(() => contents(readme, new Map([["learn", "Learn"], ["game", "Game"]])), /docs\/game\.md has no group/);
+  assert.throws(() => contents(readme, new Map()), /docs\/learn\.md, which does not exist/);
+});
+
+test("a link to a file that is not published names the file", () => {
+  for (const [written, published = written] of [
+    ["[build your own](../README.md#first-steps)", "build your own (`README.md` in the repository)"],
+    ["[the grammar](grammar/README.md)", "the grammar (`docs/grammar/README.md` in the repository)"],
+    ["[publish/Containerfile](../publish/Containerfile)", "`publish/Containerfile` in the repository"],
+    ["[a](cli.md#install) [b](#keys) [c](https://example.org) ![d](pictures/game.webp) `[e](story.raft)`"],
+  ]) {
+    assert.equal(withoutRepositoryLinks(written), published);
+  }
+});
+
 test("the reference pages lie beside the playground, and lead to each other", async (t) => {
   const names = readdirSync(join(root, "docs")).filter((file) => file.endsWith(".md")).map((file) => basename(file, ".md"));
-  for (const name of [...names, ...Object.keys(MOVED)]) {
+  for (const name of ["index", ...names, ...Object.keys(MOVED)]) {
     const html = readFileSync(join(DIST, "docs", `${name}.html`), "utf8");
     assert.doesNotMatch(html, /<script|<!-- table/, name);
+    for (const [, file] of html.matchAll(/<(?:a href|img src)="(?![a-z]+:)([^"#]+)/g)) {
+      assert.ok(existsSync(join(DIST, "docs", file)), `${name} needs ${file}`);
+    }
     for (const [, to, place] of html.matchAll(/href="([\w-]+)\.html(?:#([^"]*))?"/g)) {
       const there = readFileSync(join(DIST, "docs", `${to}.html`), "utf8");
       assert.ok(!place || there.includes(` id="${place}"`), `${name} leads to ${to}#${place}`);
@@ -141,4 +162,7 @@ test("the reference pages lie beside the playground, and lead to each other", as
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing is cut off at 320 px");
   await page.getByRole("link", { name: "All reference pages" }).click();
   await page.getByRole("heading", { name: "Reference" }).waitFor();
+  const group = page.locator("section", { has: page.getByRole("heading", { name: "Learn Raft" }) });
+  await group.getByRole("link", { name: "Glossary" }).click();
+  await page.getByRole("heading", { name: "Glossary" }).waitFor();
 });

@@ -1,11 +1,12 @@
 // The repository's reference pages as pages beside the playground: what whoever writes scenarios, embeds
 // figures or reads traces looks up, in the version of the playground that it lies beside.
 
-import { copyFileSync, cpSync, readdirSync, readFileSync } from "node:fs";
+import { copyFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { contents } from "./contents.mjs";
 import { escaped, pageOf } from "./html.mjs";
 
 // Packages are those of the browser tests.
@@ -14,8 +15,7 @@ const { Marked } = require("marked");
 
 const docs = new URL("../../docs/", import.meta.url);
 
-/** Pages for readers of the playground, in this order; the other pages follow. */
-const FIRST = ["learn", "glossary", "game", "whiteboard", "interface", "settings", "teach", "authoring", "embed", "hosting", "troubleshooting", "go-labs", "write-your-own-raft", "scenario-guide", "scenario-language", "cli"];
+const pageNames = () => readdirSync(docs).filter((file) => file.endsWith(".md")).map((file) => file.slice(0, -3));
 
 /** Addresses of earlier versions, and the section that has their content now. */
 export const MOVED = {
@@ -23,7 +23,6 @@ export const MOVED = {
   exercises: "teach.html#exercises",
   replication: "benchmarks.html#replication-modes",
   metrics: "formats.html#metrics",
-  exports: "formats.html#exports",
   traces: "formats.html#traces-from-other-implementations",
   properties: "testing.html#properties",
   peers: "testing.html#other-implementations",
@@ -53,17 +52,23 @@ function moved([name, to], files) {
 const anchor = (text) =>
   text.toLowerCase().replace(/<[^>]*>|&#?\w+;/g, "").replace(/[^\p{L}\p{N} _-]/gu, "").trim().replaceAll(" ", "-");
 
-/**
- * Returns the address of a link on the published pages. A file elsewhere in the repository has none, so only
- * its name is shown.
- */
-function leads(href) {
-  if (/^(https?:|#)/.test(href)) return href;
-  // The first page of the repository leads to the playground.
-  if (href === "../README.md") return "../index.html";
-  const page = /^([\w-]+)\.md(#.*)?$/.exec(href);
-  return page && `${page[1]}.html${page[2] ?? ""}`;
+/** A link to another page of the manual. */
+const PAGE = /^([\w-]+)\.md(#.*)?$/;
+
+/** Replaces each link to a file that is not published by its words and the file's path in the repository. */
+export function withoutRepositoryLinks(markdown) {
+  let text = markdown;
+  marked.walkTokens(marked.lexer(markdown), ({ type, href, raw, text: words }) => {
+    if (type !== "link" || /^([a-z]+:|#)/.test(href) || PAGE.test(href)) return;
+    const path = posix.join("docs", href.split("#")[0]);
+    const isPath = [path, posix.dirname(path)].includes(words.replaceAll("`", ""));
+    const place = `\`${path}\` in the repository`;
+    text = text.replaceAll(raw, () => (isPath ? place : `${words} (${place})`));
+  });
+  return text;
 }
+
+const sourceOf = (name) => readFileSync(new URL(`${name}.md`, docs), "utf8");
 
 const marked = new Marked({
   renderer: {
@@ -73,8 +78,7 @@ const marked = new Marked({
     },
     link({ href, tokens }) {
       const inner = this.parser.parseInline(tokens);
-      const to = leads(href);
-      return to ? `<a href="${escaped(to)}">${inner}</a>` : inner;
+      return `<a href="${escaped(href.replace(PAGE, "$1.html$2"))}">${inner}</a>`;
     },
     // A wide table scrolls by itself, also by keyboard, and the page stays in place.
     table({ header, rows }) {
@@ -93,16 +97,15 @@ const EXAMPLE = "https://YOUR-HOST/raft/";
 
 /** The pages: name and markup. If the address of the playground is known, the examples have it. */
 export function references(files, address) {
-  const named = readdirSync(fileURLToPath(docs)).filter((file) => file.endsWith(".md")).map((file) => file.slice(0, -3));
-  const names = [...FIRST.filter((name) => named.includes(name)), ...named.filter((name) => !FIRST.includes(name)).sort()];
-  const read = names.map((name) => {
-    const text = readFileSync(new URL(`${name}.md`, docs), "utf8").replaceAll(EXAMPLE, address || EXAMPLE);
+  const read = pageNames().map((name) => {
+    if (name in MOVED) throw new Error(`a redirect would replace docs/${name}.md: remove "${name}" from MOVED`);
+    const text = withoutRepositoryLinks(sourceOf(name)).replaceAll(EXAMPLE, address || EXAMPLE);
     return { name, text, title: /^# (.+)$/m.exec(text)[1].replaceAll("`", "") };
   });
-  const index = read.map(({ name, title }) => `<li><a href="${name}.html">${escaped(title)}</a></li>`).join("\n");
-  const back = '<p><a href="index.html">All reference pages</a></p>';
+  const index = contents(sourceOf("../README"), new Map(read.map(({ name, title }) => [name, title])));
+  const back = '<p><a href="index.html">All reference pages</a> · <a href="glossary.html">Glossary</a></p>';
   return [
-    { name: "index", html: pageOf({ title: "Reference", body: `<h1>Reference</h1>\n<ul>\n${index}\n</ul>`, kind: "reference", files }) },
+    { name: "index", html: pageOf({ title: "Reference", body: `<h1>Reference</h1>\n${index}`, kind: "reference", files }) },
     ...read.map(({ name, text, title }) => ({
       name,
       html: pageOf({ title, body: `${back}\n${marked.parse(text)}`, kind: "reference", files }),
@@ -111,16 +114,16 @@ export function references(files, address) {
   ];
 }
 
-/** Copies the pictures that the pages show. */
+/** Copies the pictures that the pages show. The README's animation would only enlarge the offline copy. */
 export function copyPictures(folder) {
-  cpSync(fileURLToPath(new URL("pictures", docs)), join(folder, "docs", "pictures"), { recursive: true });
+  for (const [, path] of pageNames().map(sourceOf).join("\n").matchAll(/\]\((pictures\/[^)]+)\)/g)) {
+    cpSync(fileURLToPath(new URL(path, docs)), join(folder, "docs", path));
+  }
 }
 
-/** Writes `llms.txt`, which language models read first, and the pages that it names as Markdown. */
+/** Writes `llms.txt`, which language models read first, and all pages as Markdown, because they link to each other. */
 export function forAssistants(folder) {
   const list = new URL("../../www/llms.txt", import.meta.url);
   copyFileSync(fileURLToPath(list), join(folder, "llms.txt"));
-  for (const [, name] of readFileSync(list, "utf8").matchAll(/\]\(docs\/([\w-]+\.md)\)/g)) {
-    copyFileSync(fileURLToPath(new URL(name, docs)), join(folder, "docs", name));
-  }
+  for (const name of pageNames()) writeFileSync(join(folder, "docs", `${name}.md`), withoutRepositoryLinks(sourceOf(name)));
 }
