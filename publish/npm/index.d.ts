@@ -2,6 +2,10 @@
 export interface RaftPlayground extends HTMLElement {
   play(): Promise<unknown>;
   pause(): Promise<unknown>;
+  /** Goes to the next stop. Returns false at the end. */
+  next(): Promise<boolean>;
+  /** Goes to the previous stop. Returns false at the start. */
+  back(): Promise<boolean>;
   /** Executes `n` events, or 1. A negative number steps back. */
   step(n?: number): Promise<unknown>;
   /** Shows the cluster at this simulated time, in microseconds. */

@@ -8,7 +8,10 @@
   const AROUND = `${MARKED}, .highlight, .codehilite, .sourceCode`;
 
   /** The attributes that a block can set. Its author may be a stranger to the site, so none of them runs or loads anything. */
-  const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height".split(" ");
+  const OPTIONS = "at event seed servers select speed view controls charts settings theme lang links readonly exam like poster height caption slide".split(" ");
+
+  /** Only the site can decide about this permission, on the tag of `v1.js`. */
+  const sameOrigin = globalThis.document?.querySelector('script[src*="embed/v1.js"][data-same-origin]')?.dataset.sameOrigin;
 
   /** @type {WeakSet<HTMLPreElement>} */
   const replaced = new WeakSet();
@@ -48,6 +51,7 @@
     for (const [, name, value] of options.matchAll(/(\w+)=(\S+)/g)) if (OPTIONS.includes(name)) figure.setAttribute(name, value);
     // The ring would hide the logs that the author has given.
     if (!figure.hasAttribute("view") && /^start .*\blog +\d/m.test(text)) figure.setAttribute("view", "rows,legend");
+    if (sameOrigin) figure.setAttribute("same-origin", sameOrigin);
     figure.title = /^title +(.*)/m.exec(text)?.[1] ?? "";
     figure.setAttribute("link", `#text=${encodeURIComponent(text)}`);
     figure.style.marginBlock = "1em";

@@ -3,17 +3,35 @@
 (() => {
   const script = document.currentScript ?? document.querySelector('script[src*="embed/v1.js"]');
   const playground = new URL("..", script.src);
-  if (script.matches('[data-code-blocks],[src$="?code-blocks"]')) {
-    document.head.append(make("script", { src: new URL("code-blocks.js", script.src), nonce: script.nonce }));
-  }
+  const addScript = (name) => document.head.appendChild(make("script", { src: new URL(name, script.src), nonce: script.nonce }));
+  const loadClicker = () => addScript("clicker.js");
+  if (script.matches('[data-code-blocks],[src$="?code-blocks"]')) addScript("code-blocks.js");
+  let clicker;
+  // `allow-same-origin` lets embeds share their downloads. From another origin, it gives no access to this page.
+  const isElsewhere = /^http/.test(playground.protocol) && playground.origin !== origin;
   const inLink = ["at", "event", "seed", "servers", "select", "speed"];
   const what = ["scenario", "src", "link"];
-  const notAsked = /^(id|class|style|slot|part|hidden|title|height|picture|role|is|tabindex)$|^on|\W|_/;
+  const notAsked = /^(id|class|style|slot|part|hidden|title|height|picture|clicker|role|is|tabindex)$|^on|\W|_/;
   // A distant figure is not loaded.
   const near = new IntersectionObserver(
     (entries) => entries.forEach((entry) => entry.isIntersecting && entry.target.show()),
     { rootMargin: "200px" },
   );
+
+  // An embed fits on one page. Until it is ready, a link and a picture are printed in its place.
+  const readyStyles = printStyles(":host{max-height:95vh}");
+  const unreadyStyles = printStyles(":host{height:auto!important}a{display:block!important}iframe,button{display:none!important}");
+
+  /**
+   * Returns style sheets that a strict Content-Security-Policy accepts. Safari before 16.4 has none.
+   * @param {string} rules
+   */
+  function printStyles(rules) {
+    if (!document.adoptedStyleSheets) return [];
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(`@media print{${rules}}`);
+    return [sheet];
+  }
 
   function make(tag, properties, style = "") {
     const element = Object.assign(document.createElement(tag), properties);
@@ -30,14 +48,27 @@
     #frame;
     #ready;
     #begin;
+    #standIn;
 
     connectedCallback() {
       this.#reset();
       addEventListener("message", this);
+      addEventListener("beforeprint", this.#describe);
       const { style, title } = this;
       style.display = "block";
-      const height = this.getAttribute("height") ?? Math.floor(this.clientWidth * 0.62) + 78;
+      style.breakInside = "avoid";
+      const isSlide = this.#isOn("slide");
+      if (isSlide) {
+        // A quarter of the slide's height remains for a heading. reveal.js sets the variable.
+        style.maxWidth ||= "calc(var(--slide-height,100vh)*4/3)";
+        style.aspectRatio = "16/9";
+        style.marginInline = "auto";
+      }
+      const height = this.getAttribute("height") ?? (isSlide ? 0 : Math.floor(this.clientWidth * 0.62) + 78);
       if (height > 0) style.height = `${height}px`;
+      if (this.#isOn("clicker")) clicker ??= loadClicker();
+      // Nobody scrolls through the PDF view of reveal.js before printing it.
+      if (this.closest(".pdf-page")) return this.show();
       const src = this.getAttribute("picture");
       if (!src) return near.observe(this);
       const press = () => {
@@ -52,6 +83,7 @@
     disconnectedCallback() {
       near.unobserve(this);
       removeEventListener("message", this);
+      removeEventListener("beforeprint", this.#describe);
       this.#reset();
     }
 
@@ -67,11 +99,13 @@
       near.unobserve(this);
       const frame = make("iframe", {
         title: this.title || "Raft Playground",
-        sandbox: "allow-scripts allow-popups allow-popups-to-escape-sandbox",
+        sandbox: `allow-scripts${this.#isOn("same-origin", isElsewhere) ? " allow-same-origin" : ""} allow-popups allow-popups-to-escape-sandbox`,
+        // Without an origin, an iframe that is out of view waits for a command.
+        onload: () => frame.contentWindow.postMessage({ raftPlayground: 1, type: "get-state" }, "*"),
       });
       this.#frame = frame;
       frame.src = await this.#address();
-      if (frame === this.#frame) this.#root.replaceChildren(frame);
+      if (frame === this.#frame) this.#root.replaceChildren(frame, this.#standIn);
     }
 
     play() {
@@ -79,6 +113,12 @@
     }
     pause() {
       return this.#ask("pause");
+    }
+    next() {
+      return this.#ask("next");
+    }
+    back() {
+      return this.#ask("back");
     }
     step(n = 1) {
       return this.#ask("step", { n });
@@ -101,14 +141,49 @@
         this.#asked.delete(id);
         return;
       }
-      if (type === "ready") this.#begin();
-      if (type === "resize" && !this.hasAttribute("height")) this.style.height = `${Math.min(data.height, 4e3)}px`;
+      if (type === "ready") {
+        this.#root.adoptedStyleSheets = readyStyles;
+        this.#standIn.remove();
+        this.#begin();
+      }
+      if (type === "resize" && !this.hasAttribute("height") && !this.#isOn("slide")) this.style.height = `${Math.min(data.height, 4e3)}px`;
       this.dispatchEvent(new CustomEvent(type, { detail: data }));
     }
 
+    /**
+     * @param {string} name an attribute
+     * @param {boolean} byDefault
+     */
+    #isOn(name, byDefault = false) {
+      return this.hasAttribute(name) ? this.getAttribute(name) !== "0" : byDefault;
+    }
+
+    /** Updates the stand-in for paper. Its picture is lazy and hidden, so only printing downloads it. */
+    #describe = () => {
+      const link = this.#standIn;
+      const hash = this.#fragment() + this.#moment();
+      const isExam = this.#isOn("exam");
+      const story = /^demo=([\w-]+)(?!.*&(seed|servers)=)(&|$)/.exec(hash)?.[1];
+      const hasCard = story && !isExam && playground.href.endsWith("/");
+      const src = this.getAttribute("picture") ?? (hasCard && `${playground}s/${story}.png`);
+      const loaded = link.querySelector("img");
+      link.textContent = this.title || "Raft Playground";
+      if (!isExam && this.#isOn("links", true)) {
+        link.href = `${playground}#${hash}`;
+        // Nobody types a long URL, and a PDF keeps the link.
+        if (hash.length < 100) link.append(make("small", { textContent: link.href }));
+      }
+      if (!src) return;
+      const picture = { loading: "lazy", src, alt: "", onerror: ({ target }) => target.remove() };
+      link.append(loaded?.getAttribute("src") === src ? loaded : make("img", picture, "height:auto;max-width:640px;margin:auto"));
+    };
+
     #reset() {
       this.#frame = undefined;
-      this.#root.replaceChildren();
+      this.#standIn = make("a", {}, "display:none;height:auto;margin:.5em 0;color:inherit;overflow-wrap:anywhere");
+      this.#describe();
+      this.#root.replaceChildren(this.#standIn);
+      this.#root.adoptedStyleSheets = unreadyStyles;
       this.#ready = new Promise((begin) => (this.#begin = begin));
     }
 
@@ -122,30 +197,39 @@
       throw new Error(error);
     }
 
+    /** Returns the part of a link that names the run. */
+    #fragment() {
+      const get = (name) => this.getAttribute(name);
+      if (get("src")) return `src=${encodeURIComponent(new URL(get("src"), document.baseURI))}`;
+      // A link and other text are for browsers without scripts.
+      const isText = (node) => !/^(A|NOSCRIPT|#comment)$/.test(node.nodeName);
+      const text = [...this.childNodes].filter(isText).map((node) => node.textContent).join("").trim();
+      if (!what.some(get) && /^\s*(raft|servers|at|after) \d/m.test(text)) return `text=${encodeURIComponent(text)}`;
+      return get("link")?.replace(/^.*#/, "") ?? `demo=${get("scenario") ?? "first-election"}`;
+    }
+
+    /** Returns the rest of the link. */
+    #moment() {
+      return inLink.map((name) => (this.getAttribute(name) ? `&${name}=${this.getAttribute(name)}` : "")).join("");
+    }
+
     async #address() {
       const get = (name) => this.getAttribute(name);
       const address = new URL("?embed=1", playground);
       for (const { name, value } of this.attributes) {
         if (!notAsked.test(name) && !what.includes(name) && !inLink.includes(name)) address.searchParams.set(name, value);
       }
-      let hash = get("link")?.replace(/^.*#/, "") ?? `demo=${get("scenario") ?? "first-election"}`;
-      if (!what.some(get)) {
-        if (document.readyState === "loading") await new Promise((done) => addEventListener("DOMContentLoaded", done));
-        // Other text is for browsers without scripts.
-        const text = this.textContent.trim();
-        if (/^\s*(raft|servers|at|after) \d/m.test(text)) hash = `text=${encodeURIComponent(text)}`;
-      }
+      if (!what.some(get) && document.readyState === "loading") await new Promise((done) => addEventListener("DOMContentLoaded", done));
+      let hash = this.#fragment();
       const src = get("src");
       if (src) {
-        const file = new URL(src, document.baseURI);
-        // Read here: to the figure, which has no origin, every file is somebody else's.
-        hash = await fetch(file)
+        // Read here: to the figure, a file of this page is somebody else's.
+        hash = await fetch(src)
           .then((answer) => (answer.ok ? answer.text() : Promise.reject()))
           .then((text) => `text=${encodeURIComponent(text)}`)
-          .catch(() => `src=${encodeURIComponent(file)}`);
+          .catch(() => hash);
       }
-      for (const name of inLink) if (get(name)) hash += `&${name}=${get(name)}`;
-      address.hash = hash;
+      address.hash = hash + this.#moment();
       return address;
     }
   }

@@ -74,7 +74,7 @@ export function pageOfScenario({ name, title, about, questions, symptoms, fix },
       thumbnail_height: 630,
       width: 640,
       height: 475,
-      html: `<iframe src="${escaped(figure)}" title="${escaped(title)}" width="640" height="475" loading="lazy" sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>`,
+      html: `<iframe src="${escaped(figure)}" title="${escaped(title)}" width="640" height="475" loading="lazy" sandbox="allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox"></iframe>`,
     },
   };
 }

@@ -16,7 +16,6 @@ use wasm_bindgen_futures::JsFuture;
 use super::text as texts;
 use crate::dom::signal::react;
 use crate::dom::{browser, js, scheduler};
-use crate::embed::post_message;
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
@@ -43,8 +42,9 @@ pub enum Direction {
     Back,
 }
 
-/// Goes to the next or previous section and pauses there. Before the first section is the start.
-pub fn go_to_section(page: Page, direction: Direction) {
+/// Goes to the next or previous section and pauses there. Before the first section is the start. Returns false if
+/// there is no such section.
+pub fn go_to_section(page: Page, direction: Direction) -> bool {
     let forward = direction == Direction::Forward;
     page.pause();
     let what = timeline_text::kind(Stop::Section);
@@ -52,16 +52,18 @@ pub fn go_to_section(page: Page, direction: Direction) {
     let is_first = !forward && page.now() == Time::ZERO;
     if page.is_embed && (is_last || is_first) {
         // The slide deck around the embed takes over.
-        return post_message::turn_slide(page, forward);
+        return false;
     }
     if is_last {
-        return page.inform(texts::NO_SECTION, texts::SECTIONS_ARE);
+        page.inform(texts::NO_SECTION, texts::SECTIONS_ARE);
+        return false;
     }
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
     // A search that finds nothing ahead returns to this event.
     let back = forward.then(|| page.world(World::events));
     let failing = timeline_text::none_after(what.into(), timeline_text::limit(MAX_SECTION_DISTANCE.0 / 1_000_000));
     start_search(page, goal, MAX_SECTION_DISTANCE, Find::Looks { what: what.into(), failing, back });
+    true
 }
 
 /// Starts or ends presentation mode. A run with stops is presented in the viewer, unless it is an experiment.

@@ -177,7 +177,13 @@ pub fn go_back(page: Page) {
 /// Executes the command of a key in a lesson. Returns `None` if it has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     use Command::{Close, FullScreen, Help, Present, SavedWork, Scenarios, Share};
+    let lesson = page.lesson.get_untracked()?;
+    let is_at_end = lesson.is_at_end() && !page.read(Playback::is_between_stops);
+    let is_at_start = lesson.stop_index == 0 && lesson.detour.is_none();
     match command {
+        // A clicker leaves an embedded chapter for the next slide, and not for the next chapter.
+        Command::NextSection if page.is_embed && is_at_end => return Some(false),
+        Command::PreviousSection if page.is_embed && is_at_start => return Some(false),
         Command::Play if page.read(|playback| playback.is_between_stops() && !playback.playing) => toggle_motion(page),
         Close if page.selection.get_untracked().is_some() => close_card(page),
         Command::Play | Command::StepForward | Command::NextSection => advance(page, None),

@@ -1,7 +1,7 @@
 //! Small functions for the browser. In a sandboxed frame, a refused operation has no effect.
 
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Window};
+use leptos::web_sys::{Document, Element, Event, File, HtmlElement, KeyboardEvent, Response, Storage, Window};
 use raft_sim_traces::decode::decode;
 use wasm_bindgen_futures::JsFuture;
 
@@ -143,17 +143,28 @@ pub fn coarse() -> bool {
     window().match_media("(pointer: coarse)").ok().flatten().is_some_and(|list| list.matches())
 }
 
+/// Returns true if the URL asks for an embed.
+pub fn is_embed() -> bool {
+    query("embed").as_deref() == Some("1")
+}
+
+/// Returns the storage, to which no other function has access. An embed has none, whatever its iframe permits, because
+/// another site controls it. `boot.js` has the same guard.
+pub(super) fn storage() -> Option<Storage> {
+    if is_embed() { None } else { window().local_storage().ok().flatten() }
+}
+
 /// Stores a setting of the reader for the next visit; `boot.js` reads it. If the browser refuses, the setting is lost
 /// after this visit.
 pub fn store(name: &str, value: &str) {
-    if let Ok(Some(storage)) = window().local_storage() {
+    if let Some(storage) = storage() {
         let _ = storage.set_item(&storage_key(name), value);
     }
 }
 
 /// Returns a value that an earlier visit stored.
 pub fn stored(name: &str) -> Option<String> {
-    window().local_storage().ok().flatten()?.get_item(&storage_key(name)).ok().flatten()
+    storage()?.get_item(&storage_key(name)).ok().flatten()
 }
 
 /// Returns the key of a value in the storage, which other pages of the same site share.

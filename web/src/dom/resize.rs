@@ -20,6 +20,10 @@ pub fn watch_box(element: &HtmlElement, mut call: impl FnMut(f64, f64) + 'static
         Closure::new(move || call(f64::from(seen.client_width()), f64::from(seen.client_height())));
     if let Ok(observer) = ResizeObserver::new(look.as_ref().unchecked_ref()) {
         observer.observe(element);
+        if !super::browser::is_top() {
+            // The observers of an iframe rest while it is out of view, but its page can be printed.
+            super::js::call(&super::browser::window(), "setTimeout", &[look.as_ref().clone()]);
+        }
         // Both must live as long as the page.
         std::mem::forget(observer);
         look.forget();

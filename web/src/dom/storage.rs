@@ -16,7 +16,7 @@ use super::{browser, js};
 /// The reason why the browser does not store a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Refusal {
-    /// The page may not store anything, for example in a sandboxed frame.
+    /// The page may not store anything, for example in an embed.
     Forbidden,
     /// The storage has no room.
     Full,
@@ -76,7 +76,7 @@ pub fn watch(look: impl Fn() + Copy + 'static) {
 
 /// Asks the browser not to evict the storage. It may ask the user in turn, so call this only for a deliberate save.
 pub fn ask_to_persist() {
-    if HAS_ASKED_TO_PERSIST.replace(true) {
+    if storage().is_err() || HAS_ASKED_TO_PERSIST.replace(true) {
         return;
     }
     let manager = js::get(&js::get(&browser::window(), "navigator"), "storage");
@@ -86,5 +86,5 @@ pub fn ask_to_persist() {
 }
 
 fn storage() -> Result<Storage, Refusal> {
-    browser::window().local_storage().ok().flatten().ok_or(Refusal::Forbidden)
+    browser::storage().ok_or(Refusal::Forbidden)
 }

@@ -34,6 +34,10 @@ pub enum Request {
     Play,
     /// Pause.
     Pause,
+    /// Go to the next stop.
+    Next,
+    /// Go to the previous stop.
+    Back,
     /// Go this many events forward, or back.
     Step(i64),
     /// Go to a time.
@@ -67,6 +71,8 @@ pub fn read(kind: &str, field: &dyn Fn(&str) -> Field) -> Result<Request, String
         "load" => load(field),
         "play" => Ok(Request::Play),
         "pause" => Ok(Request::Pause),
+        "next" => Ok(Request::Next),
+        "back" => Ok(Request::Back),
         "step" => match field("n") {
             Field::Missing => Ok(Request::Step(1)),
             n => {

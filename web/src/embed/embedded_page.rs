@@ -53,7 +53,9 @@ pub fn set_unread(page: Page, is_unread: bool) {
 /// wide embed has room for its caption, and keeps the height of the frames that other pages have.
 pub fn report_height(page: Page) {
     let width = browser::width();
-    if width > 0.0 {
+    if width > 0.0 && browser::root().has_attribute("data-slide") {
+        post_message::resize(page, width as i32 * 9 / 16);
+    } else if width > 0.0 {
         let is_staged = page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Whiteboard;
         let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
         let strip =

@@ -1,5 +1,5 @@
 //! The embed protocol, version 1: the messages between the page and the page that embeds it. Commands: `load play pause
-//! step seek speed get-state`; messages: `ready state event resize error reply`. Times are whole microseconds.
+//! next back step seek speed get-state`; messages: `ready state event resize error reply`. Times are microseconds.
 //!
 //! Every message has the envelope `{raftPlayground: 1, channel, type, …}`. A command can have an `id`, which its reply
 //! repeats. The page accepts commands only from the embedding page, from its opener, and, if it is not embedded, from
@@ -100,6 +100,8 @@ fn obey(page: Page, request: Request, reply: Reply) {
         Request::LoadLink(link) => return load(page, Task::OpenLink(link), reply),
         Request::Play => play(page),
         Request::Pause => page.pause(),
+        Request::Next => return reply(Ok(JsValue::from(page.dispatch(Task::NextStop)))),
+        Request::Back => return reply(Ok(JsValue::from(page.dispatch(Task::PreviousStop)))),
         Request::Step(events) => return reply(Ok(JsValue::from(page.step(events) as f64))),
         Request::Seek(to) => {
             page.poster.set(false);

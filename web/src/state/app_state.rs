@@ -193,7 +193,7 @@ pub struct PageState {
 impl Page {
     /// Creates the page with the first scenario.
     pub fn new(hooks: Hooks) -> Page {
-        let is_embed = browser::query("embed").as_deref() == Some("1");
+        let is_embed = browser::is_embed();
         let embed_options = if is_embed { EmbedOptions::read(browser::query) } else { EmbedOptions::WHOLE };
         let model = Model { reduced_motion: browser::reduced_motion(), is_untouched: true, ..Model::default() };
         let activity = RwSignal::new(Activity::from(Sandbox::default()));

@@ -70,9 +70,7 @@ impl Page {
 
     /// Shows or hides the space-time diagram, now and at the next visit.
     pub fn show_diagram(&self, shows: bool) {
-        if !self.is_embed {
-            browser::store(DIAGRAM_KEY, if shows { "open" } else { "" });
-        }
+        browser::store(DIAGRAM_KEY, if shows { "open" } else { "" });
         self.diagram.set(shows);
     }
 }

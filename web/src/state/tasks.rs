@@ -18,6 +18,10 @@ use super::keymap::Command;
 pub enum Task {
     /// Executes the command of a key.
     Command(Command),
+    /// Moves to the next stop or section, if there is one.
+    NextStop,
+    /// Moves to the previous stop or section, if there is one.
+    PreviousStop,
     /// Goes to a route.
     Open(Box<Route>),
     /// Writes the present moment into the browser's history, because the user is about to leave.

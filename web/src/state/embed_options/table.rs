@@ -25,6 +25,7 @@ pub const OPTIONS: &[Row] = &[
         "colours; `projector` also has thick lines and large type",
         "the reader's system setting",
     ],
+    &["slide", "`1`", "16:9 with large type, for a slide", "off"],
     &["lang", "`en`, `zh`", "language", "the reader's browser setting"],
     &["links", "`0`", "no link to the full page, no sharing and no other scenarios", "a link"],
     &[
@@ -67,6 +68,8 @@ pub const OURS: &[Row] = &[
         "fixed height. The default height follows the content",
     ],
     &["picture", "URL of a picture", "a placeholder; the embed loads when the reader clicks it"],
+    &["clicker", "`1`", "the keys and arrows of reveal.js step through the stops"],
+    &["same-origin", "`1`, `0`", "grants or refuses `allow-same-origin`. By default, only another origin gets it"],
 ];
 
 /// Commands: type, fields, effect, the method of `<raft-playground>`.
@@ -74,6 +77,8 @@ pub const COMMANDS: &[Row] = &[
     &["load", "`text`: a scenario, or `link`: `#s2.…`, `#demo=…`", "opens the run, paused", "`load(textOrLink)`"],
     &["play", "", "plays, up to the next stop", "`play()`"],
     &["pause", "", "pauses", "`pause()`"],
+    &["next", "", "goes to the next stop, and returns false at the end", "`next()`"],
+    &["back", "", "goes to the previous stop, and returns false at the start", "`back()`"],
     &[
         "step",
         "`n`: whole number, default 1, negative to go back",
