@@ -15,7 +15,7 @@ import { watchPicture } from "./lib/picture.mjs";
 import { command, state, until } from "./lib/play.mjs";
 import { SHARE_LINK } from "./lib/shipped.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
-import { actionTimes, onSlowLine, pictureTime } from "./lib/slow-line.mjs";
+import { actionTimes, firstEmbedTime, onSlowLine, pictureTime, stillTime, tenEmbedCodes } from "./lib/slow-line.mjs";
 import { frames, percentile, tasks, traced } from "./lib/trace.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -183,8 +183,13 @@ async function loads() {
     }
     row(name, against ? compared(times, 0.5) : percentile(times[0], 0.5).toFixed(1));
   }
-  const stillTime = await onSlowLine(browser, roots.at(-1), {}, (page) => page.evaluate(() => globalThis.stillTime));
-  row("the still of the home page", (stillTime / 1_000).toFixed(1));
+  const root = roots.at(-1);
+  row("the still of the home page", ((await onSlowLine(browser, root, {}, stillTime)) / 1_000).toFixed(1));
+  row("the still of a library link", verdict((await onSlowLine(browser, root, { hash: "#demo=figure-8" }, stillTime)) / 1_000, 1));
+  for (const form of ["Iframe", "Component"]) {
+    const time = await firstEmbedTime(browser, root, (server) => tenEmbedCodes(browser, server, form));
+    row(`the still of the first of ten embeds: ${form}`, verdict(time / 1_000, 2));
+  }
   row("suggested action, pressed as soon as it is due", "at second", "milliseconds until its answer");
   for (const { words, pressed, time } of await onSlowLine(browser, roots.at(-1), {}, actionTimes)) {
     row(words, (pressed / 1_000).toFixed(1), verdict(Math.round(time), 1_000));
