@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, openSettings, leader, speed, until } from "./lib/play.mjs";
+import { button, openSettings, leader, skipElection, speed, until } from "./lib/play.mjs";
 import { serveHost } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
@@ -21,7 +21,7 @@ test("five servers elect one leader, and the story says so", async (t) => {
 
 test("a write reaches a majority and is committed", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });
-  await until(page, "a leader", leader);
+  await skipElection(page);
   await button(page, /^Write/).click();
   const field = page.getByRole("textbox").first();
   if (await field.isVisible()) {
@@ -36,7 +36,7 @@ test("a write reaches a majority and is committed", async (t) => {
 
 test("a crashed leader is replaced, in a newer term, and comes back as a follower", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
-  const first = leader(await until(page, "a leader", leader));
+  const first = leader(await skipElection(page));
   await button(page, /^Crash (the )?leader/).click();
   await until(page, "the crash", ({ servers }) => servers.some(({ id, role }) => id === first.id && role === "down"));
   await speed(page, "1×");

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, leader, skipElection, state, until } from "./lib/play.mjs";
+import { button, leader, state, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -92,8 +92,7 @@ test("each key of the table does something", async (t) => {
 });
 
 test("keys of one character can be switched off, and the choice stays", async (t) => {
-  const page = await openPage(t, { stored: ["tools"] });
-  await skipElection(page);
+  const page = await openPage(t, { stored: ["tools"], hash: "#tools&at=1s" });
   await page.keyboard.press("?");
   const help = page.getByRole("dialog", { name: "Legend and keys" });
   await help.getByRole("checkbox", { name: "Single-key shortcuts" }).uncheck();
@@ -101,9 +100,6 @@ test("keys of one character can be switched off, and the choice stays", async (t
   await page.keyboard.press("Escape");
   await help.waitFor({ state: "detached" });
   const quiet = async () => {
-    await button(page, /^(Pause|Play)$/).waitFor();
-    const playing = await button(page, "Pause").isVisible();
-    if (playing) await button(page, "Pause").click();
     await page.locator("body").evaluate(() => document.activeElement.blur());
     const before = await until(page, "paused", (now) => !now.playing);
     for (const key of ["w", "c", "?", "/", "1", " ", "s", ";"]) await page.keyboard.press(key);

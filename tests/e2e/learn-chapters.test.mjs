@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { glimpse } from "./lib/frames.mjs";
 import { makeMoves } from "./lib/game.mjs";
 import { button, command, openLink, state, until } from "./lib/play.mjs";
 import { DRAFT, serveHost } from "./lib/server.mjs";
@@ -235,7 +236,9 @@ test("the caption of a stop leaves when the run moves, and the events take its p
     await button(page, press).click();
     await button(page, "Skip the motion").waitFor();
     assert.equal(await page.locator("#stop-says").textContent(), "");
-    await page.locator("#lesson-events li", { hasText: event }).waitFor({ timeout: 60_000 });
+    await glimpse(page, "#lesson-events li", event);
+    // Otherwise the motion could end before the click.
+    await command(page, "speed", { value: 0.001 });
     await button(page, "Skip the motion").click();
     await page.locator("#lesson-events").waitFor({ state: "detached" });
     assert.notEqual(await page.locator("#stop-says").textContent(), "");

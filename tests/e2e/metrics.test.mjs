@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
-import { goTo, leader, pause, raftlab, scenario, state, until } from "./lib/play.mjs";
+import { goTo, raftlab, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -132,11 +132,8 @@ test("its figures are those of the command line", async (t) => {
 });
 
 test("the page simulates fifteen thousand writes a second", async (t) => {
-  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(LOAD)}` });
-  await until(page, "a leader", (now) => Boolean(leader(now)));
-  await pause(page);
-  const from = (await state(page)).t;
-  const { servers } = await goTo(page, from + 2_000_000);
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(LOAD)}&at=0ms` });
+  const { servers } = await goTo(page, 2_000_000);
   assert.ok(Math.max(...servers.map(({ commit }) => commit)) > 20_000, "the writes are committed");
 });
 

@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import { delimiter, join } from "node:path";
 import { chromium } from "playwright-core";
 
-import { command } from "./play.mjs";
+import { command, TIMEOUT } from "./play.mjs";
 import { servePage } from "./server.mjs";
 
 const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
@@ -174,7 +174,7 @@ export async function open(
 async function newTab(browser, options, stored) {
   const context = await browser.newContext({ serviceWorkers: "block", ...options });
   for (const name of stored) await context.addInitScript(store, CHOICES[name] ?? assert.fail(`unknown choice "${name}"`));
-  context.setDefaultTimeout(15_000);
+  context.setDefaultTimeout(TIMEOUT);
   return { page: await context.newPage(), context };
 }
 

@@ -31,3 +31,16 @@ export const countWork = (page) =>
       };
     }
   });
+
+/** Waits for a text that soon goes again. It looks in each frame, while a locator looks only twice per second. */
+export const glimpse = (page, selector, text) =>
+  page.waitForFunction(
+    ([selector, text]) => {
+      const hasText = ({ textContent }) =>
+        text instanceof RegExp ? text.test(textContent) : textContent.includes(text);
+      return [...document.querySelectorAll(selector)].some(
+        (element) => hasText(element) && element.checkVisibility({ visibilityProperty: true }),
+      );
+    },
+    [selector, text],
+  );

@@ -1,6 +1,6 @@
 // The place that a page shows, as data that two pages or two versions can compare.
 
-import { state } from "./play.mjs";
+import { state, TIMEOUT } from "./play.mjs";
 
 /**
  * Returns the layout, the name of what is open, the dialog, the notice, and the moment of the run.
@@ -29,7 +29,7 @@ export async function place(page) {
  * @param {T} expected
  */
 export async function eventually(read, expected) {
-  const end = Date.now() + 20_000;
+  const end = Date.now() + TIMEOUT;
   for (;;) {
     const value = await read();
     if (JSON.stringify(value) === JSON.stringify(expected) || Date.now() > end) return value;

@@ -6,6 +6,9 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
+/** The milliseconds after which a wait fails. An election at the automatic pace can take 20 s on a busy machine. */
+export const TIMEOUT = 45_000;
+
 /** Sends a command of the embed protocol to the page itself, and gives what is answered. */
 export function command(page, type, more = {}) {
   return page.evaluate(
@@ -28,7 +31,7 @@ export function command(page, type, more = {}) {
 export const state = async (page) => (await command(page, "get-state")).value;
 
 /** Waits until the state is so, and gives it. */
-export async function until(page, what, holds, timeout = 15_000) {
+export async function until(page, what, holds, timeout = TIMEOUT) {
   const end = Date.now() + timeout;
   for (;;) {
     const now = await state(page);
@@ -85,13 +88,14 @@ export async function play(page) {
 
 /** Lets time stand still, whether it ran or not. */
 export async function pause(page) {
-  const end = Date.now() + 15_000;
-  for (;;) {
+  const end = Date.now() + TIMEOUT;
+  // A click takes several frames, and those of a heavy load are slow.
+  for (let attempt = 1; ; attempt += 1) {
     const now = await state(page);
     if (!now.playing) return now;
     if (Date.now() > end) throw new Error(`it does not stand still; it is ${JSON.stringify(now)}`);
     // It may come to a stop of the scenario before the press arrives: then that press lets it go on.
-    await button(page, /^Pause$/).click({ timeout: 5_000 }).catch(() => {});
+    await button(page, /^Pause$/).click({ timeout: 5_000 * attempt }).catch(() => {});
   }
 }
 
