@@ -5,7 +5,7 @@ import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, command, leader, state, until } from "./lib/play.mjs";
+import { button, command, leader, skipElection, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 
@@ -17,34 +17,35 @@ const STORED = { start: [], tools: ["tools", "panel", "diagram"] };
 const PHONE = { width: 390, height: 844 };
 
 /**
- * Counts the controls and the words of the page, those of the picture included. A control is whatever a pointer can
- * press, so each server counts, although Tab stops at only one. A word has a letter or a digit.
+ * Runs in the page. Counts the controls and the words in each frame of the election, those of the picture included,
+ * and returns the highest counts. A control is whatever a pointer can press, so each server counts, although Tab stops
+ * at only one. A word has a letter or a digit.
  */
-const seen = (page) =>
-  page.evaluate(() => {
-    const isThere = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".unseen");
-    const all = "button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex='0']";
+async function mostSeen() {
+  const isThere = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".unseen");
+  const all = "button, a[href], input, select, textarea, summary, [role=button], [role=slider], [tabindex='0']";
+  const most = { controls: 0, words: 0 };
+  do {
+    await new Promise(requestAnimationFrame);
     const controls = [...document.querySelectorAll(all)].filter(isThere);
     const texts = controls.map((control) => control.placeholder ?? "");
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) if (isThere(walker.currentNode.parentElement)) texts.push(walker.currentNode.data);
     const words = texts.join(" ").split(/\s+/).filter((word) => /[\p{L}\d]/u.test(word));
-    return { controls: controls.length, stops: controls.filter((control) => control.tabIndex >= 0).length, words: words.length };
-  });
+    most.controls = Math.max(most.controls, controls.length);
+    most.words = Math.max(most.words, words.length);
+  } while (!document.querySelector("main .says").textContent.includes("every write goes through it"));
+  return most;
+}
 
 const sentence = (page) => page.getByRole("main").locator(".says");
 const says = (page, words) => sentence(page).filter({ hasText: words }).waitFor(TIME);
 const filled = (page) => page.locator("button.primary");
 
-test("a first visit says what Raft is for, in at most 100 words and with at most 15 controls", async (t) => {
+test("a first visit says what Raft is for, in at most 100 words and with at most 15 controls", { timeout: 300_000 }, async (t) => {
   const page = await openPage(t);
   await page.getByRole("heading", { name: "Raft keeps your data when servers fail." }).waitFor();
-  const most = { controls: 0, stops: 0, words: 0 };
-  // The election has the most words.
-  for (let isOver = false; !isOver; await page.waitForTimeout(100)) {
-    for (const [what, count] of Object.entries(await seen(page))) most[what] = Math.max(most[what], count);
-    isOver = /every write goes through it/.test(await sentence(page).innerText());
-  }
+  const most = await page.evaluate(mostSeen);
   t.diagnostic(JSON.stringify(most));
   assert.ok(most.controls <= 15 && most.words <= 100, JSON.stringify(most));
   const picture = await page.locator(".picture-box").boundingBox();
@@ -198,7 +199,7 @@ describe("the picture stays where it is, whatever happens and whatever the page 
           const servers = [...document.querySelectorAll(".picture .server")].map((server) => server.getAttribute("transform"));
           return JSON.stringify([box.x, box.y + scrollY, box.width, box.height, servers]);
         });
-      await until(page, "a leader", leader);
+      await skipElection(page);
       await frames(page);
       let before = await places();
       await page.keyboard.press("c");

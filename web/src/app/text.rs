@@ -5,7 +5,7 @@ pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
 /// This purpose in the terms of the picture.
 pub const AGREE: &str = "Five servers agree on the value of x.";
 /// The claim that the user can try out.
-pub const SURVIVE: &str = "Any two may crash, and x is safe.";
+pub const SURVIVE: &str = "It survives any two crashes.";
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";
 /// The text of an embed in an exam while its run waits.
@@ -13,7 +13,7 @@ pub const PAUSES: &str = "The run pauses here.";
 /// The name of the home page's list of links.
 pub const NEXT_STEPS: &str = "Next steps";
 /// The link to the course. Each of these links has the form "Name: description".
-pub const LEARN: &str = "Learn: From nothing to production";
+pub const LEARN: &str = "Learn: Basics to production";
 /// The link to the game.
 pub const PLAY: &str = "Play: You are the network";
 /// The link to the whiteboard.
