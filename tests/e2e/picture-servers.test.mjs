@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { atRest } from "./lib/picture.mjs";
 import { button, leader, scenario, skipElection, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -50,6 +51,21 @@ test("the menu of a server is beside it and covers no server, and the tabs stay 
       assert.deepEqual(await tab.boundingBox(), before, `${name} at ${viewport.width}`);
     }
   }
+});
+
+test("a click on the middle of a server reaches it under a paused message", async (t) => {
+  const page = await openPage(t, { hash: "#tools&at=219627us" });
+  const message = button(page, /from S1 to S3$/);
+  const coversMiddle = async () => {
+    const { x, y, width, height } = await button(page, /^S2 /).boundingBox();
+    return distance({ x: x + width / 2, y: y + height / 2, width: 0, height: 0 }, await message.boundingBox()) < 0;
+  };
+  await atRest(page);
+  assert.ok(await coversMiddle(), "the test needs a moment at which a message is there");
+  await (await choose(page, "S2")).waitFor();
+  await page.keyboard.press("Escape");
+  await message.click();
+  await button(page, /^Drop/).waitFor();
 });
 
 test("a server is removed and added again from its menu", async (t) => {
@@ -112,6 +128,7 @@ test("a server is paused and goes on", async (t) => {
   const page = await openPage(t, { hash: RUN });
   await choose(page, "S1", /^Pause/);
   await button(page, /^S1 paused/).waitFor();
+  await speed(page, "1/5");
   await button(page, /^Play$/).click();
   await until(page, "another leader", (now) => now.servers.some(({ id, role }) => id !== "S1" && role === "leader"));
   await choose(page, "S1", /^Resume/);

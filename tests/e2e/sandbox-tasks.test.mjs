@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { atRest, centreOf } from "./lib/picture.mjs";
+import { glimpse } from "./lib/frames.mjs";
+import { atRest } from "./lib/picture.mjs";
 import { eventually, fragment, place } from "./lib/place.mjs";
 import { button, command, leader, speed, state, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
@@ -13,7 +14,7 @@ const openPage = pages({ before, after });
 
 const START = "#tools&at=1s";
 
-const caption = (page, text) => page.locator(".says").filter({ hasText: text }).waitFor({ timeout: 40_000 });
+const caption = (page, text) => glimpse(page, ".says", text);
 
 /** Each task starts with five paused servers, of which S3 leads. `press` clicks buttons by their names. */
 const TASKS = {
@@ -25,7 +26,7 @@ const TASKS = {
     // On a phone, the open settings take the room of the other actions.
     await press("Settings", "New cluster", "3 servers", "Settings", "Add server");
     await speed(page, "1/20");
-    await page.locator("#server-4 .seat", { hasText: "learner" }).waitFor();
+    await glimpse(page, "#server-4 .seat", "learner");
     await caption(page, "The new configuration with 4 voters is committed.");
   },
   async "replace two servers at once"(page, press) {
@@ -43,9 +44,7 @@ const TASKS = {
   async "a split vote"(page, press) {
     await press("Crash leader");
     for (const id of [1, 2, 4, 5]) {
-      // The middle between a server and its words is inside the ring, where a message can be.
-      const { x, y } = await centreOf(page, `S${id}`);
-      await page.mouse.click(x, y);
+      await press(new RegExp(`^S${id} `));
       await button(page.getByRole("dialog", { name: `Actions for S${id}` }), /^Time out/).click();
     }
     await caption(page, "4 candidates compete for the votes of term 2.");
@@ -77,7 +76,7 @@ const TASKS = {
   async "a follower that needs a snapshot"(page, press) {
     await speed(page, "1/5");
     await press(/^S5 /, /^Crash(?! leader)/, "Write x=1", "Play");
-    await page.locator(".client", { hasText: "saved" }).waitFor();
+    await glimpse(page, ".client", "saved");
     await speed(page, "auto");
     await press(/^S3 /, "Disk and clock …", "Take a snapshot", /^S5 /, /^Restart/);
     await caption(page, "S3 sends S5 a snapshot");

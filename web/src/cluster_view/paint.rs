@@ -7,7 +7,7 @@ use raft_sim_picture::description::message_in_words;
 use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::{Arrangement, Moment, Picture, View};
 
-use super::{names, text as texts};
+use super::{names, server_middles, text as texts};
 use crate::components::board::BoardState;
 use crate::dom::signal::SetIfNew as _;
 use crate::drawing::emphasis::{Emphasis, Fact};
@@ -68,7 +68,11 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         page.state::<BoardState>().rows.set_if_new(rows);
     }
     page.state::<OtherMessages>().count.set_if_new(moment.other_messages);
-    page.targets.set_if_new(if playback.playing { Vec::new() } else { targets(&moment, &cluster_screen.picture) });
+    let targets = if playback.playing { Vec::new() } else { targets(&moment, &cluster_screen.picture) };
+    let clip_shape =
+        if targets.is_empty() { String::new() } else { server_middles::clip_shape(&cluster_screen.picture.seating) };
+    model.painter.write(server_middles::CLIP_SHAPE, "d", clip_shape);
+    page.targets.set_if_new(targets);
     if cluster_screen.is_visible() && (anew || pass.has_servers) {
         names::name_controls(&mut model.painter, &moment, &cluster_screen.picture);
     }

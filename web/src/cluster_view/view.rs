@@ -9,7 +9,7 @@ use raft_sim_picture::geometry::tenths;
 use raft_sim_scenario::text;
 
 use super::menu::ActionMenu;
-use super::{text as texts, wall_gesture};
+use super::{server_middles, text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
 use crate::dom::flow::Anew;
@@ -202,7 +202,10 @@ fn MessageTargets() -> impl IntoView {
         message(&event).into_iter().for_each(|here| walk(page, here, &all, &event));
     };
     view! {
-        <g class="targets" on:click=open on:contextmenu=open on:keydown=key>
+        <clipPath id="message-targets">
+            <path id=server_middles::CLIP_SHAPE clip-rule="evenodd" />
+        </clipPath>
+        <g class="targets" clip-path="url(#message-targets)" on:click=open on:contextmenu=open on:keydown=key>
             {targets}
         </g>
     }
