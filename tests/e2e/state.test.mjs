@@ -21,6 +21,17 @@ test("a hundred steps back and forward again lead to the same state", async (t) 
   assert.deepEqual(await state(page), here);
 });
 
+test("a share link opens between two events of the same time", async (t) => {
+  const text = "raft 1\nset latency 10ms\nat 0ms timeout S1\n";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=10ms` });
+  await page.keyboard.press("ArrowLeft");
+  const here = await state(page);
+  assert.equal(here.t, 10_000);
+  await button(page, /^Share$/).click();
+  const { hash } = new URL(await page.locator("#share-link").inputValue());
+  assert.deepEqual(await state(await openPage(t, { hash })), here);
+});
+
 test("stepping back over a crash brings the server back", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   await skipElection(page);

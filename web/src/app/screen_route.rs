@@ -127,10 +127,7 @@ fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
     let playback = &model.playback;
     let now = playback.now();
     let events = playback.world().events();
-    // Several events can have the same time. A link with only a time opens after all of them, or at zero before them.
-    let is_between =
-        if now == Time::ZERO { events > 0 } else { playback.run().next_due().is_some_and(|due| due <= now) };
-    let needs_event = is_between || playback.halt().is_some() || playback.is_by_hand();
+    let needs_event = playback.is_within_instant() || playback.halt().is_some() || playback.is_by_hand();
     let event = (needs_event && events <= MAX_LINKED_EVENT).then_some(events);
     (Some(now), event)
 }

@@ -18,6 +18,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::{copy, save_file};
 use crate::state::app_state::use_page;
 use crate::state::link_base;
+use crate::state::playback::Playback;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::file_name::file_name;
@@ -180,7 +181,8 @@ fn MistakeItem(editor: Editor, wrong: ParseError) -> impl IntoView {
 #[component]
 pub fn TextLinkCard(text: String) -> impl IntoView {
     let page = use_page();
-    let view = View { at: Some(page.now()), digest: Some(page.world(World::digest)), ..View::default() };
+    let event = page.read(Playback::linked_event);
+    let view = View { at: Some(page.now()), event, digest: Some(page.world(World::digest)), ..View::default() };
     let whole = fragment_with_comments(&text, &view);
     let carries = match &whole {
         Some(_) => texts::LINK_WITH,

@@ -243,6 +243,7 @@ impl Playback {
     /// Pauses. A moving lesson skips to its next stop.
     pub fn pause(&mut self) {
         self.skip_to_stop();
+        self.finish_instant_of_load();
         self.autoplay(Autoplay::Off);
         self.playing = false;
     }

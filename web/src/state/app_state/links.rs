@@ -29,12 +29,16 @@ impl Page {
         self.link_at(self.now(), Some(self.world(World::digest)))
     }
 
-    /// Returns the link to a time of the run.
+    /// Returns the link to a time of the run. Only the present moment has a digest.
     pub fn link_at(&self, at: Time, digest: Option<u64>) -> String {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.read(Playback::is_drawn_story_live).then_some(Frame::Tools);
         let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
-        link_base::get() + &Route { frame, trial, ..route_to(&self.labelled(), at, digest) }.to_string()
+        let mut route = Route { frame, trial, ..route_to(&self.labelled(), at, digest) };
+        if route.view.digest.is_some() {
+            route.view.event = self.read(Playback::linked_event);
+        }
+        link_base::get() + &route.to_string()
     }
 
     /// Returns the link to the open exercise of the library, without the steps of the user.

@@ -4,7 +4,7 @@ use raft_core::Time;
 use raft_sim_engine::metrics::Writes;
 use raft_sim_scenario::Action;
 
-use super::{Drive, Pace, Playback};
+use super::{Drive, MAX_EVENTS_PER_SEEK, Pace, Playback};
 
 /// The real time over which the speed is measured, in microseconds.
 const MEASURED_MICROS: u64 = 1_000_000;
@@ -59,6 +59,17 @@ impl Playback {
         !from_present_step.flat_map(|step| &step.actions).any(|action| matches!(action, Action::Note(_)))
     }
 
+    /// Executes the rest of the present time's events if a heavy load is playing. A frame that runs out of CPU time can
+    /// end among them, and such a run soon has too many events for a link to name one.
+    pub(super) fn finish_instant_of_load(&mut self) {
+        if self.playing && matches!(self.drive, Drive::Clock { .. }) && self.world().is_under_heavy_load() {
+            let first_new_record = self.record_count();
+            self.timeline.approach(self.now(), MAX_EVENTS_PER_SEEK);
+            self.sync_history();
+            self.halt_if_due(first_new_record);
+        }
+    }
+
     /// Returns the chosen speed, or real time under a heavy load; `None` if the speed follows what happens.
     pub(super) fn steady_pace(&self) -> Option<Pace> {
         if self.plays_in_real_time() { Some(Pace::REAL_TIME) } else { self.fixed_pace() }
@@ -103,6 +114,23 @@ mod tests {
         let playback = played_for_two_seconds(true);
         assert_eq!(playback.now(), Time::seconds(2));
         assert_eq!(playback.reached_speed().as_deref(), Some("1×"));
+    }
+
+    #[test]
+    fn a_slow_machine_pauses_at_a_state_that_its_time_leads_to() {
+        let text = "raft 1\nset load 3000/s\nset ordered-links on\nset replication pipelined\nat 0ms timeout S1";
+        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        let mut linked = Playback::plain(playback.scenario().clone());
+        let mut cut_frames = 0;
+        for _ in 0..50 {
+            playback.play();
+            playback.tick(20_000, || false);
+            cut_frames += usize::from(playback.is_within_instant());
+            playback.pause();
+            assert!(linked.seek(playback.now()));
+            assert_eq!(linked.world().digest(), playback.world().digest());
+        }
+        assert!(cut_frames > 0);
     }
 
     #[test]

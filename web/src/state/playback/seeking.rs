@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use raft_core::Time;
 use raft_library::trials::Measurement;
+use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::is_routine;
 use raft_sim_engine::world::event_log::Record;
@@ -24,6 +25,19 @@ impl Playback {
         let has_arrived = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
         self.sync_history();
         has_arrived
+    }
+
+    /// Returns true if the time alone leads to another state. Several events can have the same time, and a link with
+    /// only a time opens after all of them, or at zero before them.
+    pub fn is_within_instant(&self) -> bool {
+        let now = self.now();
+        if now == Time::ZERO { self.world().events() > 0 } else { self.run().next_due().is_some_and(|due| due <= now) }
+    }
+
+    /// Returns the event that a share link must name beside the present time.
+    pub fn linked_event(&self) -> Option<u64> {
+        let events = self.world().events();
+        (self.is_within_instant() && events <= MAX_LINKED_EVENT).then_some(events)
     }
 
     /// Replays a period of the past for its figures. The present moment stays.
