@@ -10,7 +10,7 @@ use clap::builder::PossibleValuesParser;
 use crate::engines::{Engine, FIREFOX, WEBKIT};
 use crate::node::{e2e, node, with_web_sockets};
 use crate::run::{Outcome, run, target_dir, with_path};
-use crate::{dist, go, native, serve};
+use crate::{dist, files, go, native, serve};
 
 /// The ending of a test file.
 const TEST: &str = ".test.mjs";
@@ -26,9 +26,18 @@ const LAB: &str = "lab";
 
 const TEST_RUNNER: [&str; 2] = ["--test", "--test-reporter=spec"];
 
-/// Runs all browser tests on the release folder, in Chromium.
+/// Runs all browser tests on the release folder, in Chromium. The error lists those that failed.
 pub fn tests() -> Outcome {
-    run(with_go(&mut test_runner()?)?.env("RAFTLAB", native::raftlab()?).args(test_files().iter().map(path)))
+    let failures = target_dir().join("failed-browser-tests.txt");
+    files::write(&failures, "")?;
+    let mut tests = test_runner()?;
+    with_go(&mut tests)?.env("RAFTLAB", native::raftlab()?);
+    tests.args(["--test-reporter-destination=stdout", "--test-reporter=./tests/e2e/lib/failures.mjs"]);
+    tests.arg(format!("--test-reporter-destination={}", failures.display()));
+    run(tests.args(test_files().iter().map(path))).map_err(|error| match files::read(&failures) {
+        Ok(list) if !list.is_empty() => format!("the tests below failed\n{}", list.trim_end()),
+        _ => error,
+    })
 }
 
 /// Runs the tests of the main paths in Chromium, on the page that trunk builds.

@@ -120,6 +120,14 @@ fn summarise(reports: &[Report], took: Duration) -> Outcome {
         line(mark, part.name, *took, text);
     }
     line("", "total", took, "");
+    // The details come last, because a CI service may keep only the end of a log.
+    for Report { part, verdict, .. } in reports {
+        if let Verdict::Failed(error) = verdict
+            && let Some((_, details)) = error.split_once('\n')
+        {
+            println!("\n{}:\n{details}", part.name);
+        }
+    }
     println!("\n{} passed, {} failed, {} skipped", passed.len(), failed.len(), skipped.len());
     if failed.is_empty() {
         return Ok(());
