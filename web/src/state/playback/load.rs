@@ -120,7 +120,7 @@ mod tests {
     fn a_slow_machine_pauses_at_a_state_that_its_time_leads_to() {
         let text = "raft 1\nset load 3000/s\nset ordered-links on\nset replication pipelined\nat 0ms timeout S1";
         let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
-        let mut linked = Playback::plain(playback.scenario().clone());
+        let mut linked = Playback::plain(parse(text).expect("a scenario").scenario);
         let mut cut_frames = 0;
         for _ in 0..50 {
             playback.play();
