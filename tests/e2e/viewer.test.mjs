@@ -135,6 +135,16 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   });
 }
 
+test("a phone and an embed show the whole broken rule in words", async (t) => {
+  const page = await openPage(t, { query: "?embed=1", hash: "#demo=votes-counted-by-message&stop=1" });
+  const rule = page.getByRole("note").getByText("Broken rule: A candidate counts the servers that voted for it.");
+  for (const width of [320, 640]) {
+    await page.setViewportSize({ width, height: 568 });
+    await rule.waitFor();
+    assert.ok(await rule.evaluate((it) => it.scrollWidth <= it.clientWidth && it.scrollHeight <= it.clientHeight + 1));
+  }
+});
+
 test("Next moves the messages, a second press skips, and a story that waits needs no frames", async (t) => {
   const page = await openPage(t, { hash: `${DRAWN}&stop=2`, prepare: countWork });
   await page.keyboard.press("ArrowRight");

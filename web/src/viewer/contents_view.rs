@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_explain::storyboard::StopText;
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::direction::directed;
@@ -25,18 +26,26 @@ pub(super) fn broken_rule(page: Page) -> Option<Text> {
     page.cluster.with(|cluster| common::rules_off(&cluster.bugs).or_else(|| common::rules_edited(&cluster.rules)))
 }
 
-/// The title and the broken rule. A narrow frame has room only for the rule's name.
+/// The title and the broken rule. A narrow frame has no room for what the servers do instead.
 #[component]
 pub fn StoryHead() -> impl IntoView {
     let page = use_page();
-    let names = move || t(page.cluster.with(|cluster| common::rule_names(&cluster.bugs, &cluster.rules)));
+    let rules = move || t(page.cluster.with(|cluster| common::broken_rules(&cluster.bugs, &cluster.rules)));
+    let details = move || {
+        page.cluster.with(|cluster| match cluster.bugs[..] {
+            [bug] if cluster.rules.is_empty() && !bug.is_of_paxos() => {
+                Text::sentences([common::instead(bug), text!("({section})", section = bug.row().section)])
+            }
+            _ => broken_rule(page).unwrap_or_default(),
+        })
+    };
     view! {
         <div class="story-head">
             <h2>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h2>
             <When holds=move || broken_rule(page).is_some()>
                 <p class="story-rule" role="note">
-                    <b>"⚠ " {names}</b>
-                    <span>{move || t(broken_rule(page).unwrap_or_default())}</span>
+                    <b>"⚠ " {rules}</b>
+                    <span>{move || t(details())}</span>
                 </p>
             </When>
         </div>

@@ -188,11 +188,12 @@ impl RunSlides<'_> {
 
     /// Names the broken rules and the violated property. The first slide with each of them also explains it.
     fn add_warnings(&mut self, slide: &mut Slide, said: &str, is_asked: bool) {
-        let (rules, explanations): (Vec<Text>, Vec<Text>) = self.walk.broken_rules().into_iter().unzip();
-        if self.deck.slides.is_empty() {
-            slide
-                .notes
-                .extend(explanations.into_iter().filter(|text| !text.is_empty()).map(|text| self.deck.say(text)));
+        let mut rules = Vec::new();
+        for (rule, instead) in self.walk.broken_rules() {
+            if self.deck.slides.is_empty() && !instead.is_empty() {
+                slide.notes.push(self.deck.say(Text::sentences([rule.clone(), instead])));
+            }
+            rules.push(rule);
         }
         // A violation can give the answer away, too.
         let violation = self.walk.world().checker().violations().first().filter(|_| !is_asked);

@@ -176,7 +176,8 @@ fn slides_name_a_broken_rule_and_explain_its_violation_once() {
          at 0ms settle S1 S2\nat 0ms settle S2 S3\nat 0ms stop Both win.\nat 0ms crash S2\nat 0ms stop Later.\n",
     );
     let [before, harm, later] = deck.slides() else { panic!("three slides: {:?}", headings(&deck)) };
-    assert!(before.svg().contains(">Broken rule: double-vote.<") && before.notes()[0].contains("every candidate"));
+    let rule = "Broken rule: A server votes for at most one candidate in a term, first come, first served.";
+    assert!(before.svg().contains(&alloc::format!(">{rule}<")) && before.notes()[0].contains("every candidate"));
     assert!(body(harm)[0].starts_with("Election Safety is violated: ") && body(harm)[0].contains("Ann"));
-    assert!(body(later).is_empty() && later.svg().contains(">Election Safety is violated. Broken rule: double-vote.<"));
+    assert!(body(later).is_empty() && later.svg().contains(&alloc::format!(">Election Safety is violated. {rule}<")));
 }

@@ -30,12 +30,11 @@ impl Walk {
         SlidePicture::styled(self.moment(), said, is_asked, translate, style)
     }
 
-    /// Returns each difference from correct Raft: a short statement, and its explanation, which may be empty.
+    /// Returns each difference from correct Raft: the rule, and for a bug what the servers do instead.
     pub fn broken_rules(&self) -> Vec<(Text, Text)> {
         let bugs = self.world().bugs().iter().map(|bug| {
             let row = bug.row();
-            let explanation = text!("Correct: {rule} Here: {instead}", rule = row.rule, instead = row.instead);
-            (text!("Broken rule: {name}.", name = Text::verbatim(row.name)), explanation)
+            (text!("Broken rule: {rule}", rule = row.rule), text!("Instead: {instead}", instead = row.instead))
         });
         let edited = self.world().edited_rules().iter();
         bugs.chain(edited.map(|rule| (text!("Changed rule: {rule}.", rule = Text::verbatim(rule)), Text::default())))
