@@ -50,6 +50,8 @@ pub fn SettingsPanel(
     card: Option<fn() -> AnyView>,
 ) -> impl IntoView {
     let page = use_page();
+    // On a narrow page, the other panels are below the picture, so the page may have scrolled away from it.
+    scheduler::soon(|| browser::root().set_scroll_top(0));
     let has_menus = page.embed_options.allows(Command::Scenarios) && !is_whiteboard(page);
     let block = |names: &[&str]| {
         let settings = names.iter().map(|name| row(name)).filter(|setting| is_offered(page, setting));
