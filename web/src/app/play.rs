@@ -54,7 +54,7 @@ pub fn TaskParts() -> impl IntoView {
     }
 }
 
-/// The parts of an exercise under the header: its task, the picture with its menus, and the controls of time.
+/// The parts of an exercise under the header: its task, the picture with its menus, and the playback controls.
 #[component]
 fn ExerciseParts() -> impl IntoView {
     let page = use_page();

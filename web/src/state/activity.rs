@@ -62,7 +62,7 @@ pub enum Layout {
     Lesson,
     /// A level of the game: its goal, the picture with the moves, and a strip.
     Level,
-    /// An exercise: its task, the picture, and the controls of time.
+    /// An exercise: its task, the picture, and the playback controls.
     Exercise,
     /// The viewer: the picture, one caption, and the way from stop to stop.
     Viewer,
