@@ -175,7 +175,7 @@ fn read(typed: &str) -> Result<Option<Time>, NoTime> {
 fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -> impl IntoView {
     let page = use_page();
     let &(words, ending, ref make) = format;
-    let file = page.file_name(ending);
+    let file = untrack(|| page.file_name(ending));
     let story = page.labelled();
     let told = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MAX_EVENTS);
     let saved_text = |text| view! { <SavedText text words file=file.clone() /> }.into_any();

@@ -101,7 +101,7 @@ fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
 fn PictureResult(svg: String, opens: View, file: String) -> impl IntoView {
     let page = use_page();
     let link = link_to_view(page, opens);
-    let run = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
+    let run = Run::of_link(link_base::get(), &link, untrack(|| page.shared_title(common::NAME)));
     let markdown = run.picture(&file);
     view! {
         <SavedPicture svg link file />

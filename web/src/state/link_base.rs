@@ -4,6 +4,7 @@
 //! sets the public URL: a link or a message that could do so would send the user's students to any site.
 
 use leptos::prelude::*;
+use leptos::reactive::graph::Observer;
 use leptos::web_sys::Url;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -25,7 +26,10 @@ pub fn get() -> String {
 
 /// Subscribes to the base, for a view whose components read it only once.
 pub fn track() {
-    CHANGED.with(Track::track);
+    // Links are also made outside views, such as for the autosave, where a debug build warns about tracking.
+    if Observer::get().is_some() {
+        CHANGED.with(Track::track);
+    }
 }
 
 /// Returns true if links open only on this computer, and subscribes to that.
