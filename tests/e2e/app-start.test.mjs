@@ -125,7 +125,10 @@ test("when the module ends in a panic the page says so", async (t) => {
 test("what is preloaded is used: it comes once, in the very way that the page asks for it", async (t) => {
   const page = await openPage(t);
   const times = await page.evaluate(() =>
-    [...document.querySelectorAll("link[rel=preload], link[rel=modulepreload]")].map(({ href }) => [
+    [
+      ...document.querySelectorAll("link[rel=preload], link[rel=modulepreload]"),
+      new URL(document.querySelector("script[data-wasm]").dataset.wasm, location),
+    ].map(({ href }) => [
       href.split(".").at(-1),
       performance.getEntriesByName(href).length,
     ]),

@@ -100,8 +100,8 @@
       const frame = make("iframe", {
         title: this.title || "Raft Playground",
         sandbox: `allow-scripts${this.#isOn("same-origin", isElsewhere) ? " allow-same-origin" : ""} allow-popups allow-popups-to-escape-sandbox`,
-        // Without an origin, an iframe that is out of view waits for a command.
-        onload: () => frame.contentWindow.postMessage({ raftPlayground: 1, type: "get-state" }, "*"),
+        // Without an origin, an iframe that is out of view waits for a message. This one has no other effect.
+        onload: () => frame.contentWindow.postMessage({ raftPlayground: 1, type: "ready" }, "*"),
       });
       this.#frame = frame;
       frame.src = await this.#address();
@@ -158,7 +158,7 @@
       return this.hasAttribute(name) ? this.getAttribute(name) !== "0" : byDefault;
     }
 
-    /** Updates the stand-in for paper. Its picture is lazy and hidden, so only printing downloads it. */
+    /** Updates the stand-in for paper. Its picture is hidden, so only printing downloads it. */
     #describe = () => {
       const link = this.#standIn;
       const hash = this.#fragment() + this.#moment();
@@ -166,16 +166,14 @@
       const story = /^demo=([\w-]+)(?!.*&(seed|servers)=)(&|$)/.exec(hash)?.[1];
       const hasCard = story && !isExam && playground.href.endsWith("/");
       const src = this.getAttribute("picture") ?? (hasCard && `${playground}s/${story}.png`);
-      const loaded = link.querySelector("img");
       link.textContent = this.title || "Raft Playground";
       if (!isExam && this.#isOn("links", true)) {
         link.href = `${playground}#${hash}`;
         // Nobody types a long URL, and a PDF keeps the link.
         if (hash.length < 100) link.append(make("small", { textContent: link.href }));
       }
-      if (!src) return;
-      const picture = { loading: "lazy", src, alt: "", onerror: ({ target }) => target.remove() };
-      link.append(loaded?.getAttribute("src") === src ? loaded : make("img", picture, "height:auto;max-width:640px;margin:auto"));
+      // Unlike a lazy `img`, a hidden CSS image is not even checked against the page's Content-Security-Policy.
+      if (src) link.append(make("span", {}, `height:auto;max-width:640px;margin:auto;content:url("${CSS.escape(src)}")`));
     };
 
     #reset() {
