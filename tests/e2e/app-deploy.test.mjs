@@ -71,8 +71,10 @@ describe("a deploy", { skip: DRAFT }, () => {
   /** Serves the release with caching, and another site with a page for each of three embeds. */
   async function publish(t, options) {
     const host = await servePage({ cached: true, ...options });
+    // Only an embed without an origin depends on CORS headers.
+    const permission = options?.plain ? 'same-origin="0"' : "";
     const embed = (run) =>
-      `<script src="${host.url("embed/v1.js")}"></script><raft-playground ${run}></raft-playground>`;
+      `<script src="${host.url("embed/v1.js")}"></script><raft-playground ${run} ${permission}></raft-playground>`;
     const site = await serveSite({
       "/": embed('scenario="leader-crash"'),
       "/other": embed('scenario="figure-7"'),

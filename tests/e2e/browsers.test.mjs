@@ -153,7 +153,7 @@ test("embed: a figure plays in a page of another host", async (t) => {
   const site = await serveSite({
     "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>A course</title>
 <script src="${playground.url("embed/v1.js")}" async></script>
-<raft-playground scenario="leader-crash" title="A figure"></raft-playground>`,
+<raft-playground scenario="leader-crash" same-origin="0" title="A figure"></raft-playground>`,
   });
   t.after(site.close);
   await page.goto(site.url());

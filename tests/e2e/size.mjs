@@ -6,7 +6,9 @@ import { join } from "node:path";
 
 import { launch, open } from "./lib/browser.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
-import { DIST, servePage } from "./lib/server.mjs";
+import { notes } from "./lib/notes.mjs";
+import { DIST, servePage, serveSite } from "./lib/server.mjs";
+import { embedCode } from "./lib/share.mjs";
 import { course, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
 const texts = shippedScenarios();
@@ -21,11 +23,21 @@ async function inspect(page) {
 
 const [OF_LINK, OF_LESSON] = [950_000, 1_200_000];
 
+// An embed is measured on another site, in the code that the Share dialog writes for it.
+const browser = await launch();
+const author = await servePage({ prefix: "/" });
+const shared = await open(browser, author, { hash: `#demo=${demo}` });
+const iframe = await embedCode(shared.page, "Iframe");
+const component = await embedCode(shared.page, "Component");
+await shared.close();
+await author.close();
+
 const WAYS = [
   { name: "the home page", limit: OF_LINK, act: (page) => hurried(page, "frames", 20) },
   { name: "a share link", limit: OF_LINK, hash: SHARE_LINK, act: play("leader-crash") },
   { name: "a link to the longest scenario", limit: OF_LINK, hash: `#demo=${demo}`, act: play(demo) },
-  { name: "a figure with all parts", limit: OF_LINK, query: "?embed=1&view=all&controls=all", hash: `#demo=${demo}`, act: play(demo) },
+  { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
+  { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
   { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
   { name: "a link, and the details of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
@@ -34,26 +46,40 @@ const WAYS = [
   { name: "a level", limit: OF_LESSON, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },
 ];
 
-const browser = await launch();
 for (const way of WAYS) report(way.name, await fetchedBy(way), way.limit);
 await browser.close();
 
 /** Returns the files of a way. The server counts them, so that those of a service worker count, too. */
-async function fetchedBy({ query, hash, act, serviceWorkers = "allow" }) {
+async function fetchedBy({ hash, snippet, act = playEmbeds, serviceWorkers = "allow" }) {
   const paths = [];
-  const server = await servePage({ prefix: "/", missing: (path) => void paths.push(path) });
-  const { page, problems, close } = await open(browser, server, { query, hash, prepare: hurry, context: { serviceWorkers } });
+  const server = await servePage({ prefix: "/", cached: Boolean(snippet), missing: (path) => void paths.push(path) });
+  const site = snippet && (await serveSite({ "/": notes(snippet.replaceAll(author.origin, server.origin)) }));
+  const place = site ? { url: site.url(), wait: null } : { hash };
+  const { page, problems, close } = await open(browser, server, { ...place, prepare: hurry, context: { serviceWorkers } });
   await act(page);
   await page.waitForLoadState("networkidle");
   await page.waitForTimeout(500);
-  // A browser without a window fetches no icon; all others do.
-  const icon = await page.locator("link[rel~=icon]").evaluate((link) => new URL(link.href).pathname);
+  // A browser without a window fetches no icon; all others do, except for an iframe.
+  const icon = !site && await page.locator("link[rel~=icon]").evaluate((link) => new URL(link.href).pathname);
   const found = await problems();
   await close();
   await server.close();
+  await site?.close();
   if (found.length > 0) throw new Error(found.join("\n"));
-  const counted = [...paths.filter((path) => path !== icon), icon];
+  const counted = [...paths.filter((path) => path !== icon), ...(icon ? [icon] : [])];
   return counted.map((path) => path.slice(1) || "index.html");
+}
+
+/** Plays both embeds of a page to their end. */
+async function playEmbeds(page) {
+  // An embed obeys only its parent, which therefore returns the reader's commands and their replies.
+  await page.evaluate(() => addEventListener("message", ({ data, source }) => data.id && source.postMessage(data, "*")));
+  for (const place of [0, 1]) {
+    await page.locator("body > :is(iframe, raft-playground)").nth(place).evaluate((embed) => embed.scrollIntoView());
+    const frame = await (await page.locator("iframe").nth(place).elementHandle()).contentFrame();
+    await frame.locator("html[data-boot=ready]").waitFor({ state: "attached" });
+    await play(demo)(frame);
+  }
 }
 
 function report(title, files, limit) {

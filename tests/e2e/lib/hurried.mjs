@@ -45,7 +45,7 @@ function hurriedReader(start) {
     new Promise((done) => {
       const id = `hurried-${replies.size}`;
       replies.set(id, done);
-      postMessage({ raftPlayground: 1, type, id, ...more }, "*");
+      parent.postMessage({ raftPlayground: 1, type, id, ...more }, "*");
     });
 
   /** Opens a link by the address. */

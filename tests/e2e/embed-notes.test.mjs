@@ -1,0 +1,158 @@
+// Embeds in course notes and slides: their downloads, their permissions, printing, and a clicker.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+
+import { open, pages } from "./lib/browser.mjs";
+import { component, iframe, notes, readAll, tenEmbeds, WITHOUT_ORIGIN } from "./lib/notes.mjs";
+import { DRAFT, servePage, serveSite } from "./lib/server.mjs";
+
+const openPage = pages({ before, after });
+
+const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
+const started = (frame) => frame.locator("html[data-boot=ready]").waitFor({ state: "attached", timeout: 60_000 });
+const FAR = '<div style="height: 3000px"></div>';
+const STORY = "raft 1\nservers 3\nat 400ms stop One.\nat 500ms stop Two.\n";
+
+async function openNotes(t, html, { files, ...options } = {}) {
+  const site = await serveSite({ "/": html, ...files });
+  t.after(site.close);
+  return openPage(t, { url: site.url(), wait: null, reducedMotion: "reduce", ...options });
+}
+
+/** Runs in each iframe: fills its storage, and then records each access to any kind of storage in `accesses`. */
+function watchStorage(saved) {
+  if (self === top || !location.host) return;
+  Object.assign(localStorage, saved);
+  window.accesses = [];
+  const watch = (owner, name) => {
+    const value = owner[name];
+    Object.defineProperty(owner, name, { get: () => accesses.push(name) && value });
+  };
+  for (const name of ["localStorage", "sessionStorage", "indexedDB", "caches", "BroadcastChannel"]) watch(window, name);
+  watch(document, "cookie");
+  watch(navigator, "storage");
+  watch(navigator.serviceWorker, "register");
+}
+
+test("ten embeds download the program once, not at all on a second visit, and touch no saved work", async (t) => {
+  const paths = [];
+  const server = await servePage({ cached: !DRAFT, missing: (path) => void paths.push(path) });
+  t.after(server.close);
+  const site = await serveSite({ "/": tenEmbeds(server) });
+  t.after(site.close);
+  const prepare = (page) => page.addInitScript(watchStorage, JSON.parse(read("storage-0.1.5.json")));
+  const { page, problems, close } = await open(openPage.browser, server, { url: site.url(), wait: null, prepare });
+  t.after(close);
+  const downloads = () => paths.splice(0).filter((path) => /\.wasm$|\/packed-/.test(path)).length;
+
+  await readAll(page);
+  // In the playground itself, the end of a story is stored as progress.
+  const last = page.locator("raft-playground iframe").last().contentFrame();
+  await last.locator("#story-next").press("End");
+  await last.getByText("The end", { exact: true }).first().waitFor();
+  const embeds = page.mainFrame().childFrames();
+  assert.deepEqual(await Promise.all(embeds.map((embed) => embed.evaluate(() => accesses))), Array(10).fill([]));
+  // The module of a draft is too large for the cache.
+  if (!DRAFT) {
+    assert.equal(downloads(), 1);
+    await page.goto("about:blank");
+    await page.goto(site.url());
+    await readAll(page);
+    assert.equal(downloads(), 0);
+  }
+  assert.deepEqual(await problems(), []);
+});
+
+test("a framed course keeps its progress", async (t) => {
+  const page = await openNotes(t, notes(iframe(openPage.server.url("#lesson=one-server"))));
+  await page.frameLocator("iframe").getByRole("button", { name: "Write x=1" }).click();
+  await page.frames()[1].waitForFunction(() => Object.values(localStorage).includes("#lesson=one-server&stop=2"));
+});
+
+test("a component on the playground's own origin gets that origin only if it asks", async (t) => {
+  const script = '<script src="/raft/embed/v1.js"></script>';
+  const embeds = '<raft-playground></raft-playground><raft-playground same-origin="1"></raft-playground>';
+  const files = { "/raft/embed/v1.js": read("../../www/embed/v1.js"), "/raft/": notes("") };
+  const page = await openNotes(t, notes(script + embeds), { files, allow: /can escape its sandboxing/ });
+  const hasOrigin = async (embed) => {
+    await embed.show();
+    return embed.shadowRoot.querySelector("iframe").sandbox.contains("allow-same-origin");
+  };
+  assert.equal(await page.locator("raft-playground").first().evaluate(hasOrigin), false);
+  assert.equal(await page.locator("raft-playground").last().evaluate(hasOrigin), true);
+});
+
+test("an embed without an origin loads once it is visible or gets a command", { skip: DRAFT }, async (t) => {
+  const old = iframe(openPage.server.url("?embed=1#demo=leader-crash"), WITHOUT_ORIGIN).replace("lazy", "eager");
+  const modules = [];
+  const prepare = (page) => page.on("request", (request) => request.url().endsWith(".wasm") && modules.push(request));
+  const page = await openNotes(t, notes(FAR + old + component(openPage.server, 'same-origin="0"')), { prepare });
+  await page.locator("raft-playground:defined").evaluate((embed) => embed.state());
+  assert.equal(await page.locator("raft-playground iframe").getAttribute("sandbox"), WITHOUT_ORIGIN);
+  assert.equal(modules.length, 1);
+  await page.locator("body > iframe").scrollIntoViewIfNeeded();
+  await started(page.frameLocator("body > iframe"));
+});
+
+test("an embed prints its picture and caption, and one that never loaded a link", { skip: DRAFT }, async (t) => {
+  const { server } = openPage;
+  const loaded = component(server, "", `${STORY}<a href="${server.url()}">servers 9, for readers without scripts</a>`);
+  const page = await openNotes(t, notes(loaded + FAR + component(server, 'scenario="figure-8" title="Figure 8"')));
+  const embed = page.frameLocator("iframe");
+  await embed.getByRole("button", { name: "Next →" }).click();
+  assert.match((await page.pdf()).toString("latin1"), /\/Width 1200\s+\/Height 630/, "the story's picture");
+  await page.emulateMedia({ media: "print" });
+  const frame = await page.locator("iframe").boundingBox();
+  const picture = await embed.getByRole("group", { name: "Cluster of 3 servers" }).boundingBox();
+  const caption = await embed.locator("#story-says").getByText("One.").boundingBox();
+  assert.ok(picture.height > frame.height / 2 && picture.y >= frame.y, "the picture has most of the room");
+  assert.ok(caption.y >= picture.y + picture.height && caption.y + caption.height <= frame.y + frame.height);
+  assert.deepEqual(await embed.locator("button:visible, a:visible").allInnerTexts(), []);
+
+  const link = page.getByRole("link");
+  assert.equal(await link.innerText(), `Figure 8\n${server.url("#demo=figure-8")}`);
+  assert.equal(await link.getAttribute("href"), server.url("#demo=figure-8"));
+});
+
+test("a clicker steps through the stops of a story and a chapter, which fit their slides and print", async (t) => {
+  const slide = (link) =>
+    `<section><h2>Raft</h2>${component(openPage.server, `link="${link}" slide="1" clicker="1"`)}</section>`;
+  const deck = `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
+<link rel="stylesheet" href="theme/white.css"><div class="reveal"><div class="slides">
+${slide(`#text=${encodeURIComponent(STORY)}`)}${slide("#lesson=copies&stop=1")}<section>Questions</section></div></div>
+<script src="reveal.js"></script><script>Reveal.initialize({ transition: "none" });</script>`;
+  const file = (path) => [path, read(`node_modules/reveal.js/dist${path}`)];
+  const files = Object.fromEntries(["/reveal.js", "/reveal.css", "/theme/white.css"].map(file));
+  const page = await openNotes(t, deck, { files });
+  const [story, chapter] = [0, 1].map((place) => page.locator("section").nth(place).frameLocator("iframe"));
+  await Promise.all([started(story), started(chapter)]);
+  const says = (text) => story.locator("#story-says").getByText(text).waitFor();
+  const isAt = (place) => page.waitForFunction((place) => Reveal.getIndices().h === place, place);
+
+  const overflow = () => Reveal.getCurrentSlide().scrollHeight - Reveal.getConfig().height;
+  assert.ok((await page.evaluate(overflow)) <= 0);
+  assert.ok(await story.locator("#story-next").evaluate((next) => next.getBoundingClientRect().bottom <= innerHeight));
+  await page.keyboard.press("PageDown");
+  await says("One.");
+  await page.getByRole("button", { name: "next slide" }).click();
+  await says("Two.");
+  await story.locator(".ways-onward").waitFor();
+  await isAt(0);
+  await page.keyboard.press("PageDown");
+  await isAt(1);
+  await page.keyboard.press("PageUp");
+  await isAt(0);
+  await page.keyboard.press("PageUp");
+  await says("One.");
+  // Quick presses all count, and the end of the chapter leads to the next slide.
+  for (let press = 0; press < 20; press++) await page.keyboard.press("PageDown");
+  await isAt(2);
+  assert.match(await chapter.locator("#lesson-name").textContent(), /^Chapter 2 of/);
+
+  // The PDF view draws the embeds of all slides, although the browser gives those out of view no frames.
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await page.goto(new URL("?print-pdf", page.url()).href);
+  await page.locator(".pdf-page").nth(1).frameLocator("iframe").locator(".picture .server").first().waitFor();
+});
