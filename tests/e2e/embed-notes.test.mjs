@@ -99,10 +99,14 @@ test("an embed without an origin loads once it is visible or gets a command", { 
 test("an embed prints its picture and caption, and one that never loaded a link", { skip: DRAFT }, async (t) => {
   const { server } = openPage;
   const loaded = component(server, "", `${STORY}<a href="${server.url()}">servers 9, for readers without scripts</a>`);
-  const page = await openNotes(t, notes(loaded + FAR + component(server, 'scenario="figure-8" title="Figure 8"')));
+  const named = component(server, 'scenario="figure-8" title="Figure 8"');
+  const fallback = `<noscript><img src="${server.url("s/leader-crash.png")}" alt="" /></noscript>`;
+  const shared = component(server, `link="#text=${encodeURIComponent(STORY)}" links="0"`, fallback);
+  const page = await openNotes(t, notes(loaded + FAR + named + shared));
   const embed = page.frameLocator("iframe");
   await embed.getByRole("button", { name: "Next →" }).click();
-  assert.match((await page.pdf()).toString("latin1"), /\/Width 1200\s+\/Height 630/, "the story's picture");
+  const cards = (await page.pdf()).toString("latin1").match(/\/Width 1200\s+\/Height 630/g);
+  assert.equal(cards?.length, 2, "the pictures of both stories");
   await page.emulateMedia({ media: "print" });
   const frame = await page.locator("iframe").boundingBox();
   const picture = await embed.getByRole("group", { name: "Cluster of 3 servers" }).boundingBox();

@@ -81,7 +81,7 @@ test("each kind of handout warns on a local address, and uses the public URL", {
       const code = await embedCode(page, "Component");
       assert.match(
         code,
-        / slide="1" clicker="1" same-origin="1" .*>Leader crash<\/a><img src="\S+\/s\/leader-crash\.png"/,
+        / slide="1" clicker="1" same-origin="1" .*>Leader crash<\/a><noscript><img src="\S+\/s\/leader-crash\.png"/,
       );
       return code;
     },

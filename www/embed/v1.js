@@ -163,7 +163,8 @@
       const link = this.#standIn;
       const hash = this.#fragment() + this.#moment();
       const isExam = this.#isOn("exam");
-      const story = /^demo=([\w-]+)(?!.*&(seed|servers)=)(&|$)/.exec(hash)?.[1];
+      // A share link does not name its story, but the snippet's `<noscript>` does.
+      const story = (/^demo=([\w-]+)(?!.*&(seed|servers)=)(&|$)/.exec(hash) ?? /\/s\/([\w-]+)\.png/.exec(this.innerHTML))?.[1];
       const hasCard = story && !isExam && playground.href.endsWith("/");
       const src = this.getAttribute("picture") ?? (hasCard && `${playground}s/${story}.png`);
       link.textContent = this.title || "Raft Playground";

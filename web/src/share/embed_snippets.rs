@@ -107,10 +107,10 @@ impl Run {
     /// Returns the content of the element, for print and for readers without JavaScript.
     fn fallback(&self) -> String {
         let url = escaped(&format!("{}#{}", self.page, self.fragment));
-        let link = format!("<a href=\"{url}\">{}</a>", escaped(&self.title));
+        let link = format!("<a href=\"{url}\">{}</a>", inline_text(&self.title));
         let Some(name) = self.picture else { return link };
-        // MDX needs the closing slash.
-        format!("{link}<img src=\"{}/s/{name}.png\" alt=\"\" width=\"100%\" loading=\"lazy\" />", self.folder())
+        // Outside `noscript`, the picture would load before the script hides it. MDX needs the closing slash.
+        format!("{link}<noscript><img src=\"{}/s/{name}.png\" alt=\"\" width=\"100%\" /></noscript>", self.folder())
     }
 
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
@@ -152,6 +152,19 @@ impl Run {
 fn escaped(text: &str) -> String {
     let text = html_escape::encode_double_quoted_attribute(text);
     text.replace('{', "&#123;").replace('}', "&#125;").replace('@', "&#64;")
+}
+
+/// Returns a text that is escaped for the content of an element, where Markdown would still format it.
+fn inline_text(text: &str) -> String {
+    let mut out = String::new();
+    for c in escaped(text).chars() {
+        if "[]*_`\\$~".contains(c) {
+            out += &format!("&#{};", u32::from(c));
+        } else {
+            out.push(c);
+        }
+    }
+    out
 }
 
 /// Returns a text in which Markdown has no special characters.

@@ -103,7 +103,7 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
         if count == 1 { text!("1 stop, from the start") } else { text!("{count} stops, from the start", count) };
     let story = button(true, if lesson.is_some() { text!("The chapter") } else { text!("The story") }, length);
     let position = match lesson {
-        Some(lesson) => text!("Stop {number}", number = lesson.stop_index + 1),
+        Some(lesson) => text!("Stop {number}", number = count.min(lesson.stop_index + 1)),
         None => Text::verbatim(common::moment(page.now())),
     };
     let moment = button(false, text!("This moment"), position);

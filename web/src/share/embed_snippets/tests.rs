@@ -57,7 +57,7 @@ fn a_slide_has_a_clicker_and_a_library_story_its_picture() {
     let run = Run { is_slide: true, picture: Some("terms"), ..run("Terms", false) };
     assert!(run.embed_url().contains("?embed=1&slide=1#"));
     assert!(run.component().contains(r#" slide="1" clicker="1" "#));
-    assert!(run.component().contains(r#"Terms</a><img src="https://host/raft/s/terms.png" "#));
+    assert!(run.component().contains(r#"Terms</a><noscript><img src="https://host/raft/s/terms.png" "#));
 }
 
 #[test]
@@ -67,6 +67,11 @@ fn a_title_cannot_add_markup() {
         assert!(["<script>alert", "\"><script", "{", "@"].iter().all(|part| !text.contains(part)), "{text}");
     }
     assert!(run.picture("ring.svg").contains("\\<script\\>"));
+}
+
+#[test]
+fn markdown_leaves_the_title_in_a_component_alone() {
+    assert!(run("![a](b) *c*", false).component().contains(">!&#91;a&#93;(b) &#42;c&#42;</a>"));
 }
 
 #[test]
