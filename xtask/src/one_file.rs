@@ -30,10 +30,12 @@ pub fn build_for_serve() -> Outcome {
     Ok(())
 }
 
-/// Copies the result of [`build_for_serve`], if there is one, into the folder of a page.
+/// Copies the result of [`build_for_serve`] into the folder of a page. An outdated file may not understand the page's
+/// stories, so it is left out, and the Share dialog names the command again.
 pub fn add_to(page: &Path) -> Outcome {
     let built = target_dir().join(NAME);
-    if built.is_file() { files::copy(&built, &page.join(NAME)) } else { Ok(()) }
+    let is_current = files::modified(&built) >= serve::last_change_of_sources();
+    if is_current { files::copy(&built, &page.join(NAME)) } else { Ok(()) }
 }
 
 /// Builds the page as one file without trunk, Node.js, a browser or a download of a tool.

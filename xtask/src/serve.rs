@@ -17,6 +17,11 @@ const SOURCES: [&str; 5] = ["www", "web", "core", "docs/model.md", "Cargo.toml"]
 /// The longest time that a running `serve` needs after the compiler.
 const BINDINGS: Duration = Duration::from_secs(60);
 
+/// Returns the time of the latest change to the sources of the page.
+pub fn last_change_of_sources() -> Option<SystemTime> {
+    SOURCES.iter().filter_map(|name| last_change(&root().join(name))).max()
+}
+
 /// The folder of the served page. The folder `dist` is for releases.
 pub fn folder() -> PathBuf {
     target_dir().join("serve")
@@ -57,7 +62,7 @@ fn lock() -> Outcome<File> {
 /// Waits until a running `serve` has built the last change.
 fn wait_for_server() -> Outcome {
     println!("`cargo xtask serve` runs: these tests use its build");
-    let changed = SOURCES.iter().filter_map(|name| last_change(&root().join(name))).max();
+    let changed = last_change_of_sources();
     // If trunk compiles the page at this time, cargo waits and prints the same errors.
     parts::compile(Build::Draft)?;
     let started = Instant::now();
