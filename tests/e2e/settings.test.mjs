@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, command, leader, openSettings, pause, play, scenario, speed, state, until } from "./lib/play.mjs";
+import { button, command, leader, openSettings, pause, playUntil, scenario, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -40,13 +40,23 @@ async function steps(page) {
   return [...(await scenario(page)).matchAll(/^at \S+\s+(.*)/gm)].map(([, action]) => action);
 }
 
-/** Plays for some simulated seconds, and returns the entries that were committed per second. */
-async function commitRate(page, seconds) {
+/** Goes to a time without drawing the way there, and returns the state. */
+async function skipTo(page, t) {
+  await command(page, "seek", { t });
+  return until(page, "the time", (now) => now.t === t);
+}
+
+/** Plays beyond a time, and returns the state at the pause. */
+async function playBeyond(page, t) {
+  await playUntil(page, t);
+  return state(page);
+}
+
+/** Lets some simulated seconds pass, and returns the entries that were committed per second. */
+async function commitRate(page, seconds, advance = skipTo) {
   const commit = (now) => Math.max(...now.servers.map((server) => server.commit));
   const start = await state(page);
-  await play(page);
-  await until(page, "the time", (now) => now.t >= start.t + seconds * 1e6, 60_000);
-  const end = await pause(page);
+  const end = await advance(page, start.t + seconds * 1e6);
   return ((commit(end) - commit(start)) * 1e6) / (end.t - start.t);
 }
 
@@ -57,8 +67,7 @@ async function openShared(t, page) {
   const { hash } = new URL(await page.locator("#share-link").inputValue());
   await button(page.getByRole("dialog"), "Close").click();
   const fresh = await openPage(t, { ...SANDBOX, hash });
-  const there = await until(fresh, "the linked moment", (now) => now.t === here.t, 60_000);
-  assert.equal(there.digest, here.digest);
+  await until(fresh, `${here.digest} at ${here.t} µs`, (now) => now.t === here.t && now.digest === here.digest, 60_000);
   return fresh;
 }
 
@@ -76,7 +85,8 @@ test("the mouse alone overloads a cluster, pipelines it and crashes its leader, 
   assert.ok((await commitRate(page, 1)) > 3_000, "the backlog drains");
   const old = leader(await state(page));
   await button(page, "Crash leader").click();
-  assert.ok((await commitRate(page, 1.5)) > 1_500);
+  // This part plays, because the link must repeat whichever moment a pause hits.
+  assert.ok((await commitRate(page, 1.5, playBeyond)) > 1_500);
   assert.ok(leader(await state(page)).term > old.term);
 
   const fresh = await openShared(t, page);
@@ -166,4 +176,23 @@ test("a new cluster in three regions moves its leader, and Back returns to a run
   await page.goBack();
   await until(page, "the old run", (now) => now.servers.length === 5);
   assert.deepEqual(await steps(page), battered);
+});
+
+test("on a phone, neither the keyboard nor another panel scrolls the picture away from the settings", async (t) => {
+  const page = await openPage(t, {
+    hash: "#trial=batch",
+    viewport: { width: 390, height: 844 },
+    reducedMotion: "reduce",
+  });
+  await page.locator(".load-charts").waitFor();
+  await page.locator(".settings-panel input").first().focus();
+  for (let control = 0; control < 14; control++) await page.keyboard.press("Tab");
+  assert.equal(await page.evaluate(() => scrollY), 0);
+
+  await page.getByRole("tab", { name: "Events" }).click();
+  await page.locator(".settings-panel").waitFor({ state: "detached" });
+  await page.evaluate(() => scrollTo(0, 400));
+  await page.waitForFunction(() => scrollY > 0);
+  await page.getByRole("tab", { name: "Settings" }).click();
+  await page.waitForFunction(() => scrollY === 0);
 });
