@@ -67,10 +67,9 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
         <button on:click=start>{t("Save as one HTML file")}</button>
         <small class="one-file-status" role="status" data-idle=move || saving.get() == Saving::Idle>
             <span>{move || t(status())}</span>
-            <When holds=move || saving.get() == Saving::NotBuilt>
-                " "
-                <code translate="no">{verbatim("cargo xtask single-file")}</code>
-            </When>
+            <When holds=move || {
+                saving.get() == Saving::NotBuilt
+            }>" " <code translate="no">{verbatim("cargo xtask single-file")}</code></When>
         </small>
     }
 }

@@ -198,7 +198,10 @@ pub fn TextLinkCard(text: String) -> impl IntoView {
                 <button on:click=move |_| copy("editor-link", link.get(), said)>{t(texts::COPY_LINK)}</button>
             </div>
             <small>{t(carries)}</small>
-            <LinkNotice file=move || OneFile { title: page.shared_title(""), link: link.get() } />
+            <LinkNotice file=move || OneFile {
+                title: page.shared_title(""),
+                link: link.get(),
+            } />
             <small role="status">{move || t(said.get())}</small>
         </div>
     }

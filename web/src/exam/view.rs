@@ -86,11 +86,7 @@ pub fn ExamDialog() -> impl IntoView {
                             </div>
                         </div>
                     </details>
-                    <CopyField
-                        id="exam-link"
-                        name=texts::LINK
-                        text=move || link_base::get() + &chosen.get().link()
-                    />
+                    <CopyField id="exam-link" name=texts::LINK text=move || link_base::get() + &chosen.get().link() />
                 </div>
                 <section class="exam" aria-labelledby="exam-preview">
                     <h3 id="exam-preview">{t(texts::PREVIEW)}</h3>

@@ -159,7 +159,10 @@ fn StudentsLinkButton() -> impl IntoView {
             {move || t(if said.get() == COPIED { COPIED } else { texts::FOR_STUDENTS })}
         </button>
         <When holds=move || was_clicked.get()>
-            <LinkNotice file=move || OneFile { title: page.shared_title(""), link: link() } />
+            <LinkNotice file=move || OneFile {
+                title: page.shared_title(""),
+                link: link(),
+            } />
         </When>
     }
 }

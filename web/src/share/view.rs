@@ -101,7 +101,12 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
                     <small>{t(super::text::ONE_FILE_USE)}</small>
                 </div>
             </When>
-            <CopyField id="share-text" name=if page.has_lesson() { "The run of this stop, as text" } else { "The same as text" } rows=7 text />
+            <CopyField
+                id="share-text"
+                name=if page.has_lesson() { "The run of this stop, as text" } else { "The same as text" }
+                rows=7
+                text
+            />
             <ExportForm />
         </Modal>
     }

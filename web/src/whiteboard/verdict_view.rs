@@ -150,7 +150,10 @@ fn QuestionForms(table: Memo<LogTable>) -> impl IntoView {
     view! {
         <Fold title=texts::AS_TASK>
             <CopyField id="logs-link" name=texts::LINK rows=2 text=link />
-            <LinkNotice file=move || OneFile { title: page.shared_title(""), link: link() } />
+            <LinkNotice file=move || OneFile {
+                title: page.shared_title(""),
+                link: link(),
+            } />
             <label>
                 <input type="checkbox" on:change=move |event| as_question.set(event_target_checked(&event)) />
                 {t(texts::AS_QUESTION)}
