@@ -24,6 +24,10 @@ const MAX_COMPACTED_ENTRIES: usize = (64 << 20) / BYTES_PER_ENTRY as usize;
 /// the simulation time with nine servers, and makes a seek faster by at most half a millisecond.
 const FIRST_SPACING: u64 = 256;
 
+/// A load fills the queues, which makes each copy of the run expensive. The distance between keyframes is therefore at
+/// least the writes per second divided by this number.
+const LOAD_PER_SPACING: u64 = 8;
+
 /// The effort that a seek may add to get earlier records, unless the keyframes are further apart than this.
 const LONG_REPLAY: u64 = 2_048;
 
@@ -86,15 +90,17 @@ impl Keyframes {
     /// Adds a keyframe after an event if the distance is large enough.
     pub(super) fn add_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
         let effort = run.world().effort();
-        if self.all.last().is_none_or(|last| effort >= last.effort + self.spacing) {
+        let min_spacing = FIRST_SPACING.max(u64::from(run.world().settings().all().load) / LOAD_PER_SPACING);
+        if self.all.last().is_none_or(|last| effort >= last.effort + self.spacing.max(min_spacing)) {
             let keyframe = Keyframe::new(run, records());
             self.bytes += keyframe.bytes;
             self.all.push(keyframe);
             while self.all.len() > MAX_KEYFRAMES || (self.is_too_large() && self.all.len() > MAX_NEAR) {
                 self.thin_out();
             }
-        } else if self.spacing > FIRST_SPACING {
-            self.add_near_if_due(run, records);
+        } else if self.spacing > min_spacing {
+            let near_spacing = (self.spacing / MAX_NEAR as u64).max(min_spacing);
+            self.add_near_if_due(run, near_spacing, records);
         }
     }
 
@@ -116,9 +122,8 @@ impl Keyframes {
     }
 
     /// Maintains the additional keyframes as a sliding window behind the current event.
-    fn add_near_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
+    fn add_near_if_due(&mut self, run: &Run, spacing: u64, records: impl Fn() -> usize) {
         let effort = run.world().effort();
-        let spacing = self.near_spacing();
         if let Some(first) = self.near.front()
             && let Some(last) = self.near.back()
         {
@@ -138,10 +143,6 @@ impl Keyframes {
             self.near.pop_front();
         }
         self.near.push_back(Keyframe::new(run, records()));
-    }
-
-    fn near_spacing(&self) -> u64 {
-        (self.spacing / MAX_NEAR as u64).max(FIRST_SPACING)
     }
 
     /// Returns the last keyframe for which the condition holds. It also holds for all earlier ones.

@@ -175,15 +175,14 @@ impl World {
             && let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id)
         {
             let trip = flight.trip();
-            inbox.push(Event::Arrival(Arc::new(Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) })));
+            inbox.push(delayed_arrival(flight));
             return self.record(&mut trace.recorder, || What::Waits(trip));
         }
         if let Place::Client(id) = flight.to
             && self.client(id).is_some_and(|client| client.is_paused())
         {
             let trip = flight.trip();
-            let waits = Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) };
-            self.defer_if_paused(id, Event::Arrival(Arc::new(waits)));
+            self.defer_if_paused(id, delayed_arrival(flight));
             return self.record(&mut trace.recorder, || What::Waits(trip));
         }
         if let Place::Server(id) = flight.to
@@ -192,8 +191,7 @@ impl World {
             if !flight.waited {
                 self.record(&mut trace.recorder, || What::WaitsForDisk(flight.trip()));
             }
-            let waits = Flight { waited: true, held: None, ..Arc::unwrap_or_clone(flight) };
-            _ = self.schedule(until, Event::Arrival(Arc::new(waits)));
+            _ = self.schedule(until, delayed_arrival(flight));
             return;
         }
         if kind == MessageKind::Heartbeat {
@@ -240,6 +238,14 @@ impl World {
             Place::Client(_) => None,
         }
     }
+}
+
+/// Returns the second arrival of a message that waits at its receiver.
+fn delayed_arrival(mut flight: Arc<Flight>) -> Event {
+    let waiting = Arc::make_mut(&mut flight);
+    waiting.waited = true;
+    waiting.held = None;
+    Event::Arrival(flight)
 }
 
 impl Flight {

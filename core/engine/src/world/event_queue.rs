@@ -1,9 +1,10 @@
 //! The future events, ordered by *(due, sequence)*.
 //!
-//! The queue is a list whose last item is the next event. It is short, and most new events are due soon, so an
-//! insertion moves few items. A world is copied often, and a list is cheap to copy.
+//! The queue is a sorted ring buffer whose last item is the next event. A new event is usually due before or after
+//! nearly all others, so an insertion moves few items. A world is copied often, and such a buffer is cheap to copy.
 
 use alloc::boxed::Box;
+use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -51,7 +52,7 @@ pub(crate) type Key = (Time, u64);
 #[derive(PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Queue {
     /// The events in descending order.
-    events: Vec<(Key, Event)>,
+    events: VecDeque<(Key, Event)>,
     /// The number of arriving messages among them.
     arrivals: usize,
 }
@@ -71,12 +72,12 @@ impl Queue {
 
     /// Returns the next event and its time.
     pub(crate) fn first(&self) -> Option<(Time, &Event)> {
-        self.events.last().map(|((due, _), event)| (*due, event))
+        self.events.back().map(|((due, _), event)| (*due, event))
     }
 
     /// Removes and returns the next event.
     pub(crate) fn pop_first(&mut self) -> Option<Event> {
-        let (_, event) = self.events.pop()?;
+        let (_, event) = self.events.pop_back()?;
         self.arrivals -= usize::from(matches!(event, Event::Arrival(_)));
         Some(event)
     }
@@ -89,7 +90,7 @@ impl Queue {
 
     pub(crate) fn remove(&mut self, key: &Key) -> Option<Event> {
         let index = self.events.binary_search_by(|(other, _)| key.cmp(other)).ok()?;
-        let (_, event) = self.events.remove(index);
+        let (_, event) = self.events.remove(index)?;
         self.arrivals -= usize::from(matches!(event, Event::Arrival(_)));
         Some(event)
     }
@@ -114,8 +115,8 @@ impl Queue {
     /// Returns the messages in flight, the next arrival first.
     pub(crate) fn arrivals(&self) -> impl Iterator<Item = &Arc<Flight>> {
         // A manual network has no arrivals in the queue, and this function is called often.
-        let events = if self.arrivals == 0 { &[] } else { &self.events[..] };
-        events.iter().rev().filter_map(|(_, event)| match event {
+        let searched = if self.arrivals == 0 { 0 } else { self.events.len() };
+        self.events.range(..searched).rev().filter_map(|(_, event)| match event {
             Event::Arrival(flight) => Some(flight),
             _ => None,
         })
@@ -126,7 +127,7 @@ impl Queue {
         let is_it = |event: &Event| matches!(event, Event::Arrival(flight) if flight.id == id);
         let index = self.events.iter().rposition(|(_, event)| is_it(event))?;
         self.arrivals -= 1;
-        match self.events.remove(index) {
+        match self.events.remove(index)? {
             (_, Event::Arrival(flight)) => Some(flight),
             _ => None,
         }
