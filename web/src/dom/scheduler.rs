@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::closure::Closure;
+use leptos::web_sys::Performance;
 
 use super::browser;
 
@@ -14,6 +15,8 @@ type Each = Closure<dyn FnMut(f64)>;
 thread_local! {
     static EACH: RefCell<Option<Each>> = const { RefCell::new(None) };
     static AWAKE: Cell<bool> = const { Cell::new(false) };
+    /// A busy frame reads the clock a hundred times.
+    static PERFORMANCE: Option<Performance> = browser::window().performance();
 }
 
 /// Calls a function once per frame, with the real microseconds since the previous frame. It stops when the function
@@ -112,5 +115,5 @@ pub fn time(long: u64) -> impl FnMut() -> bool {
 
 /// Returns the time since the page was opened, in microseconds.
 pub fn clock() -> u64 {
-    browser::window().performance().map_or(0, |performance| (performance.now() * 1_000.0) as u64)
+    PERFORMANCE.with(|performance| performance.as_ref().map_or(0, |performance| (performance.now() * 1_000.0) as u64))
 }

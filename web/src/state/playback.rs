@@ -95,6 +95,8 @@ pub struct Playback {
     fixed_clock: FixedClock,
     auto_pace: AutoPace,
     speedometer: Speedometer,
+    /// The simulated time for which the last frame under a heavy load had no CPU time left.
+    shortfall: Time,
     /// The caption for which the automatic pace leaves reading time.
     reading: Option<Reading>,
     /// A search for a moment of the run, which continues in the next frame.
@@ -137,6 +139,7 @@ impl Playback {
             fixed_clock: FixedClock::default(),
             auto_pace: AutoPace::default(),
             speedometer: Speedometer::default(),
+            shortfall: Time::ZERO,
             at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
             search: None,

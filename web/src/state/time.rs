@@ -18,7 +18,10 @@ use crate::dom::scheduler;
 const FRAME_BUDGET: u64 = 1_800;
 
 /// The budget under a heavy load, which plays in real time and has a simpler picture.
-const LOAD_FRAME_BUDGET: u64 = 8_000;
+const LOAD_FRAME_BUDGET: u64 = 6_000;
+
+/// The budget of a frame under a heavy load that draws nothing.
+const LOAD_RUSH_FRAME_BUDGET: u64 = 14_500;
 
 /// The budget of a frame that draws nothing.
 const RUSH_FRAME_BUDGET: u64 = 4_000;
@@ -75,13 +78,7 @@ impl Model {
         // With reduced motion, the picture changes in larger steps with pauses between them.
         let skips_picture = self.reduced_motion && self.pending_micros < REDUCED_MOTION_INTERVAL;
         if self.playback.world().is_under_heavy_load() {
-            // One frame could not catch up with the skipped ones, so each frame simulates.
-            let has_moved = self.playback.tick(real_micros, scheduler::time(LOAD_FRAME_BUDGET));
-            if skips_picture && self.playback.playing {
-                return false;
-            }
-            self.pending_micros = 0;
-            return has_moved;
+            return self.advance_under_load(real_micros, skips_picture);
         }
         if skips_picture {
             return false;
@@ -103,6 +100,21 @@ impl Model {
         let is_rush = plays_fast && !self.reduced_motion && (has_many_events || !has_time());
         self.rush = if is_rush { Rush::Undrawn } else { Rush::None };
         has_moved && !is_rush
+    }
+
+    /// Simulates in every frame, because one frame could not catch up with skipped ones. A machine that lags draws only
+    /// every second frame. Returns true if there is something new to draw.
+    fn advance_under_load(&mut self, real_micros: u64, skips_picture: bool) -> bool {
+        let only_simulates = skips_picture || (self.playback.lags() && self.rush != Rush::Undrawn);
+        let budget = if only_simulates { LOAD_RUSH_FRAME_BUDGET } else { LOAD_FRAME_BUDGET };
+        let has_moved = self.playback.tick(real_micros, scheduler::time(budget));
+        if only_simulates && self.playback.playing {
+            self.rush = Rush::Undrawn;
+            return false;
+        }
+        self.rush = Rush::None;
+        self.pending_micros = 0;
+        has_moved
     }
 
     /// Cancels a seek and a search.

@@ -28,14 +28,21 @@ impl Playback {
         let target = self.frame_target(real_micros.min(MAX_FRAME_MICROS));
         let first_new_record = self.record_count();
         let before = self.now();
-        self.simulate_until(target, has_time);
+        self.simulate_until(&target, has_time);
+        let keeps_up_with_load = self.steady_pace().is_some() && self.world().is_under_heavy_load();
+        self.shortfall = if keeps_up_with_load { target.time.since(self.now()) } else { Time::ZERO };
         self.speedometer.add_frame(self.steady_pace(), self.now().since(before), real_micros);
         self.sync_history();
         self.halt_if_due(first_new_record);
         true
     }
 
-    fn simulate_until(&mut self, target: Target, mut has_time: impl FnMut() -> bool) {
+    /// Returns true if the machine was too slow for the last frame of a heavy load.
+    pub fn lags(&self) -> bool {
+        self.shortfall > Time::ZERO
+    }
+
+    fn simulate_until(&mut self, target: &Target, mut has_time: impl FnMut() -> bool) {
         let awaits_end = self.awaits_script_end();
         // A lesson and the end of a script pause at an exact event, which a larger batch could pass.
         let batch_size = if self.is_lesson() || awaits_end { 1 } else { EVENTS_PER_CLOCK_CHECK };
@@ -66,7 +73,8 @@ impl Playback {
     fn frame_target(&mut self, real_micros: u64) -> Target {
         if let Some(pace) = self.steady_pace() {
             let step = self.fixed_clock.advance(pace, real_micros);
-            return Target { time: self.now() + step, last_event: None };
+            // A frame makes up for the one before it, but no more, so that the run never races.
+            return Target { time: self.now() + step + self.shortfall.min(step), last_event: None };
         }
         let has_caption = matches!(self.drive, Drive::Clock { has_caption: true, .. });
         let limit = if has_caption { self.read_for(real_micros) } else { Limit::NONE };

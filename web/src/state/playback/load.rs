@@ -134,6 +134,23 @@ mod tests {
     }
 
     #[test]
+    fn a_frame_makes_up_for_one_slow_frame_but_not_for_many() {
+        let mut playback = played_for_two_seconds(true);
+        playback.tick(20_000, || false);
+        assert!(playback.lags());
+        playback.tick(20_000, || true);
+        assert!(!playback.lags());
+        assert_eq!(playback.now(), Time::millis(2_040));
+
+        for _ in 0..10 {
+            playback.tick(20_000, || false);
+        }
+        let before = playback.now();
+        playback.tick(20_000, || true);
+        assert_eq!(playback.now().since(before), Time::millis(40));
+    }
+
+    #[test]
     fn a_slow_machine_shows_the_speed_that_it_reaches() {
         let playback = played_for_two_seconds(false);
         assert!((Time::millis(800)..Time::seconds(1)).contains(&playback.now()));
