@@ -148,11 +148,11 @@ enum Task {
         #[arg(value_name = "OPTION")]
         options: Vec<String>,
     },
-    /// Search for each bug and write the cost of the search into docs/benchmarks.md
+    /// Compare the guided search with a random one, and write the result into docs/benchmarks.md
     ExploreTable {
-        /// Options of `raftlab explore --table`, or `blind` to compare with a random search
-        #[arg(value_name = "OPTION", trailing_var_arg = true, allow_hyphen_values = true)]
-        options: Vec<String>,
+        /// The most events for each search
+        #[arg(default_value = "12M")]
+        events: String,
     },
     /// Change the core with `cargo mutants` and list the changes that no test detects
     #[command(disable_help_flag = true)]
@@ -203,7 +203,7 @@ fn main() -> ExitCode {
         Task::Pictures { names } => browser::pictures(&names),
         Task::Bench { parts } => bench::bench(&parts),
         Task::Exhaustive { options } => program("exhaust", "release", &options),
-        Task::ExploreTable { options } => explore::table(&options),
+        Task::ExploreTable { events } => explore::table(&events),
         Task::Mutants { options } => {
             tools::cargo_mutants().and_then(|mut cargo| run(cargo.arg("mutants").args(options)))
         }
