@@ -433,12 +433,16 @@ async function heap() {
   })));
 }
 
-/** A heavy load for `minutes` of simulated time. Frames are traced for a part of each round, to keep the trace small. */
+/**
+ * A heavy load for `minutes` of simulated time. Frames are traced for a part of each round, to keep the trace small.
+ * `--cluster=WORD` chooses one of the two clusters.
+ */
 async function writes() {
   console.log(`\n15,000 writes per second for ${minutes} simulated minutes; frames in milliseconds of processor time`);
   row("cluster", "commits per second", "speed", "frame p50", "p95 and aim", "max", "MB after each round", "MB and aim");
   const clusters = { healthy: BUSY, "one server down": `${BUSY}at 500ms crash S5\n` };
   for (const [name, text] of Object.entries(clusters)) {
+    if (!name.includes(option("cluster", ""))) continue;
     await opened({ text, stored: ["tools"] }, { at: 1 }, async (page) => {
       const cpu = [];
       const megabytes = [];
