@@ -29,7 +29,7 @@ async function reopen(page, url) {
 
 async function shareLink(page) {
   await button(page, "Share").click();
-  return page.locator("dialog").getByRole("textbox").first().inputValue();
+  return page.locator("#share-link").inputValue();
 }
 
 for (const [kind, hash, labels, opensIn] of [

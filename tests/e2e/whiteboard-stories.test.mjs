@@ -24,7 +24,7 @@ for (const [name, { draw, ends, hand = "mouse" }] of Object.entries(STORIES)) {
     const drawn = await state(page);
     ends(drawn);
     await author.press("Share");
-    const link = await page.locator("dialog").getByRole("textbox").first().inputValue();
+    const link = await page.locator("#share-link").inputValue();
     const text = await page.getByRole("textbox", { name: "The same as text" }).inputValue();
 
     await page.goto("about:blank");
