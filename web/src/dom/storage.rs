@@ -7,6 +7,8 @@
 use std::cell::{Cell, RefCell};
 
 use js_sys::Promise;
+use leptos::prelude::{ArcTrigger, Notify, Track};
+use leptos::reactive::graph::Observer;
 use leptos::web_sys::Storage;
 use wasm_bindgen_futures::JsFuture;
 
@@ -36,6 +38,8 @@ thread_local! {
     /// The changes that the browser has not stored yet, each with the name of its value.
     static WAITING: RefCell<Vec<(String, Change)>> = const { RefCell::new(Vec::new()) };
     static HAS_ASKED_TO_PERSIST: Cell<bool> = const { Cell::new(false) };
+    /// The views that read the storage directly, without a signal.
+    static READERS: ArcTrigger = ArcTrigger::new();
 }
 
 /// Returns a value. The changes that wait are applied to it, and stored if there is room now.
@@ -72,6 +76,19 @@ pub fn watch(look: impl Fn() + Copy + 'static) {
     for event in ["storage", "pageshow", "visibilitychange", "focus"] {
         on_window(event, move |_| look());
     }
+}
+
+/// Subscribes the current view, if there is one, to [`notify`].
+pub fn track() {
+    // Outside a view, a debug build would warn.
+    if Observer::get().is_some() {
+        READERS.with(Track::track);
+    }
+}
+
+/// Lets the subscribed views read their values again.
+pub fn notify() {
+    READERS.with(Notify::notify);
 }
 
 /// Asks the browser not to evict the storage. It may ask the user in turn, so call this only for a deliberate save.

@@ -4,7 +4,6 @@
 //! sets the public URL: a link or a message that could do so would send the user's students to any site.
 
 use leptos::prelude::*;
-use leptos::reactive::graph::Observer;
 use leptos::web_sys::Url;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -15,10 +14,6 @@ use crate::dom::{browser, storage};
 /// The name under which the browser stores the public URL. An empty value means none.
 const PUBLIC_URL: &str = "public-url";
 
-thread_local! {
-    static CHANGED: ArcTrigger = ArcTrigger::new();
-}
-
 /// Returns the base of links, without query and fragment, and subscribes to it.
 pub fn get() -> String {
     public_url().unwrap_or_else(browser::published)
@@ -26,10 +21,7 @@ pub fn get() -> String {
 
 /// Subscribes to the base, for a view whose components read it only once.
 pub fn track() {
-    // Links are also made outside views, such as for the autosave, where a debug build warns about tracking.
-    if Observer::get().is_some() {
-        CHANGED.with(Track::track);
-    }
+    storage::track();
 }
 
 /// Returns true if links open only on this computer, and subscribes to that.
@@ -48,7 +40,8 @@ pub fn public_url() -> Option<String> {
     if !takes_public_url() {
         return None;
     }
-    Some(storage::read(PUBLIC_URL).text).filter(|url| is_public(url))
+    let url = storage::read(PUBLIC_URL).text;
+    is_public(&url).then_some(url)
 }
 
 /// Sets the public URL, or says what is wrong with it.
@@ -73,14 +66,14 @@ pub fn follow_other_tabs() {
     react(move || _ = shown.get());
     storage::watch(move || {
         if shown.get_untracked() != untrack(public_url) {
-            CHANGED.with(Notify::notify);
+            storage::notify();
         }
     });
 }
 
 fn store(url: String) {
     storage::change(PUBLIC_URL, move |_| url.clone());
-    CHANGED.with(Notify::notify);
+    storage::notify();
 }
 
 /// Returns the base for a typed URL, which can also be a link to a run on the hosted page.
