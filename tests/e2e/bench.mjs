@@ -434,12 +434,12 @@ async function heap() {
 }
 
 /**
- * A heavy load for `minutes` of simulated time. Frames are traced for a part of each round, to keep the trace small.
- * `--cluster=WORD` chooses one of the two clusters.
+ * A heavy load for `minutes` of simulated time, measured at the start and after each minute. `--cluster=WORD` chooses
+ * one of the two clusters.
  */
 async function writes() {
   console.log(`\n15,000 writes per second for ${minutes} simulated minutes; frames in milliseconds of processor time`);
-  row("cluster", "commits per second", "speed", "frame p50", "p95 and aim", "max", "MB after each round", "MB and aim");
+  row("cluster", "commits per second", "speed", "frame p50", "p95 and aim", "max", "MB at each minute", "MB and aim");
   const clusters = { healthy: BUSY, "one server down": `${BUSY}at 500ms crash S5\n` };
   for (const [name, text] of Object.entries(clusters)) {
     if (!name.includes(option("cluster", ""))) continue;
@@ -448,14 +448,15 @@ async function writes() {
       const megabytes = [];
       let simulatedMillis = 0;
       let realMillis = 0;
-      let now = await state(page);
-      while (now.t < minutes * 60e6) {
+      let now;
+      for (let minute = 0; minute <= minutes; minute += 1) {
+        await playUntil(page, minute * 60e6);
         cpu.push(...frames(await played(page, seconds / 2)).map((frame) => frame.cpu));
         // Tracing costs time, so the speed is measured without it.
         const before = await state(page);
         const began = performance.now();
         await command(page, "play");
-        await page.waitForTimeout(seconds * 2_500);
+        await page.waitForTimeout(seconds * 1_000);
         await command(page, "pause");
         realMillis += performance.now() - began;
         now = await state(page);
@@ -463,6 +464,7 @@ async function writes() {
         simulatedMillis += (now.t - before.t) / 1_000;
         const { script, wasm } = await weigh(page);
         megabytes.push(Math.round(script + wasm));
+        console.error(`  ${name}: minute ${minute}, ${megabytes.at(-1)} MB`);
       }
       const rate = Math.round((Math.max(...now.servers.map(({ commit }) => commit ?? 0)) * 1e6) / now.t);
       const times = [percentile(cpu, 0.5).toFixed(1), verdict(percentile(cpu, 0.95), 16), percentile(cpu, 1).toFixed(1)];
@@ -470,6 +472,24 @@ async function writes() {
       row(name, rate, speed, ...times, megabytes.join(" "), verdict(Math.max(...megabytes), 150));
     });
   }
+}
+
+/**
+ * Plays up to a simulated time. With reduced motion, the page draws less, so a slow machine gets there sooner.
+ * @param {import("playwright-core").Page} page
+ * @param {number} micros
+ */
+async function playUntil(page, micros) {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  for (let { t } = await state(page); t < micros; ) {
+    await command(page, "play");
+    await page.waitForTimeout(Math.max(1_000, (micros - t) / 1_000));
+    await command(page, "pause");
+    const before = t;
+    ({ t } = await state(page));
+    if (t === before) throw new Error(`the run stands still at ${t} µs`);
+  }
+  await page.emulateMedia({ reducedMotion: "no-preference" });
 }
 
 /** Each slider of the Settings panel at both ends, in a new run under a heavy load. `--slider=WORD` chooses some. */
