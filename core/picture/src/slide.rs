@@ -29,7 +29,9 @@ const RIGHT: f64 = WIDTH - LEFT;
 const PICTURE: Rect = Rect::new(32.0, 112.0, WIDTH - 32.0, 560.0);
 const FOOT: Rect = Rect::new(LEFT, 684.0, 1_060.0, 706.0);
 /// The foot with room for a warning of two lines.
-const HIGH_FOOT: Rect = Rect { top: 676.0, bottom: 713.0, ..FOOT };
+const HIGH_FOOT: Rect = Rect { top: 673.0, bottom: 715.0, ..FOOT };
+/// The size of a warning's type.
+const WARNING: f64 = 17.0;
 
 /// The distance between two lines, and between two paragraphs, in sizes of their type.
 const LINE: f64 = 1.2;
@@ -297,7 +299,7 @@ impl Slide {
     pub fn texts(&self) -> Vec<SlideText> {
         let line = |words: &String, is_strong| vec![Paragraph { words: words.clone(), is_strong }];
         let across = |top, bottom| Rect::new(LEFT, top, RIGHT, bottom);
-        let foot = if Font::regular(SMALLEST).width(&self.warning) > FOOT.width() { HIGH_FOOT } else { FOOT };
+        let foot = if Font::regular(WARNING).width(&self.warning) > FOOT.width() { HIGH_FOOT } else { FOOT };
         let (heading, body) = match (&self.picture, self.paragraphs.len()) {
             (Some(_), _) => ((across(44.0, 108.0), 34.0), (across(572.0, foot.top), 24.0)),
             // A cover.
@@ -314,7 +316,7 @@ impl Slide {
         let written = texts.into_iter().filter(|(.., paragraphs)| paragraphs.iter().any(|it| !it.words.is_empty()));
         let warning = (!self.warning.is_empty()).then(|| SlideText {
             colour: light(Colour::Fault),
-            ..SlideText::fitted(TextRole::Aside, foot, 17.0, line(&self.warning, false))
+            ..SlideText::fitted(TextRole::Aside, foot, WARNING, line(&self.warning, false))
         });
         written
             .map(|(role, (area, size), paragraphs)| SlideText::fitted(role, area, size, paragraphs))

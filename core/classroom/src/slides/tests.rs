@@ -179,5 +179,6 @@ fn slides_name_a_broken_rule_and_explain_its_violation_once() {
     let rule = "Broken rule: A server votes for at most one candidate in a term, first come, first served.";
     assert!(before.svg().contains(&alloc::format!(">{rule}<")) && before.notes()[0].contains("every candidate"));
     assert!(body(harm)[0].starts_with("Election Safety is violated: ") && body(harm)[0].contains("Ann"));
-    assert!(body(later).is_empty() && later.svg().contains(&alloc::format!(">Election Safety is violated. {rule}<")));
+    assert!(body(later).is_empty() && later.svg().contains(">Election Safety is violated. Broken rule: A server"));
+    assert_eq!(later.warning, alloc::format!("Election Safety is violated. {rule}"));
 }
