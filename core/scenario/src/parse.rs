@@ -344,6 +344,10 @@ impl Parser {
         let Some(word) = line.take() else { return Ok(()) };
         match Statement::find(ACTIONS, word.text) {
             Some(statement) => self.action(statement, word, line),
+            // After a trigger, `start` more likely means `restart`.
+            None if word.text != "start" && Statement::find(HEADER, word.text).is_some() => {
+                Err(line.error(word, Problem::AfterHeader))
+            }
             None => {
                 let words = ACTIONS.iter().map(|s| s.word).chain(more.iter().copied());
                 Err(misplaced(&line, word, "action", before_time)

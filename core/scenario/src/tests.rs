@@ -298,6 +298,7 @@ fn actions_on_servers() {
     check_mistake("x=1 to S1", "2:8: unknown action \"x\"; did you mean \"write x\"?");
     check_mistake("5ms crash S1", "2:8: unknown action \"5ms\"; did you mean \"at 5ms\"?");
     check_mistake("latency 5ms", "2:8: unknown action \"latency\"; did you mean \"set latency\"?");
+    check_mistake("preset etcd-3.6", "2:8: \"preset\" belongs to the header: write it above the first step");
     check_mistake("start S1", "2:8: unknown action \"start\"; did you mean \"restart\"?");
     check_refused("raft 1\nat 0ms\n  start S1", "3:3: \"start\" belongs to the header; did you mean \"restart\"?");
     check_mistake("write x=1 S2", "2:18: \"S2\" is unexpected here; did you mean \"to S2\"?");
