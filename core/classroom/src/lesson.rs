@@ -178,7 +178,7 @@ impl LessonScript {
     fn play(&mut self, DocumentRun { scenario, lines, extras, .. }: &DocumentRun, wrong: Wrong<'_>) -> Played {
         let played = Played::of(scenario, extras.shown_parts.as_deref().map(shown_parts).unwrap_or_default());
         for failure in played.walk.failures().iter().chain(played.walk.unmet_choices()) {
-            let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
+            let line = failure.line(lines);
             self.false_claims.push((failure.at, wrong(line, failure.text.clone())));
         }
         played

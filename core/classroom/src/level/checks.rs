@@ -55,7 +55,7 @@ pub(super) fn level_of(document: &Document) -> Result<Level, LineMistake> {
     level.complete().map_err(|why| wrong(head, why))?;
     let (run, _) = Run::played(level.start.clone(), MOST_EVENTS);
     if let Some(failure) = run.failures().first() {
-        let line = failure.action.map_or(lines.trigger(failure.step), |action| lines.action(failure.step, action));
+        let line = failure.line(&lines);
         return Err(wrong(line, failure.text.clone()));
     }
     let world = run.world();

@@ -306,10 +306,7 @@ impl SeedRun {
     fn problems(&self, plan: &Plan) -> Vec<Problem> {
         let failures = self.run.failures().iter().map(|failure| Problem {
             kind: if self.is_expectation(failure) { ProblemKind::Expectation } else { ProblemKind::Step },
-            line: Some(match failure.action {
-                Some(action) => plan.lines.action(failure.step, action),
-                None => plan.lines.trigger(failure.step),
-            }),
+            line: Some(failure.line(&plan.lines)),
             at: failure.at.0,
             text: failure.text.clone(),
         });

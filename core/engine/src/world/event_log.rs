@@ -14,7 +14,7 @@ use raft_core::{Index, Input, Note, Outbox, ServerId, Term, Time};
 use raft_sim_scenario::clock::Pace;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{MessageKind, Quiz};
+use raft_sim_scenario::{Lines, MessageKind, Quiz};
 
 use super::client::Verdict;
 use super::kv_store::{ClientId, Operation};
@@ -234,6 +234,16 @@ pub struct Failure {
     pub text: Text,
     /// The actual state, or the reason why an action was not possible, as a clause.
     pub found: Text,
+}
+
+impl Failure {
+    /// Returns its line in the text of the scenario, from 1.
+    pub fn line(&self, lines: &Lines) -> u32 {
+        match self.action {
+            Some(action) => lines.action(self.step, action),
+            None => lines.trigger(self.step),
+        }
+    }
 }
 
 /// The data of a message that its line in the event list needs.
