@@ -25,7 +25,7 @@ use serde::Serialize;
 use crate::document::OpenDocument;
 use crate::input::Loaded;
 use crate::outcome::Outcome;
-use crate::output::Output;
+use crate::output::{Output, count};
 
 /// The most events of one scenario. A longer scenario fails.
 pub const MOST_EVENTS: usize = 50_000_000;
@@ -121,7 +121,9 @@ impl CheckedFile {
         let place = |line: &Option<u32>| line.map(|line| format!(":{line}")).unwrap_or_default();
         match &self.verdict {
             FileVerdict::Ok { steps, events, simulated_us } => {
-                writeln!(out, "ok      {file}: {steps} steps, {events} events, {} simulated", Time(*simulated_us))?;
+                let steps = count(*steps as u64, "step");
+                let events = count(*events, "event");
+                writeln!(out, "ok      {file}: {steps}, {events}, {} simulated", Time(*simulated_us))?;
             }
             FileVerdict::Failed { failures } => {
                 failures.iter().try_for_each(|CheckFailure { line, text, at_us }| {
@@ -269,10 +271,7 @@ fn unmet_choices(story: &Labelled, lines: &Lines) -> Vec<CheckFailure> {
 }
 
 fn on_its_line(failure: &Failure, lines: &Lines) -> CheckFailure {
-    let line = match failure.action {
-        Some(action) => lines.action(failure.step, action),
-        None => lines.trigger(failure.step),
-    };
+    let line = failure.line(lines);
     CheckFailure { line: Some(line), text: failure.what.clone(), at_us: failure.at.0 }
 }
 

@@ -72,7 +72,7 @@ struct Arguments {
 const AFTER_HELP: &str = "\
 Exit codes:
   0  Success
-  1  A check failed, `explore` found a run, or `find` found nothing
+  1  A check failed, `explore` or `rule` found a run, or `find` found nothing
   2  An invalid command line or input";
 
 #[derive(Subcommand)]

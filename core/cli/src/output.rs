@@ -116,3 +116,8 @@ pub fn note_late_start(from: Time, end: Time) {
         note(format!("the run ends at {end}, before --from {from}"));
     }
 }
+
+/// Returns a number with its noun: `1 event`, `2 events`.
+pub fn count(number: u64, what: &str) -> String {
+    format!("{number} {what}{}", if number == 1 { "" } else { "s" })
+}

@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use crate::log_advice;
 use crate::log_file::read_logs;
 use crate::outcome::{Outcome, verdict};
-use crate::output::Output;
+use crate::output::{Output, count};
 
 /// So many causes are shown before the result. The table of leaders has all of them.
 const CAUSES: usize = 3;
@@ -231,11 +231,6 @@ fn reason(reason: Reason) -> &'static str {
         Reason::Unreachable => "not reachable",
         _ => "no reason found",
     }
-}
-
-/// `1 event`, `2 events`
-fn count(number: u64, what: &str) -> String {
-    format!("{number} {what}{}", if number == 1 { "" } else { "s" })
 }
 
 fn to_json(report: &Report, sightings: &[Sighting]) -> Value {

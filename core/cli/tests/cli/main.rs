@@ -177,6 +177,12 @@ fn a_step_that_cannot_be_done_fails_and_says_why() {
 }
 
 #[test]
+fn a_single_step_is_counted_in_the_singular() {
+    let answer = raftlab(&["check", "-"], "raft 1\nat 0ms crash S1\n");
+    assert!(answer.out.contains(": 1 step, 1 event, "), "{}", answer.out);
+}
+
+#[test]
 fn a_when_that_never_comes_fails_in_its_time() {
     let answer = raftlab(&["check", "-"], "raft 1\nset loss 100%\nwhen leader within 3s\nnote never\n");
     assert_eq!(answer.code, 1);
