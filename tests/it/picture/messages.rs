@@ -303,6 +303,17 @@ fn a_message_whose_link_is_cut_in_flight_ends_at_the_wall() {
 }
 
 #[test]
+fn the_whiteboard_draws_the_messages_of_a_heavy_load_and_no_flow() {
+    let mut played = Played::new(parse("raft 1\nset load 500/s\nat 0ms timeout S1").unwrap().scenario);
+    let mut view = View::new(DESKTOP.0, DESKTOP.1, Arrangement::Rows);
+    view.is_whiteboard = true;
+    played.advance(Time::millis(190));
+    let drawn = picture(&played.moment(), &view);
+    assert!(lines(&drawn, "entry-flow").is_empty());
+    assert!(!drawn.messages.is_empty());
+}
+
+#[test]
 fn a_heavy_load_is_a_flow_to_each_running_follower_and_an_election_is_still_drawn() {
     let run = "raft 1\nset load 500/s\nat 0ms timeout S1\nat 100ms crash S4\nat 200ms timeout S2";
     let mut played = Played::new(parse(run).unwrap().scenario);

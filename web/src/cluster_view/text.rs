@@ -52,12 +52,14 @@ pub fn server_facts(moment: &Moment<'_>, server: &ServerState<'_>) -> Vec<Text> 
         Some(voteless @ ("learner" | "outside")) => voteless.into(),
         side => side.map(|side| text!("{side} voter", side)).unwrap_or_default(),
     };
+    // Under a heavy load, the value would rename the focused server in every frame.
+    let store = if moment.is_heavy_load { None } else { server.store };
     vec![
         // The picture may have shortened the name.
         server.name.map_or(server.id.into(), Text::verbatim),
         drawn::role(server.role, server.condition).into(),
         text!("term {term}", term = server.term),
-        server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
+        store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
         seat,
         server.votes.map(|votes| text!("{n} of {all} votes", n = votes.have, all = votes.of)).unwrap_or_default(),
         state.into(),

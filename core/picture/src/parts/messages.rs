@@ -32,7 +32,7 @@ pub const CROWD: usize = 48;
 /// Draws the messages. Returns the area of each, and the signs that the key has to explain.
 pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     let moment = sheet.moment;
-    let shown: Vec<&MessageState<'_>> = moment.messages.iter().filter(|it| !crowd::is_in_flow(moment, it)).collect();
+    let shown: Vec<&MessageState<'_>> = moment.messages.iter().filter(|it| !crowd::is_in_flow(sheet, it)).collect();
     heading::draw(sheet, &shown);
     crowd::draw_flows(sheet);
     let is_crowd = shown.len() > CROWD;

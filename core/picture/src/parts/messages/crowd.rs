@@ -14,7 +14,7 @@ use super::token::Dots;
 use super::way::Way;
 use crate::geometry::{Curve, Rect, point};
 use crate::marks::{Colour, Group, Pen, Shape};
-use crate::moment::{MessageState, Moment, request_of};
+use crate::moment::{MessageState, request_of};
 use crate::parts::{Layer, Sheet};
 use crate::seating::Track;
 
@@ -85,17 +85,23 @@ impl Squares {
     }
 }
 
+/// Returns true if flows stand for replication. On the whiteboard nothing flows, because each message waits.
+fn has_flows(sheet: &Sheet<'_>) -> bool {
+    sheet.moment.is_heavy_load && !sheet.view.is_whiteboard
+}
+
 /// Returns true if a flow stands for a message. Elections, snapshots and the cause of a stop are still drawn.
-pub fn is_in_flow(moment: &Moment<'_>, message: &MessageState<'_>) -> bool {
+pub fn is_in_flow(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
     let replicates =
         matches!(request_of(message.kind), MessageKind::Append | MessageKind::Stream | MessageKind::Heartbeat);
-    moment.is_heavy_load && replicates && !message.is_cause
+    has_flows(sheet) && replicates && !message.is_cause
 }
 
 /// Returns the links that have a flow: from each running leader to the running servers that it reaches.
-pub fn flows(moment: &Moment<'_>) -> Vec<(ServerId, ServerId)> {
+pub fn flows(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
+    let moment = sheet.moment;
     let mut flows = Vec::new();
-    if !moment.is_heavy_load || moment.messages.iter().any(|message| message.is_cause) {
+    if !has_flows(sheet) || moment.messages.iter().any(|message| message.is_cause) {
         return flows;
     }
     let running = || moment.servers.iter().filter(|server| server.condition == Condition::Up);
@@ -111,7 +117,7 @@ pub fn flows(moment: &Moment<'_>) -> Vec<(ServerId, ServerId)> {
 }
 
 pub fn draw_flows(sheet: &mut Sheet<'_>) {
-    for (leader, follower) in flows(sheet.moment) {
+    for (leader, follower) in flows(sheet) {
         let Some((leader, link)) = sheet.moment.server(leader).zip(sheet.link(leader, follower)) else { continue };
         let colour = Colour::of(leader.term);
         let mut line = String::new();

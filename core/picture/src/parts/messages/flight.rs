@@ -30,7 +30,7 @@ impl Flight {
         let sheet = Sheet::new(moment, &view, seating);
         let mut placed = Placed::new(&sheet, Queue::of_one(&sheet, message))?;
         let fades = message.cut_at.is_some() && placed.way.untravelled.is_none();
-        if fades || crowd::is_in_flow(moment, message) {
+        if fades || crowd::is_in_flow(&sheet, message) {
             return None;
         }
         let is_dot = placed.token.form == Form::Dot;

@@ -104,11 +104,11 @@ fn lingering<'s>(sheet: &Sheet<'s>, messages: &[&MessageState<'_>]) -> Option<&'
     let goes_on = between_servers().any(|it| request_of(it.kind) == latest.kind);
     let is_replaced = between_servers().any(|it| it.kind == latest.kind);
     let is_current = goes_on && !is_replaced || between_servers().next().is_none();
-    (is_current && sheet.view.is_moving && !crowd::is_in_flow(sheet.moment, latest)).then_some(latest)
+    (is_current && sheet.view.is_moving && !crowd::is_in_flow(sheet, latest)).then_some(latest)
 }
 
 fn flow_title(sheet: &Sheet<'_>) -> Option<Title> {
-    let senders = crowd::flows(sheet.moment).into_iter().filter_map(|(leader, _)| sheet.moment.server(leader));
+    let senders = crowd::flows(sheet).into_iter().filter_map(|(leader, _)| sheet.moment.server(leader));
     let leader = senders.max_by_key(|leader| leader.term)?;
     let from = text!("from {sender}", sender = leader.id);
     let details = Vec::from([text!("{from}, too many to draw one by one", from = &from), from]);
