@@ -7,11 +7,12 @@ use raft_sim::world::World;
 use super::sentence::Sentence;
 
 /// Runs with these captions: the settings and steps, and a part of the last caption.
-pub const RUNS: [(&str, &str); 8] = [
+pub const RUNS: [(&str, &str); 9] = [
     ("set load 20/s\nat 0ms timeout S1\nat 1500ms", "keeps up with 20 writes"),
     ("set load 100/s\nset batch 1\nat 0ms timeout S1\nat 1500ms", "commits 50 of 100 writes per second, and"),
     ("set load 100/s\nset batch 1\nat 0ms timeout S1\nat 1s set batch 64\nat 2s", "while 100 are offered"),
     ("set load 10/s\nat 0ms timeout S1\nat 1s crash S1\nat 1900ms", "of 10 writes per second. S1 is down"),
+    ("set load 50/s\nat 0ms timeout S1\nat 2s crash S1\nat 4s", "keeps up with 50 writes"),
     ("set load 20000/s\nat 0ms timeout S1\nat 300ms", "beyond 4,096 uncommitted"),
     ("set load 100/s\nat 0ms timeout S1\nat 100ms set fsync 50ms on S1\nat 300ms", "A disk needs"),
     ("set load 2/s\nset bandwidth 1MB/s\nset entry-size 400KB\nat 0ms timeout S1\nat 510ms", "A link needs"),
@@ -38,7 +39,7 @@ pub fn holds(s: &Sentence, world: &World) -> Option<bool> {
         "The cluster commits {committed} writes per second, while {rate} are offered." => is_committed,
         "The cluster commits {committed} of {rate} writes per second." => is_committed && second.committed <= rate,
         "The cluster commits {committed} of {rate} writes per second, and {waiting} are waiting." => {
-            is_committed && second.committed <= rate && number("waiting")? == second.waiting
+            is_committed && second.committed <= rate && number("waiting")? == writes.waiting()
         }
         "The simulator refuses writes beyond {limit} uncommitted entries." => {
             second.over_limit > 0 && number("limit")? == 4_096

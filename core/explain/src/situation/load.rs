@@ -30,7 +30,9 @@ impl Cluster<'_> {
         // Figures from before a change of the load would contradict the setting.
         let is_measured = recent.to >= self.world.load_since() + Time::seconds(1);
         let throughput = if is_measured {
-            throughput(&recent, rate, self.is_backlog_growing(&recent))
+            // The picture shows the present backlog, and `recent` has that of the last tick.
+            let waiting = self.world.metrics().writes().map_or(0, Writes::waiting);
+            throughput(&recent, rate, waiting, self.is_backlog_growing(&recent))
         } else {
             text!("{leader} receives {rate} writes per second.", leader = leader.id, rate = grouped(rate))
         };
@@ -44,8 +46,8 @@ impl Cluster<'_> {
         // The first second of a load only fills the pipeline.
         let from = recent.to.since(Time::seconds(3));
         let figures = writes.between(from, recent.to);
-        from >= self.world.load_since() + Time::seconds(1)
-            && figures.offered > figures.committed + figures.offered / 50 + 2
+        let ended = figures.committed + figures.refused + figures.lost;
+        from >= self.world.load_since() + Time::seconds(1) && figures.offered > ended + figures.offered / 50 + 2
     }
 
     /// Returns the caption of a load during which elections go on although no fault explains them.
@@ -103,24 +105,23 @@ impl Cluster<'_> {
     }
 }
 
-fn throughput(recent: &WriteFigures, rate: u64, is_backlog_growing: bool) -> Text {
+fn throughput(recent: &WriteFigures, rate: u64, waiting: u64, is_backlog_growing: bool) -> Text {
     // Commits come in batches, so a second has a few more or fewer than were offered.
     let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= rate / 20 + 1;
     let has_backlog = is_backlog_growing || recent.waiting > rate / 4 + 1;
     let committed = grouped(recent.committed);
-    let waiting = grouped(recent.waiting);
     let is_catching_up = recent.committed > rate;
     let rate = grouped(rate);
     if is_steady && !has_backlog && recent.refused + recent.lost == 0 {
         text!("The cluster keeps up with {rate} writes per second.", rate)
     } else if is_catching_up {
         text!("The cluster commits {committed} writes per second, while {rate} are offered.", committed, rate)
-    } else if recent.waiting > 1 {
+    } else if has_backlog && waiting > 1 {
         text!(
             "The cluster commits {committed} of {rate} writes per second, and {waiting} are waiting.",
             committed,
             rate,
-            waiting
+            waiting = grouped(waiting)
         )
     } else {
         text!("The cluster commits {committed} of {rate} writes per second.", committed, rate)
