@@ -159,6 +159,21 @@ fn pipelining_saves_the_wait_for_the_previous_batch() {
 }
 
 #[test]
+fn a_reason_applies_only_after_a_change_with_one_of_its_controls() {
+    for (name, action, applies) in [
+        ("slow-followers", "set latency 50ms on S1-S2", true),
+        ("slow-followers", "set fsync 20ms", false),
+        ("slow-followers", "crash S1", false),
+        ("batch", "set batch 16", true),
+        ("far-leader", "transfer to S2", true),
+    ] {
+        let mut timeline = open(name);
+        act(&mut timeline, action, 10);
+        assert_eq!(Trial::find(name).unwrap().explains_latest_change(timeline.run()), applies, "{name}: {action}");
+    }
+}
+
+#[test]
 fn quick_changes_count_as_one_and_the_figures_before_them_stay() {
     let mut timeline = open("large-entries");
     let opening = Periods::of(timeline.run());

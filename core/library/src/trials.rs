@@ -6,8 +6,9 @@
 mod measurement;
 
 use raft_core::{ServerId, Time};
-use raft_sim_scenario::text;
+use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, text};
 
 use crate::words::words;
 
@@ -49,6 +50,18 @@ pub enum Control {
     Latency(ServerId, ServerId),
     /// The transfer of the leadership.
     MoveLeader,
+}
+
+impl Control {
+    /// Returns true if an action changes what this control changes.
+    fn covers(self, action: &Action) -> bool {
+        match (self, action) {
+            (Control::Setting(name), Action::Set(set)) => set.change.name() == name,
+            (Control::Latency(..), Action::Set(set)) => set.change.name() == "latency",
+            (Control::MoveLeader, Action::Transfer { .. }) => true,
+            _ => false,
+        }
+    }
 }
 
 /// A figure that a trial compares.
@@ -166,6 +179,13 @@ impl Trial {
             let names = Text::verbatim(TRIALS.each_ref().map(|trial| trial.name).join(", "));
             text!("No trial has this name. Write one of: {names}.", names)
         })
+    }
+
+    /// Returns true if [`why`](Trial::why) applies to the latest change of a run. It does not explain a crash.
+    pub fn explains_latest_change(&self, run: &Run) -> bool {
+        let steps = run.scenario().steps.iter().take(run.steps_done());
+        let latest = steps.flat_map(|step| &step.actions).rfind(|action| !action.is_remark());
+        latest.is_some_and(|action| self.controls.iter().any(|control| control.covers(action)))
     }
 
     /// Returns true if its cluster is under load, which the charts need.

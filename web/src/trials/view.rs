@@ -153,7 +153,8 @@ fn Results(trial: &'static Trial) -> impl IntoView {
         if !periods.has_change {
             texts::MAKE_CHANGE
         } else if periods.after.is_some() {
-            if page.embed_options.exam { "" } else { trial.why }
+            let has_reason = page.watch(|playback| trial.explains_latest_change(playback.run()));
+            if has_reason && !page.embed_options.exam { trial.why } else { "" }
         } else if page.playing.get() {
             texts::MEASURING
         } else {
