@@ -4,13 +4,13 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::leader_name::LeaderName;
 use crate::dom::flow::Repeat;
 use crate::drawing::geometry::scrub::{NUMBERS, TRACK, tick};
 use crate::drawing::geometry::{Point, circle, draw, tenths, translate, whole};
-use crate::drawing::history::{History, LeaderInterval, Sign};
+use crate::drawing::history::{History, Sign};
 use crate::drawing::tint;
 use crate::text::common;
 use crate::text::language::t;
@@ -38,7 +38,7 @@ struct Band {
     class: String,
     from: f64,
     wide: f64,
-    name: Text,
+    name: LeaderName,
 }
 
 impl Landmarks {
@@ -55,12 +55,8 @@ impl Landmarks {
         let bands = history.leaders.iter().filter_map(|interval| {
             let from = at(interval.from);
             let wide = (at(interval.to?) - from).max(0.0);
-            Some(Band {
-                class: format!("band hue{}", tint(interval.term)),
-                from,
-                wide,
-                name: leader_name(interval, wide),
-            })
+            let name = LeaderName::of(history, interval, wide, &at);
+            Some(Band { class: format!("band hue{}", tint(interval.term)), from, wide, name })
         });
         let mut all = Landmarks { ticks: ticks.collect(), bands: bands.collect(), ..Landmarks::default() };
         history.marks.iter().rev().take(MAX_MARKS).for_each(|mark| all.mark(mark.sign, at(mark.at)));
@@ -120,11 +116,11 @@ fn TimeTick(all: Memo<Landmarks>, place: usize) -> impl IntoView {
 #[component]
 fn LeaderBand(all: Memo<Landmarks>, place: usize) -> impl IntoView {
     let of = move |read: fn(&Band) -> String| move || all.with(|all| all.bands.get(place).map(read));
-    let name = of(|band| t(&band.name));
+    let name = of(|band| t(&band.name.text));
     view! {
         <g class=of(|band| band.class.clone()) transform=of(|band| moved(band.from))>
             <rect y=whole(TRACK.0) width=of(|band| tenths(band.wide)) height=whole(TRACK.1) />
-            <text class="band-name" x="8" y=whole(NAME_Y)>
+            <text class="band-name" x=of(|band| tenths(band.name.offset)) y=whole(NAME_Y)>
                 {move || name().unwrap_or_default()}
             </text>
         </g>
@@ -133,15 +129,4 @@ fn LeaderBand(all: Memo<Landmarks>, place: usize) -> impl IntoView {
 
 fn moved(x: f64) -> String {
     translate(Point { x, y: 0.0 })
-}
-
-/// Returns the name of a leader, shortened to the available width.
-pub fn leader_name(interval: &LeaderInterval, wide: f64) -> Text {
-    let LeaderInterval { term, leader, .. } = interval;
-    match wide {
-        w if w > 116.0 => text!("T{term} · leader {leader}", term, leader),
-        w if w > 64.0 => Text::verbatim(format!("T{term} · {leader}")),
-        w if w > 32.0 => Text::verbatim(format!("T{term}")),
-        _ => Text::default(),
-    }
 }

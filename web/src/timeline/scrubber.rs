@@ -7,7 +7,8 @@ use leptos::prelude::*;
 use leptos::web_sys::{FocusEvent, KeyboardEvent, PointerEvent};
 use raft_core::Time;
 
-use super::landmarks::{LandmarkSigns, Landmarks, NAME_Y, leader_name};
+use super::landmarks::{LandmarkSigns, Landmarks, NAME_Y};
+use super::leader_name::LeaderName;
 use super::preview::Preview;
 use super::preview_view::{PreviewCard, Spot};
 use crate::dom::flow::When;
@@ -67,8 +68,9 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, span: Time,
             painter.write("scrub-leader", "class", format!("band hue{}", tint(interval.term)));
             painter.write("scrub-open", "x", tenths(from));
             painter.write("scrub-open", "width", tenths(wide));
-            painter.place("scrub-open-name", Point { x: from + 8.0, y: 0.0 });
-            painter.say("scrub-open-name", leader_name(interval, wide));
+            let name = LeaderName::of(&playback.history, interval, wide, &x_of);
+            painter.place("scrub-open-name", Point { x: from + name.offset, y: 0.0 });
+            painter.say("scrub-open-name", name.text);
         }
         None => {
             painter.write("scrub-leader", "class", String::new());

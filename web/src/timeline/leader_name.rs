@@ -1,0 +1,80 @@
+//! The name in a leader's band on the scrub bar. It avoids the signs of faults and elections.
+
+use raft_core::Time;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+
+use crate::drawing::history::{History, LeaderInterval, Sign};
+
+/// The room that the name needs with the word "leader", without it, and with only the term.
+const LONG: f64 = 116.0;
+const MEDIUM: f64 = 64.0;
+const SHORT: f64 = 32.0;
+
+/// The distance from the start of the band, or from a sign.
+const PADDING: f64 = 8.0;
+
+/// A name with its place.
+#[derive(PartialEq)]
+pub struct LeaderName {
+    /// Its distance from the start of the band.
+    pub offset: f64,
+    /// Its words; empty if there is no room.
+    pub text: Text,
+}
+
+impl LeaderName {
+    /// Returns the name for a band of this width. It takes the first gap that fits the server's name, or else the widest.
+    pub fn of(history: &History, interval: &LeaderInterval, width: f64, x_of: &dyn Fn(Time) -> f64) -> LeaderName {
+        let later = &history.marks[history.marks.partition_point(|mark| mark.at <= interval.from)..];
+        // Commits and stops are marked below the band.
+        let signs = later.iter().filter(|mark| !matches!(mark.sign, Sign::Commit | Sign::Stop));
+        let offsets = signs.map(|mark| x_of(mark.at) - x_of(interval.from)).take_while(|offset| *offset < width);
+        let mut start = 0.0;
+        let mut room = 0.0;
+        let mut previous = 0.0;
+        for offset in offsets.chain([width]) {
+            if room <= MEDIUM && offset - previous > room {
+                start = previous;
+                room = offset - previous;
+            }
+            previous = offset;
+        }
+        LeaderName { offset: start + PADDING, text: words(interval, room) }
+    }
+}
+
+fn words(LeaderInterval { term, leader, .. }: &LeaderInterval, room: f64) -> Text {
+    if room > LONG {
+        text!("T{term} · leader {leader}", term, leader)
+    } else if room > MEDIUM {
+        Text::verbatim(format!("T{term} · {leader}"))
+    } else if room > SHORT {
+        Text::verbatim(format!("T{term}"))
+    } else {
+        Text::default()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim_scenario::parse;
+
+    use super::*;
+    use crate::state::playback::Playback;
+
+    #[test]
+    fn a_name_ends_before_a_sign_or_starts_after_it() {
+        // The band starts at 20 ms, and a millisecond is a pixel.
+        for (crash, offset, text) in [(200, 8.0, "T1 · leader S1"), (100, 8.0, "T1 · S1"), (50, 38.0, "T1 · leader S1")]
+        {
+            let scenario = format!("raft 1\nset latency 10ms\nat 0ms timeout S1\nat {crash}ms crash S5\n");
+            let mut playback = Playback::plain(parse(&scenario).expect("a scenario").scenario);
+            while !playback.seek(Time::millis(320)) {}
+            let history = &playback.history;
+            let name = LeaderName::of(history, &history.leaders[0], 300.0, &|time| time.0 as f64 / 1_000.0);
+            assert_eq!(name.offset, offset);
+            assert_eq!(name.text, text);
+        }
+    }
+}
