@@ -403,3 +403,11 @@ test("a lesson and a level are corrected and repaired in the editor, and open fr
     await inStep(page);
   }
 });
+
+test("a failed expectation is named with its line from the moment at which it fails", async (t) => {
+  const page = await open(t, `${START}expect S1 x = 9\n`);
+  await goTo(page, 400_000);
+  await panel(page).getByText(/^Line 10: expected S1 x = 9, but /).waitFor();
+  await goTo(page, 200_000);
+  await inStep(page);
+});

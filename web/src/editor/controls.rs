@@ -101,18 +101,22 @@ fn open(editor: Editor, file: File) {
     });
 }
 
-/// The state of the text: it equals the run, is being written, or has errors.
+/// The state of the text: it equals the run, is being written, has errors, or has a line that failed.
 #[component]
 pub fn EditorStatus(editor: Editor) -> impl IntoView {
     let said = move || match editor.said.get() {
         texts::COPIED => "",
         said => said,
     };
+    let has_failed = move || !editor.writes.get() && editor.failure.with(Option::is_some);
+    let state = move || {
+        if editor.writes.get() { texts::WRITING.into() } else { editor.failure.get().unwrap_or(texts::SAME.into()) }
+    };
     view! {
         <div class="editor-state" id="editor-state">
             <Anew view=move || editor.kind_apart.get().map(|kind| view! { <OpenCard editor kind /> }) />
             <When holds=move || !editor.is_wrong() && !editor.is_apart()>
-                <p class="fine">{move || t(if editor.writes.get() { texts::WRITING } else { texts::SAME })}</p>
+                <p class=move || if has_failed() { "failed" } else { "fine" }>{move || t(state())}</p>
             </When>
             <Anew view=move || editor.is_wrong().then(|| view! { <MistakeList editor all=editor.wrong.get() /> }) />
             <p role="status">{move || t(said())}</p>

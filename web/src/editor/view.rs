@@ -5,10 +5,10 @@ use std::cell::RefCell;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use raft_sim_scenario::ParseError;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{ParseError, text};
 
 use super::controls::{EditorBar, EditorStatus, OutdatedCard, TextLinkCard};
 use super::field::{EditorFrame, Field};
@@ -120,6 +120,8 @@ pub struct Editor {
     pub(super) wrong: RwSignal<Vec<ParseError>>,
     /// True if the text describes another run than the visible one.
     pub(super) writes: RwSignal<bool>,
+    /// The first line that has failed in the run so far, with the reason.
+    pub(super) failure: RwSignal<Option<Text>>,
     outdated: RwSignal<bool>,
     /// The kind of the text, if it is a lesson or a level.
     pub(super) kind_apart: RwSignal<Option<DocumentKind>>,
@@ -197,6 +199,7 @@ impl Editor {
             field: Field::default(),
             wrong: RwSignal::new(draft.mistakes().to_vec()),
             writes: RwSignal::new(draft.news().is_some()),
+            failure: RwSignal::new(None),
             outdated: RwSignal::new(draft.outdated),
             kind_apart: RwSignal::new(draft.kind_apart()),
             links: RwSignal::new(false),
@@ -244,7 +247,14 @@ impl Editor {
         self.outdated.set_if_new(outdated);
         self.writes.set_if_new(news);
         self.kind_apart.set_if_new(texts.with_draft(|draft| draft.kind_apart()).flatten());
+        self.failure.set_if_new(self.first_failure());
         self.field.stand(line);
+    }
+
+    fn first_failure(self) -> Option<Text> {
+        let failure = self.page.read(|playback| playback.run().failures().first().cloned())?;
+        let line = texts(self.page).with_draft(|draft| Some(failure.line(&draft.parsed()?.lines)))??;
+        Some(text!("Line {line}: {what}.", line, what = failure.text))
     }
 
     /// Handles typed text.
