@@ -322,6 +322,13 @@ mod tests {
         }
     }
 
+    #[test]
+    fn the_copy_of_a_run_with_a_long_name_says_that_it_is_a_copy() {
+        let mut run = saved_run(&"a".repeat(LONGEST_NAME), 1);
+        run.rename(&text::copy_of(&run.name));
+        assert!(run.name.ends_with("a… (copy)"), "{}", run.name);
+    }
+
     fn book(names: &[&str]) -> Book {
         Book { runs: names.iter().zip(1..).map(|(name, at)| saved_run(name, at)).collect(), ..Book::default() }
     }

@@ -1,6 +1,7 @@
 //! The texts about saved runs.
 
 use super::{MAX_RUNS, Merged};
+use crate::text::common;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -77,7 +78,7 @@ pub fn saved(left: usize) -> Text {
 
 /// Returns the name of a copy.
 pub fn copy_of(name: &str) -> Text {
-    text!("{name} (copy)", name = Text::verbatim(name))
+    text!("{name} (copy)", name = common::original_name(name))
 }
 
 /// Returns the result of an import.

@@ -189,6 +189,11 @@ pub fn cut(text: &str, most: usize) -> String {
     }
 }
 
+/// Returns the name of an original as a part of its copy's name. It is short enough that the saved name keeps its end.
+pub fn original_name(name: &str) -> Text {
+    Text::verbatim(cut(name, 60))
+}
+
 /// Returns the name of a kind of message.
 pub fn kind(kind: MessageKind) -> &'static str {
     match kind {

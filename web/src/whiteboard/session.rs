@@ -20,6 +20,7 @@ use crate::state::activity::{Layout, Sandbox};
 use crate::state::app_state::{Dialog, Page};
 use crate::state::mode::{ByHand, Move};
 use crate::state::scenarios;
+use crate::text::common;
 use crate::text::language::{in_language, t};
 
 /// The end of an id in the URL while the story is not saved. A reload must not prefer the stored, older version.
@@ -419,7 +420,7 @@ pub(super) fn begin_other_ending(page: Page) {
     let mut saved_story = None;
     update(page, &mut |session| {
         session.save(page);
-        let title = t(text!("{name} (another ending)", name = Text::verbatim(name_of(&session.editor))));
+        let title = t(text!("{name} (another ending)", name = common::original_name(&name_of(&session.editor))));
         let mut copy = Session::of(session.editor.with_other_ending(clean_text(&title, MAX_TITLE)));
         copy.save(page);
         saved_story = copy.id_in_url();
