@@ -159,8 +159,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
             Form::Component => run.component(),
             _ => run.frame(if is_staged { STAGED_HEIGHT as i32 } else { run.height() }),
         };
-        let is_one_file = run.page.ends_with(".html") && !run.page.ends_with("/index.html");
-        let lacks_script = form == Form::Component && is_one_file;
+        let lacks_script = form == Form::Component && link_base::is_single_file(&run.page);
         let rows = if is_block { 5 } else { 2 };
         Some(view! {
             <EmbedPreview story until run />

@@ -71,6 +71,17 @@ pub fn follow_other_tabs() {
     });
 }
 
+/// Returns true if a base names the single-file page, beside which there need not be a script for embeds.
+pub fn is_single_file(base: &str) -> bool {
+    page_name(base).is_some_and(|name| name != "index")
+}
+
+/// Returns the name of the HTML file in which a base ends, without its extension.
+fn page_name(base: &str) -> Option<&str> {
+    let (_, file) = base.rsplit_once('/')?;
+    file.strip_suffix(".html").or_else(|| file.strip_suffix(".htm"))
+}
+
 fn store(url: String) {
     storage::change(PUBLIC_URL, move |_| url.clone());
     storage::notify();
@@ -96,7 +107,7 @@ fn parse(typed: &str) -> Result<String, Text> {
     }
     let mut base = url.origin() + &url.pathname();
     // Snippets name files inside the folder.
-    if !["/", ".html", ".htm"].iter().any(|end| base.ends_with(end)) {
+    if !base.ends_with('/') && page_name(&base).is_none() {
         base.push('/');
     }
     Ok(base)
@@ -118,4 +129,16 @@ fn web_url(text: &str) -> Option<Url> {
 fn is_loopback(host: &str) -> bool {
     let is_ipv4_loopback = host.starts_with("127.") && host.ends_with(|last: char| last.is_ascii_digit());
     is_ipv4_loopback || host.ends_with(".localhost") || ["localhost", "0.0.0.0", "[::1]", "[::]"].contains(&host)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_html_file_but_the_index_is_the_single_file_page() {
+        for (end, expected) in [("raft.html", true), ("raft.htm", true), ("index.html", false), ("raft.html/", false)] {
+            assert_eq!(is_single_file(&format!("https://example.org/{end}")), expected, "{end}");
+        }
+    }
 }
