@@ -125,7 +125,7 @@ test("its figures are those of the command line", async (t) => {
   const { commits, elections } = JSON.parse(raftlab("run", "--metrics", "--until", "760ms", "core/library/scenarios/slow-follower.raft"));
   const told = ({ p50, p99, max, count }, what) =>
     `p50 ${length(p50)}, p99 ${length(p99)}, maximum ${length(max)}, ${what}: ${count}`;
-  await page.getByRole("img", { name: `Commit latency: ${told(commits, "entries including no-ops")}`, exact: true }).waitFor();
+  await page.getByRole("img", { name: `Commit latency: ${told(commits, "entries committed by their own leader, with no-ops")}`, exact: true }).waitFor();
   await page.getByRole("img", { name: `Election time: ${told(elections, "elections")}`, exact: true }).waitFor();
   assert.equal(await page.getByRole("img", { name: /^Messages waiting at paused/ }).count(), 0, "it has no data");
   assert.equal(await page.getByRole("group", { name: "Writes over time" }).count(), 0, "the run has no load");
@@ -138,7 +138,7 @@ test("the page simulates fifteen thousand writes a second", async (t) => {
 });
 
 test("the charts of a load lead to its changes, and have the figures of the command line", async (t) => {
-  const text = "raft 1\nset load 200/s\nat 0ms timeout S1\nat 2s set load 500/s\nat 4s crash S1\n";
+  const text = "raft 1\nset load 200/s\nat 0ms timeout S1\nat 2s set load 500/s\nat 3s set batch 32\nset window 8\nset network auto\nat 4s crash S1\n";
   const hash = `#text=${encodeURIComponent(text)}`;
   const page = await openPage(t, { stored: ["panel"], hash: `${hash}&at=6s` });
   const charts = page.getByRole("region", { name: "Time" }).getByRole("group", { name: "Writes over time" });
@@ -148,6 +148,7 @@ test("the charts of a load lead to its changes, and have the figures of the comm
   await charts.getByText(`${committed} committed`).waitFor();
   await axe(page);
 
+  await charts.getByRole("button", { name: "window 8: go to 3.0 s" }).waitFor();
   await charts.getByRole("button", { name: "500 writes/s: go to 2.0 s" }).press("Enter");
   await charts.getByText("200 offered").waitFor();
   const mark = await charts.getByRole("button", { name: /^S1 crashes/ }).boundingBox();
@@ -155,6 +156,21 @@ test("the charts of a load lead to its changes, and have the figures of the comm
   await until(page, "the crash", (now) => now.t === 4_000_000);
   const knob = await page.locator("#scrub .knob").boundingBox();
   assert.ok(Math.abs(knob.x + knob.width / 2 - mark.x) < 2, "the charts and the scrub bar have one axis");
+});
+
+test("with the diagram and many faults, the charts keep their names and the picture its servers", async (t) => {
+  const faults = "after 200ms crash S5\nafter 200ms restart S5\n".repeat(20);
+  const text = `raft 1\nservers 5\nset load 10/s\nat 0ms timeout S1\nat 500ms write x=1\n${faults}`;
+  const page = await openPage(t, { stored: ["panel", "diagram"], hash: `#text=${encodeURIComponent(text)}&at=9s` });
+  const marks = page.getByRole("group", { name: "Writes over time" }).getByRole("button");
+  await marks.nth(3).waitFor();
+  const cut = await marks.evaluateAll((all) => all.slice(0, -1).filter((mark) => mark.scrollWidth > mark.clientWidth).length);
+  assert.equal(cut, 0);
+  await page.locator(".space-time").waitFor();
+  await page.waitForFunction(() => {
+    const bottom = (selector) => document.querySelector(selector).getBoundingClientRect().bottom;
+    return bottom("#server-5") <= bottom(".picture-box");
+  });
 });
 
 test("a link to a late moment of a busy run shows its progress, and can play from the start", async (t) => {

@@ -24,8 +24,11 @@ use crate::state::playback::Playback;
 use crate::text::common::length;
 use crate::text::language::{t, verbatim};
 
-/// The least width of a mark's button, in pixels. A mark with less room has its line, and shares a tooltip.
+/// The least width of a mark's button, in pixels. A mark with less room shares a tooltip.
 const MIN_BUTTON_WIDTH: f64 = 24.0;
+
+/// The width of a typical name, such as "S1 restarts", in pixels.
+const NAME_WIDTH: f64 = 88.0;
 
 /// The distance in pixels up to which a click means a mark's line.
 const SNAP_DISTANCE: f64 = 6.0;
@@ -167,11 +170,17 @@ fn Marks(span: Memo<Time>) -> impl IntoView {
     layer.on_load(move |layer| watch_size(&layer, move |wide, _| _ = width.try_set(wide)));
     let marks = Memo::new(move |_| page.watch(|playback| marks(&playback.history)));
     let time_of = move |pixels: f64| (span.get().0 as f64 * pixels / width.get().max(1.0)) as u64;
-    let named = Memo::new(move |_| place_marks(&marks.read(), span.get(), Time(time_of(MIN_BUTTON_WIDTH))));
+    // Many marks would hide the charts, and cut each other's names to one letter. So most of them get only a tick.
+    let is_dense = Memo::new(move |_| marks.read().len() as f64 * NAME_WIDTH > 1.5 * width.get());
+    let named = Memo::new(move |_| {
+        let min_width = if is_dense.get() { NAME_WIDTH } else { MIN_BUTTON_WIDTH };
+        place_marks(&marks.read(), span.get(), Time(time_of(min_width)))
+    });
     let lines = move |of_faults: bool| {
         let mut path = String::new();
         for mark in marks.read().iter().filter(|mark| (mark.kind == MarkKind::Fault) == of_faults) {
-            draw(&mut path, &[("M", percent(mark.at, span.get()))], " 0V100");
+            let is_tick = is_dense.get() && !named.read().iter().any(|placed| placed.mark.at == mark.at);
+            draw(&mut path, &[("M", percent(mark.at, span.get()))], if is_tick { " 95V100" } else { " 0V100" });
         }
         path
     };

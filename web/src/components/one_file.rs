@@ -61,7 +61,9 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
             text!("Your browser saves {file}. It opens without a server.", file = Text::verbatim(name))
         }
         Saving::NotLoaded => text!("The file raft-playground.html did not load. Check the connection and try again."),
-        Saving::NotBuilt => text!("Run this command once in a second terminal, then click again:"),
+        Saving::NotBuilt => {
+            text!("Run this command once in a second terminal (it takes several minutes), then click again:")
+        }
     };
     view! {
         <button on:click=start>{t("Save as one HTML file")}</button>

@@ -17,6 +17,9 @@ const MAX_POINTS: u64 = 128;
 /// The height of the highest offered rate. A draining backlog commits many times faster, and is cut off at the top.
 const OFFERED_HEIGHT: f64 = 75.0;
 
+/// The room between a bar and its name, where the line of the commits falls or rises.
+const BAR_GAP: f64 = 2.5;
+
 /// One chart.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Plot {
@@ -91,14 +94,16 @@ impl Plot {
             let text = Text::verbatim(format!("▲ {}", grouped(peak.committed_per_second())));
             plot.labels.push(Label { at, class: if at.x > 80.0 { "peak before" } else { "peak" }, text });
         }
-        if let Some(worst) = columns.iter().max_by_key(|column| failures(column))
+        // In the wide columns of a long run, every rate of failures can round to zero.
+        if let Some(worst) = columns.iter().max_by_key(|column| column.refused + column.lost)
             && !plot.bars.is_empty()
         {
             let has_lost = columns.iter().any(|column| column.lost > 0);
             let text = if has_lost { text!("refused or lost") } else { text!("refused") };
             let is_late = middle(worst, span) > 65.0;
-            let (edge, class) = if is_late { (worst.from, "failed before") } else { (worst.to, "failed") };
-            plot.labels.push(Label { at: Point { x: percent(edge, span), y: 78.0 }, class, text });
+            let class = if is_late { "failed before" } else { "failed" };
+            let x = if is_late { percent(worst.from, span) - BAR_GAP } else { percent(worst.to, span) + BAR_GAP };
+            plot.labels.push(Label { at: Point { x, y: 78.0 }, class, text });
         }
         plot
     }
@@ -173,6 +178,19 @@ mod tests {
         assert_eq!(rates.labels[1].text, "200");
         assert!(rates.labels[2].text.starts_with("▲ 1,"), "{:?}", rates.labels);
         assert!(!rates.line.contains('-'), "{}", rates.line);
+    }
+
+    #[test]
+    fn a_single_refusal_in_a_long_run_is_named_beside_its_bar() {
+        let mut columns = vec![WriteFigures::default(); 10];
+        for (minute, column) in (0..).zip(&mut columns) {
+            column.from = Time::seconds(60 * minute);
+            column.to = column.from + Time::seconds(60);
+        }
+        columns[1].refused = 1;
+        let plot = Plot::of_rates(&columns, Time::seconds(600));
+        let label = plot.labels.iter().find(|label| label.text == "refused").expect("a label");
+        assert_eq!(label.at.x, 20.0 + BAR_GAP);
     }
 
     #[test]

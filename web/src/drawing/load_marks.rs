@@ -41,9 +41,10 @@ pub fn marks(history: &History) -> Vec<LoadMark> {
     marks
 }
 
-/// Returns the mark of one moment, which names the first of its most important changes.
+/// Returns the mark of one moment, which names the last of its most important changes. A user who pauses the run makes
+/// all changes at one moment.
 fn mark(moment: &[ListedRecord]) -> Option<LoadMark> {
-    let changes = moment.iter().rev().filter_map(|item| Some((&item.record, describe(&item.record.what)?)));
+    let changes = moment.iter().filter_map(|item| Some((&item.record, describe(&item.record.what)?)));
     let (record, (kind, name)) = changes.max_by_key(|(_, (kind, _))| *kind)?;
     let name = describe_links(&record.what, moment).unwrap_or(name);
     Some(LoadMark { at: record.at, name, kind })
@@ -76,6 +77,8 @@ fn link_setting(what: &What) -> Option<(&str, &str, &str)> {
 fn describe(what: &What) -> Option<(MarkKind, Text)> {
     use MarkKind::{Fault, Other};
     Some(match what {
+        // *By hand* takes no time, so it explains nothing in a chart.
+        What::Changed(action) if action.starts_with("set network ") => return None,
         What::Changed(action) => describe_setting(action.strip_prefix("set ").unwrap_or(action)),
         What::Crashed(server, _) => (Fault, text!("{server} crashes", server)),
         What::Paused(server) => (Fault, text!("{server} pauses", server)),

@@ -378,10 +378,12 @@ impl Drawing {
 
     fn messages(&mut self, frame: &Frame, world: &World, records: &[Record]) {
         let (drawn_messages, all) = frame.drawn_messages(world, records);
-        if all > FEW {
+        // Under a load, the messages with entries leave no records.
+        if all > FEW || world.settings().all().load > 0 {
             let middle = (frame.across.start + frame.across.end) / 2.0;
-            let words = text!("{n} messages: only some are drawn", n = all);
-            self.gaps.insert(0, Caption { at: Point { x: middle, y: 9.0 }, words });
+            let above_last_line = frame.lines.last().map_or(0.0, |(_, y)| *y) - 5.0;
+            let words = text!("only some messages are drawn");
+            self.gaps.insert(0, Caption { at: Point { x: middle, y: above_last_line }, words });
         }
         // In a long window, the arrows of a link within one pixel cover each other.
         let (mut pixel, mut covered) = (0, Vec::new());
@@ -500,12 +502,18 @@ mod tests {
     }
 
     #[test]
+    fn under_a_load_a_note_says_that_messages_are_missing() {
+        let (_, drawing) = drawn("raft 1\nservers 3\nset load 10/s\nat 0ms timeout S1\n", Time::millis(640));
+        assert_eq!(drawing.gaps[0].words, "only some messages are drawn");
+    }
+
+    #[test]
     fn a_sample_of_many_messages_has_each_kind_over_the_whole_window() {
         let crowd = "raft 1\nservers 9\nset latency 10ms\nset heartbeat 5ms\nat 0ms timeout S1\nat 500ms cut S1->S2\n";
         let (frame, drawing) = drawn(crowd, Time::millis(640));
         let count = |stroke: Stroke| drawing.arrows[stroke as usize].concat().matches('M').count();
         assert!(count(Stroke::Vote) >= 16, "the election is not lost among the heartbeats");
-        assert!(drawing.gaps[0].words.ends_with("messages: only some are drawn"), "{:?}", drawing.gaps);
+        assert_eq!(drawing.gaps[0].words, "only some messages are drawn");
         let lost = drawing.lost.matches('M').count();
         assert!(lost > 20, "what got lost is not left out");
         assert!(count(Stroke::Plain) <= OF_A_KIND + lost, "{}", count(Stroke::Plain));

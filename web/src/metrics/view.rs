@@ -82,7 +82,7 @@ fn MetricsCharts(report: Memo<Report>) -> impl IntoView {
     view! {
         <LoadCharts />
         <div class="charts">
-            {latency("Commit latency", "entries including no-ops", |report| &report.commits)}
+            {latency("Commit latency", "entries committed by their own leader, with no-ops", |report| &report.commits)}
             {latency("Election time", "elections", |report| &report.elections)} <LeaderlessChart report />
             {gauge("Entries committed per second", |part| part.committed.into(), Reading::Rate)}
             {gauge("Messages per second", |part| part.messages.into(), Reading::Rate)}
@@ -287,7 +287,7 @@ fn ServerTable(report: Memo<Report>) -> impl IntoView {
             </tr>
         }
     };
-    let heads = ["", "Entries/s", "Bytes/s", "Lag", "Missed heartbeats"];
+    let heads = ["", "Entries/s", "Bytes/s", "Behind the commit", "Missed heartbeats"];
     let rows = move || report.with(|report| report.servers.len());
     view! { <GridTable name="Messages received by each server" heads rows children=row /> }
 }
