@@ -147,3 +147,13 @@ test("input without a solution says what is expected", async (t) => {
   await dialog.getByLabel("Class list, or files").setInputFiles(workbook);
   await dialog.getByRole("alert").getByText("cannot read “class.xlsx”. Save the spreadsheet as CSV").waitFor();
 });
+
+test("the library's exercises about rules can be graded", async (t) => {
+  const page = await openPage(t, { hash: link(EXERCISE) });
+  const dialog = await openClass(page);
+  await dialog.getByRole("combobox", { name: /^Exercise/ }).selectOption({ label: "Write a rule: the size of a majority" });
+  const wrong = raftlab("format", "#demo=majority");
+  const buffer = Buffer.from(`name,link\nA,${link(wrong.replace("voters / 2", "voters / 2 + 1"))}\nB,${link(wrong)}\n`);
+  await dialog.getByLabel("Class list, or files").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
+  await dialog.getByText(/^1 of 2 .*solved/).waitFor();
+});

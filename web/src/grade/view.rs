@@ -172,7 +172,7 @@ fn ExamLinkField() -> impl IntoView {
 /// The list of the exercises, the game and the exam. It starts with the exercise or level `here` on the page.
 #[component]
 fn ExerciseField(exercise: RwSignal<Option<usize>>, here: Option<&'static str>) -> impl IntoView {
-    let shipped = scenarios::EXERCISES.iter().enumerate().map(|(place, shipped)| {
+    let shipped = library_exercises().enumerate().map(|(place, shipped)| {
         let title = parse(shipped.text).map(|parsed| parsed.scenario.title).unwrap_or_default();
         (Some(place), Text::from(title))
     });
@@ -264,6 +264,10 @@ fn read(page: Page, files: Vec<Located>) {
     });
 }
 
+fn library_exercises() -> impl Iterator<Item = &'static scenarios::Shipped> {
+    scenarios::EXERCISES.iter().chain(scenarios::RULES)
+}
+
 /// Returns the level on the page, unless it is a level of the game.
 fn own_level(page: Page) -> Option<Level> {
     page.read(|playback| playback.level().filter(|level| levels::number(level.name()).is_none()).cloned())
@@ -283,7 +287,7 @@ fn assignment(page: Page, exercise: Option<usize>) -> Result<Option<Assignment>,
             homework.add(level.title().into(), level.into());
             return Ok(Some(Assignment::Levels(homework)));
         }
-        (Some(place), _) => scenarios::EXERCISES.get(place).and_then(|it| Some(parse(it.text).ok()?.scenario)),
+        (Some(place), _) => library_exercises().nth(place).and_then(|it| Some(parse(it.text).ok()?.scenario)),
         (None, None) => Some(page.read(|playback| Scenario::clone(playback.scenario()))),
     };
     Ok(scenario.and_then(Exercise::new).map(|exercise| Assignment::Exercise(exercise.into())))
