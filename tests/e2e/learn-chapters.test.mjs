@@ -56,7 +56,7 @@ test("the mouse plays the last chapter of part one, and its summary leads on", L
   assert.deepEqual(await done(page), lessons().slice(0, 12).sort());
   await page.getByRole("row", { name: /one vote in each term.*votedFor/ }).waitFor();
   await axe(page);
-  await button(page, "Write your own Raft").click();
+  await button(page, "Write Raft").click();
   await page.locator("#rule-step").waitFor();
   await page.keyboard.press("Escape");
   await page.getByRole("banner").getByRole("button", { name: /^Library/ }).click();

@@ -60,7 +60,7 @@ pub const COMPARE: &str = "Compare the three modes";
 /// The name of the ways on after the summary.
 pub const WHAT_NEXT: &str = "What next";
 /// The way to the course in which the user writes rules.
-pub const WRITE: &str = "Write your own Raft";
+pub const WRITE: &str = "Write Raft";
 /// The link to the course as one page.
 pub const AS_PAGE: &str = "Read the course as one page";
 /// The message about a lesson with a mistake.
