@@ -381,9 +381,10 @@ impl Drawing {
         // Under a load, the messages with entries leave no records.
         if all > FEW || world.settings().all().load > 0 {
             let middle = (frame.across.start + frame.across.end) / 2.0;
-            let above_last_line = frame.lines.last().map_or(0.0, |(_, y)| *y) - 5.0;
+            // The last line is usually a client's, which has the fewest marks.
+            let on_last_line = frame.lines.last().map_or(0.0, |(_, y)| *y) + 4.0;
             let words = text!("only some messages are drawn");
-            self.gaps.insert(0, Caption { at: Point { x: middle, y: above_last_line }, words });
+            self.gaps.insert(0, Caption { at: Point { x: middle, y: on_last_line }, words });
         }
         // In a long window, the arrows of a link within one pixel cover each other.
         let (mut pixel, mut covered) = (0, Vec::new());
