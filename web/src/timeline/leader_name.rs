@@ -24,7 +24,7 @@ pub struct LeaderName {
 }
 
 impl LeaderName {
-    /// Returns the name for a band of this width. It takes the first gap that fits the server's name, or else the widest.
+    /// Returns the name for a band of this width, in the first gap that fits the server's name, or else the widest.
     pub fn of(history: &History, interval: &LeaderInterval, width: f64, x_of: &dyn Fn(Time) -> f64) -> LeaderName {
         let later = &history.marks[history.marks.partition_point(|mark| mark.at <= interval.from)..];
         // Commits and stops are marked below the band.

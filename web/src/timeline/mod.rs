@@ -8,7 +8,7 @@ pub(crate) mod branches_view;
 pub(crate) mod go_to;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod landmarks;
-mod leader_name;
+pub mod leader_name;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod preview_view;
 #[cfg(target_arch = "wasm32")]
