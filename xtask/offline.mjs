@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { launch } from "../tests/e2e/lib/browser.mjs";
+import { launch } from "./built-page/browser.mjs";
 
 const folder = process.argv[2];
 

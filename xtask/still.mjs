@@ -4,10 +4,9 @@
 
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-
-import { launch } from "../tests/e2e/lib/browser.mjs";
-import { servePage } from "../tests/e2e/lib/server.mjs";
 import { linkHash } from "../www/loader/link-hash.mjs";
+import { launch } from "./built-page/browser.mjs";
+import { serveRelease } from "./built-page/server.mjs";
 import { changed } from "./split/glue.mjs";
 import { recordHome } from "./still/home.mjs";
 import { recordStories } from "./still/stories.mjs";
@@ -17,7 +16,7 @@ const root = resolve(folder);
 const library = readFileSync(new URL("../core/library/stories.txt", import.meta.url), "utf8");
 const names = chosen.length > 0 ? chosen : (library.match(/^[\w-]+/gm) ?? []);
 
-const [browser, server] = await Promise.all([launch(), servePage({ root, unpacked: true })]);
+const [browser, server] = await Promise.all([launch(), serveRelease(root)]);
 const home = await recordHome(browser, server);
 const stories = await recordStories(browser, server, names);
 await Promise.all([browser.close(), server.close()]);

@@ -3,12 +3,8 @@
 // Usage: node terse.mjs FOLDER
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-
-// Packages are those of the browser tests.
-const require = createRequire(new URL("../tests/e2e/package.json", import.meta.url));
-const { transformSync } = require("esbuild");
+import { transformSync } from "esbuild";
 
 /** The oldest browsers of the page, as in `www/boot.js`. */
 const target = ["chrome111", "firefox121", "safari16.2"];

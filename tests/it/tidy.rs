@@ -318,6 +318,13 @@ fn versions_of_tools_are_named_once_and_agree() {
     assert!(channel.contains(&format!("channel = \"{}", rust.expect("a version"))), "one version of Rust");
 }
 
+/// Otherwise, a change to a helper of the tests could change a release.
+#[test]
+fn the_scripts_of_the_release_load_nothing_from_the_tests() {
+    let scripts = files("xtask", &[".js", ".mjs"]).into_iter();
+    nothing(scripts.filter(|(_, text)| text.contains("tests/")).map(|(path, _)| path).collect());
+}
+
 /// The folder of the shipped scenarios.
 const SCENARIOS: &str = "core/library/scenarios/";
 

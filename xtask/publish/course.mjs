@@ -2,11 +2,11 @@
 // runs. Its stills, titles and rules are those that the playground shows.
 
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 
-import { launch, open } from "../../tests/e2e/lib/browser.mjs";
-import { servePage } from "../../tests/e2e/lib/server.mjs";
-import { course } from "../../tests/e2e/lib/shipped.mjs";
+import { launch, open } from "../built-page/browser.mjs";
+import { serveRelease } from "../built-page/server.mjs";
+import { course } from "../built-page/shipped.mjs";
 import { escaped, pageOf } from "./html.mjs";
 
 const source = (path) => new URL(`../../www/${path}`, import.meta.url);
@@ -24,7 +24,7 @@ const VIEWPORT = { width: 406, height: 720 };
 export async function writeCourse(folder, files) {
   mkdirSync(join(folder, "course"));
   copyFileSync(source("course/live-stills.js"), join(folder, "course/live-stills.js"));
-  const [browser, server] = await Promise.all([launch(), servePage({ root: resolve(folder) })]);
+  const [browser, server] = await Promise.all([launch(), serveRelease(folder)]);
   const all = course();
   const endsPart = (lesson) => lesson === all.findLast(({ isExtra, part }) => !isExtra && part === lesson.part);
   const lessons = all.map((lesson) => ({ name: lesson.name, part: lesson.part, essay: essayOf(lesson), endsPart: endsPart(lesson) }));

@@ -2,16 +2,12 @@
 // figures or reads traces looks up, in the version of the playground that it lies beside.
 
 import { copyFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
+import { Marked } from "marked";
 
 import { contents } from "./contents.mjs";
 import { escaped, pageOf } from "./html.mjs";
-
-// Packages are those of the browser tests.
-const require = createRequire(new URL("../../tests/e2e/package.json", import.meta.url));
-const { Marked } = require("marked");
 
 const docs = new URL("../../docs/", import.meta.url);
 

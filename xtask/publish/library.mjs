@@ -3,7 +3,7 @@
 
 import { join } from "node:path";
 
-import { chooseSection, picturesDrawn } from "../../tests/e2e/lib/library.mjs";
+import { chooseSection, picturesDrawn } from "../built-page/visitor.mjs";
 import { escaped, pageOf } from "./html.mjs";
 
 /**
@@ -57,7 +57,7 @@ function showPreview(picture) {
 
 /**
  * Writes `NAME.png` for each story into a folder, and returns the topics.
- * @param {import("../../tests/e2e/lib/library.mjs").Page} page the open library, in a window for previews
+ * @param {import("playwright-core").Page} page the open library, in a window for previews
  * @param {string} folder
  * @returns {Promise<Topic[]>}
  */

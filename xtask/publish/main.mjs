@@ -5,12 +5,12 @@
 // there is nothing for oEmbed, which knows no relative ones
 
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { launch, open } from "../../tests/e2e/lib/browser.mjs";
-import { command } from "../../tests/e2e/lib/play.mjs";
-import { servePage } from "../../tests/e2e/lib/server.mjs";
+import { launch, open } from "../built-page/browser.mjs";
+import { command } from "../built-page/visitor.mjs";
+import { serveRelease } from "../built-page/server.mjs";
 import { pageOfAnswer, pageOfQuestions, readAnswers } from "./answer.mjs";
 import { writeCourse } from "./course.mjs";
 import { copyPictures, forAssistants, references } from "./docs.mjs";
@@ -59,7 +59,7 @@ const answers = readAnswers();
 mkdirSync(join(folder, "s"));
 mkdirSync(join(folder, "a"));
 copyFileSync(fileURLToPath(new URL("../../www/pages.css", import.meta.url)), join(folder, "pages.css"));
-const [browser, server] = await Promise.all([launch(), servePage({ root: resolve(folder) })]);
+const [browser, server] = await Promise.all([launch(), serveRelease(folder)]);
 const library = await open(browser, server, { ...PREVIEW, query: "?lang=en", hash: "#library" });
 const topics = await writePreviews(library.page, join(folder, "s"));
 await library.close();

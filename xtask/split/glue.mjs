@@ -2,11 +2,9 @@
 // one-file page nor the script for hosts without CORS could load.
 
 import { readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-
-const { buildSync } = createRequire(new URL("../../tests/e2e/package.json", import.meta.url))("esbuild");
+import { buildSync } from "esbuild";
 
 /** @param {string} name */
 const inLoader = (name) => JSON.stringify(fileURLToPath(new URL(`../../www/loader/${name}`, import.meta.url)));

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { shippedScenarios } from "../../tests/e2e/lib/shipped.mjs";
+import { shippedScenarios } from "../built-page/shipped.mjs";
 import { inColumns } from "./columns.mjs";
 import { changed, glueOf, stillScript } from "./glue.mjs";
 

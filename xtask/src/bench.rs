@@ -41,7 +41,7 @@ pub fn bench(arguments: &[String]) -> Outcome {
 /// Measures the page in browsers. Builds the release folder first, unless `--built` is given.
 fn page(arguments: &[String]) -> Outcome {
     let (built, parts): (Vec<_>, Vec<_>) = arguments.iter().partition(|argument| *argument == "--built");
-    let mut node = node::node()?;
+    let mut node = node::for_tests()?;
     node.args(node::with_web_sockets());
     for engine in [FIREFOX, WEBKIT] {
         engine.install();

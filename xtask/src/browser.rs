@@ -8,7 +8,7 @@ use std::process::Command;
 use clap::builder::PossibleValuesParser;
 
 use crate::engines::{Engine, FIREFOX, WEBKIT};
-use crate::node::{e2e, node, with_web_sockets};
+use crate::node::{self, e2e, with_web_sockets};
 use crate::run::{Outcome, run, target_dir, with_path};
 use crate::{dist, files, go, native, serve};
 
@@ -61,7 +61,7 @@ pub fn webkit() -> Outcome {
 }
 
 fn main_paths(engine: &Engine) -> Outcome {
-    let mut node = node()?;
+    let mut node = node::for_tests()?;
     node.env("BROWSER", engine.name);
     engine.configure(&mut node);
     run(node.args(with_web_sockets()).args(TEST_RUNNER).arg(path(MAIN_PATHS)))
@@ -119,7 +119,7 @@ fn path(file: impl AsRef<str>) -> String {
 /// Runs two test files per processor at a time, because each one waits for its page half of the time.
 fn test_runner() -> Outcome<Command> {
     let at_once = 2 * std::thread::available_parallelism().map_or(1, usize::from);
-    let mut node = node()?;
+    let mut node = node::for_tests()?;
     node.args(TEST_RUNNER).arg(format!("--test-concurrency={at_once}"));
     Ok(node)
 }
@@ -141,12 +141,12 @@ pub fn installed_raftlab(program: &Path) -> Outcome {
 
 /// Measures what a first visit, a link, a figure and a lesson download.
 pub fn size() -> Outcome {
-    run(node()?.arg("tests/e2e/size.mjs"))
+    run(node::for_tests()?.arg("tests/e2e/size.mjs"))
 }
 
 /// Builds the release folder and takes screenshots of the named states, or of all.
 pub fn shots(states: &[String]) -> Outcome {
-    let mut node = node()?;
+    let mut node = node::for_tests()?;
     dist::dist()?;
     let folder = target_dir().join("shots");
     run(node.arg("tests/e2e/shots.mjs").arg(format!("--out={}", folder.display())).args(states))
@@ -155,6 +155,9 @@ pub fn shots(states: &[String]) -> Outcome {
 /// Retakes the named pictures of the manual, or all, on the page that `serve` builds.
 pub fn pictures(names: &[String]) -> Outcome {
     // Installs the encoder, which the tests do not need.
-    crate::node::script(&e2e().join("pictures"))?;
-    run(with_go(&mut node()?)?.env("PLAYGROUND_PAGE", serve::build()?).arg("tests/e2e/pictures.mjs").args(names))
+    node::script(&e2e().join("pictures"))?;
+    run(with_go(&mut node::for_tests()?)?
+        .env("PLAYGROUND_PAGE", serve::build()?)
+        .arg("tests/e2e/pictures.mjs")
+        .args(names))
 }

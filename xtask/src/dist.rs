@@ -26,7 +26,7 @@ const FLAGS: [&str; 3] = [
 /// without a network, compressed copies, and the page as one file.
 pub fn dist() -> Outcome {
     let node = |script: &str| {
-        let mut node = node::node()?;
+        let mut node = node::for_release()?;
         node.args([script, "dist"]);
         Ok::<_, String>(node)
     };

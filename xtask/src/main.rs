@@ -23,6 +23,7 @@
 //!
 //! - The code of a crate in `core` includes only files of its own folder, because its package contains no others. Only
 //!   the build script of `raftlab` looks outside, for the sources of the page.
+//! - The release build loads nothing from `tests`. The browser tests import `xtask/built-page`, and not the reverse.
 //! - The service worker never mixes files of different versions. An embedded figure does not use it.
 
 mod archive;

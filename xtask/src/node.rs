@@ -4,13 +4,14 @@ use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
 
 use crate::files;
 use crate::run::{Outcome, command, find, output_of, root, run, target_dir, with_path};
 use crate::system::{Commands, apt_install, command_to_type, how_to_install, is_debian, is_root_with_apt};
 use crate::tools::version;
 
-/// The oldest major version that runs the scripts. `web/program` and `tests/e2e` list their npm packages.
+/// The oldest major version that runs the scripts. `xtask`, `web/program` and `tests/e2e` list their npm packages.
 const OLDEST: u32 = 20;
 
 /// The package of the npm registry that replaces an older Node.js.
@@ -45,11 +46,18 @@ pub fn install_command() -> Option<&'static str> {
     command_to_type(COMMANDS)
 }
 
-/// A Node.js command with the packages of the browser tests, which also finds Chromium.
-pub fn node() -> Outcome<Command> {
-    let mut node = script(&e2e())?;
+/// A Node.js command for the browser tests, which use the packages of the release and their own.
+pub fn for_tests() -> Outcome<Command> {
+    let node = for_release()?;
+    install_packages(&e2e())?;
+    Ok(node)
+}
+
+/// A Node.js command with the packages of the release build, which also finds Chromium.
+pub fn for_release() -> Outcome<Command> {
+    let mut node = script(&release_tools())?;
     node.env("CHROMIUM", chromium()?);
-    // The tests measure Chinese text. Where no font can be installed, they say what is missing.
+    // The course is also recorded in Chinese. Where no font can be installed, the tests say what is missing.
     let has_chinese = output_of(program("fc-list").arg(":lang=zh")).is_some_and(|fonts| !fonts.trim().is_empty());
     if !has_chinese && is_root_with_apt() {
         apt_install(&["fonts-wqy-microhei"])?;
@@ -70,7 +78,12 @@ pub fn npm() -> Outcome<Command> {
 
 /// The folders with the programs of the npm packages and, if the machine has an older Node.js, with a newer one.
 pub fn search_path() -> [PathBuf; 2] {
-    [target_dir().join("tools/node"), e2e()].map(|folder| folder.join("node_modules").join(".bin"))
+    [target_dir().join("tools/node"), release_tools()].map(|folder| folder.join("node_modules").join(".bin"))
+}
+
+/// The folder of the release's scripts and their npm packages.
+pub fn release_tools() -> PathBuf {
+    root().join("xtask")
 }
 
 /// The folder of the browser tests and their npm packages.
@@ -125,7 +138,10 @@ pub fn with_web_sockets() -> Option<&'static str> {
 }
 
 /// Installs the packages of a folder's lock file, unless they are installed.
-fn install_packages(folder: &Path) -> Outcome {
+pub fn install_packages(folder: &Path) -> Outcome {
+    // Two parts of a test run can need the same packages at the same time.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _installing = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
     let lock = folder.join("package-lock.json");
     let stamp = folder.join("node_modules").join(".installed-lock.json");
     let wanted = fs::read(&lock).map_err(files::at(&lock))?;
@@ -168,6 +184,6 @@ fn installed_chromium() -> Option<PathBuf> {
 /// The path at which playwright installs Chromium.
 fn playwrights_chromium() -> Option<PathBuf> {
     let script = "console.log(require('playwright-core').chromium.executablePath())";
-    let printed = output_of(program("node").current_dir(e2e()).args(["--eval", script]))?;
+    let printed = output_of(program("node").current_dir(release_tools()).args(["--eval", script]))?;
     Some(Path::new(printed.trim()).to_owned())
 }

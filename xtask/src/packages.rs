@@ -86,7 +86,7 @@ fn packed() -> PathBuf {
 /// Packs the page in `dist` and its component for npm. Returns the path of the file.
 fn pack_page() -> Outcome<PathBuf> {
     let folder = target_dir().join("npm");
-    run(node::node()?.args(["xtask/npm/main.mjs", "dist"]).arg(&folder))?;
+    run(node::for_release()?.args(["xtask/npm/main.mjs", "dist"]).arg(&folder))?;
     let mut npm = node::npm()?;
     let name = output_of(npm.args(["pack", "--silent", "--pack-destination"]).arg(packed()).arg(&folder))
         .ok_or_else(|| format!("`{}` failed", command_line(&npm)))?;

@@ -40,6 +40,8 @@ fn tool(script: &str) -> Outcome<Command> {
 /// `tsc` also checks an excluded file if another file imports it. So it checks all, and its report is filtered.
 fn check_types() -> Outcome {
     let mut tsc = tool(TSC)?;
+    // The scripts of the release use the types of their packages.
+    node::install_packages(&node::release_tools())?;
     println!("$ {}", command_line(tsc.args(["--project", TOOLS, "--pretty", "false"])));
     let output = tsc.output().map_err(|error| format!("tsc could not be run: {error}"))?;
     if !output.status.success() && output.stdout.is_empty() {

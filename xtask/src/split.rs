@@ -58,8 +58,8 @@ pub fn split(linked: &Path, bindgen: &Path) -> Outcome<PathBuf> {
 }
 
 fn optimise(modules: &[PathBuf]) -> Outcome {
-    let wasm_opt = node::e2e().join("node_modules/binaryen/bin/wasm-opt");
+    let wasm_opt = node::release_tools().join("node_modules/binaryen/bin/wasm-opt");
     modules.iter().try_for_each(|module| {
-        run(node::script(&node::e2e())?.arg(&wasm_opt).args(WASM_OPT).arg(module).arg("-o").arg(module))
+        run(node::script(&node::release_tools())?.arg(&wasm_opt).args(WASM_OPT).arg(module).arg("-o").arg(module))
     })
 }

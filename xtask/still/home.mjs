@@ -1,7 +1,7 @@
 // Records the home page.
 
-import { open } from "../../tests/e2e/lib/browser.mjs";
-import { atRest } from "../../tests/e2e/lib/picture.mjs";
+import { open } from "../built-page/browser.mjs";
+import { atRest } from "../built-page/visitor.mjs";
 
 /** The page shows the first still whose query matches, and scales its picture. */
 const SCREENS = [
@@ -32,8 +32,8 @@ function markupOf(app) {
 
 /**
  * Returns a template for each screen.
- * @param {unknown} browser
- * @param {unknown} server
+ * @param {import("playwright-core").Browser} browser
+ * @param {import("../built-page/server.mjs").Server} server
  * @returns {Promise<string>}
  */
 export async function recordHome(browser, server) {

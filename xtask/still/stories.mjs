@@ -1,7 +1,7 @@
 // Records the beginning of each story, as a link and as an embed. One loaded page for each size opens all stories.
 
-import { open } from "../../tests/e2e/lib/browser.mjs";
-import { command } from "../../tests/e2e/lib/play.mjs";
+import { open } from "../built-page/browser.mjs";
+import { command } from "../built-page/visitor.mjs";
 
 /**
  * @typedef {import("../../www/loader/story-still.js").Recording} Recording
@@ -60,8 +60,8 @@ function readStory(name) {
 }
 
 /**
- * @param {unknown} browser
- * @param {unknown} server
+ * @param {import("playwright-core").Browser} browser
+ * @param {import("../built-page/server.mjs").Server} server
  * @param {string[]} names
  * @returns {Promise<Story[]>}
  */
@@ -74,6 +74,7 @@ export async function recordStories(browser, server, names) {
    * @param {Story[]} stories
    */
   async function record({ query, ...viewport }, stories) {
+    /** @type {import("../built-page/browser.mjs").Options} */
     const options = { query, viewport, hash: `#demo=${names[0]}`, reducedMotion: "reduce", wait: "" };
     const { page, close } = await open(browser, server, options);
     await page.locator("html[data-boot=ready] .viewer").waitFor({ timeout: 120_000 });

@@ -2,28 +2,14 @@
 // an error, what is thrown and not caught, and what is fetched from elsewhere fails the test.
 
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { delimiter, join } from "node:path";
-import { chromium } from "playwright-core";
 
-import { command, TIMEOUT } from "./play.mjs";
+import { launch, open as openBuilt } from "../../../xtask/built-page/browser.mjs";
+import { command } from "./play.mjs";
 import { servePage } from "./server.mjs";
 
-const NAMES = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-
-const FLAGS = [
-  // There is no other user to be protected from, and as root Chromium starts in no other way.
-  "--no-sandbox",
-  "--disable-gpu",
-  "--disable-quic",
-  "--no-first-run",
-  "--disable-background-networking",
-  "--disable-component-update",
-  "--disable-sync",
-  // Nothing but this machine exists: a stray request fails at once, and is reported below.
-  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
-];
+export { launch };
 
 /** The choices that a visitor can have made before, each with its key and value in the storage. */
 const CHOICES = {
@@ -33,19 +19,6 @@ const CHOICES = {
   panel: ["panel", "open"],
   diagram: ["diagram", "open"],
 };
-
-function executable() {
-  const onPath = (name) =>
-    (process.env.PATH ?? "")
-      .split(delimiter)
-      .map((folder) => join(folder, name))
-      .find((path) => existsSync(path));
-  const found = process.env.CHROMIUM ?? NAMES.map(onPath).find(Boolean);
-  if (!found) throw new Error("no Chromium found: install it, or set CHROMIUM to its path");
-  return found;
-}
-
-export const launch = () => chromium.launch({ executablePath: executable(), args: FLAGS });
 
 /**
  * One browser and one server for all tests of a file. Call it once at the top, with `node:test`'s
@@ -126,56 +99,16 @@ async function isEmptied({ page, context }, origin) {
 }
 
 /** Opens a page, or the `given` one anew, and collects its problems; `pages` does the rest for tests. */
-export async function open(
-  browser,
-  server,
-  {
-    viewport = { width: 1280, height: 800 },
-    colorScheme = "light",
-    reducedMotion = "no-preference",
-    touch = false,
-    path = "",
-    query = "",
-    stored = [],
-    hash = stored.includes("tools") ? "#tools" : "",
-    url = server.url(`${path}${query}${hash}`),
-    wait = "html[data-boot=ready]",
-    paused = false,
-    allow = null,
-    context: more = {},
-    prepare = async () => {},
-  } = {},
-  given = null,
-) {
-  const looks = { colorScheme, reducedMotion };
-  const tab = given ?? (await newTab(browser, { viewport, ...looks, hasTouch: touch, ...more }, stored));
-  const { page, context } = tab;
-  if (given) await Promise.all([page.setViewportSize(viewport), page.emulateMedia(looks)]);
-  const problems = collectProblems(page, [server.origin, new URL(url).origin]);
-  try {
-    await prepare(page);
-    await page.goto(url);
-    if (wait) await page.locator(wait).waitFor({ state: "attached" });
-    if (paused) await command(page, "pause");
-  } catch (error) {
-    await context.close();
-    const said = problems.length > 0 ? `\nThe page said:\n${problems.join("\n")}` : "";
-    throw new Error(`${error.message}${said}`, { cause: error });
-  }
-  return {
-    page,
-    tab,
-    problems: async () => problems.filter((problem) => !allow?.test(problem)),
-    close: () => context.close(),
+export async function open(browser, server, { touch = false, stored = [], paused = false, ...options } = {}, given = null) {
+  const { hash = stored.includes("tools") ? "#tools" : "" } = options;
+  const prepare = async (page) => {
+    // A page that is taken over still has these scripts.
+    for (const name of given ? [] : stored) await page.context().addInitScript(store, CHOICES[name] ?? assert.fail(`unknown choice "${name}"`));
+    await options.prepare?.(page);
   };
-}
-
-/** A page in a context of its own; the two go on together. */
-async function newTab(browser, options, stored) {
-  const context = await browser.newContext({ serviceWorkers: "block", ...options });
-  for (const name of stored) await context.addInitScript(store, CHOICES[name] ?? assert.fail(`unknown choice "${name}"`));
-  context.setDefaultTimeout(TIMEOUT);
-  return { page: await context.newPage(), context };
+  const opened = await openBuilt(browser, server, { ...options, hash, prepare, context: { hasTouch: touch, ...options.context } }, given);
+  if (paused) await command(opened.page, "pause");
+  return opened;
 }
 
 /** Stores what a reader has chosen before, where the page may store anything. */
@@ -185,30 +118,6 @@ function store([key, value]) {
   } catch {
     // A sandboxed frame has no storage.
   }
-}
-
-function collectProblems(page, origins) {
-  const problems = [];
-  page.on("console", (message) => {
-    // Playwright prints this message because most tests refuse service workers.
-    const refused = message.text() === "Service Worker registration blocked by Playwright";
-    // On a busy machine a module may come late. That what is preloaded is used, app-start.test.mjs asks for.
-    const late = /was preloaded using link preload but not used within a few seconds/.test(message.text());
-    if (["error", "warning"].includes(message.type()) && !refused && !late) {
-      problems.push(`console ${message.type()}: ${message.text()} (${message.location().url})`);
-    }
-  });
-  page.on("pageerror", (error) => problems.push(`uncaught: ${error.stack ?? error}`));
-  page.on("crash", () => problems.push("the page crashed"));
-  page.on("request", (request) => {
-    const url = new URL(request.url());
-    const local = ["data:", "blob:", "about:"].includes(url.protocol);
-    if (!local && !origins.includes(url.origin)) problems.push(`fetched from elsewhere: ${url}`);
-  });
-  page.on("response", (response) => {
-    if (response.status() >= 400) problems.push(`${response.status()}: ${response.url()}`);
-  });
-  return problems;
 }
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");

@@ -1,15 +1,8 @@
 // The picture of the cluster, as the browser has laid it out.
 
-/** Waits until the servers have come to rest. */
-export async function atRest(page) {
-  await page.locator(".picture .server").first().waitFor();
-  await page.evaluate(async () => {
-    const frame = () => new Promise(requestAnimationFrame);
-    await frame();
-    await frame();
-    while (document.querySelector("[data-sliding]")) await frame();
-  });
-}
+import { atRest } from "../../../xtask/built-page/visitor.mjs";
+
+export { atRest };
 
 /** Returns the centre of a server in the window. */
 export async function centreOf(page, server) {

@@ -4,28 +4,12 @@
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 
+import { TIMEOUT } from "../../../xtask/built-page/browser.mjs";
+import { command } from "../../../xtask/built-page/visitor.mjs";
+
+export { command, TIMEOUT };
+
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
-
-/** The milliseconds after which a wait fails. An election at the automatic pace can take 20 s on a busy machine. */
-export const TIMEOUT = 45_000;
-
-/** Sends a command of the embed protocol to the page itself, and gives what is answered. */
-export function command(page, type, more = {}) {
-  return page.evaluate(
-    ([type, more]) =>
-      new Promise((answered) => {
-        const id = `test-${Math.random()}`;
-        const listen = ({ data }) => {
-          if (data?.raftPlayground !== 1 || data.type !== "reply" || data.id !== id) return;
-          removeEventListener("message", listen);
-          answered(data);
-        };
-        addEventListener("message", listen);
-        postMessage({ raftPlayground: 1, channel: "test", type, id, ...more }, "*");
-      }),
-    [type, more],
-  );
-}
 
 /** The state of the run. */
 export const state = async (page) => (await command(page, "get-state")).value;

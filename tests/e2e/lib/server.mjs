@@ -2,46 +2,18 @@
 // page that embeds it. Both listen on this machine only, on a port that the system picks.
 
 import { createReadStream, existsSync, readFileSync, statSync } from "node:fs";
-import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { fromColumns } from "../../../www/loader/columns.mjs";
+import { listen, restored, STRICT_POLICY, TYPES } from "../../../xtask/built-page/server.mjs";
+
+export { STRICT_POLICY };
 
 /** The folder of the page: the release, or what `cargo xtask e2e` names. */
 export const DIST = process.env.PLAYGROUND_PAGE ?? fileURLToPath(new URL("../../../dist", import.meta.url));
 
 /** The reason to skip a test of files that only a release has, such as the service worker; else false. */
 export const DRAFT = Boolean(process.env.PLAYGROUND_PAGE) && "needs a release: cargo xtask test browser";
-
-/** The strictest policy that the page promises to work under. */
-export const STRICT_POLICY = [
-  "default-src 'none'",
-  "script-src 'self' 'wasm-unsafe-eval'",
-  "style-src 'self'",
-  "img-src 'self' data:",
-  "font-src 'self'",
-  "connect-src 'self'",
-  "worker-src 'self'",
-  "manifest-src 'self'",
-  "base-uri 'none'",
-  "form-action 'none'",
-].join("; ");
-
-const TYPES = {
-  ".css": "text/css; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".json": "application/json",
-  ".mjs": "text/javascript; charset=utf-8",
-  ".png": "image/png",
-  ".raft": "text/plain; charset=utf-8",
-  ".svg": "image/svg+xml",
-  ".txt": "text/plain; charset=utf-8",
-  ".wasm": "application/wasm",
-  ".webmanifest": "application/manifest+json",
-  ".woff2": "font/woff2",
-};
 
 /** The script with which `trunk serve` reloads the page. It is inline, so a strict policy refuses it. */
 const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;
@@ -116,14 +88,6 @@ export async function servePage({
   return { ...server, url: (rest = "") => `${server.origin}${prefix}${rest}`, deploy: (next) => void (root = next) };
 }
 
-const modules = new Map();
-
-/** Returns the module in a file, as the page's loader restores it. */
-function restored(file) {
-  if (!modules.has(file)) modules.set(file, fromColumns(new Uint8Array(readFileSync(file)).buffer));
-  return modules.get(file);
-}
-
 /** The compressed file to send instead, if the client takes one. */
 function encoding(request, file, brotli) {
   const accepted = (request.headers["accept-encoding"] ?? "").split(/\s*,\s*/).filter((name) => brotli || name !== "br");
@@ -167,19 +131,4 @@ export async function serveSite(files, { policy = null } = {}) {
   // Another host name, so that the browser takes it for another site and not just another port.
   const origin = server.origin.replace("127.0.0.1", "localhost");
   return { ...server, origin, url: (path = "/") => `${origin}${path}` };
-}
-
-async function listen(answer) {
-  const server = createServer(answer);
-  await new Promise((ready, failed) => {
-    server.once("error", failed).listen(0, "127.0.0.1", ready);
-  });
-  return {
-    origin: `http://127.0.0.1:${server.address().port}`,
-    close: () =>
-      new Promise((closed) => {
-        server.close(closed);
-        server.closeAllConnections();
-      }),
-  };
 }

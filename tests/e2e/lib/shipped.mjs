@@ -1,29 +1,13 @@
 // The scenarios, lessons and levels that come with the page.
 
-import { readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
+import { course, shippedScenarios } from "../../../xtask/built-page/shipped.mjs";
+
+export { course, shippedScenarios };
+
 const inRoot = (path) => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
-
-/** The text of each scenario, by its name in `#demo=NAME`. */
-export function shippedScenarios() {
-  const folder = inRoot("core/library/scenarios");
-  const files = readdirSync(folder, { recursive: true }).filter((file) => file.endsWith(".raft"));
-  return new Map(files.sort().map((file) => [basename(file, ".raft"), readFileSync(join(folder, file), "utf8")]));
-}
-
-/** The lessons in the order of the course: `{ name, was, isExtra, part, texts }`, with the text of each of its scenarios by name. Parts count from 0, and the extras belong to the first. */
-export function course() {
-  const [, ...blocks] = readFileSync(inRoot("www/course/first.txt"), "utf8").split(/^(?=lesson |extra )/m);
-  return blocks.map((block, place) => {
-    const named = (word) => Array.from(block.matchAll(new RegExp(`^${word} (\\S+)`, "gm")), ([, name]) => name);
-    const texts = named("scenario").map((name) => [name, readFileSync(inRoot(`www/course/lessons/${name}.raft`), "utf8")]);
-    const isExtra = block.startsWith("extra");
-    const part = isExtra ? 0 : blocks.slice(0, place).filter((earlier) => /^part /m.test(earlier)).length;
-    return { name: texts[0][0], was: named("was"), isExtra, part, texts: new Map(texts) };
-  });
-}
 
 /** The names in `#lesson=NAME`, in the order of the course. */
 export const lessons = () => course().map(({ name }) => name);
