@@ -100,7 +100,7 @@ jobs:
       matrix:
         runner: [macos-15, windows-2025]
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v7
         with:
@@ -111,8 +111,9 @@ jobs:
       - uses: Swatinem/rust-cache@v2
       - run: cargo build --locked --package raftlab
       - run: .ci/smoke target/debug/raftlab
+      # The README's command, which also builds the page.
+      - run: cargo xtask test --strict
       - run: cargo xtask test lint
-      - run: cargo xtask build
   release:
     needs: [site, source, browsers, smoke]
     if: startsWith(github.ref, 'refs/tags/v')

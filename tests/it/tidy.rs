@@ -29,8 +29,9 @@ pub fn files(folder: &str, endings: &[&str]) -> Vec<(String, String)> {
                     folders.push(entry);
                 }
             } else if endings.iter().any(|ending| name.ends_with(ending)) {
-                let path = entry.strip_prefix(root()).expect("below the root").to_string_lossy().into_owned();
-                found.push((path, fs::read_to_string(&entry).expect("a text")));
+                let path = entry.strip_prefix(root()).expect("below the root").to_string_lossy();
+                // The tests compare these paths with text, also on Windows.
+                found.push((path.replace('\\', "/"), fs::read_to_string(&entry).expect("a text")));
             }
         }
     }

@@ -8,25 +8,22 @@ use std::env::{self, consts::EXE_SUFFIX};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::run::{Outcome, cargo, command, find, run, target_dir};
+use crate::run::{Outcome, command, find, run};
 use crate::tools::version;
-use crate::{files, prebuilt};
+use crate::{files, prebuilt, tools};
 
 const PROGRAM: &str = "wasm-bindgen";
 
 /// The tool must have the version of the crate in Cargo.lock.
 const VERSION: &str = "0.2.126";
 
-/// The package and the profile of our own build.
-const OWN: &str = "bindgen";
-
 /// Returns the path of the tool that trunk uses. Installs the tool if it is missing.
 pub fn provide() -> Outcome<PathBuf> {
     let folder = cache_of_trunk().join(format!("{PROGRAM}-{VERSION}"));
     let cached = folder.join(format!("{PROGRAM}{EXE_SUFFIX}"));
-    // The cache can hold our reduced tool of 0.1.3, which refuses this option.
-    let is_right =
-        |path: &PathBuf| version(command(path).args(["--keep-lld-exports", "--version"])).as_deref() == Some(VERSION);
+    // The cache can hold our reduced tool of an earlier release, which refuses this option.
+    let option = "--omit-default-module-path";
+    let is_right = |path: &PathBuf| version(command(path).args([option, "--version"])).as_deref() == Some(VERSION);
     if let Some(found) = find(PROGRAM).into_iter().chain([cached.clone()]).find(is_right) {
         return Ok(found);
     }
@@ -46,8 +43,7 @@ pub fn provide() -> Outcome<PathBuf> {
 
 /// Compiles `xtask/bindgen`, and returns the path of the program.
 pub fn compile() -> Outcome<PathBuf> {
-    run(cargo().args(["build", "--quiet", "--package", OWN, "--profile", OWN]))?;
-    Ok(target_dir().join(OWN).join(format!("{OWN}{EXE_SUFFIX}")))
+    tools::compile_own("bindgen")
 }
 
 /// Writes `NAME.js` and `NAME_bg.wasm` into a folder.

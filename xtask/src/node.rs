@@ -32,6 +32,9 @@ const SHELL: &str = "chromium-headless-shell";
 /// The names of Chromium and its relatives on the search path.
 const CHROMIUM: [&str; 5] = [SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
+/// The commands for systems without a package `chromium`. Homebrew has disabled its own.
+const CHROME: &Commands = &[("brew", "brew install --cask google-chrome"), ("winget", "winget install Google.Chrome")];
+
 const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 
 /// A Node.js command with the npm packages of a folder. Installs what is missing.
@@ -167,18 +170,27 @@ fn chromium() -> Outcome<PathBuf> {
     }
     // Playwright can download a Chromium, but verifies no checksum. So that choice is left to the user.
     installed_chromium().ok_or_else(|| {
-        format!("Chromium or Google Chrome is missing: {}, or set CHROMIUM to its path", how_to_install("chromium"))
+        let chrome = command_to_type(CHROME).filter(|_| !cfg!(target_os = "linux"));
+        let how = chrome.map_or_else(|| how_to_install("chromium"), |line| format!("type `{line}`"));
+        format!("Chromium, Chrome or Edge is missing: {how}, or set CHROMIUM to its path")
     })
 }
 
 fn installed_chromium() -> Option<PathBuf> {
-    let applications = [
-        "/Applications/Chromium.app/Contents/MacOS/Chromium",
-        "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-        r"C:\Program Files\Google\Chrome\Application\chrome.exe",
-    ];
-    let elsewhere = applications.map(PathBuf::from).into_iter().chain(playwrights_chromium());
-    CHROMIUM.into_iter().find_map(find).or_else(|| elsewhere.into_iter().find(|path| path.is_file()))
+    let elsewhere = || applications().chain(playwrights_chromium()).find(|path| path.is_file());
+    CHROMIUM.into_iter().find_map(find).or_else(elsewhere)
+}
+
+/// The paths of Chromium and its relatives on macOS and Windows, which are not on the search path.
+fn applications() -> impl Iterator<Item = PathBuf> {
+    let on_macos = ["Chromium", "Google Chrome", "Microsoft Edge"]
+        .map(|name| PathBuf::from(format!("/Applications/{name}.app/Contents/MacOS/{name}")));
+    let on_windows = [r"Google\Chrome\Application\chrome.exe", r"Microsoft\Edge\Application\msedge.exe"];
+    let in_each_folder = |program| {
+        let folders = ["ProgramFiles", "ProgramFiles(x86)", "LOCALAPPDATA"].into_iter().filter_map(env::var_os);
+        folders.map(move |folder| Path::new(&folder).join(program))
+    };
+    on_macos.into_iter().chain(on_windows.into_iter().flat_map(in_each_folder))
 }
 
 /// The path at which playwright installs Chromium.

@@ -128,6 +128,13 @@ fn with_tool(tool: &Tool, mut command: Command) -> Outcome<Command> {
     Ok(command)
 }
 
+/// Compiles one of the tools in the folder `xtask`, and returns the path of the program.
+pub fn compile_own(package: &str) -> Outcome<PathBuf> {
+    let profile = "page-tools";
+    run(cargo().args(["build", "--quiet", "--package", package, "--profile", profile]))?;
+    Ok(target_dir().join(profile).join(format!("{package}{}", env::consts::EXE_SUFFIX)))
+}
+
 /// Installs the missing targets of the compiler.
 pub fn targets() -> Outcome {
     let missing: Vec<_> = TARGETS.into_iter().filter(|name| !has(name)).collect();
