@@ -27,7 +27,7 @@ test("a page without its one file says why it cannot save a run", async (t) => {
   t.after(server.close);
   const page = await openPage(t, { url: server.url(RUN), allow: /404/ });
   await pressSave(page);
-  await page.getByRole("status").getByText(DRAFT ? "cargo xtask single-file" : "raft-playground.html did not load").waitFor();
+  await page.getByRole("status").getByText(DRAFT ? "cargo xtask single-file --served" : "raft-playground.html did not load").waitFor();
 });
 
 describe("one run as one file", { skip: DRAFT }, () => {

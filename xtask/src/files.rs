@@ -49,6 +49,11 @@ pub fn modified(path: &Path) -> Option<SystemTime> {
     path.metadata().and_then(|data| data.modified()).ok()
 }
 
+/// Sets the time of the last change of a file.
+pub fn set_modified(file: &Path, time: SystemTime) -> Outcome {
+    fs::File::options().write(true).open(file).and_then(|opened| opened.set_modified(time)).map_err(at(file))
+}
+
 /// Creates the folder in which a file will lie.
 pub fn create_folder_of(file: &Path) -> Outcome {
     file.parent().map_or(Ok(()), |folder| fs::create_dir_all(folder).map_err(at(folder)))

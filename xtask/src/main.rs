@@ -79,10 +79,13 @@ enum Task {
     },
     /// Build the page once, as `serve` does, into `target/serve`
     Build,
-    /// Build the page as one HTML file, which `serve` needs to save stories; no Node.js or Chromium required
+    /// Build the page as one HTML file that is smaller and faster than that of `serve`; needs no Node.js or Chromium
     SingleFile {
         /// Write only this file [default: target/raft-playground.html, and a copy for `serve`]
         file: Option<PathBuf>,
+        /// Build nothing, and pack the page that a plain `trunk serve` serves from this folder [default: dist]
+        #[arg(long, value_name = "FOLDER", num_args = 0..=1, conflicts_with = "file")]
+        served: Option<Option<PathBuf>>,
     },
     /// Run the quick tests, which find most mistakes, or the named parts
     Test(test::Options),
@@ -191,8 +194,11 @@ fn main() -> ExitCode {
     let outcome = match Task::parse() {
         Task::Serve { no_open, options } => serve::serve(!no_open, &options),
         Task::Build => serve::build().map(drop),
-        Task::SingleFile { file: Some(file) } => one_file::with_cargo_alone(&file),
-        Task::SingleFile { file: None } => one_file::build_for_serve(),
+        Task::SingleFile { served: Some(folder), .. } => {
+            one_file::pack_for_trunk(&folder.unwrap_or_else(|| run::root().join("dist")))
+        }
+        Task::SingleFile { file: Some(file), .. } => one_file::with_cargo_alone(&file),
+        Task::SingleFile { .. } => one_file::build_for_serve(),
         Task::Test(options) => test::test(&options),
         Task::Format => format::write(),
         Task::E2e { name, title } => browser::feature(&name, title.as_deref()),

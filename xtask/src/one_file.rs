@@ -1,37 +1,78 @@
 //! The page as one file, which opens from a disk and is the page of `raftlab`. The program `xtask/one-file` writes it.
 
-use std::env;
-use std::path::{self, Path};
+mod on_demand;
 
+use std::path::{self, Path, PathBuf};
+use std::time::SystemTime;
+use std::{env, fs};
+
+pub use self::on_demand::answer_requests;
 use crate::parts::{self, Build};
-use crate::run::{Outcome, beside, cargo, root, run, target_dir};
+use crate::run::{Outcome, beside, command, root, run, target_dir};
 use crate::{bindgen, files, serve, styles, tools, translations};
 
-/// The name of the file in a release.
+/// The name of the file beside a page.
 pub const NAME: &str = "raft-playground.html";
+
+const NEXT_STEP: &str = "In the page, click Share and \"Save as one HTML file\". It needs no restart.";
 
 /// Writes a built page as one file. Its share links start with `PLAYGROUND_URL`.
 pub fn write(page: &Path, file: &Path) -> Outcome {
     let address = env::var("PLAYGROUND_URL").unwrap_or_default();
-    run(cargo().args(["run", "--quiet", "--package", "one-file", "--"]).arg(page).arg(file).arg(address))
+    run(command(packer()?).arg(page).arg(file).arg(address))
 }
 
-/// Builds the file, and puts it where a running `cargo xtask serve` or `trunk serve` finds it.
+fn packer() -> Outcome<PathBuf> {
+    tools::compile_own("one-file")
+}
+
+/// Packs the build that a plain `trunk serve` serves from a folder.
+pub fn pack_for_trunk(page: &Path) -> Outcome {
+    pack(&path::absolute(page).map_err(files::at(page))?)?;
+    println!("{NEXT_STEP}");
+    Ok(())
+}
+
+/// Returns the file beside a page, and packs the page if it has none. Trunk empties its folder with each build, so an
+/// existing file is never stale.
+fn pack(page: &Path) -> Outcome<PathBuf> {
+    let file = page.join(NAME);
+    let partial = page.join(format!("{NAME}.{}", std::process::id()));
+    let build_time = || files::modified(&page.join("index.html"));
+    while !file.is_file() {
+        let built = build_time().ok_or_else(|| format!("{} has no page: wait for `trunk serve`", page.display()))?;
+        let packed = write(page, &partial);
+        if build_time() == Some(built) {
+            packed?;
+            fs::rename(&partial, &file).map_err(files::at(&file))?;
+        } else {
+            // Trunk has replaced the page meanwhile, so the result can mix two builds.
+            _ = fs::remove_file(&partial);
+        }
+    }
+    Ok(file)
+}
+
+/// Builds an optimised file, and puts it where a running `cargo xtask serve` or `trunk serve` finds it.
 pub fn build_for_serve() -> Outcome {
     tools::targets()?;
-    with_cargo_alone(&target_dir().join(NAME))?;
+    let built = target_dir().join(NAME);
+    let started = SystemTime::now();
+    with_cargo_alone(&built)?;
+    // The build takes minutes, and the file lacks an edit that is made during them.
+    files::set_modified(&built, started)?;
     for page in [serve::folder(), root().join("dist")] {
         // A release, which has a service worker, keeps its own smaller file.
         if page.join("index.html").is_file() && !page.join("sw.js").exists() {
             add_to(&page)?;
         }
     }
-    println!("In the page of `cargo xtask serve`, click Share and \"Save as one HTML file\". It needs no restart.");
+    println!("{NEXT_STEP}");
     Ok(())
 }
 
 /// Copies the result of [`build_for_serve`] into the folder of a page. An outdated file may not understand the page's
-/// stories, so it is left out, and the Share dialog names the command again.
+/// stories, so it is left out.
 pub fn add_to(page: &Path) -> Outcome {
     let built = target_dir().join(NAME);
     let is_current = files::modified(&built) >= serve::last_change_of_sources();

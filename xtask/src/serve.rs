@@ -9,7 +9,7 @@ use std::time::{Duration, Instant, SystemTime};
 use crate::files::{inside, modified};
 use crate::parts::{self, Build};
 use crate::run::{Outcome, root, run, target_dir};
-use crate::{node, tools};
+use crate::{node, one_file, tools};
 
 /// The sources of the page, as in `Trunk.toml`.
 const SOURCES: [&str; 5] = ["www", "web", "core", "docs/model.md", "Cargo.toml"];
@@ -37,6 +37,8 @@ pub fn serve(open: bool, options: &[String]) -> Outcome {
     let lock = lock()?;
     lock.lock_shared().map_err(|error| format!("target/serve.lock: {error}"))?;
     trunk.arg("serve").arg("--dist").arg(folder());
+    let packer = one_file::answer_requests(folder()).map_err(|error| format!("cannot listen on 127.0.0.1: {error}"))?;
+    trunk.env("TRUNK_SERVE_PROXY_BACKEND", packer).env("TRUNK_SERVE_PROXY_NO_SYSTEM_PROXY", "true");
     if open && a_browser_can_open() {
         trunk.arg("--open");
     }

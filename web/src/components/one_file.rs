@@ -16,6 +16,8 @@ use crate::text::language::{authored, t, verbatim};
 /// The single-file page. It lies beside the page, and such a file answers this name with itself.
 const PAGE: &str = "raft-playground.html";
 
+const NOT_FOUND: u16 = 404;
+
 /// The time in which a browser starts a download, in milliseconds.
 const DOWNLOAD: u64 = 60_000;
 
@@ -34,8 +36,8 @@ enum Saving {
     Loading,
     Saved(String),
     NotLoaded,
-    /// A development build has the single-file page only after a further command.
-    NotBuilt,
+    /// Under a plain `trunk serve`, the single-file page exists only after a further command.
+    NotPacked,
 }
 
 /// The button, and the state of its work.
@@ -49,7 +51,7 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
         saving.set(Saving::Loading);
         let file = file.run(());
         leptos::task::spawn_local(async move {
-            let outcome = save(file).await.map_or_else(failure, Saving::Saved);
+            let outcome = save(file).await.unwrap_or(Saving::NotLoaded);
             // The dialog can be closed by now.
             saving.try_set(outcome);
         });
@@ -61,33 +63,32 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
             text!("Your browser saves {file}. It opens without a server.", file = Text::verbatim(name))
         }
         Saving::NotLoaded => text!("The file raft-playground.html did not load. Check the connection and try again."),
-        Saving::NotBuilt => {
-            text!("Run this command once in a second terminal (it takes several minutes), then click again:")
-        }
+        Saving::NotPacked => text!("Run this command in a second terminal, then click again:"),
     };
     view! {
         <button on:click=start>{t("Save as one HTML file")}</button>
         <small class="one-file-status" role="status" data-idle=move || saving.get() == Saving::Idle>
             <span>{move || t(status())}</span>
             <When holds=move || {
-                saving.get() == Saving::NotBuilt
-            }>" " <code translate="no">{verbatim("cargo xtask single-file")}</code></When>
+                saving.get() == Saving::NotPacked
+            }>" " <code translate="no">{verbatim("cargo xtask single-file --served")}</code></When>
         </small>
     }
 }
 
-/// Starts the download, and returns its name.
-async fn save(file: OneFile) -> Option<String> {
-    let html = page_with_run(&browser::fetch(PAGE).await?, &file.link)?;
+/// Starts the download. Returns `None` if the single-file page does not arrive whole.
+async fn save(file: OneFile) -> Option<Saving> {
+    let response = browser::request(PAGE).await?;
+    // Only a release has reference pages.
+    let is_release = browser::root().has_attribute("data-docs");
+    if response.status() == NOT_FOUND && !is_release {
+        return Some(Saving::NotPacked);
+    }
+    let html = page_with_run(&browser::text_of(&response).await?, &file.link)?;
     let blob = Blob::new_with_str_sequence(&Array::of1(&JsValue::from(html))).ok()?;
     let url = Url::create_object_url_with_blob(&blob).ok()?;
     let name = file_name(&authored(file.title), ".html");
     take_away::download(&name, &url);
     scheduler::later(DOWNLOAD, move || _ = Url::revoke_object_url(&url));
-    Some(name)
-}
-
-fn failure() -> Saving {
-    // Only a release has reference pages.
-    if browser::root().has_attribute("data-docs") { Saving::NotLoaded } else { Saving::NotBuilt }
+    Some(Saving::Saved(name))
 }

@@ -106,8 +106,17 @@ pub fn versioned(name: &str) -> String {
 
 /// Loads a text file of the page.
 pub async fn fetch(name: &str) -> Option<String> {
-    let answer: Response = JsFuture::from(window().fetch_with_str(name)).await.ok()?.dyn_into().ok()?;
-    JsFuture::from(answer.ok().then(|| answer.text())?.ok()?).await.ok()?.as_string()
+    text_of(&request(name).await?).await
+}
+
+/// Requests a file beside the page. Returns `None` if the server does not answer.
+pub async fn request(name: &str) -> Option<Response> {
+    JsFuture::from(window().fetch_with_str(name)).await.ok()?.dyn_into().ok()
+}
+
+/// Returns the text of a response that has no error status.
+pub async fn text_of(response: &Response) -> Option<String> {
+    JsFuture::from(response.ok().then(|| response.text())?.ok()?).await.ok()?.as_string()
 }
 
 /// Returns a parameter of the query.
