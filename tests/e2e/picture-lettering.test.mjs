@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { sample } from "./lib/effort.mjs";
 import { atRest, measure } from "./lib/picture.mjs";
 import { command, openLink, raftlab, until } from "./lib/play.mjs";
 
@@ -45,8 +46,10 @@ const hasChinese = (page) =>
     return pen.measureText("领").width >= 95;
   });
 
-for (const language of ["en", "zh"]) {
-  for (const [place, { viewport, query, smallest }] of Object.entries(PLACES)) {
+for (const [index, language] of ["en", "zh"].entries()) {
+  const places = Object.entries(PLACES);
+  // A sample takes another place for each language.
+  for (const [place, { viewport, query, smallest }] of sample([...places.slice(index), ...places.slice(0, index)], 3)) {
     test(`${place}, ${language}: the texts fit at each mark of ten scenarios`, { timeout: 180_000 }, async (t) => {
       const page = await openPage(t, { stored: ["panel", "diagram"], viewport, query: `${query}lang=${language}`, reducedMotion: "reduce" });
       if (language === "zh") assert.ok(await hasChinese(page), "install a Chinese font, such as fonts-wqy-microhei");

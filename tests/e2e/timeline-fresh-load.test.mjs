@@ -5,13 +5,14 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { count } from "./lib/effort.mjs";
 import { frames } from "./lib/frames.mjs";
 import { command, state } from "./lib/play.mjs";
 import { shown } from "./lib/shown.mjs";
 
 const openPage = pages({ before, after });
 
-const { WALK, WALKS = 4 } = process.env;
+const { WALK, WALKS = count({ quick: 1, thorough: 4 }) } = process.env;
 const SEEDS = WALK ? [Number(WALK)] : Array.from({ length: Number(WALKS) }, (_, n) => n);
 
 /** The comparisons in a walk. Each one has another view. */

@@ -5,12 +5,13 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { count } from "./lib/effort.mjs";
 import { eventually, fragment, place, settled } from "./lib/place.mjs";
 import { command, openLink } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
-const STEPS = Number(process.env.STEPS ?? 58);
+const STEPS = Number(process.env.STEPS ?? count({ quick: 20, thorough: 58 }));
 const SEED = Number(process.env.SEED ?? 1);
 
 const LINKS = [

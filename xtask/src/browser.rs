@@ -45,9 +45,10 @@ pub fn page() -> Outcome {
     run(on_draft()?.arg(path(MAIN_PATHS)))
 }
 
-/// Tests that the page that trunk builds has all its parts.
+/// Tests that the page that trunk builds has all its parts, and then a running `serve`, which replaces that page.
 pub fn trunk_build() -> Outcome {
-    run(on_draft()?.arg(path(TRUNK_BUILD)))
+    let has_all_parts = run(on_draft()?.arg(path(TRUNK_BUILD)));
+    has_all_parts.and(run(on_draft()?.arg("tests/e2e/serve.mjs")))
 }
 
 /// Runs the tests of the main paths in Firefox.
@@ -121,6 +122,7 @@ fn test_runner() -> Outcome<Command> {
     let at_once = 2 * std::thread::available_parallelism().map_or(1, usize::from);
     let mut node = node::for_tests()?;
     node.args(TEST_RUNNER).arg(format!("--test-concurrency={at_once}"));
+    native::pass_effort_to(&mut node);
     Ok(node)
 }
 

@@ -23,14 +23,16 @@ struct Version {
     programs: &'static [&'static str],
     /// The folder of its scenarios.
     scenarios: &'static str,
-    /// The folders of its lessons and levels.
+    /// The folders of its lessons, levels and trials.
     documents: &'static [&'static str],
 }
 
 const DOCUMENTS: &[&str] = &["www/course/lessons", "core/library/levels"];
+const WITH_TRIALS: &[&str] = &["www/course/lessons", "core/library/levels", "core/library/trials"];
 
-const VERSIONS: [Version; 6] = [
-    // The programs of these three use `#[doc(hidden)]` items.
+const VERSIONS: [Version; 7] = [
+    // The programs of these four use `#[doc(hidden)]` items.
+    Version { programs: &[], documents: WITH_TRIALS, ..version("0.1.6", "7bc8475c") },
     Version { programs: &[], documents: DOCUMENTS, ..version("0.1.5", "38223537") },
     Version { programs: &[], documents: DOCUMENTS, ..version("0.1.4", "871f2d4d") },
     Version { programs: &[], documents: DOCUMENTS, ..version("0.1.3", "9dc169ba") },
@@ -68,7 +70,7 @@ const REMOVED: &str = "a removed server learns of its removal, and unseats no le
 type Kind = (&'static str, &'static str, fn(&Release, &str) -> Outcome);
 
 const KINDS: [Kind; 3] = [
-    ("raft", "scenarios, lessons and levels meet their expectations", Release::scenario),
+    ("raft", "scenarios, lessons, levels and trials meet their expectations", Release::scenario),
     ("tests/links", "share links replay to their digests", Release::link),
     ("tests/exercises", "exercises give the same verdicts", Release::exercise),
 ];
@@ -223,7 +225,7 @@ fn check_programs(workspace: &Path) -> Outcome {
         let mut cargo = cargo();
         cargo.current_dir(workspace).args(["check", "--quiet", "--bins"]).args(packages);
         // With the profile, folder and lock file of the other parts, cargo can reuse their macros and build scripts.
-        run(cargo.args(["--profile", native::CHECKED, "--target-dir"]).arg(target_dir()))
+        run(cargo.args(["--profile", native::profile(), "--target-dir"]).arg(target_dir()))
     };
     // It turns on the feature `programs`, whose `serde_json` makes comparisons in the tests of 0.1.0 ambiguous.
     let with_programs = "at-9cbdee12-raftlab";

@@ -1,6 +1,7 @@
 //! The oldest and the newest Go, for the tests of `raftlab test --lab`.
 
 use std::path::PathBuf;
+use std::sync::{Mutex, PoisonError};
 
 use crate::run::{Outcome, find, target_dir};
 use crate::tools;
@@ -18,6 +19,9 @@ pub fn require() -> Outcome {
 
 /// Returns the folder of the programs. Installs them from conda-forge into `target/tools` if they are missing.
 pub fn install(version: &str) -> Outcome<PathBuf> {
+    // Both lanes of a test run need Go.
+    static INSTALLING: Mutex<()> = Mutex::new(());
+    let _installing = INSTALLING.lock().unwrap_or_else(PoisonError::into_inner);
     let folder = target_dir().join("tools").join(format!("go-{version}"));
     match folder.join("bin/go").is_file() || tools::conda(&format!("go-nocgo={version}"), &folder) {
         true => Ok(folder.join("bin")),

@@ -18,12 +18,67 @@ const REAL_ETCD: &str = "real_etcd::";
 /// The module of the tests that need Go.
 const LAB: &str = "lab::";
 
-/// True if the quick packages are tested as all others are: optimised, and with all their random runs.
+/// True if the tests use the optimised build, and make all their random runs.
 static IS_THOROUGH: AtomicBool = AtomicBool::new(false);
 
-/// Makes [`library_tests`] thorough.
+/// Makes all native tests thorough.
 pub fn test_thoroughly() {
     IS_THOROUGH.store(true, Ordering::Relaxed);
+}
+
+/// The profile of the parts that follow `--thorough`.
+pub fn profile() -> &'static str {
+    Effort::chosen().profile()
+}
+
+/// The optimised build takes minutes, which only the full number of random runs wins back: see `tests/effort`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Effort {
+    Quick,
+    Thorough,
+}
+
+impl Effort {
+    fn chosen() -> Effort {
+        if IS_THOROUGH.load(Ordering::Relaxed) { Effort::Thorough } else { Effort::Quick }
+    }
+
+    fn profile(self) -> &'static str {
+        match self {
+            Effort::Quick => "dev",
+            Effort::Thorough => CHECKED,
+        }
+    }
+
+    fn folder(self) -> PathBuf {
+        target_dir().join(if self == Effort::Quick { "debug" } else { CHECKED })
+    }
+
+    /// Tells the tests of a command how many runs to make.
+    fn pass_to(self, tests: &mut Command) {
+        if self == Effort::Thorough {
+            tests.env("THOROUGH", env::var_os("THOROUGH").unwrap_or_else(|| "1".into()));
+        }
+    }
+
+    fn cargo_test(self) -> Command {
+        let mut cargo = cargo();
+        self.pass_to(cargo.args(["test", "--no-fail-fast", "--profile", self.profile()]));
+        cargo
+    }
+
+    /// The command for the tests of all packages. With another choice of packages, cargo would choose other features,
+    /// and build the simulator again. The two tools of xtask are tested by the pages that they build.
+    fn workspace_tests(self) -> Command {
+        let mut cargo = self.cargo_test();
+        cargo.args(["--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
+        cargo
+    }
+}
+
+/// Tells the browser tests whether their sweeps are complete or take a sample.
+pub fn pass_effort_to(tests: &mut Command) {
+    Effort::chosen().pass_to(tests);
 }
 
 /// The packages of the quick tests. They need no tool besides Rust, and no native build of Leptos.
@@ -34,13 +89,12 @@ fn quick_packages() -> impl Iterator<Item = &'static str> {
 /// Runs the tests of the quick packages. `tests/Cargo.toml` asks for the features of the whole workspace, so that the
 /// other parts reuse this build.
 pub fn library_tests() -> Outcome {
-    let mut tests = if IS_THOROUGH.load(Ordering::Relaxed) { thorough_tests() } else { cargo_test() };
-    run(tests.args(quick_packages().flat_map(|name| ["--package", name])))
+    run(Effort::chosen().cargo_test().args(quick_packages().flat_map(|name| ["--package", name])))
 }
 
 /// Runs the tests of all other packages.
 pub fn program_tests() -> Outcome {
-    run(workspace_tests().args(quick_packages().flat_map(|name| ["--exclude", name])))
+    run(Effort::chosen().workspace_tests().args(quick_packages().flat_map(|name| ["--exclude", name])))
 }
 
 /// Provides Python, in which the tests of `raftlab` write their small programs.
@@ -50,17 +104,18 @@ pub fn require_python() -> Outcome {
 
 /// Runs the tests with the attribute `#[ignore = "long: …"]`.
 pub fn long_tests() -> Outcome {
-    run(workspace_tests().args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
+    let mut tests = Effort::Thorough.workspace_tests();
+    run(tests.args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
 }
 
 /// Runs the tests of the released API and files.
 pub fn released_tests() -> Outcome {
-    run(workspace_tests().args(["--test", "released"]))
+    run(Effort::chosen().workspace_tests().args(["--test", "released"]))
 }
 
 /// Runs the tests that need etcd.
 pub fn etcd_tests() -> Outcome {
-    let mut tests = workspace_tests();
+    let mut tests = Effort::Thorough.workspace_tests();
     with_path(&mut tests, &[etcd::install()?]);
     run(tests.args(["--test", "cli", "--", "--ignored", "--nocapture", "--test-threads=1", REAL_ETCD]))
 }
@@ -68,7 +123,7 @@ pub fn etcd_tests() -> Outcome {
 /// Runs the tests that need Go, with both versions side by side.
 pub fn lab_tests() -> Outcome {
     let [oldest, newest] = go::VERSIONS.map(|version| -> Outcome<Command> {
-        let mut tests = workspace_tests();
+        let mut tests = Effort::Thorough.workspace_tests();
         with_path(&mut tests, &[go::install(version)?]);
         tests.env_remove("GOROOT").env("LAB_FOLDER", format!("labs-{version}"));
         // With more threads, each of the first tests would compile Go's library.
@@ -83,29 +138,8 @@ pub fn lab_tests() -> Outcome {
 
 /// Builds the `raftlab` of these tests and returns its path, so that other tests need no build of their own.
 pub fn raftlab() -> Outcome<PathBuf> {
-    run(workspace_tests().args(["--test", "cli", "--no-run"]))?;
-    Ok(target_dir().join(CHECKED).join(format!("raftlab{}", env::consts::EXE_SUFFIX)))
-}
-
-/// The command for the tests of all packages. With another choice of packages, cargo would choose other features, and
-/// build the simulator again. The two tools of xtask are tested by the pages that they build.
-fn workspace_tests() -> Command {
-    let mut cargo = thorough_tests();
-    cargo.args(["--workspace", "--exclude", "bindgen", "--exclude", "one-file"]);
-    cargo
-}
-
-/// The optimised build takes minutes, which only the full number of random runs wins back: see `tests/effort`.
-fn thorough_tests() -> Command {
-    let mut cargo = cargo_test();
-    cargo.args(["--profile", CHECKED]).env("THOROUGH", env::var_os("THOROUGH").unwrap_or_else(|| "1".into()));
-    cargo
-}
-
-fn cargo_test() -> Command {
-    let mut cargo = cargo();
-    cargo.args(["test", "--no-fail-fast"]);
-    cargo
+    run(Effort::chosen().workspace_tests().args(["--test", "cli", "--no-run"]))?;
+    Ok(Effort::chosen().folder().join(format!("raftlab{}", env::consts::EXE_SUFFIX)))
 }
 
 /// Checks the workspace for this machine, and the page also for browsers.
@@ -114,7 +148,7 @@ pub fn lint() -> Outcome {
     tools::targets()?;
     let clippy = |options: &[&str]| run(cargo().arg("clippy").args(options).args(["--", "--deny", "warnings"]));
     // Each profile is the one with which the same macros are built anyway: for the tests, and for the page of `serve`.
-    let workspace = clippy(&["--workspace", "--all-targets", "--profile", CHECKED]);
+    let workspace = clippy(&["--workspace", "--all-targets", "--profile", profile()]);
     let page = clippy(&["-p", "raft-web", "-p", "raft-worker", "--target", PAGE_TARGET]);
     // Both have run by now: one report shows all warnings.
     workspace.and(page)

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: runs parts of the table in order and prints a summary.
+//! `cargo xtask test`: runs parts of the table and prints a summary.
 
 mod table;
 
@@ -13,13 +13,10 @@ use crate::run::{Outcome, beside};
 /// The arguments of the command.
 #[derive(clap::Args)]
 pub struct Options {
-    /// Also check formatting and lints, and run the slow tests
-    #[arg(long, conflicts_with_all = ["rest", "parts"])]
-    all: bool,
-    /// Run only the parts that need `--all`
+    /// Run all parts, with `--thorough`
     #[arg(long, conflicts_with = "parts")]
-    rest: bool,
-    /// Make all random runs of `libraries`, in an optimised build, as `--all` does
+    all: bool,
+    /// Make all random runs, in an optimised build, and complete the browser tests that take a sample
     #[arg(long)]
     thorough: bool,
     /// Test the folder `dist` as it is, without a new build
@@ -37,9 +34,9 @@ impl Options {
     fn selects(&self, part: &Part) -> bool {
         match part.stage {
             _ if !self.parts.is_empty() => self.parts.iter().any(|name| name == part.name),
-            Stage::Quick => !self.rest,
+            Stage::Quick => true,
             Stage::Dist if self.built => false,
-            _ => self.all || self.rest,
+            _ => self.all,
         }
     }
 }
@@ -88,12 +85,17 @@ pub fn test(options: &Options) -> Outcome {
     let parts_of = |stage| ready.iter().copied().filter(move |part| part.stage == stage);
     let run_stage = |stage| Vec::from_iter(parts_of(stage).map(|part| report(part, part.run)));
     reports.extend(run_stage(Stage::Quick));
-    let (dist, beside_dist) = beside(|| Ok(run_stage(Stage::Dist)), || Ok(run_stage(Stage::BesideDist)))?;
-    let has_dist = dist.iter().all(|report| matches!(report.verdict, Verdict::Passed));
-    reports.extend(beside_dist.into_iter().chain(dist));
+    let release_lane = || {
+        let mut reports = run_stage(Stage::Dist);
+        let has_dist = reports.iter().all(|report| matches!(report.verdict, Verdict::Passed));
+        let without_dist = || Err("not run: the release folder did not build".into());
+        let run = |part: &'static Part| report(part, if has_dist { part.run } else { without_dist });
+        reports.extend(parts_of(Stage::OnDist).map(run));
+        Ok(reports)
+    };
+    let (of_release, of_source) = beside(release_lane, || Ok(run_stage(Stage::Source)))?;
+    reports.extend(of_source.into_iter().chain(of_release));
     reports.extend(run_stage(Stage::Alone));
-    let without_dist = || Err("not run: the release folder did not build".into());
-    reports.extend(parts_of(Stage::OnDist).map(|part| report(part, if has_dist { part.run } else { without_dist })));
     summarise(&reports, started.elapsed())
 }
 

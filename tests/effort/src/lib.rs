@@ -3,7 +3,7 @@
 /// A quick test makes one of this many runs.
 const QUICK_DIVISOR: u64 = 50;
 
-/// Returns the number of runs for a loop that makes `thorough` runs in CI. It is at least one.
+/// Returns the number of runs for a loop that makes `thorough` runs with `THOROUGH=1`. It is at least one.
 pub fn runs(thorough: u64) -> u64 {
     match factor() {
         0 => thorough.div_ceil(QUICK_DIVISOR),
@@ -18,5 +18,5 @@ pub fn is_thorough() -> bool {
 
 fn factor() -> u64 {
     let Ok(text) = std::env::var("THOROUGH") else { return 0 };
-    text.parse().unwrap_or_else(|_| panic!("THOROUGH={text}: write 1 for the runs of CI, or 10 for ten times as many"))
+    text.parse().unwrap_or_else(|_| panic!("THOROUGH={text}: write 1 for all runs, or 10 for ten times as many"))
 }

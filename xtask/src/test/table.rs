@@ -17,17 +17,17 @@ pub struct Part {
     pub run: fn() -> Outcome,
 }
 
-/// The place of a part in a run. All but the quick ones need `--all`.
+/// The place of a part in a run. The quick parts come first. Then the release is built and tested in one lane, which
+/// often leaves a CPU idle, and the source is checked in a second one.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
     Quick,
-    /// It runs while the release folder builds, because most steps of that build use one CPU.
-    BesideDist,
+    Source,
     Dist,
-    /// It waits for real time, or writes files that the release build reads.
-    Alone,
     /// It tests the release folder.
     OnDist,
+    /// It runs after both lanes, because it waits for real time, or writes files that the release build reads.
+    Alone,
 }
 
 const CHROMIUM: Requirement = node::require_chromium;
@@ -35,30 +35,30 @@ const CHROMIUM: Requirement = node::require_chromium;
 /// All parts, in the order in which they run.
 #[rustfmt::skip]
 pub static PARTS: [Part; 22] = {
-    use Stage::{Alone, BesideDist, Dist, OnDist, Quick};
+    use Stage::{Alone, Dist, OnDist, Quick, Source};
     [
         part("libraries", Quick, &[], native::library_tests, "the tests of the libraries, `tests/it` and `xtask`"),
         part("page", Quick, &[CHROMIUM], browser::page, "the main paths in Chromium, on the build of `serve`"),
-        part("format", BesideDist, &[], format::check, "the Rust code is formatted"),
-        part("scripts", BesideDist, &[node::require], scripts::check, "JavaScript and CSS pass Biome and `tsc`"),
-        part("catalogs", BesideDist, &[translations::require_msgfmt], translations::check, "the translations pass `msgfmt --check`"),
-        part("lint", BesideDist, &[], native::lint, "clippy has no warnings"),
-        part("packages", BesideDist, &[], packages::pack, "the crates can be packed"),
-        part("core", BesideDist, &[], native::bare_core, "the core builds without std and other crates"),
-        part("programs", BesideDist, &[native::require_python], native::program_tests, "the tests of `raftlab`, the page's logic and the other programs"),
-        part("long", BesideDist, &[native::require_python], native::long_tests, "more seeds, and programs like those of students"),
-        part("compat", BesideDist, &[compat::require_history], compat::compat, "programs, files and links of earlier releases"),
-        part("peers", BesideDist, &[], workspaces::peer_tests, "tests of other implementations, and a comparison with raft-rs"),
-        part("lab", BesideDist, &[go::require], native::lab_tests, "`raftlab test --lab` with two versions of Go, `gofmt` and `go vet`"),
+        part("format", Source, &[], format::check, "the Rust code is formatted"),
+        part("scripts", Source, &[node::require], scripts::check, "JavaScript and CSS pass Biome and `tsc`"),
+        part("catalogs", Source, &[translations::require_msgfmt], translations::check, "the translations pass `msgfmt --check`"),
+        part("lint", Source, &[], native::lint, "clippy has no warnings"),
+        part("packages", Source, &[], packages::pack, "the crates can be packed"),
+        part("core", Source, &[], native::bare_core, "the core builds without std and other crates"),
+        part("programs", Source, &[native::require_python], native::program_tests, "the tests of `raftlab`, the page's logic and the other programs"),
+        part("long", Source, &[native::require_python], native::long_tests, "more seeds, and programs like those of students"),
+        part("compat", Source, &[compat::require_history], compat::compat, "programs, files and links of earlier releases"),
+        part("peers", Source, &[], workspaces::peer_tests, "tests of other implementations, and a comparison with raft-rs"),
+        part("lab", Source, &[go::require], native::lab_tests, "`raftlab test --lab` with two versions of Go, `gofmt` and `go vet`"),
         part("dist", Dist, &[CHROMIUM], dist::dist, "the release folder builds"),
-        part("trunk", Alone, &[CHROMIUM], browser::trunk_build, "the page of `trunk build` has all its files"),
-        part("etcd", Alone, &[etcd::require], native::etcd_tests, "`raftlab trace` tells the truth about three real etcd servers"),
         part("hosted", OnDist, &[CHROMIUM], browser::hosted, "a share link and an embed work on a host like GitHub Pages"),
         part("browser", OnDist, &[CHROMIUM], browser::tests, "all browser tests of the release, in Chromium"),
         part("firefox", OnDist, &[|| FIREFOX.require(), CHROMIUM], browser::firefox, "the main paths in Firefox"),
         part("webkit", OnDist, &[|| WEBKIT.require(), CHROMIUM], browser::webkit, "the main paths in WebKit"),
         part("installed", OnDist, &[CHROMIUM], packages::installed, "an installed `raftlab` shows the page, and a release has its licences"),
         part("size", OnDist, &[CHROMIUM], browser::size, "the download size of each entry point"),
+        part("trunk", Alone, &[CHROMIUM], browser::trunk_build, "the page of `trunk build` has all its files, and that of `serve` saves a story"),
+        part("etcd", Alone, &[etcd::require], native::etcd_tests, "`raftlab trace` tells the truth about three real etcd servers"),
     ]
 };
 

@@ -1,0 +1,9 @@
+// How much of a long sweep a test makes: a sample by default, and all of it with `THOROUGH=1`, as in `tests/effort`.
+
+const IS_THOROUGH = Number(process.env.THOROUGH ?? 0) > 0;
+
+/** Returns all cases of a sweep in a thorough run, and otherwise the first and then each `step`th. */
+export const sample = (cases, step) => (IS_THOROUGH ? cases : cases.filter((_, index) => index % step === 0));
+
+/** Returns the length of a random test. */
+export const count = ({ quick, thorough }) => (IS_THOROUGH ? thorough : quick);
