@@ -6,6 +6,7 @@
 mod v0_1_3;
 mod v0_1_4;
 mod v0_1_5;
+mod v0_1_6;
 
 use std::fmt::{Debug, Display};
 use std::hash::Hash;

@@ -1,4 +1,4 @@
-//! Versions 0.1.2 to 0.1.5: their API, and links and files that they wrote.
+//! Versions 0.1.2 to 0.1.6: their API, and links and files that they wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
@@ -118,7 +118,8 @@ fn a_link_to_a_lesson_keeps_its_choices() {
 
 #[test]
 fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
-    for name in ["story-with-pointers", "lesson-with-price", "own-level"] {
+    for name in ["story-with-pointers", "story-with-messages", "lesson-with-price", "lesson-with-control", "own-level"]
+    {
         let link = format!("tests/released/files/{name}.txt");
         let text = fs::read_to_string(Path::new(&link).with_extension("raft")).expect(name);
         assert_eq!(raftlab(["text", &link]), text);
@@ -131,6 +132,14 @@ fn a_price_makes_a_choice_a_trade_off() {
     let lesson = LessonScript::read(include_str!("files/lesson-with-price.raft")).expect("a lesson");
     let prices: Vec<_> = lesson.detours().map(|(_, detour)| detour.price.as_deref()).collect();
     assert_eq!(prices, [Some("One crash stops the cluster.")]);
+}
+
+#[test]
+fn a_control_run_follows_the_stops_of_its_wrong_rule() {
+    let lesson = LessonScript::read(include_str!("files/lesson-with-control.raft")).expect("a lesson");
+    let stops: Vec<_> =
+        lesson.detours().map(|(_, detour)| (detour.stops().len(), detour.control_stops().len())).collect();
+    assert_eq!(stops, [(2, 1)]);
 }
 
 /// Returns the output of a command that accepts its input. A wrong answer on a sheet has the exit code 1.

@@ -1,6 +1,7 @@
-//! The forms of URLs that version 0.1.5 wrote.
+//! The forms of URLs that versions 0.1.5 and 0.1.6 wrote.
 
 use raft_library::stories::TOPICS;
+use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use serde_json::Value;
 
@@ -50,6 +51,23 @@ fn each_topic_of_the_library_keeps_its_url() {
     ] {
         assert_eq!(Route::parse(&format!("#library={name}")), Ok(Place::Library(name.into()).into()));
         assert!(TOPICS.iter().any(|topic| topic.name == name), "{name}");
+    }
+}
+
+#[test]
+fn each_trial_keeps_its_url() {
+    for name in [
+        "pipelining",
+        "batch",
+        "slow-followers",
+        "group-commit",
+        "far-leader",
+        "late-heartbeats",
+        "large-entries",
+        "fifteen-thousand",
+    ] {
+        assert_eq!(Route::parse(&format!("#trial={name}")), Ok(Place::Trial(name.into()).into()));
+        assert!(Trial::find(name).is_ok(), "{name}");
     }
 }
 
