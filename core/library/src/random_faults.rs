@@ -24,6 +24,8 @@ pub struct RandomFaults {
     /// The index and the time of the latest step, by which it notices another branch.
     latest_step: Option<(usize, Time)>,
     survived: u32,
+    /// The faults of all branches, each with its time and the phase that it began.
+    started: Vec<(Time, Action, Phase)>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -35,6 +37,19 @@ enum Phase {
     Partitioned,
     /// The fault was repaired when the cluster had this commit index.
     Repaired(Index),
+}
+
+impl Phase {
+    /// Returns the repair of its fault, if a world still has that fault.
+    fn repair_in(self, world: &World) -> Option<Action> {
+        let is = |id, condition| world.server(id).map(Server::condition) == Some(condition);
+        match self {
+            Phase::Crashed(id) if is(id, Condition::Down) => Some(Action::Restart(Who::Server(id))),
+            Phase::Paused(id) if is(id, Condition::Paused) => Some(Action::Resume(Who::Server(id))),
+            Phase::Partitioned if !world.network().cuts.is_empty() => Some(Action::Heal(Heal::All)),
+            _ => None,
+        }
+    }
 }
 
 /// The next thing to do.
@@ -58,13 +73,18 @@ impl RandomFaults {
         self.survived
     }
 
+    /// Starts the count again. It still knows its faults, because the user can rewind into one.
+    pub fn start_again(&mut self) {
+        *self = RandomFaults { started: std::mem::take(&mut self.started), ..RandomFaults::default() };
+    }
+
     /// Decides what happens at the latest moment of a run. Call it as often as convenient.
     pub fn next(&mut self, run: &Run) -> Next {
         let world = run.world();
         if !world.checker().violations().is_empty() {
             return Next::Violated;
         }
-        self.forget_other_branch(run);
+        self.follow_branch(run);
         // A new step would remove the scenario's later steps.
         if !run.is_over() || world.now() < self.due {
             return Next::Wait;
@@ -98,26 +118,39 @@ impl RandomFaults {
 
     /// Ends the open fault, and returns its repair unless the user has already made it.
     pub fn repair(&mut self, run: &Run) -> Option<Action> {
-        self.forget_other_branch(run);
+        self.follow_branch(run);
+        if matches!(self.phase, Phase::Healthy | Phase::Repaired(_)) {
+            return None;
+        }
         let world = run.world();
-        let is = |id, condition| world.server(id).map(Server::condition) == Some(condition);
-        let (is_needed, repair) = match self.phase {
-            Phase::Healthy | Phase::Repaired(_) => return None,
-            Phase::Crashed(id) => (is(id, Condition::Down), Action::Restart(Who::Server(id))),
-            Phase::Paused(id) => (is(id, Condition::Paused), Action::Resume(Who::Server(id))),
-            Phase::Partitioned => (!world.network().cuts.is_empty(), Action::Heal(Heal::All)),
-        };
-        self.phase = Phase::Repaired(world.checker().committed());
-        is_needed.then_some(repair)
+        std::mem::replace(&mut self.phase, Phase::Repaired(world.checker().committed())).repair_in(world)
     }
 
-    /// Starts again if the run no longer has the latest step, because the user has acted before it.
-    fn forget_other_branch(&mut self, run: &Run) {
+    /// Starts again if the run no longer has the latest step, because the user has acted before it. Such an action can
+    /// also have removed the repair of a fault, which is then open again.
+    fn follow_branch(&mut self, run: &Run) {
         if let Some((index, time)) = self.latest_step
             && run.scenario().steps.get(index).is_none_or(|step| step.trigger != Trigger::At(time))
         {
-            *self = RandomFaults::default();
+            self.start_again();
         }
+        if let Some(phase) = self.unrepaired_fault(run) {
+            self.phase = phase;
+        }
+    }
+
+    /// Returns the phase of the run's latest random fault, unless that is over. After a repair, the same fault is the
+    /// user's own.
+    fn unrepaired_fault(&self, run: &Run) -> Option<Phase> {
+        let done = &run.scenario().steps[..run.steps_done()];
+        let (index, phase) = done.iter().enumerate().rev().find_map(|(index, step)| {
+            let mut started = self.started.iter().rev();
+            let own =
+                started.find(|(time, fault, _)| step.trigger == Trigger::At(*time) && step.actions.contains(fault));
+            own.map(|(.., phase)| (index, *phase))
+        })?;
+        let repair = phase.repair_in(run.world())?;
+        done[index + 1..].iter().all(|step| !step.actions.contains(&repair)).then_some(phase)
     }
 
     fn start_fault(&mut self, run: &Run) -> Option<Action> {
@@ -138,6 +171,7 @@ impl RandomFaults {
             }
         };
         self.phase = phase;
+        self.started.push((world.now(), fault.clone(), phase));
         Some(fault)
     }
 }

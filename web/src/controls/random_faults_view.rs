@@ -64,7 +64,7 @@ pub fn RandomFaultsSwitch() -> impl IntoView {
 
 fn start(page: Page) {
     let state = page.state::<State>();
-    state.faults.take();
+    state.faults.borrow_mut().start_again();
     state.run.set(open_run(page));
     state.played_micros.set(GAP_MICROS);
     state.switch(page, true);

@@ -88,6 +88,21 @@ fn another_branch_starts_the_count_again() {
 }
 
 #[test]
+fn a_fault_is_repaired_again_after_an_action_before_its_repair() {
+    for seed in 0..12 {
+        let (mut timeline, mut faults) = start(&format!("servers 3\nseed {seed}"));
+        assert!((0..100).any(|_| frame(&mut timeline, &mut faults) != Next::Wait && faults.survived() == 2));
+        let Trigger::At(first_fault) = timeline.scenario().steps[0].trigger else { panic!("a step has its time") };
+        timeline.seek(first_fault + Time::millis(1));
+        let operation = Operation::Set { key: "y".into(), value: "1".into() };
+        timeline.act(Action::Request { operation, to: None, by: None }).expect("a possible step");
+        assert_eq!(largest_group(timeline.run().world()), 2, "seed {seed}");
+        frame(&mut timeline, &mut faults);
+        assert_eq!(largest_group(timeline.run().world()), 3, "seed {seed}");
+    }
+}
+
+#[test]
 fn the_faults_stop_while_a_link_still_replays_them() {
     let (mut timeline, mut faults) = start(&format!("servers 3\n{}", "at 0ms heal\n".repeat(MAX_STEPS - 30)));
     assert!((0..200).any(|_| frame(&mut timeline, &mut faults) == Next::LinkFull));
