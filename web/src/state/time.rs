@@ -224,12 +224,14 @@ impl Page {
 
     /// Adds the other branches of a saved run, and names the current one.
     pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
-        self.change(|playback| {
-            playback.rename(None, name);
+        // `change` would cancel the seek to the saved moment, which takes several frames in a long run.
+        self.update(|model| {
+            model.playback.rename(None, name);
             for (index, branch) in branches.enumerate() {
-                playback.put_branch(index, branch);
+                model.playback.put_branch(index, branch);
             }
         });
+        self.refresh();
     }
 
     /// Names another branch, or the current one for `None`.
