@@ -12,7 +12,7 @@ const LEVEL: &str = "raft 1\nlevel mine\ncard write x=1 by C1\ngoal a saved writ
 fn any_message_choice(chance: &mut Chance) -> String {
     let parts = [
         ["", "", " first"],
-        ["", " lost", " refused"],
+        ["", " in-flight", " refused"],
         [" vote", " append-reply", " timeout-now"],
         ["", " from S1", " from C1 S1"],
         ["", " to C1", " to S1"],

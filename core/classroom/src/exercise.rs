@@ -25,7 +25,7 @@ use raft_sim_scenario::budget::{Budget, Fault};
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::rule::{Comparison, Rule};
 use raft_sim_scenario::{
-    Action, Answers, Change, Lines, Predicate, Scenario, Set, Step, Trigger, format_action, format_predicate,
+    Action, Answers, Change, Lines, Predicate, Remark, Scenario, Set, Step, Trigger, format_action, format_predicate,
     format_step,
 };
 
@@ -227,7 +227,7 @@ impl Exercise {
         for (step, place, action) in actions {
             let (line, text) = (lines.action(step, place), || format_action(action));
             match action {
-                Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) | Action::Expect { .. } => {}
+                action if action.is_remark() => {}
                 Action::Set(Set { change: Change::Speed(_), .. }) => {}
                 Action::Set(_) => return Some(Verdict::Forbidden { line, action: text() }),
                 action => {
@@ -292,7 +292,7 @@ impl Exercise {
 /// Returns a step with empty texts. Solutions of an exercise stay valid when its texts change.
 fn without_texts(step: &Step) -> Step {
     let mut step = step.clone();
-    step.actions.retain(|action| action.reason().is_none() && action.message_choice().is_none());
+    step.actions.retain(|action| !matches!(action.remark(), Some(Remark::Reason(_) | Remark::Messages(_))));
     for action in &mut step.actions {
         if let Action::Note(text) | Action::Stop(text) | Action::Mark(text) = action {
             text.clear();
@@ -326,7 +326,8 @@ fn bare(scenario: &Scenario) -> String {
     bare.goals.clear();
     bare.allow = None;
     for step in &mut bare.steps {
-        step.actions.retain(|action| !matches!(action, Action::Note(_) | Action::Stop(_) | Action::Mark(_)));
+        step.actions
+            .retain(|action| matches!(action.remark(), None | Some(Remark::Question(_) | Remark::Expectation(..))));
         step.actions.iter_mut().for_each(remove_answer);
     }
     // A time without actions matters only if the next step counts from it.

@@ -47,7 +47,7 @@ use raft_sim_picture::moment::{RaftPart, ShownParts};
 use raft_sim_scenario::document::{Document, DocumentKind, DocumentRun, StepButton};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Who, has_opening};
+use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Remark, Scenario, Who, has_opening};
 
 use crate::mistake::LineMistake;
 pub use detour::Detour;
@@ -336,16 +336,18 @@ impl LessonStop {
             step,
         };
         for action in &run.scenario.steps[step].actions {
-            match (action, action.reason()) {
-                (_, Some(reason)) => stop.reason = reason.into(),
-                (Action::Stop(text) | Action::Note(text), _) if stop.text.is_empty() => stop.text.clone_from(text),
-                (Action::Ask(quiz), _) if stop.question.is_none() && matches!(quiz.answers, Answers::Choice(_)) => {
-                    stop.question = Some(Quiz::clone(quiz));
+            match action.remark() {
+                Some(Remark::Reason(reason)) => stop.reason = reason.into(),
+                Some(Remark::Stop(text) | Remark::Note(text)) if stop.text.is_empty() => stop.text = text.into(),
+                Some(Remark::Question(quiz))
+                    if stop.question.is_none() && matches!(quiz.answers, Answers::Choice(_)) =>
+                {
+                    stop.question = Some(quiz.clone());
                 }
-                (Action::Stop(_) | Action::Note(_) | Action::Ask(_), _) => {
+                Some(Remark::Stop(_) | Remark::Note(_) | Remark::Question(_)) => {
                     return Err(text!("a stop has one text, and one question with a choice such as Yes (No)"));
                 }
-                (Action::Expect { within: None, .. }, _) => stop.claims += 1,
+                Some(Remark::Expectation(_, None)) => stop.claims += 1,
                 _ => {}
             }
         }

@@ -15,7 +15,7 @@ use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_engine::world::event_log::Failure;
 use raft_sim_engine::world::run::{Late, Run};
 use raft_sim_explain::narration::{stalls, title};
-use raft_sim_explain::storyboard::Walk;
+use raft_sim_explain::storyboard;
 use raft_sim_explain::verdict::Unexpected;
 use raft_sim_scenario::document::DocumentKind;
 use raft_sim_scenario::labels::Labelled;
@@ -261,13 +261,7 @@ fn failures(run: &Run, lines: &Lines) -> Vec<CheckFailure> {
 
 /// Returns the lines `point messages` that find no message.
 fn unmet_choices(story: &Labelled, lines: &Lines) -> Vec<CheckFailure> {
-    let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
-    if !actions.any(|action| action.message_choice().is_some()) {
-        return Vec::new();
-    }
-    let mut walk = Walk::new(story);
-    while walk.next_stop().is_some() && walk.next().is_some() {}
-    walk.unmet_choices().iter().map(|failure| on_its_line(failure, lines)).collect()
+    storyboard::unmet_choices(story).iter().map(|failure| on_its_line(failure, lines)).collect()
 }
 
 fn on_its_line(failure: &Failure, lines: &Lines) -> CheckFailure {

@@ -10,12 +10,14 @@ mod load;
 mod members;
 mod replication;
 
+use alloc::borrow::ToOwned;
+
 use raft_core::{Note, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Trigger};
+use raft_sim_scenario::{Action, Remark, Trigger};
 
 pub use cluster::Cluster;
 
@@ -88,14 +90,14 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
 /// Returns the notes of the latest step that has any, unless a later step has gone on with the story.
 fn latest_note(run: &Run) -> Option<Text> {
     for step in run.scenario().steps.iter().take(run.steps_done()).rev() {
-        let notes = step.actions.iter().filter_map(|action| match action {
-            Action::Note(note) if action.reason().is_none() => Some(Text::from(note)),
+        let notes = step.actions.iter().filter_map(|action| match action.remark() {
+            Some(Remark::Note(note)) => Some(Text::from(note.to_owned())),
             _ => None,
         });
         if notes.clone().next().is_some() {
             return Some(Text::sentences(notes));
         }
-        let has_effect = |action: &Action| !matches!(action, Action::Expect { .. } | Action::Mark(_));
+        let has_effect = |action: &Action| !action.is_remark() || action.makes_stop();
         // A note often announces the actions of the same instant.
         if step.trigger != Trigger::After(Time::ZERO) && step.actions.iter().any(has_effect) {
             return None;

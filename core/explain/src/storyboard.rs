@@ -27,6 +27,7 @@ use alloc::vec::Vec;
 pub use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_scenario::labels::Labelled;
 
+pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
 pub use script::{StopText, hidden_steps, prelude_of, stops_in};
 pub use walk::{Ending, Move, Reached, Walk};
 

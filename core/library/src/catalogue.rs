@@ -2,7 +2,7 @@
 
 use raft_core::compact;
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_scenario::{self as scenario, Action, Scenario};
+use raft_sim_scenario::{self as scenario, Action, Remark, Scenario};
 
 use crate::rule_topics::TOPICS;
 use crate::scenarios;
@@ -182,11 +182,10 @@ fn texts(scenario: &Scenario) -> Vec<String> {
     let mut texts = vec![scenario.title.clone()];
     texts.extend(scenario.about.iter().cloned());
     for action in scenario.steps.iter().flat_map(|step| &step.actions) {
-        match action {
-            // A reason belongs to its question: it says why a rule holds, and not what the scenario is about.
-            action if action.reason().is_some() => {}
-            Action::Note(text) | Action::Stop(text) => texts.push(text.clone()),
-            Action::Ask(quiz) => texts.push(quiz.question.clone()),
+        // A reason is left out: it says why a rule holds, and not what the scenario is about.
+        match action.remark() {
+            Some(Remark::Note(text) | Remark::Stop(text)) => texts.push(text.into()),
+            Some(Remark::Question(quiz)) => texts.push(quiz.question.clone()),
             _ => {}
         }
     }

@@ -6,7 +6,7 @@
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_explore::Trials;
 use raft_sim_scenario::rule::{EditedRule, Rule};
-use raft_sim_scenario::{Action, Scenario, parse};
+use raft_sim_scenario::{Action, Remark, Scenario, parse};
 
 use crate::scenarios::{BROKEN, RULES};
 
@@ -134,10 +134,10 @@ fn with_rules(text: &str, own: Option<&str>, rules: &[EditedRule]) -> Scenario {
     };
     let is_same = own.is_none_or(|own| matches!(rules, [only] if only.to_string() == own));
     for step in &mut run.steps {
-        step.actions.retain(|action| match action {
-            Action::Ask(_) | Action::Stop(_) => false,
-            Action::Note(_) => is_same,
-            _ => action.message_choice().is_none(),
+        step.actions.retain(|action| match action.remark() {
+            None | Some(Remark::Mark(_) | Remark::Expectation(..)) => true,
+            Some(Remark::Note(_)) => is_same,
+            Some(_) => false,
         });
     }
     run

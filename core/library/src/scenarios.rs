@@ -1,7 +1,9 @@
 //! The scenarios of the page, compiled in. A release of the page also has each one as a file, for readers without the
 //! tools.
 
-use raft_sim_scenario::{Scenario, parse};
+use raft_sim_scenario::Scenario;
+
+use crate::recognition::recognise;
 
 /// A scenario of the page.
 #[derive(Clone, Copy, Debug)]
@@ -233,19 +235,16 @@ pub fn fix_of(name: &str) -> Option<&'static Shipped> {
     FIXES.iter().find(|fix| fix.name.strip_suffix("-fixed") == Some(name))
 }
 
-/// Returns the scenario of the page that is equal to this one. Each has a picture in a release, except exercises.
+/// Returns the story of the page that is equal to this scenario, apart from its lines `point messages`.
 pub fn of(scenario: &Scenario) -> Option<&'static Shipped> {
-    let title = format!("\ntitle {}\n", scenario.title);
-    let all = SHIPPED.iter().chain(BROKEN).chain(FIXES);
-    all.filter(|shipped| shipped.text.contains(&title)).find(|shipped| {
-        parse(shipped.text).is_ok_and(|parsed| without_choices(parsed.scenario) == without_choices(scenario.clone()))
-    })
+    let story = recognise(scenario)?;
+    find(story.name).filter(|_| without_choices(story.original) == without_choices(scenario.clone()))
 }
 
 /// Removes the lines `point messages`, which the copies from earlier releases lack.
 fn without_choices(mut scenario: Scenario) -> Scenario {
     for step in &mut scenario.steps {
-        step.actions.retain(|action| action.message_choice().is_none());
+        step.actions.retain(|action| !action.chooses_messages());
     }
     scenario
 }

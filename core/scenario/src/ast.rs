@@ -12,6 +12,7 @@ pub use super::nodes::{End, Site, Who};
 pub use super::predicate::{Compare, Field, Got, On, Predicate, State};
 use super::protocol::Protocol;
 use super::quiz::Quiz;
+use super::remark::Remark;
 use super::rule::{EditedRule, Rule};
 pub use super::settings::{Change, Network, Reads, Replication, Scope, Set};
 use crate::bugs::Bug;
@@ -209,13 +210,13 @@ pub enum Action {
     },
     /// `retry C1`: the client sends its last request again, with the same serial number (thesis §6.3).
     Retry(ClientId),
-    /// `note TEXT`: shows a text. The run continues. Also `because TEXT`, see [`Action::because`].
+    /// `note TEXT`: shows a text. The run continues. Also `because TEXT`: see [`Action::remark`].
     Note(String),
     /// `stop TEXT`: shows a text. The run pauses until the reader continues.
     Stop(String),
     /// `ask "QUESTION" S1 (S2)`: asks a question. The run pauses until the reader answers.
     Ask(Box<Quiz>),
-    /// `mark NAME`: marks a moment on the timeline.
+    /// `mark NAME`: marks a moment on the timeline. Also `point messages`: see [`Action::remark`].
     Mark(String),
     /// `expect PREDICATE`
     Expect {
@@ -299,7 +300,7 @@ impl Scenario {
     pub fn is_drawn_story(&self) -> bool {
         let mut actions = self.steps.iter().flat_map(|step| &step.actions);
         // The whiteboard has no place for notes and questions.
-        !actions.clone().any(|action| matches!(action, Action::Note(_) | Action::Ask(_)))
+        !actions.clone().any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Question(_))))
             && self.settings.iter().any(|set| set.change == Change::Network(Network::Manual))
             && self.goals.is_empty()
             && self.steps.iter().all(|step| step.trigger == Trigger::At(Time::ZERO))
@@ -320,12 +321,6 @@ impl Scenario {
 }
 
 impl Action {
-    /// Returns true for a text or an expectation, which changes nothing in the world.
-    #[doc(hidden)]
-    pub fn is_remark(&self) -> bool {
-        matches!(self, Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) | Action::Expect { .. })
-    }
-
     /// Returns the servers that `add` or `reconfigure` names as members.
     #[doc(hidden)]
     pub fn joining_servers(&self) -> Vec<ServerId> {

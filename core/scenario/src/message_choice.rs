@@ -1,10 +1,8 @@
 //! The statement `point messages`: the author's choice of the messages that a stop shows.
 //!
 //! The stories of the library have such lines, and released programs read them with [`parse`](crate::parse()). So the
-//! choice is an action, unlike the other forms of `point`. [`Action`] can get no new variant, and stores it as a mark
-//! that starts with a line break, which no written mark does.
+//! choice is an action, unlike the other forms of `point`.
 
-use alloc::format;
 use alloc::vec::Vec;
 use core::fmt;
 
@@ -14,10 +12,11 @@ use crate::keywords::{self, KINDS};
 use crate::lex::{Line, Result};
 use crate::operation::ClientId;
 use crate::units::named;
-use crate::{Action, End, MessageKind, Problem, Who};
+use crate::{End, MessageKind, Problem, Who};
 
-/// One line `point messages`. It chooses one message on each link that has a matching one.
+/// One line `point messages`. It chooses one matching message on each link, or all that are in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
 pub struct MessageChoice {
     /// The kind of the messages; `None` chooses no message.
     pub kind: Option<MessageKind>,
@@ -33,6 +32,7 @@ pub struct MessageChoice {
 
 /// The state of a message at a stop.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Fate {
     /// It has reached its receiver.
     Arrived,
@@ -42,12 +42,25 @@ pub enum Fate {
     Held,
     /// It is a reply that says no.
     Refused,
+    /// Its flight is not over, although it may be held or about to be lost.
+    InFlight,
 }
 
-const FATES: [(Fate, &str); 4] =
-    [(Fate::Arrived, "arrived"), (Fate::Lost, "lost"), (Fate::Held, "held"), (Fate::Refused, "refused")];
+const FATES: [(Fate, &str); 5] = [
+    (Fate::Arrived, "arrived"),
+    (Fate::Lost, "lost"),
+    (Fate::Held, "held"),
+    (Fate::Refused, "refused"),
+    (Fate::InFlight, "in-flight"),
+];
 
 impl MessageChoice {
+    /// Returns the choice of all messages of a kind that are in flight.
+    #[doc(hidden)]
+    pub fn in_flight(kind: MessageKind) -> MessageChoice {
+        MessageChoice { kind: Some(kind), fate: Some(Fate::InFlight), ..MessageChoice::default() }
+    }
+
     /// Parses the words after `point messages`.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageChoice> {
         if line.take_if("none") {
@@ -64,9 +77,18 @@ impl MessageChoice {
         Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to })
     }
 
-    /// Returns the action that stores it.
-    pub(crate) fn action(&self) -> Action {
-        Action::Mark(format!("\n{self}"))
+    /// Reads a line as it is displayed, which needs no parser and no list of servers.
+    pub(crate) fn of_line(line: &str) -> Option<MessageChoice> {
+        let text = line.strip_prefix("point messages ")?;
+        let (text, to) = text.split_once(" to ").unwrap_or((text, ""));
+        let (text, from) = text.split_once(" from ").unwrap_or((text, ""));
+        Some(MessageChoice {
+            kind: text.split(' ').find_map(|word| keywords::find(KINDS, word)),
+            is_first: text.starts_with("first "),
+            fate: FATES.iter().find(|(_, word)| text.contains(word)).map(|(fate, _)| *fate),
+            from: from.split(' ').filter_map(stored_end).collect(),
+            to: to.split(' ').filter_map(stored_end).collect(),
+        })
     }
 }
 
@@ -87,30 +109,6 @@ fn ends_after(keyword: &str, line: &mut Line<'_>) -> Result<Vec<End>> {
         }
     }
     Ok(ends)
-}
-
-/// Returns true if these actions of a step end in a stop, so that a choice can follow them.
-pub(crate) fn ends_in_stop(actions: &[Action]) -> bool {
-    let mut remarks = actions.iter().rev().take_while(|action| action.is_remark());
-    remarks.any(|it| matches!(it, Action::Note(_) | Action::Stop(_) | Action::Ask(_)) && it.reason().is_none())
-}
-
-impl Action {
-    /// Returns the choice, if this is the action `point messages`.
-    #[doc(hidden)]
-    pub fn message_choice(&self) -> Option<MessageChoice> {
-        let Action::Mark(text) = self else { return None };
-        let text = text.strip_prefix("\npoint messages ")?;
-        let (text, to) = text.split_once(" to ").unwrap_or((text, ""));
-        let (text, from) = text.split_once(" from ").unwrap_or((text, ""));
-        Some(MessageChoice {
-            kind: text.split(' ').find_map(|word| keywords::find(KINDS, word)),
-            is_first: text.starts_with("first "),
-            fate: FATES.iter().find(|(_, word)| text.contains(word)).map(|(fate, _)| *fate),
-            from: from.split(' ').filter_map(stored_end).collect(),
-            to: to.split(' ').filter_map(stored_end).collect(),
-        })
-    }
 }
 
 fn stored_end(word: &str) -> Option<End> {

@@ -18,8 +18,9 @@ use super::characters::shown;
 use super::document::statements::STATEMENTS;
 use super::error::{ParseError, Problem};
 use super::lex::{CURSOR, Line, Result, Roster, Word};
-use super::message_choice::{MessageChoice, ends_in_stop};
+use super::message_choice::MessageChoice;
 use super::protocol::Protocol;
+use super::remark::ends_in_stop;
 use super::settings::Setting;
 use super::{MAX_ACTIONS, MAX_BYTES, MAX_STEPS, MAX_TIME, parse_time};
 
@@ -386,7 +387,7 @@ impl Parser {
         self.takes_reason = false;
         let choice = MessageChoice::parse(&mut line)?;
         line.end()?;
-        self.push(choice.action(), &line)
+        self.push(Action::point_messages(&choice), &line)
     }
 
     fn push(&mut self, action: Action, line: &Line<'_>) -> Result<()> {

@@ -53,25 +53,6 @@ impl Answers {
     }
 }
 
-/// The reasons for right answers: `because TEXT`, on the line after `ask`.
-///
-/// Programs can match all variants of [`Action`], so a reason has no variant of its own. It is a note that starts with a
-/// line break. All other notes have one line.
-impl Action {
-    /// Returns the action `because TEXT`.
-    pub fn because(reason: String) -> Action {
-        Action::Note(["\n", &reason].concat())
-    }
-
-    /// Returns the reason, if this is the action `because TEXT`.
-    pub fn reason(&self) -> Option<&str> {
-        match self {
-            Action::Note(text) => text.strip_prefix('\n'),
-            _ => None,
-        }
-    }
-}
-
 impl Scenario {
     /// Returns the reason for the right answer to a question, if the scenario has one.
     pub fn reason(&self, quiz: &Quiz) -> Option<&str> {

@@ -68,7 +68,7 @@ pub(crate) fn actions(actions: &[Action], sites: &[Site]) -> Vec<String> {
     while let Some(first) = rest.first() {
         let is_after_question = core::mem::replace(&mut is_asked, matches!(first, Action::Ask(_)));
         let before = &actions[..actions.len() - rest.len()];
-        let lacks_stop = first.message_choice().is_some() && !crate::message_choice::ends_in_stop(before);
+        let lacks_stop = first.chooses_messages() && !crate::remark::ends_in_stop(before);
         if lacks_stop || first.reason().is_some() && !is_after_question {
             rest = &rest[1..];
             continue;

@@ -68,10 +68,9 @@ impl Scenario {
 
     /// Removes the texts, expectations and goals, which the author wrote for one protocol.
     pub fn forget_texts(&mut self) {
-        use Action::{Ask, Expect, Mark, Note, Stop};
         (self.title, self.about, self.goals) = Default::default();
         for step in &mut self.steps {
-            step.actions.retain(|action| !matches!(action, Expect { .. } | Note(_) | Stop(_) | Ask(_) | Mark(_)));
+            step.actions.retain(|action| !action.is_remark());
         }
     }
 

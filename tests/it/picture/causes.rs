@@ -65,6 +65,13 @@ fn an_author_chooses_another_exchange_or_none() {
 }
 
 #[test]
+fn a_choice_in_flight_shows_routine_messages_and_no_earlier_ones() {
+    let replies = "at 100ms heartbeat S1\nat 115ms note A.\npoint messages in-flight append-reply";
+    check_last_stop(replies, "S2->S1 append-reply flies, S3->S1 append-reply flies");
+    assert_eq!(board("at 45ms stop A.\npoint messages in-flight vote\n").end.unmet_choices().len(), 1);
+}
+
+#[test]
 fn a_wrong_choice_is_an_error_at_its_line() {
     for (steps, says) in [
         ("point messages vote", "5:1: expected a \"stop\", \"note\" or \"ask\" above"),

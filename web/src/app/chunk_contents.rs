@@ -4,6 +4,7 @@
 //! Linking a chunk makes its tables available to their callers.
 
 use leptos::prelude::*;
+use raft_library::recognition::recognise;
 use raft_library::trials::Trial;
 
 use super::bars::OpenCard;
@@ -38,6 +39,7 @@ split_functions! {
         command = commands::tool_command;
         open_overlay = dialogs::open_overlay;
         find_answer = answers::view::find;
+        recognise_story = recognise;
         find_trial = Trial::find;
         compare_protocols = compare::view::protocols;
         first_difference = || rules::first_difference::FirstDifferenceCard().into_any();

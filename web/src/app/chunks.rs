@@ -8,9 +8,11 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File};
+use raft_library::recognition::Recognised;
 use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_engine::timeline::compare::Contrast;
+use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
@@ -39,6 +41,7 @@ split_points! {
         command: fn(Page, Command);
         open_overlay: fn(Page, &Overlay, bool) -> bool;
         find_answer: fn(&str, Option<&'static str>) -> Option<ShownAnswer>;
+        recognise_story: fn(&Scenario) -> Option<Recognised>;
         find_trial: fn(&str) -> Result<&'static Trial, Text>;
         compare_protocols: fn(Page, Option<Contrast>);
         first_difference: fn() -> AnyView;

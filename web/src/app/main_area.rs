@@ -108,7 +108,7 @@ fn MainAreaNotes() -> impl IntoView {
         page.version.track();
         let scenario = page.scenario();
         let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
-        let has_texts = actions.any(|action| matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_)));
+        let has_texts = actions.any(Action::makes_stop);
         if has_texts { "notes with-texts" } else { "notes" }
     };
     // A scenario can start with logs that Raft cannot produce. The check for this needs a download, so the library's

@@ -1,10 +1,10 @@
 //! The subject of a link, which is a whole story or chapter or else the present moment, and its preview.
 
 use leptos::prelude::*;
+use raft_library::recognition::{Likeness, recognise};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::storyboard::{StopText, Walk, stops_in};
 use raft_sim_picture::{Arrangement, Moment, Picture, View, picture};
-use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -17,7 +17,6 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
 use crate::state::mode::ByHand;
 use crate::state::playback::{self, Playback};
-use crate::state::scenarios;
 use crate::state::share_form::AsksForStory;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -48,9 +47,8 @@ pub fn library_story(page: Page) -> Option<&'static str> {
     if page.has_lesson() || !run.scenario.goals.is_empty() {
         return None;
     }
-    let shipped = scenarios::of(&run.scenario)?;
-    // That search ignores the names of the servers and the choice of messages.
-    (Document::parse(shipped.text).ok()?.first_run().labelled() == run).then_some(shipped.name)
+    let story = recognise(&run.scenario)?;
+    (story.likeness == Likeness::Identical && run.labels.is_empty()).then_some(story.name)
 }
 
 /// Returns the link to the start of the story or chapter, or to the present moment.

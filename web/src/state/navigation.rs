@@ -9,6 +9,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
@@ -103,7 +104,7 @@ impl Page {
     /// Opens the present run with another seed or setting. If it comes from pasted logs, it still stays out of the URL.
     pub fn load_variant(&self, scenario: Scenario, at: Time, playing: bool) {
         let is_of_logs = self.read(|playback| playback.is_recording) && !scenario.programs.are_needed();
-        self.load(self.labelled().with_scenario(scenario), at, playing);
+        self.load(self.labelled().with_scenario(without_stale_choices(scenario)), at, playing);
         self.update(|model| model.playback.is_recording = is_of_logs);
         self.mark_edited();
     }

@@ -5,7 +5,8 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_library::variant::{Variant, name_by_title};
+use raft_library::recognition::name_by_title;
+use raft_library::variant::Variant;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_scenario::Scenario;

@@ -3,7 +3,7 @@
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_sim_scenario::{Action, Answers, Scenario};
+use raft_sim_scenario::{Action, Answers, Remark, Scenario};
 
 /// The answers and explanations in a solution.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -42,14 +42,13 @@ pub(super) fn questions(scenario: &Scenario) -> impl Iterator<Item = (&str, &str
 fn explanations(actions: &[Action]) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
     let mut is_marked = false;
-    for action in actions.iter().filter(|action| action.reason().is_none() && action.message_choice().is_none()) {
-        match (action, all.last_mut()) {
-            (Action::Mark(name), _) => all.push(name.clone()),
-            (Action::Note(text), Some(last)) if is_marked => last.extend([": ", text]),
-            (Action::Note(text) | Action::Stop(text), _) => all.push(text.clone()),
+    for remark in actions.iter().filter_map(Action::remark) {
+        match (&remark, all.last_mut()) {
+            (Remark::Note(text), Some(last)) if is_marked => last.extend([": ", *text]),
+            (Remark::Mark(text) | Remark::Note(text) | Remark::Stop(text), _) => all.push(String::from(*text)),
             _ => continue,
         }
-        is_marked = matches!(action, Action::Mark(_));
+        is_marked = matches!(remark, Remark::Mark(_));
     }
     all
 }

@@ -12,7 +12,7 @@ use raft_sim_explain::narration::{headline, headlines, line};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk, is_story};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Scenario};
+use raft_sim_scenario::{Remark, Scenario};
 
 use super::{Deck, Slide, is_routine, story};
 
@@ -30,7 +30,8 @@ impl Deck {
     pub fn add_story(&mut self, story: &Labelled, until: Time, link: &str) {
         let walk = Walk::new(story);
         let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
-        let has_texts = !walk.stops().is_empty() || actions.any(|action| matches!(action, Action::Mark(_)));
+        let has_texts =
+            !walk.stops().is_empty() || actions.any(|action| matches!(action.remark(), Some(Remark::Mark(_))));
         let deck = Deck { labels: story.labels.clone(), is_ring: self.is_ring, ..Deck::new(self.translate) };
         // A link with a moment or a layout of its own opens the sandbox, which has no stops.
         let opens_viewer = is_story(story) && !link.rsplit('#').next().is_some_and(|fragment| fragment.contains('&'));

@@ -93,10 +93,7 @@ impl Drawing {
 
     /// Returns the text of each `note` and `stop`.
     pub fn captions(&self) -> impl Iterator<Item = &str> {
-        self.story.scenario.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
-            Action::Note(text) | Action::Stop(text) if action.reason().is_none() => Some(text.as_str()),
-            _ => None,
-        })
+        self.story.scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::caption)
     }
 
     /// Returns true if the picture of a stop has changed since its author typed or confirmed the caption.

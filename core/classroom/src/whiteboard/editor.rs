@@ -8,11 +8,12 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::share_link::route::Frame;
+use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Scenario, Step, Trigger};
+use raft_sim_scenario::{Action, Remark, Scenario, Step, Trigger};
 
 use super::as_scenario::TEMPLATES;
 use super::drawing::{Cursor, Drawing, StopState};
@@ -140,7 +141,7 @@ impl Editor {
     /// Returns true if the steps after the cursor were made by hand, so that they can follow a new move. A written
     /// script waits for things that do not happen while the clock stands still.
     pub fn can_insert(&self) -> bool {
-        let is_written = |action: &Action| matches!(action, Action::Note(_) | Action::Ask(_));
+        let is_written = |action: &Action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Question(_)));
         let mut now = self.cursor.now;
         let is_by_hand = |step: &Step| {
             if let (Trigger::At(until), []) = (&step.trigger, &step.actions[..]) {
@@ -324,6 +325,12 @@ impl Editor {
         let keeps_strip =
             self.drawing.stops == before.stops && super::strip::only_adds_unplayed_steps(&before.story, self.story());
         if !keeps_strip {
+            if self.story().scenario != before.story.scenario {
+                let scenario = without_stale_choices(Scenario::clone(&self.story().scenario));
+                if scenario != *self.story().scenario {
+                    self.drawing.story = self.story().with_scenario(scenario);
+                }
+            }
             self.strip = self.drawing.replay(self.say);
         }
         if self.drawing != before {

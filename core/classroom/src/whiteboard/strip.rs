@@ -12,7 +12,7 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::pointer::caption_of;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Scenario, Step, Trigger};
+use raft_sim_scenario::{Action, Scenario, Trigger};
 
 use super::moves::move_in_words;
 use super::proposal::{proposal_without_rounds, proposals_of_last_move, proposed_caption};
@@ -164,20 +164,10 @@ fn why_impossible(story: &Labelled, failure: &Failure) -> Text {
     }
 }
 
-/// Returns the scenario in which a step has another caption, or none. A step that does nothing else then goes.
+/// Returns the scenario in which the first `stop` of a step has another caption, or is removed.
 pub fn with_caption(scenario: &Scenario, step: usize, caption: Option<String>) -> Scenario {
-    let mut scenario = scenario.clone();
-    let actions = &mut scenario.steps[step].actions;
-    if let Some(place) = actions.iter().position(|action| matches!(action, Action::Stop(_))) {
-        // The choice of its messages goes with a caption.
-        let choices = actions[place + 1..].iter().take_while(|it| it.message_choice().is_some()).count();
-        let last = if caption.is_none() { place + choices } else { place };
-        actions.splice(place..=last, caption.map(Action::Stop));
+    match scenario.steps[step].actions.iter().position(|action| matches!(action, Action::Stop(_))) {
+        Some(action) => scenario.with_caption(step, action, caption),
+        None => scenario.clone(),
     }
-    // The next step can count its time from this one.
-    let is_timed = |step: &Step| matches!(step.trigger, Trigger::At(_));
-    if actions.is_empty() && scenario.steps.get(step + 1).is_none_or(is_timed) {
-        scenario.steps.remove(step);
-    }
-    scenario
 }

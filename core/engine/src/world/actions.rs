@@ -15,7 +15,7 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{ServerId, Timer};
-use raft_sim_scenario::{self as scenario, Action, Change, Set, Which, Who, format_action};
+use raft_sim_scenario::{self as scenario, Action, Change, Remark, Set, Which, Who, format_action};
 
 use super::client::Wish;
 use super::event_log::{Trace, What};
@@ -100,13 +100,14 @@ impl World {
                 self.enqueue_operation(client, Wish { operation: operation.clone(), server }, trace);
             }
             Action::Retry(client) => self.retry(*client, trace)?,
-            // This note explains the answer to a quiz, which shows the note itself.
-            Action::Note(_) if action.reason().is_some() => {}
-            Action::Note(text) => self.record(&mut trace.recorder, || What::Says(text.clone())),
-            Action::Stop(text) => self.record(&mut trace.recorder, || What::Stops(text.clone())),
-            Action::Ask(quiz) => self.record(&mut trace.recorder, || What::Poses(quiz.clone())),
-            Action::Mark(_) if action.message_choice().is_some() => {}
-            Action::Mark(name) => self.record(&mut trace.recorder, || What::Marks(name.clone())),
+            Action::Note(_) | Action::Stop(_) | Action::Ask(_) | Action::Mark(_) => match action.remark() {
+                Some(Remark::Note(text)) => self.record(&mut trace.recorder, || What::Says(text.into())),
+                Some(Remark::Stop(text)) => self.record(&mut trace.recorder, || What::Stops(text.into())),
+                Some(Remark::Question(quiz)) => self.record(&mut trace.recorder, || What::Poses(quiz.clone().into())),
+                Some(Remark::Mark(name)) => self.record(&mut trace.recorder, || What::Marks(name.into())),
+                // A reason or a choice of messages appears only as a part of its stop.
+                _ => {}
+            },
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
         }

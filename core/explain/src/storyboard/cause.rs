@@ -4,11 +4,14 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::Time;
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Failure;
 use raft_sim_picture::cause::{Candidates, Cause};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Fate, MessageChoice, MessageKind, Remark, Scenario};
 
-use super::StopText;
+use super::{StopText, Walk};
 
 impl StopText {
     /// Returns its cause, and adds a failure for each line `point messages` that finds no message.
@@ -36,4 +39,42 @@ impl StopText {
         }
         cause
     }
+}
+
+/// Returns the lines `point messages` with which a stop shows the messages that are in flight in a world.
+pub fn point_at_flights(world: &World) -> Vec<Action> {
+    let flights = world.flights();
+    let kinds = MessageKind::all().filter(|kind| flights.iter().any(|flight| flight.kind() == *kind));
+    let mut choices: Vec<MessageChoice> = kinds.map(MessageChoice::in_flight).collect();
+    if choices.is_empty() {
+        choices.push(MessageChoice::default());
+    }
+    choices.iter().map(Action::point_messages).collect()
+}
+
+/// Returns the lines `point messages` of a story that find no message.
+pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
+    if !story.scenario.steps.iter().flat_map(|step| &step.actions).any(Action::chooses_messages) {
+        return Vec::new();
+    }
+    let mut walk = Walk::new(story);
+    while walk.next_stop().is_some() && walk.next().is_some() {}
+    walk.unmet_choices().to_vec()
+}
+
+/// Returns an edited scenario without those lines of [`point_at_flights`] whose messages no longer fly at their stop.
+/// Any other line is an author's own, and stays for `raftlab check` to report.
+pub fn without_stale_choices(mut edited: Scenario) -> Scenario {
+    let is_of_flights = |action: &Action| matches!(action.remark(), Some(Remark::Messages(choice)) if choice.fate == Some(Fate::InFlight));
+    if !edited.steps.iter().flat_map(|step| &step.actions).any(is_of_flights) {
+        return edited;
+    }
+    let unmet = unmet_choices(&Labelled::plain(edited.clone()));
+    for failure in unmet.iter().rev() {
+        let actions = &mut edited.steps[failure.step].actions;
+        if let Some(index) = failure.action.filter(|index| is_of_flights(&actions[*index])) {
+            actions.remove(index);
+        }
+    }
+    edited
 }

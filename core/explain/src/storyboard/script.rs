@@ -7,10 +7,11 @@ use raft_core::Time;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_scenario::labels::Labelled;
-use raft_sim_scenario::message_choice::MessageChoice;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, Predicate, Quiz, Scenario, Select, Step, Trigger, Which};
+use raft_sim_scenario::{
+    Action, Answers, MessageChoice, Predicate, Quiz, Remark, Scenario, Select, Step, Trigger, Which,
+};
 
 /// The words of a stop.
 #[derive(Clone, PartialEq, Debug)]
@@ -63,8 +64,7 @@ pub fn stops_in(story: &Labelled) -> Vec<StopText> {
         stops.extend(open.take_if(|_| may_wait || is_drawn));
         for (index, action) in actions.iter().enumerate() {
             let line = Line::new(step, index);
-            let is_text =
-                matches!(action, Action::Note(_) | Action::Stop(_) | Action::Ask(_)) && action.reason().is_none();
+            let is_text = action.makes_stop();
             // A text after a question can give its answer away.
             stops.extend(open.take_if(|stop| !action.is_remark() || is_text && stop.question.is_some()));
             if is_text && open.is_none() {
@@ -79,14 +79,14 @@ pub fn stops_in(story: &Labelled) -> Vec<StopText> {
             }
             let Some(stop) = open.as_mut().filter(|stop| is_text || stop.line.step == step) else { continue };
             stop.line = line;
-            stop.message_choices.extend(action.message_choice().map(|choice| (line, choice)));
             if let (Action::Stop(_), Some(pointer)) = (action, story.pointer(step)) {
                 stop.pointer = Some(pointer.clone());
             }
-            match (action, action.reason()) {
-                (_, Some(reason)) => stop.reason = reason.into(),
-                (Action::Note(text) | Action::Stop(text), _) if !text.is_empty() => stop.texts.push(text.clone()),
-                (Action::Ask(quiz), _) => stop.question = Some(Quiz::clone(quiz)),
+            match action.remark() {
+                Some(Remark::Note(text) | Remark::Stop(text)) if !text.is_empty() => stop.texts.push(text.into()),
+                Some(Remark::Question(quiz)) => stop.question = Some(quiz.clone()),
+                Some(Remark::Reason(reason)) => stop.reason = reason.into(),
+                Some(Remark::Messages(choice)) => stop.message_choices.push((line, choice)),
                 _ => {}
             }
         }

@@ -1,9 +1,14 @@
 //! No text of a story appears in another run, and nobody else's text is removed.
 
 use raft_sim_engine::share_link::View;
-use raft_sim_scenario::format;
+use raft_sim_scenario::{Action, format, parse};
 
 use super::*;
+use crate::scenarios::{self, BROKEN, FIXES, SHIPPED, Shipped};
+
+fn remarks(scenario: &Scenario) -> impl Iterator<Item = &Action> {
+    scenario.steps.iter().flat_map(|step| &step.actions).filter(|action| action.is_remark())
+}
 
 fn read(text: &str) -> Scenario {
     parse(text).expect("a scenario").scenario

@@ -3,8 +3,7 @@
 use alloc::vec::Vec;
 
 use raft_sim_engine::world::World;
-use raft_sim_scenario::MessageKind;
-use raft_sim_scenario::message_choice::{Fate, MessageChoice};
+use raft_sim_scenario::{Fate, MessageChoice, MessageKind};
 
 use super::past::{PastMessages, Period};
 use super::{Cause, EndedMessage};
@@ -19,6 +18,7 @@ pub struct Candidates<'a> {
     pub(super) past: &'a PastMessages,
     pub(super) world: &'a World,
     pub(super) all: Vec<Candidate<'a>>,
+    parts: ShownParts,
 }
 
 #[derive(Debug)]
@@ -39,11 +39,14 @@ impl<'a> Candidates<'a> {
             all.push(Candidate { message: message_state(world, flight), period: past.period_of(flight), ended: None });
         }
         all.retain(|candidate| parts.has_message(&candidate.message));
-        Candidates { past, world, all }
+        Candidates { past, world, all, parts }
     }
 
     /// Adds the messages that an author has chosen to a cause. Returns false if there is no such message.
     pub fn choose(&self, choice: &MessageChoice, cause: &mut Cause) -> bool {
+        if choice.fate == Some(Fate::InFlight) && !choice.is_first {
+            return self.add_all_in_flight(choice, cause);
+        }
         let mut chosen: Vec<&Candidate<'_>> = self.all.iter().filter(|it| is_chosen(&it.message, choice)).collect();
         prefer(&mut chosen, &|it| it.period > Period::BeforeStop);
         prefer(&mut chosen, &|it| !it.message.is_routine);
@@ -55,6 +58,19 @@ impl<'a> Candidates<'a> {
         }
         self.add_last_of_each_pair(&chosen, cause);
         choice.kind.is_none() || !chosen.is_empty()
+    }
+
+    /// Adds the messages as the sandbox shows them, which includes repetitions and whole queues.
+    fn add_all_in_flight(&self, choice: &MessageChoice, cause: &mut Cause) -> bool {
+        let mut has_found = false;
+        for flight in self.world.flights() {
+            let message = message_state(self.world, flight);
+            if is_chosen(&message, choice) && self.parts.has_message(&message) {
+                cause.add_flight(message.id);
+                has_found = true;
+            }
+        }
+        has_found
     }
 
     /// Adds one message for each asker and its partner, so that a reply replaces its request. A message in flight
@@ -74,7 +90,7 @@ impl<'a> Candidates<'a> {
                 Some(ended) => cause.ended.push(ended.clone()),
                 None => {
                     let queue = chosen.iter().rev().map(|it| &it.message).filter(|it| is_queued_with(it, message));
-                    cause.in_flight.extend(queue.take(MAX_QUEUE).map(|it| it.id));
+                    queue.take(MAX_QUEUE).for_each(|it| cause.add_flight(it.id));
                 }
             }
             if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply)
@@ -104,6 +120,8 @@ fn is_chosen(message: &MessageState<'_>, choice: &MessageChoice) -> bool {
         Some(Fate::Lost) => message.is_lost,
         Some(Fate::Held) => message.is_held,
         Some(Fate::Refused) => message.agrees == Some(false),
+        Some(Fate::InFlight) => !message.has_ended,
+        Some(_) => false,
     };
     let has_sender = choice.from.is_empty() || choice.from.contains(&message.from.end());
     let has_receiver = choice.to.is_empty() || choice.to.contains(&message.to.end());

@@ -25,6 +25,7 @@ pub use past::PastMessages;
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cause {
     ended: Vec<EndedMessage>,
+    /// In ascending order, because a load can have thousands.
     in_flight: Vec<u64>,
     /// The last entries of the candidates. A vote does not repeat them.
     last_entries: Vec<(Place, Position)>,
@@ -57,12 +58,14 @@ impl EndedMessage {
 impl Cause {
     /// Adds a message that is in flight.
     pub fn add_flight(&mut self, id: u64) {
-        self.in_flight.push(id);
+        if let Err(index) = self.in_flight.binary_search(&id) {
+            self.in_flight.insert(index, id);
+        }
     }
 
     /// Returns true if a message belongs to it.
     pub fn has(&self, id: u64) -> bool {
-        self.in_flight.contains(&id) || self.ended_flight(id).is_some()
+        self.in_flight.binary_search(&id).is_ok() || self.ended_flight(id).is_some()
     }
 
     /// Returns one of its messages that has arrived or was lost.

@@ -82,7 +82,7 @@ impl MechanismSet {
                     Action::Reconfigure { .. } | Action::ForceNewCluster(_) => set.add(Voters, true),
                     Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) => set.add(Durability, true),
                     Action::Retry(_) => set.add_subject(Sessions, true),
-                    Action::Note(caption) | Action::Stop(caption) => set = set.with_subjects_of(caption),
+                    _ if let Some(text) = action.caption().or(action.reason()) => set = set.with_subjects_of(text),
                     _ => {}
                 }
             }

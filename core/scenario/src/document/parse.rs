@@ -216,7 +216,7 @@ fn with_suggestion(mistake: ParseError, kind: DocumentKind) -> ParseError {
 /// Checks what concerns all runs of a lesson, so that its canonical text is a lesson again.
 fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> {
     let mut actions = runs.iter().flat_map(|run| &run.scenario.steps).flat_map(|step| &step.actions);
-    if !actions.any(|action| matches!(action, Action::Stop(_) | Action::Note(_) | Action::Ask(_))) {
+    if !actions.any(Action::makes_stop) {
         return Err(at_start(Problem::Expected("a \"stop\" of the lesson")));
     }
     check_switches(runs, switches)?;

@@ -8,8 +8,9 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_library::recognition::{Recognised, name_by_title, recognise_as};
 use raft_library::trials;
-use raft_library::variant::{Variant, name_by_title};
+use raft_library::variant::Variant;
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
@@ -42,9 +43,9 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     let mut scenario = route.view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?;
     let mut variant = None;
     if changes_run(&route.view)
-        && let Some(name) = name_by_title(&run.scenario)
+        && let Some(story) = require_story_of(page, &run.scenario)?
     {
-        variant = Variant::of(&run.scenario, &scenario, require_scenario(page, name)?, in_language);
+        variant = Variant::of(&run.scenario, &scenario, story, in_language);
     }
     if let Some(variant) = &variant {
         scenario = variant.scenario.clone();
@@ -60,6 +61,15 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
     }
     page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run.scenario) }));
     Ok(())
+}
+
+/// Returns the story of the library from which a scenario comes. Only an earlier wording needs the tools.
+fn require_story_of(page: Page, scenario: &Scenario) -> Result<Option<Recognised>, Obstacle> {
+    let Some(name) = name_by_title(scenario) else { return Ok(None) };
+    match recognise_as(scenario, require_scenario(page, name)?) {
+        Some(story) => Ok(Some(story)),
+        None => Ok((require_chunk(&TOOLS)?.recognise_story)(scenario)),
+    }
 }
 
 /// Returns true if a link names a seed or a size.

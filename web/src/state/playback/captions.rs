@@ -4,7 +4,7 @@ use raft_core::Time;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_explain::storyboard::Line;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, MAX_TEXT, Scenario, Step, Trigger, whole_clean_text};
+use raft_sim_scenario::{MAX_TEXT, Scenario, Step, whole_clean_text};
 
 use super::Playback;
 
@@ -14,12 +14,7 @@ impl Playback {
         let mut captions = Vec::new();
         for (step, Step { actions, .. }) in self.scenario().steps.iter().enumerate() {
             for (index, action) in actions.iter().enumerate() {
-                // The `because` of a question is stored like a caption, but is none.
-                if let Action::Note(text) | Action::Stop(text) = action
-                    && action.reason().is_none()
-                {
-                    captions.push((Line::new(step, index), text.clone()));
-                }
+                captions.extend(action.caption().map(|text| (Line::new(step, index), text.to_owned())));
             }
         }
         captions
@@ -28,7 +23,8 @@ impl Playback {
     /// Replaces one of [`Playback::captions`], or removes it for an empty text. A very long run returns only part of
     /// the way to the present moment, and the caller seeks the rest.
     pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
-        let edited = with_text(self.scenario(), line, whole_clean_text(typed, MAX_TEXT)?);
+        let text = Some(whole_clean_text(typed, MAX_TEXT)?).filter(|text| !text.is_empty());
+        let edited = self.scenario().with_caption(line.step, line.action, text);
         // Each step is an event, so removing a past step lowers the number of the current event.
         let loses_event = edited.steps.len() < self.scenario().steps.len() && line.step < self.run().steps_done();
         let event = self.timeline.events() - u64::from(loses_event);
@@ -53,34 +49,9 @@ impl Playback {
     }
 }
 
-/// Returns the scenario with another text at a line, or without the line for an empty text.
-fn with_text(scenario: &Scenario, line: Line, text: String) -> Scenario {
-    let mut edited = scenario.clone();
-    let Some(Step { trigger, actions }) = edited.steps.get_mut(line.step) else { return edited };
-    match actions.get_mut(line.action) {
-        Some(Action::Note(_) | Action::Stop(_)) if text.is_empty() => {
-            // The choice of its messages goes with a caption.
-            let choices = actions[line.action + 1..].iter().take_while(|it| it.message_choice().is_some()).count();
-            actions.drain(line.action..=line.action + choices);
-        }
-        Some(Action::Note(old) | Action::Stop(old)) => *old = text,
-        _ => {}
-    }
-    // An empty step stays if its wait can decide when the next one happens.
-    let next_trigger = scenario.steps.get(line.step + 1).map(|next| &next.trigger);
-    let delays_next = match (&*trigger, next_trigger) {
-        (_, None) => false,
-        (Trigger::At(own), Some(Trigger::At(next))) => own > next,
-        _ => true,
-    };
-    if actions.is_empty() && !delays_next {
-        edited.steps.remove(line.step);
-    }
-    edited
-}
-
 #[cfg(test)]
 mod tests {
+    use raft_sim_classroom::whiteboard::{Cursor, Editor};
     use raft_sim_scenario::{format, parse};
 
     use super::*;
@@ -121,6 +92,19 @@ mod tests {
             assert_eq!(playback.history.listed, linked.history.listed, "{expected:?}");
             assert_eq!(last_digest(linked), last_digest(rewound(STORY)), "{expected:?}");
         }
+    }
+
+    #[test]
+    fn a_new_caption_keeps_its_messages_until_an_edit_stops_them() {
+        let mut playback = rewound("raft 1\nservers 3\nset latency 10ms\nat 0ms timeout S1\n");
+        playback.seek(Time::millis(5));
+        playback.add_stop("S1 asks.").expect("a short text");
+        let text = |playback: &Playback| format(playback.scenario());
+        assert!(text(&playback).ends_with("  stop S1 asks.\n  point messages in-flight vote\n"), "{}", text(&playback));
+
+        let mut editor = Editor::new(playback.labelled(), Cursor::of(playback.run()), String::from);
+        editor.remove_move(0).expect("the timeout is a move");
+        assert!(editor.story().format().ends_with("\nat 5ms stop S1 asks.\n"), "{}", editor.story().format());
     }
 
     #[test]

@@ -4,6 +4,7 @@
 use raft_sim_engine::timeline::Refused;
 use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_engine::world::event_log::What;
+use raft_sim_explain::storyboard::without_stale_choices;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario};
@@ -71,6 +72,7 @@ impl Playback {
     }
 
     fn replace_to_violation(&mut self, scenario: Scenario) -> bool {
+        let scenario = without_stale_choices(scenario);
         // On the whiteboard, many steps have the same time, so their number identifies the moment.
         if self.is_by_hand() {
             self.show_steps(scenario, self.run().steps_done());

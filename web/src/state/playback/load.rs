@@ -2,7 +2,7 @@
 
 use raft_core::Time;
 use raft_sim_engine::metrics::Writes;
-use raft_sim_scenario::Action;
+use raft_sim_scenario::Remark;
 
 use super::{Drive, MAX_EVENTS_PER_SEEK, Pace, Playback};
 
@@ -56,7 +56,9 @@ impl Playback {
             return false;
         }
         let from_present_step = self.scenario().steps.iter().skip(self.run().steps_done().saturating_sub(1));
-        !from_present_step.flat_map(|step| &step.actions).any(|action| matches!(action, Action::Note(_)))
+        !from_present_step
+            .flat_map(|step| &step.actions)
+            .any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Reason(_))))
     }
 
     /// Executes the rest of the present time's events if a heavy load is playing. A frame that runs out of CPU time can

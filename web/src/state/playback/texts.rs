@@ -5,6 +5,7 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_explain::storyboard::point_at_flights;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, clean_text, whole_clean_text};
 
@@ -57,8 +58,21 @@ impl Playback {
         if had_failed_step {
             self.history.cut_at_failure();
         }
+        self.keep_shown_messages();
         self.simulate_again(end);
         Ok(())
+    }
+
+    /// Lets the stop that was just added show the messages that its author sees. The viewer would guess its cause.
+    fn keep_shown_messages(&mut self) {
+        // The whiteboard shows cards instead, and a drawn story keeps all of them. Nobody reads a solution as a story.
+        if self.is_by_hand() || self.labelled().is_drawn() || !self.scenario().goals.is_empty() {
+            return;
+        }
+        let Some((step, _)) = self.caption_here() else { return };
+        let mut scenario = Scenario::clone(self.scenario());
+        scenario.steps[step].actions.extend(point_at_flights(self.world()));
+        self.timeline.revise(scenario, self.timeline.events());
     }
 
     /// Removes the caption of the present moment.
@@ -150,7 +164,7 @@ mod tests {
             (Time::millis(80), Time::seconds(1), 0)
         );
         assert_eq!(playback.history.listed.len(), story + 1, "the later part is still there");
-        assert!(format(playback.scenario()).contains("at 80ms stop S1 leads now.\n"));
+        assert!(format(playback.scenario()).contains("at 80ms\n  stop S1 leads now.\n  point messages "));
         playback.remove_stop();
         assert_eq!((playback.caption_here(), playback.now()), (None, Time::millis(80)));
         assert!(!format(playback.scenario()).contains("stop"));

@@ -38,9 +38,8 @@ fn rest(playback: &mut Playback) -> u64 {
 
 fn texts_of(scenario: &Scenario) -> Vec<String> {
     let text = |action: &Action| match action {
-        Action::Note(text) | Action::Stop(text) if action.reason().is_none() => Some(text.clone()),
         Action::Ask(quiz) => Some(quiz.question.clone()),
-        _ => None,
+        _ => action.caption().map(String::from),
     };
     scenario.steps.iter().flat_map(|step| &step.actions).filter_map(text).collect()
 }

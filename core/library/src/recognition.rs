@@ -1,0 +1,85 @@
+//! Recognises a story of the library by its content, because its share link contains its text and not its name.
+//!
+//! A link keeps the wording of the release that made it. `wordings.txt` therefore has a line for each title that a
+//! story has had, with the hashes of all its headers and remarks. A test adds new wordings, and nothing removes one.
+
+mod titles;
+
+use raft_sim_scenario::{Scenario, format, format_action, parse};
+
+use crate::scenarios::{self, Shipped};
+pub use titles::{name_by_title, name_by_title_hash};
+
+const WORDINGS: &str = include_str!("../wordings.txt");
+
+/// How close a scenario is to a story.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Likeness {
+    /// It is the story as the library has it now, so the library's pictures show it.
+    Identical,
+    /// It has no text, expectation or setting of its own. Its seed, size, actions and choice of messages can differ,
+    /// and its wording can be that of an earlier release.
+    Derived,
+}
+
+/// The story from which a scenario comes.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Recognised {
+    /// Its name in `#demo=NAME`.
+    pub name: &'static str,
+    /// The story as the library has it now.
+    pub original: Scenario,
+    /// How close the scenario is to it.
+    pub likeness: Likeness,
+    /// True if the scenario has words that the story no longer has.
+    pub has_earlier_wording: bool,
+}
+
+/// Returns the story from which a scenario comes. It adds all stories and their wordings to a program.
+pub fn recognise(scenario: &Scenario) -> Option<Recognised> {
+    compare(scenario, *scenarios::find(name_by_title(scenario)?)?, WORDINGS)
+}
+
+/// Does the same for the present wording of one story, which is all that the page has at first.
+pub fn recognise_as(scenario: &Scenario, story: Shipped) -> Option<Recognised> {
+    compare(scenario, story, "")
+}
+
+fn compare(scenario: &Scenario, story: Shipped, wordings: &str) -> Option<Recognised> {
+    let original = parse(story.text).ok()?.scenario;
+    // The text of a scenario says nothing about the programs that replace its servers.
+    if scenario.programs != original.programs {
+        return None;
+    }
+    let present = wording(&original);
+    let mut others = wording(scenario);
+    others.retain(|part| !present.contains(part));
+    let lines = wordings.lines().filter_map(|line| line.strip_prefix(story.name)?.strip_prefix(' '));
+    let earlier = lines.flat_map(|line| line.split(' ')).filter_map(|word| u32::from_str_radix(word, 16).ok());
+    if !others.iter().all(|part| earlier.clone().any(|known| known == *part)) {
+        return None;
+    }
+    let likeness = if *scenario == original { Likeness::Identical } else { Likeness::Derived };
+    Some(Recognised { name: story.name, original, likeness, has_earlier_wording: !others.is_empty() })
+}
+
+/// Returns the hashes of all that a derived scenario keeps: the title first, then the header and each remark.
+pub fn wording(scenario: &Scenario) -> Vec<u32> {
+    let Scenario { seed, servers, clients, steps, .. } = Scenario::default();
+    let header = format(&Scenario { seed, servers, clients, steps, ..scenario.clone() });
+    let actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    let remarks = actions.filter(|action| action.is_remark() && !action.chooses_messages()).map(format_action);
+    [scenario.title.clone(), header].into_iter().chain(remarks).map(|text| hash(text.as_bytes())).collect()
+}
+
+/// FNV-1a. Unlike the digests of runs it is stored, so it must never change.
+const fn hash(mut text: &[u8]) -> u32 {
+    let mut hash: u32 = 0x811c_9dc5;
+    while let [byte, rest @ ..] = text {
+        hash = (hash ^ *byte as u32).wrapping_mul(0x0100_0193);
+        text = rest;
+    }
+    hash
+}
