@@ -114,6 +114,16 @@ fn a_write_without_a_valid_token_changes_nothing() {
 }
 
 #[test]
+fn a_failed_cas_ends_a_lock_only_if_it_shows_another_value() {
+    played(
+        "lock job ttl 1s by C1\nafter 50ms cas job a b by C1\nafter 50ms expect C1 got failed and C1 holds job\n\
+         write x=1 token job by C1\nafter 50ms expect C1 got ok and S1 x = 1\n\
+         after 1s lock job ttl 1s by C2\nafter 50ms expect C1 holds job\ncas job a b by C1\n\
+         after 50ms expect C1 got failed and not C1 holds job\n",
+    );
+}
+
+#[test]
 fn a_snapshot_contains_the_keys_that_expire() {
     played(
         "set snapshot-every 2\ncrash S3\nlock job ttl 2s by C1\nafter 50ms write a=1\nafter 50ms write b=1\n\

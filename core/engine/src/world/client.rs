@@ -166,13 +166,14 @@ impl Client {
                 self.tokens.insert(key.clone(), HeldLock { token: *token, value });
             }
             (Operation::SetWith { token: Some(token), .. }, Outcome::OldToken) => _ = self.tokens.remove(&token.key),
-            // A read that returns another value shows that the lock is lost.
-            (_, Outcome::Value(value)) if self.tokens.get(key).is_some_and(|lock| lock.value != *value) => {
+            // A read and a failed comparison change nothing, but another value shows that the lock is lost.
+            (_, Outcome::Value(value) | Outcome::Mismatch(value))
+                if self.tokens.get(key).is_some_and(|lock| lock.value != *value) =>
+            {
                 self.tokens.remove(key);
             }
-            // A write without `ttl` ends the time to live of its key. After a mismatch, the key has an unexpected
-            // value, so the client no longer counts on its lock either.
-            (_, Outcome::Done | Outcome::Mismatch(_)) => _ = self.tokens.remove(key),
+            // A write without `ttl` ends the time to live of its key.
+            (_, Outcome::Done) => _ = self.tokens.remove(key),
             _ => {}
         }
     }
