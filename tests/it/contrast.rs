@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim::metrics::seeds::{Plan, Samples};
-use raft_sim::scenario::{Scenario, parse};
+use raft_sim::scenario::{Action, Scenario, parse};
 use raft_sim::timeline::compare::{Contrast, Knob, Measure, Pair};
 use raft_sim::world::run::Run;
 
@@ -66,6 +66,25 @@ fn more_servers_send_more_and_commit_the_same_load() {
 }
 
 #[test]
+fn a_later_step_overrides_neither_the_compared_setting_nor_the_chosen_load() {
+    let text = "raft 1\nservers 3\nset latency 10ms\nset replication pipelined\nset load 10/s\nat 0ms timeout S1\n\
+                at 50ms set replication stop-and-wait\nat 60ms set load 3000/s\nset batch 8\n";
+    let scenario = parse(text).expect("a scenario").scenario;
+    let pair = played(&scenario, "replication.pipelined.stop-and-wait", Time::millis(500));
+    let [pipelined, stop_and_wait] = measured(&pair, Measure::Committed);
+    assert!(pipelined > 2 * stop_and_wait, "{pipelined} and {stop_and_wait}");
+
+    let pair = played(&scenario, "replication.pipelined.stop-and-wait.20", Time::millis(500));
+    let settings = pair.runs().map(|run| run.world().settings().all());
+    assert_eq!(settings.map(|all| (all.load, all.batch)), [(20, 8); 2]);
+}
+
+fn is_set_later(knob: Knob, scenario: &Scenario) -> bool {
+    let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    actions.any(|action| matches!(action, Action::Set(set) if set.change.name() == knob.word()))
+}
+
+#[test]
 fn every_knob_is_an_honest_comparison_of_every_scenario_that_it_fits() {
     for name in ["first-election", "leader-crash", "pipelining", "slow-follower", "streaming-heartbeats"] {
         let scenario = shipped(name);
@@ -74,8 +93,8 @@ fn every_knob_is_an_honest_comparison_of_every_scenario_that_it_fits() {
             let Ok([first, second]) = contrast.scenarios(&scenario) else { continue };
             assert_eq!(first.seed, second.seed);
             assert_eq!(first.steps, second.steps, "{name}: the same deeds");
-            // A comparison of the protocols has no streams.
-            let is_changed = knob == Knob::PROTOCOL && name == "streaming-heartbeats";
+            // A comparison of the protocols has no streams, and the compared setting keeps its first value.
+            let is_changed = knob == Knob::PROTOCOL && name == "streaming-heartbeats" || is_set_later(knob, &scenario);
             if !is_changed && contrast.load.is_none() && knob.of(&scenario).is_some() {
                 let mut pair = Pair::new([scenario.clone(), first].map(Arc::new));
                 while !pair.approach(Time::seconds(2), 10_000) {}

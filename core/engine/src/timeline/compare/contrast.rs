@@ -88,7 +88,7 @@ impl Knob {
         match self.setting() {
             Some(setting) => {
                 if let Some(change) = setting.choice(value) {
-                    replace(&mut scenario.settings, change);
+                    set_throughout(scenario, change);
                 }
             }
             None if self == Knob::PROTOCOL => *scenario = scenario.with_protocol(Protocol::ALL[value]),
@@ -97,9 +97,14 @@ impl Knob {
     }
 }
 
-fn replace(settings: &mut Vec<Set>, change: Change) {
-    settings.retain(|set| set.change.name() != change.name());
-    settings.push(Set { change, on: Scope::All });
+/// Gives a setting one value for a whole run. A step that changed it later would make both sides the same.
+fn set_throughout(scenario: &mut Scenario, change: Change) {
+    let is_replaced = |set: &Set| set.change.name() == change.name();
+    for step in &mut scenario.steps {
+        step.actions.retain(|action| !matches!(action, Action::Set(set) if is_replaced(set)));
+    }
+    scenario.settings.retain(|set| !is_replaced(set));
+    scenario.settings.push(Set { change, on: Scope::All });
 }
 
 /// Returns true if clients write or read in a run.
@@ -148,7 +153,7 @@ impl Contrast {
             let mut variant = original.clone();
             self.knob.set_value(&mut variant, value);
             if let Some(rate) = self.load {
-                replace(&mut variant.settings, Change::Load(rate));
+                set_throughout(&mut variant, Change::Load(rate));
             }
             // The parser checks that the script is still valid with the new value.
             parse(&format(&variant)).map(|parsed| parsed.scenario).map_err(Box::new)
