@@ -110,6 +110,20 @@ fn run_for(text: &str, seconds: u64) -> Run {
 }
 
 #[test]
+fn a_leader_that_commits_between_its_long_disk_writes_is_not_missing() {
+    let trial = include_str!("../../core/library/trials/group-commit.raft");
+    let run = run_for(&format!("{}at 1s set fsync 200ms\n", trial.trim_start_matches("raft 1\n")), 7);
+    assert!(run.world().committed().0 > 6_000, "{}", run.world().committed());
+    assert!(run.world().metrics().longest_leaderless(run.world().now()) > Time::seconds(5), "its disk blocks it");
+    assert_eq!(run.world().stall(), None);
+    // If a write never ends, the warning is about the commit.
+    check(
+        "servers 3\nset disk-blocks on\nat 0ms timeout S1\nat 1s set fsync 60s\nwrite x=1 to S1",
+        "S1 has not committed entry 2 for 18.9 s, although S1, S2 and S3 are up and connected.",
+    );
+}
+
+#[test]
 fn settings_without_a_stable_leader_are_named_with_their_cause_and_a_better_value() {
     for (settings, cause) in [
         ("set election-timeout 1s", "same election timeout (1s)"),

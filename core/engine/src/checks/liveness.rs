@@ -112,10 +112,13 @@ impl World {
 
     fn no_leader(&self) -> Option<Warning> {
         let since = self.long_ago(self.progress.leaderless?, 1)?;
+        Some(Warning { what: Stall::NoLeader, since, connected: self.connected_majority()? })
+    }
+
+    /// Returns a majority of voters that are up and connected to each other.
+    pub(super) fn connected_majority(&self) -> Option<Vec<ServerId>> {
         let voters = self.known_voters();
-        let connected =
-            voters.iter().map(|id| self.connected_group(*id, &voters)).find(|circle| self.are_enough(circle))?;
-        Some(Warning { what: Stall::NoLeader, since, connected })
+        voters.iter().map(|id| self.connected_group(*id, &voters)).find(|circle| self.are_enough(circle))
     }
 
     fn no_progress(&self) -> Option<Warning> {

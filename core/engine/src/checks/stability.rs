@@ -1,5 +1,6 @@
 //! Settings under which no leader lasts: a message must take much less time than a follower waits for one (§5.6).
 
+use alloc::vec::Vec;
 use core::ops::Range;
 
 use raft_core::{ServerId, Time};
@@ -44,21 +45,28 @@ impl World {
             return None;
         }
         let timeout = self.patience_of(*first);
-        let equal = timeout.end <= timeout.start + Time(1) && others.iter().all(|id| self.patience_of(*id) == timeout);
-        let (cause, since) = if equal {
-            (Unstable::EqualTimeouts(timeout.start), self.progress.leaderless)
-        } else {
-            // One server that could lead makes the cluster stable.
-            let mut causes = voters.iter().map(|id| self.why_unstable(*id, &voters));
-            let cause = causes.next()??;
-            if causes.any(|cause| cause.is_none()) {
-                return None;
-            }
-            let elects = matches!(cause, Unstable::SlowHeartbeat { .. });
-            (cause, if elects { Some(Time::ZERO) } else { self.progress.leaderless })
+        let is_lasting = |since: Time| {
+            self.now.since(since.max(self.progress.disturbed)).0 >= timeout.end.0.saturating_mul(TIMEOUTS)
         };
-        let calm = self.now.since(since?.max(self.progress.disturbed));
-        (calm.0 >= timeout.end.0.saturating_mul(TIMEOUTS)).then_some(cause)
+        let elects_nobody = || self.progress.leaderless.is_some_and(is_lasting) && self.are_timers_current(&voters);
+        let electable: Vec<_> = voters.iter().filter(|id| self.gets_votes_in_time(**id, &voters)).collect();
+        if electable.is_empty() {
+            return if elects_nobody() { self.slow_network(&voters) } else { None };
+        }
+        if timeout.end <= timeout.start + Time(1) && others.iter().all(|id| self.patience_of(*id) == timeout) {
+            // Without a connected majority, other timeouts would elect nobody either.
+            let splits_votes = elects_nobody() && self.connected_majority().is_some();
+            return splits_votes.then_some(Unstable::EqualTimeouts(timeout.start));
+        }
+        // One server that could stay leader makes the cluster stable.
+        let causes: Option<Vec<_>> = electable.iter().map(|id| self.slow_heartbeat(**id, &voters)).collect();
+        causes?.into_iter().next().filter(|_| is_lasting(Time::ZERO))
+    }
+
+    /// Returns true if all running election timers have the present settings. A timer keeps the length that it got.
+    fn are_timers_current(&self, voters: &[ServerId]) -> bool {
+        let running = voters.iter().filter_map(|id| self.server(*id)).filter(|server| server.runs());
+        running.filter_map(Server::election_timer).all(|(since, _)| since >= self.progress.disturbed)
     }
 
     /// Returns the election timeout of a server in true time.
@@ -67,20 +75,29 @@ impl World {
         pace.lasts(set.start)..pace.lasts(set.end)
     }
 
-    /// Returns the reason why this server does not stay leader.
-    fn why_unstable(&self, leader: ServerId, voters: &[ServerId]) -> Option<Unstable> {
-        let timeout = self.patience_of(leader);
-        let others = || voters.iter().copied().filter(|id| *id != leader);
-        let both_ways = |id| self.settings.latency(leader, id).start + self.settings.latency(id, leader).start;
-        let in_time = 1 + others().filter(|id| both_ways(*id) < timeout.end).count();
-        if in_time <= voters.len() / 2 {
-            let latency = others().map(|id| self.settings.latency(leader, id)).min_by_key(|latency| latency.start)?;
-            return Some(Unstable::SlowNetwork { latency, timeout });
-        }
+    /// Returns true if the votes of a majority can reach a candidate before its next timeout.
+    fn gets_votes_in_time(&self, candidate: ServerId, voters: &[ServerId]) -> bool {
+        let timeout = self.patience_of(candidate).end;
+        let trip = |id| self.settings.latency(candidate, id).start + self.settings.latency(id, candidate).start;
+        voters.iter().filter(|id| **id == candidate || trip(**id) < timeout).count() > voters.len() / 2
+    }
+
+    /// Returns the cause with ranges that cover all voters and their links, because its sentence speaks of all of them.
+    fn slow_network(&self, voters: &[ServerId]) -> Option<Unstable> {
+        let cover = |a: Range<Time>, b: Range<Time>| a.start.min(b.start)..a.end.max(b.end);
+        let links = voters.iter().flat_map(|from| voters.iter().map(move |to| (*from, *to)));
+        let latencies = links.filter(|(from, to)| from != to).map(|(from, to)| self.settings.latency(from, to));
+        let timeouts = voters.iter().map(|id| self.patience_of(*id));
+        Some(Unstable::SlowNetwork { latency: latencies.reduce(cover)?, timeout: timeouts.reduce(cover)? })
+    }
+
+    /// Returns the cause if a follower of this leader can time out between two of its messages.
+    fn slow_heartbeat(&self, leader: ServerId, voters: &[ServerId]) -> Option<Unstable> {
         // Entries of a steady load reset the election timers, too.
         let load = 1_000_000_u64.checked_div(self.settings.all().load.into()).map_or(Time(u64::MAX), Time);
         let heartbeat = self.settings.heartbeat(leader);
-        let follower = others().find(|id| self.patience_of(*id).start <= heartbeat.min(load))?;
-        Some(Unstable::SlowHeartbeat { heartbeat, timeout: self.patience_of(follower) })
+        let mut timeouts = voters.iter().filter(|id| **id != leader).map(|id| self.patience_of(*id));
+        let timeout = timeouts.find(|timeout| timeout.start <= heartbeat.min(load))?;
+        Some(Unstable::SlowHeartbeat { heartbeat, timeout })
     }
 }

@@ -172,10 +172,13 @@ impl World {
         if self.metrics.off {
             return;
         }
-        let led = self.servers.iter().any(|server| self.is_in_charge(server));
-        self.metrics.led(self.now, led);
+        let runs = |id| self.server(id).is_some_and(Server::runs);
+        let has_leader = self.has_leader_among(runs);
+        let is_available = has_leader && self.has_leader_among(|id| runs(id) && !self.is_blocked_for_long(id));
+        self.metrics.led(self.now, is_available);
         self.measure_next_commit();
-        self.progress.led(self.now, led);
+        // A leader can commit between its long disk writes. If it does not, the stall is a missing commit.
+        self.progress.led(self.now, has_leader);
         let stands = |server: &Server| {
             let role = server.view().map(|view| view.role);
             server.is_up() && matches!(role, Some(RoleName::PreCandidate | RoleName::Candidate))
@@ -195,17 +198,13 @@ impl World {
         }
     }
 
-    /// Returns true if a server leads, works, and is connected to the majority that it needs.
-    fn is_in_charge(&self, leader: &Server) -> bool {
-        let Some(view) = leader.view().filter(|view| view.role == RoleName::Leader) else { return false };
-        let works = |id: ServerId| {
-            let runs = self.server(id).is_some_and(Server::runs);
-            runs && !self.is_blocked_for_long(id)
-        };
-        let reaches = |id: ServerId| {
-            works(id) && (id == leader.id || !(self.is_cut(leader.id, id) || self.is_cut(id, leader.id)))
-        };
-        works(leader.id) && view.members.tally(&Rules::PAPER, reaches).agreed
+    /// Returns true if the servers that work include a leader, and the connected majority that it needs.
+    fn has_leader_among(&self, works: impl Fn(ServerId) -> bool) -> bool {
+        let leaders = self.servers.iter().filter(|server| server.leads() && works(server.id));
+        leaders.filter_map(Server::view).any(|leader| {
+            let is_connected = |id| id == leader.id || !(self.is_cut(leader.id, id) || self.is_cut(id, leader.id));
+            leader.members.tally(&Rules::PAPER, |id| works(id) && is_connected(id)).agreed
+        })
     }
 
     /// Returns true if a disk write blocks a server for longer than the shortest election timeout of the others. For the
