@@ -96,6 +96,8 @@ pub fn kind(heading: &str) -> ColumnKind {
         // `Student ID (last 4 digits)`
         true if has(NAMES) && has("digits") => ColumnKind::Id,
         _ if has(NOT_STUDENTS) => ColumnKind::Other,
+        // Blackboard's `Question ID 1`. The word alone is not enough: `Question 1: your student ID`.
+        true if heading.0.starts_with("question id") => ColumnKind::Other,
         _ if has(EMAILS) => ColumnKind::Email,
         // `github_id` belongs to an account, and no gradebook knows it.
         true if has("github gitlab") => ColumnKind::Login,

@@ -114,7 +114,7 @@ fn kind_of(by_heading: ColumnKind, names: &[&str], values: &[&str]) -> Option<Co
         _ if counts_rows(values, values.len()) => None,
         // Deleted answers leave gaps in the row numbers of a form.
         ColumnKind::Id if counts_rows(values, 2 * values.len()) => Some(ColumnKind::Unknown),
-        ColumnKind::Id => Some(ColumnKind::Id),
+        ColumnKind::Id => is_personal().then_some(ColumnKind::Id),
         ColumnKind::Other => most_are(|value| is_long_code(value) || value.len() == 4 && value.parse::<u16>().is_ok())
             .then_some(ColumnKind::Unknown),
         ColumnKind::Unknown if most_are(is_email) && is_personal() => Some(ColumnKind::Email),

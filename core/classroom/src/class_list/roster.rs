@@ -198,16 +198,23 @@ impl StudentIndex {
         let agrees = |student: &&usize| {
             self.keys[**student].iter().zip(values).all(|(old, new)| old.is_empty() || new.is_empty() || old == new)
         };
+        // A platform gives each person one login, whereas a student can type any address or number.
+        let allows_login = |student: &&usize| {
+            let [_, old, _] = &self.keys[**student];
+            let [_, new, ..] = values;
+            old.is_empty() || new.is_empty() || old == new
+        };
+        let by_email = same_email.iter().find(allows_login);
         let by_number = || {
             let fits = |student: &&usize| same_name.contains(student) || !identity.is_number_guessed && agrees(student);
-            same_number.iter().find(fits).filter(|_| !is_rounded(&identity.number))
+            same_number.iter().filter(allows_login).find(fits).filter(|_| !is_rounded(&identity.number))
         };
         let by_name = || {
             let mut candidates = same_name.iter().filter(agrees);
             candidates.next().filter(|_| candidates.next().is_none())
         };
         let by_login = || same_login.iter().find(|student| same_name.contains(student) || agrees(student));
-        same_email.first().or_else(by_login).or_else(by_number).or_else(by_name).copied()
+        by_email.or_else(by_login).or_else(by_number).or_else(by_name).copied()
     }
 }
 

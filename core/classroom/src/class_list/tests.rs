@@ -154,12 +154,39 @@ const LISTS: &[(&str, &str, &str)] = &[
         "Email address,Name,Link\na@x.org,Ada,{1}\nb@x.org,Ada,{2}\n",
         "Ada (a@x.org) 1, Ada (b@x.org) 2",
     ),
+    (
+        "Blackboard's test results",
+        "Username,Last Name,First Name,Question ID 1,Question 1,Answer 1\n\
+         ada1,E,Ada,Question ID 1,Paste your link.,{1}\nada2,E,Ada,Question ID 1,Paste your link.,\n",
+        "Ada E (ada1) 1, Ada E (ada2) -",
+    ),
+    (
+        "different logins with the same name and number",
+        "Username,Name,Student ID,Link\nada1,Ada,12345,{1}\nada2,Ada,12345,{2}\n",
+        "Ada (ada1) 1, Ada (ada2) 2",
+    ),
+    (
+        "different logins with the same address",
+        "Username,Name,Email,Link\nada1,Ada,a@x.org,{1}\nben2,Ben,a@x.org,{2}\n",
+        "Ada 1, Ben 2",
+    ),
     ("a question for the name", "E-Mail;Wie heißt du?;Link\na@x.org;Ada;{1}\n", "Ada 1"),
     ("a name beside two tries", "Name,Try,Link\nAda,1,{1}\n,2,{2}\nBen,1,{1}\n", "Ada 1+2, Ben 1"),
     ("a text with two tries", "Ada: {1}\nBen: {1}\nAda: {2}\n", "Ada 1+2, Ben 1"),
     ("the same name in two forms", "Name,Link\n\"Example, Ada\",{1}\nAda Example,{2}\n", "Example, Ada 1+2"),
     ("nobody", "", ""),
 ];
+
+#[test]
+fn the_number_of_a_question_or_a_test_is_no_student_number() {
+    for list in [
+        "Name,Question ID,Answer\nAda,Question ID 1,\nAda,Question ID 2,\n",
+        "Name,Quiz ID,Answer\nAda,70123,\nBen,70123,\nEve,70123,\n",
+    ] {
+        let students = Roster::read(list).students;
+        assert!(students.len() > 1 && students.iter().all(|student| student.identity.number.is_empty()), "{list}");
+    }
+}
 
 #[test]
 fn a_link_over_several_lines_is_one_link() {
