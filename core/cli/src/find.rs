@@ -5,6 +5,7 @@ use std::io::Write;
 use clap::Args;
 use raft_library::scenarios::fix_of;
 use raft_library::search::{Found, Hit, Library};
+use raft_library::trials::{self, Trial};
 use raft_sim_traces::problems::LogDiagnosis;
 use serde_json::{Value, json};
 
@@ -52,27 +53,42 @@ impl Find {
         let question = sole_file(&self.words)?.map_or_else(|| Ok(self.words.join(" ")), read_log)?;
         let hits: Vec<Hit<'_>> = library.search(&question).into_iter().take(self.limit as usize).collect();
         let address = self.url.map(base).transpose()?;
-        if hits.is_empty() {
+        let trials = trials::search(&question).into_iter().take(self.limit as usize);
+        let trials: Vec<String> = trials.map(|trial| trial_text(trial, address.as_deref())).collect();
+        if hits.is_empty() && trials.is_empty() {
             note(NOTHING);
         }
         if self.json {
-            // The list has only scenarios, and a problem outside Raft has none.
+            // The list has only scenarios. A trial is none, and a problem outside Raft has none.
+            trials.iter().for_each(|trial| note(trial.trim_end()));
             hits.iter().filter(|hit| hit.found.is_none()).for_each(|hit| note(problem(hit, &question).trim_end()));
             let found = hits.iter().filter_map(|hit| Some(as_json(&hit.found?, hit, address.as_deref())));
             let found: Vec<Value> = found.collect();
             writeln!(out, "{}", json!(found))?;
             return Ok(verdict(!found.is_empty()));
         }
-        if hits.first().is_some_and(|hit| !hit.fits) {
-            writeln!(out, "Related scenarios:\n")?;
-        }
         let text = |hit: &Hit<'_>| {
             problem(hit, &question)
                 + &hit.found.map(|found| as_text(&found, hit, address.as_deref())).unwrap_or_default()
         };
-        out.write_all(hits.iter().map(text).collect::<Vec<_>>().join("\n").as_bytes())?;
-        Ok(verdict(!hits.is_empty()))
+        let mut results: Vec<String> = hits.iter().map(text).collect();
+        let has_answer = hits.first().is_some_and(|hit| hit.fits);
+        if !has_answer && let Some(first) = results.first_mut() {
+            first.insert_str(0, "Related scenarios:\n\n");
+        }
+        // As on the page, trials follow an answer, and come before scenarios that have only some of the words.
+        let position = usize::from(has_answer);
+        results.splice(position..position, trials);
+        results.truncate(self.limit as usize);
+        out.write_all(results.join("\n").as_bytes())?;
+        Ok(verdict(!results.is_empty()))
     }
+}
+
+fn trial_text(trial: &Trial, address: Option<&str>) -> String {
+    let link = format!("#trial={}", trial.name);
+    let page = address.map(|address| format!("  {address}{link}\n")).unwrap_or_default();
+    format!("Try this: {}\n  {}\n  raftlab open '{link}'\n{page}", trial.title, trial.about)
 }
 
 /// Returns what a known line of a log proves, with its possible causes and checks.

@@ -172,6 +172,9 @@ pub static TRIALS: [Trial; 8] = [
 /// The words that find all trials.
 const COMMON_KEYWORDS: &str = "trial experiment performance slider tuning";
 
+/// A text with more words is probably a log, which can contain the name of a trial by chance.
+const MAX_QUESTION_WORDS: usize = 8;
+
 impl Trial {
     /// Returns the trial with this name, or an error that lists all names.
     pub fn find(name: &str) -> Result<&'static Trial, Text> {
@@ -194,10 +197,14 @@ impl Trial {
     }
 }
 
-/// Returns the trials that have at least three quarters of a query's words.
+/// Returns the trials that a question names, or that have at least three quarters of its words.
 pub fn search(query: &str) -> Vec<&'static Trial> {
     let asked = words(query);
     let fits = |trial: &&Trial| {
+        let name = words(&trial.name.replace('-', " "));
+        if asked.len() <= MAX_QUESTION_WORDS && asked.windows(name.len()).any(|adjacent| adjacent == name) {
+            return true;
+        }
         let known = words(&[trial.title, trial.about, trial.keywords, COMMON_KEYWORDS].join(" "));
         let shared = asked.iter().filter(|word| known.contains(word)).count();
         shared > 0 && shared * 4 >= asked.len() * 3

@@ -194,6 +194,9 @@ mod tests {
             ("does one slow follower slow down writes?", "slow-followers"),
             ("where should the leader of three regions be?", "far-leader"),
             ("how many messages should be in flight?", "pipelining"),
+            ("does batching improve throughput", "batch"),
+            ("批处理能提高吞吐量吗", "batch"),
+            ("is group commit worth it on an SSD?", "group-commit"),
         ];
         for (query, name) in trials::TRIALS.iter().map(|trial| (trial.title, trial.name)).chain(questions) {
             assert!(offers(&library, query).iter().any(|row| row.opens == Opens::Trial(name)), "{query}");
