@@ -4,7 +4,7 @@ use std::path::Path;
 
 use raft_core::Time;
 use raft_library::trials::Trial;
-use raft_library::variant::Variant;
+use raft_library::variant::{Variant, shrink};
 use raft_library::{levels, scenarios};
 use raft_sim_classroom::game::Game;
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
@@ -87,10 +87,12 @@ impl OpenDocument {
         let mut variant = None;
         let changes_run = view.seed.is_some() || view.servers.is_some();
         if changes_run && let Some((parsed, labels)) = document.labelled() {
-            let changed = view.apply(parsed.scenario.clone()).and_then(|changed| {
-                variant = Variant::find(&parsed.scenario, &changed);
-                let scenario = variant.as_ref().map_or(&changed, |variant| &variant.scenario);
-                Document::parse(&labels.format(scenario)).map_err(|mut mistakes| mistakes.swap_remove(0))
+            let applied = view.apply(parsed.scenario.clone());
+            let possible = applied.clone().ok().or_else(|| shrink(&parsed.scenario, &view));
+            variant = possible.and_then(|possible| Variant::find(&parsed.scenario, &possible));
+            let scenario = variant.as_ref().map_or(applied, |variant| Ok(variant.scenario.clone()));
+            let changed = scenario.and_then(|scenario| {
+                Document::parse(&labels.format(&scenario)).map_err(|mut mistakes| mistakes.swap_remove(0))
             });
             document = changed.map_err(|error| format!("with its `&servers`: {error}"))?;
         }

@@ -3,9 +3,10 @@
 //! Its captions and expectations name the servers and times of one run, so any other run must do without them.
 
 use raft_sim_engine::metrics::seeds::{ProblemKind, Sample};
+use raft_sim_engine::share_link::View;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Scenario, text};
+use raft_sim_scenario::{Predicate, Scenario, Trigger, Who, text};
 
 use crate::recognition::{Recognised, recognise};
 
@@ -53,6 +54,23 @@ impl Variant {
     pub fn find(given: &Scenario, changed: &Scenario) -> Option<Variant> {
         Variant::of(given, changed, recognise(given)?, String::from)
     }
+}
+
+/// Gives the actions of a story the smaller cluster that [`View::apply`] has refused. The missing servers may occur in
+/// its expectations, or in a wait for any of several servers. Returns `None` if a step needs one of them.
+pub fn shrink(story: &Scenario, view: &View) -> Option<Scenario> {
+    let servers = Scenario::first_servers(view.servers?);
+    let is_missing = |option: &Predicate| matches!(option, Predicate::Is(Who::Server(id), _) if !servers.contains(id));
+    let mut plain = story.clone();
+    plain.forget_texts();
+    for step in &mut plain.steps {
+        if let Trigger::When { predicate: Predicate::Or(options), .. } = &mut step.trigger
+            && !options.iter().all(is_missing)
+        {
+            options.retain(|option| !is_missing(option));
+        }
+    }
+    view.apply(plain).ok()
 }
 
 /// Removes the failed expectations from runs with many seeds, and returns true, if their scenario is a story of the

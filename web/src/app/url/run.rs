@@ -10,7 +10,7 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_library::recognition::{Recognised, name_by_title, recognise_as};
 use raft_library::trials;
-use raft_library::variant::Variant;
+use raft_library::variant::{Variant, shrink};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
@@ -40,20 +40,21 @@ const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
 pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
-    let mut scenario = route.view.apply(Scenario::clone(&run.scenario)).map_err(LinkError::Scenario)?;
+    let mut scenario = route.view.apply(Scenario::clone(&run.scenario));
     let mut variant = None;
     if changes_run(&route.view)
         && let Some(story) = require_story_of(page, &run.scenario)?
+        && let Some(changed) = scenario.clone().ok().or_else(|| shrink(&run.scenario, &route.view))
     {
-        variant = Variant::of(&run.scenario, &scenario, story, in_language);
+        variant = Variant::of(&run.scenario, &changed, story, in_language);
     }
     if let Some(variant) = &variant {
-        scenario = variant.scenario.clone();
+        scenario = Ok(variant.scenario.clone());
         // Both belong to the original run.
         route.answer = None;
         route.stop = None;
     }
-    let changed = run.with_scenario(scenario);
+    let changed = run.with_scenario(scenario.map_err(LinkError::Scenario)?);
     if opens_viewer(page, &route, &changed) {
         show_story(page, route, changed, left)?;
     } else {
