@@ -14,6 +14,7 @@ mod clutter;
 mod stories;
 mod stops;
 mod causes;
+mod statements;
 
 use std::collections::BTreeMap;
 

@@ -35,7 +35,7 @@ use alloc::vec::Vec;
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{Operation, Outcome, Request};
 use raft_sim_explain::storyboard::{Ending, Walk};
@@ -396,6 +396,7 @@ impl LessonRun {
         if self.broken_at.is_some_and(|event| event <= world.events()) {
             show_harm(&mut moment, world);
         }
+        hide_overtaken_reads(&mut moment, world);
         for (at, id) in self.timeouts.iter().filter(|(at, _)| *at > world.now()) {
             if let Some(server) = moment.servers.iter_mut().find(|server| server.id == *id) {
                 server.shorten_timer(at.since(world.now()), RUNNING_OUT);
@@ -439,6 +440,28 @@ fn show_harm(moment: &mut Moment<'_>, world: &World) {
     }
     // A count of copies would only distract from the harm.
     moment.history = None;
+}
+
+/// Clears the card of a correct read once another value is saved. Beside "saved", it would look like a lost write.
+fn hide_overtaken_reads(moment: &mut Moment<'_>, world: &World) {
+    let is_overtaken = |id| {
+        let Some(Call { operation: read, result: Some((heard_at, Verdict::Ok(Outcome::Value(heard)))), .. }) =
+            world.client(id).and_then(Client::last_call)
+        else {
+            return false;
+        };
+        world.clients().iter().filter_map(Client::last_call).any(|call| match (&call.operation, &call.result) {
+            (Operation::Set { key, value }, Some((saved_at, Verdict::Ok(_)))) => {
+                key == read.key() && saved_at > heard_at && heard.as_ref() != Some(value)
+            }
+            _ => false,
+        })
+    };
+    for client in moment.clients.iter_mut().filter(|client| !client.is_wronged && is_overtaken(client.id)) {
+        client.operation = None;
+        client.verdict = None;
+        client.asked = None;
+    }
 }
 
 /// Splits the text of a stop into its first sentence, which is its heading, and the rest.

@@ -53,6 +53,7 @@ impl<'a> Moment<'a> {
             history: Some(world.checker()),
             given_term: world.given_term(),
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
+            has_sent_snapshot: has_sent_snapshot(world),
             ..Moment::default()
         };
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
@@ -196,6 +197,10 @@ fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'
     }
 }
 
+fn has_sent_snapshot(world: &World) -> bool {
+    world.metrics().messages().any(|(kind, counted)| kind == MessageKind::Snapshot && counted.sent > 0)
+}
+
 fn has_slow_disk(world: &World, id: ServerId) -> bool {
     let write_time = |id| world.settings().fsync(id).0;
     write_time(id) >= SLOW_WRITE.0 && world.ids().any(|other| 4 * write_time(other) <= write_time(id))
@@ -284,7 +289,11 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
             }
             None => state.load = Load::Operation(operation),
         },
-        Parcel::Answer { reply, .. } => state.agrees = Some(matches!(reply, Reply::Outcome(_))),
+        Parcel::Answer { reply: Reply::NotLeader(_), .. } => state.agrees = Some(false),
+        Parcel::Answer { reply: Reply::Outcome(outcome), .. } => {
+            state.refuses_operation = matches!(outcome, Outcome::Mismatch(_) | Outcome::OldToken | Outcome::Expired);
+            state.agrees = Some(!state.refuses_operation);
+        }
     }
     if let Some(vote) = &flight.vote {
         state.load = Load::Entries(vote.first, &vote.entries);

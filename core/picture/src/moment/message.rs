@@ -32,6 +32,8 @@ pub struct MessageState<'a> {
     pub load: Load<'a>,
     /// For a reply, true if it says yes.
     pub agrees: Option<bool>,
+    /// True for an answer that says no because the state machine has refused the operation.
+    pub(crate) refuses_operation: bool,
     /// True for a heartbeat, and for the reply that accepts it.
     pub is_routine: bool,
     /// True if it is held.
@@ -71,6 +73,7 @@ impl MessageState<'_> {
             share: 0.5,
             load: Load::Nothing,
             agrees: None,
+            refuses_operation: false,
             is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
             is_held: false,
             is_lost: false,

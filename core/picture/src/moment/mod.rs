@@ -101,6 +101,8 @@ pub struct Moment<'a> {
     pub(crate) members_at_start: Option<&'a Membership>,
     /// True if entries travel in streams, and heartbeats beside them.
     pub(crate) is_streaming: bool,
+    /// True if a leader has sent a snapshot, now or earlier.
+    pub(crate) has_sent_snapshot: bool,
 }
 
 /// A server at a moment.
@@ -259,8 +261,10 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
-        // Bars and flows would hide the subject of such a story.
-        self.is_heavy_load = self.is_heavy_load && !is_about_snapshots(scenario);
+        // Bars and flows would hide the subject of such a story. Its words alone may say that there is no snapshot.
+        if self.has_sent_snapshot && is_about_snapshots(scenario) {
+            self.is_heavy_load = false;
+        }
         let is_filler = |operation: &Operation| &**operation.key() == FILLER;
         let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
         let has_requests = self.clients.iter().any(|client| client.operation.is_some_and(|it| !is_filler(it)))

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use raft_core::{Entry, Message};
 use raft_sim::scenario::MessageKind;
+use raft_sim::world::kv_store::Outcome;
 use raft_sim::world::network::{Flight, Parcel, Reply};
 use raft_sim_picture::marks::{Colour, Group, Subject};
 
@@ -54,17 +55,21 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
     let message = match &flight.parcel {
         Parcel::Raft(envelope) => &envelope.message,
         Parcel::Request { .. } => return (String::new(), None),
+        Parcel::Answer {
+            reply: Reply::Outcome(Outcome::Mismatch(_) | Outcome::OldToken | Outcome::Expired), ..
+        } => {
+            return ("refused|no".into(), Some(false));
+        }
         Parcel::Answer { reply: Reply::Outcome(_), .. } => return (format!("answer|yes|to {}", flight.to), Some(true)),
         Parcel::Answer { .. } => return ("not the leader|no".into(), Some(false)),
     };
     let (words, answer) = match message {
         Message::RequestVote { .. } => return (format!("RequestVote|vote?|for {}?", flight.from), None),
-        Message::RequestPreVote { .. } => ("PreVote|pre-vote?|vote?", None),
+        Message::RequestPreVote { .. } => ("PreVote|pre-vote?", None),
         Message::RequestVoteReply { refused: None } => return (format!("vote|yes|to {}", flight.to), Some(true)),
         Message::PreVoteReply { refused: None, .. } => ("pre-vote|yes", Some(true)),
-        Message::RequestVoteReply { .. } | Message::PreVoteReply { .. } => {
-            return (format!("no vote|no|to {}", flight.to), Some(false));
-        }
+        Message::RequestVoteReply { .. } => return (format!("no vote|no|to {}", flight.to), Some(false)),
+        Message::PreVoteReply { .. } => ("no pre-vote|no", Some(false)),
         Message::AppendEntries { entries, .. } | Message::StreamEntries { entries, .. } if !entries.is_empty() => {
             ("AppendEntries", None)
         }

@@ -77,8 +77,8 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
         (_, Form::Named) => exchange(message, parts),
         _ if has_load => Text::default(),
         (MessageKind::Vote, _) if !parts.has(RaftPart::Terms) => text!("there?"),
-        (MessageKind::PreVote, Form::Short) => text!("pre-vote?"),
-        (MessageKind::Vote | MessageKind::PreVote, _) => text!("vote?"),
+        (MessageKind::Vote, _) => text!("vote?"),
+        (MessageKind::PreVote, _) => text!("pre-vote?"),
         _ => exchange(message, parts),
     }
 }
@@ -97,9 +97,11 @@ fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownPa
         (MessageKind::VoteReply, true) if !parts.has(RaftPart::Terms) => text!("I am here"),
         (MessageKind::VoteReply, true) => text!("vote"),
         (MessageKind::PreVoteReply, true) => text!("pre-vote"),
-        (MessageKind::VoteReply | MessageKind::PreVoteReply, false) => text!("no vote"),
+        (MessageKind::VoteReply, false) => text!("no vote"),
+        (MessageKind::PreVoteReply, false) => text!("no pre-vote"),
         (MessageKind::AppendReply | MessageKind::StreamAck, true) if !message.is_routine => text::STORED.into(),
         (MessageKind::Answer, true) => text!("answer"),
+        (MessageKind::Answer, false) if message.refuses_operation => text!("refused"),
         (MessageKind::Answer | MessageKind::ReadIndexReply, false) => text!("not the leader"),
         (_, false) => text!("rejected"),
         (_, true) => text::REPLY.into(),
