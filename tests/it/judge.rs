@@ -16,8 +16,11 @@ mod paxos;
 mod answers;
 mod briefs;
 mod situations;
+mod observed;
 mod load;
+mod stalls;
 mod captions;
+mod tuning;
 mod runs;
 mod former;
 
@@ -59,7 +62,7 @@ const GENERAL: [&str; 11] = [
 /// The kinds of sentences that no random run has, by their first words, with the reason.
 const NOT_IN_RUNS: &[(&str, &[&str])] = &[
     (
-        "warnings beside the story, which need longer runs: see `liveness.rs`",
+        "warnings beside the story, which `judge/tuning.rs` judges in longer runs",
         &[
             "No leader for",
             "{leader} has not committed",
@@ -170,18 +173,18 @@ struct Judge {
 impl Judge {
     fn of_runs(count: u64) -> Judge {
         let mut judge = Judge::default();
-        (0..count).for_each(|seed| judge.run(seed));
+        (0..count).for_each(|seed| judge.run(seed, runs::action));
         judge
     }
 
-    fn run(&mut self, seed: u64) {
+    fn run(&mut self, seed: u64, draw: runs::Draw) {
         let (mut chance, mut trace) = (Chance::new(seed), Trace::new());
         let mut scenario = runs::header(seed, &mut chance);
         let mut moment = Moment::at(&World::new(&scenario, &mut trace));
         let (mut history, mut records) = (History::default(), Vec::from_iter(trace.drain()));
         let calm = *chance.pick(&[3, 6, 12]);
         for _ in 0..MOMENTS {
-            let action = chance.once_in(calm).then(|| runs::action(&moment.after, &mut chance)).flatten();
+            let action = chance.once_in(calm).then(|| draw(&moment.after, &mut chance)).flatten();
             moment.advance(action, &mut trace);
             history.add(&moment);
             let first = records.len();

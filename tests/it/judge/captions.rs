@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use raft_core::{Index, ServerId};
+use raft_core::{Index, ServerId, Time};
 use raft_library::scenarios::{self, BROKEN, EXERCISES, FIXES, RULES, SHIPPED};
 use raft_sim::explain::narration::{brief, headline_between, line};
 use raft_sim::explain::situation::without_notes;
@@ -17,6 +17,7 @@ use raft_sim::world::run::Run;
 use raft_sim_picture::moment::{RaftPart, ShownParts};
 
 use super::moment::{History, Moment};
+use super::observed::Observed;
 use super::sentence::{Sentence, sentences};
 use super::situations::PastEntries;
 use super::{Judge, MOMENTS, briefs, kinds_in, load, runs, situations};
@@ -37,22 +38,28 @@ pub fn is_source(path: &str) -> bool {
 }
 
 /// A run as far as it has been played.
-struct Played {
-    moment: Moment,
+pub struct Played {
+    pub moment: Moment,
+    pub observed: Observed,
     entries: PastEntries,
     /// The input of the narrator, which the judge does not read.
     records: Vec<Record>,
 }
 
 impl Played {
-    fn new(world: &World) -> Played {
-        let mut played = Played { moment: Moment::at(world), entries: PastEntries::new(), records: Vec::new() };
+    pub fn new(world: &World) -> Played {
+        let mut played = Played {
+            moment: Moment::at(world),
+            observed: Observed::default(),
+            entries: PastEntries::new(),
+            records: Vec::new(),
+        };
         played.add(Vec::new());
         played
     }
 
     /// Plays a scenario to its last step, and shows each moment to `look`.
-    fn to_end(scenario: &Scenario, mut look: impl FnMut(&Played)) -> Played {
+    pub fn to_end(scenario: &Scenario, mut look: impl FnMut(&Played)) -> Played {
         let mut trace = Trace::new();
         let mut run = Run::new(Arc::new(scenario.clone()), &mut trace);
         let mut played = Played::new(run.world());
@@ -65,13 +72,29 @@ impl Played {
         played
     }
 
-    fn add(&mut self, records: Vec<Record>) {
+    /// Lets a span of time pass, without any step of a scenario.
+    pub fn pass(&mut self, span: Time, trace: &mut Trace) {
+        let end = self.moment.after.now() + span;
+        while self.moment.after.next_due().is_some_and(|due| due <= end) {
+            self.moment.after.step(trace);
+            self.add(trace.drain().collect());
+        }
+        self.moment.after.reach(end);
+    }
+
+    pub fn add(&mut self, records: Vec<Record>) {
+        self.observed.add(&self.moment.after);
+        let has_load = self.moment.after.settings().all().load > 0;
         self.records.extend(records.into_iter().filter(|record| !is_routine(&record.what)));
         for server in self.moment.after.servers() {
             let log = server.log();
             // Only a load makes long logs, and its captions name no entry.
             let recent = (log.base().index.0..=log.last_index().0).rev().take(40).map(Index);
-            self.entries.extend(recent.filter_map(|index| Some((server.id, index, log.term(index)?))));
+            for entry in recent.filter_map(|index| Some((server.id, index, log.term(index)?))) {
+                if !self.entries.insert(entry) && has_load {
+                    break;
+                }
+            }
         }
     }
 
@@ -80,12 +103,14 @@ impl Played {
     }
 
     fn holds(&self, sentence: &Text) -> Option<bool> {
-        situations::holds(&Sentence::of(sentence), &self.moment, &self.entries)
+        let sentence = Sentence::of(sentence);
+        situations::holds(&sentence, &self.moment, &self.entries)
+            .or_else(|| load::holds(&sentence, &self.moment.after, &self.observed))
     }
 }
 
 impl Judge {
-    fn caption(&mut self, played: &Played, scenario: &Scenario) {
+    pub(super) fn caption(&mut self, played: &Played, scenario: &Scenario) {
         let caption = played.caption();
         self.see(&caption);
         let found = sentences(&caption).iter().filter(|sentence| played.holds(sentence) != Some(true));
@@ -122,13 +147,13 @@ impl Judge {
         }
     }
 
-    fn captions_of_seed(&mut self, seed: u64) {
+    pub(super) fn captions_of_seed(&mut self, seed: u64, usual: runs::Draw) {
         let mut chance = Chance::new(seed);
         let header = runs::header(seed, &mut chance);
         // Most captions need a working leader, so faults are rarer than in the trial of the story.
         let calm = *chance.pick(&[6, 15, 40]);
         self.captions_of_run(header, |world| {
-            let draw = if chance.once_in(6) { runs::silence } else { runs::action };
+            let draw = if chance.once_in(6) { runs::silence } else { usual };
             chance.once_in(calm).then(|| draw(world, &mut chance)).flatten()
         });
     }
@@ -169,7 +194,7 @@ fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
         let mut actions = scenario.steps.remove(0).actions.into_iter();
         judge.captions_of_run(scenario, |_| actions.next());
     }
-    (0..effort::runs(RUNS)).for_each(|seed| judge.captions_of_seed(seed));
+    (0..effort::runs(RUNS)).for_each(|seed| judge.captions_of_seed(seed, runs::action));
     judge.must_be_silent();
     let mut sources = tidy::files("core/explain/src", &[".rs"]);
     sources.retain(|(path, _)| is_source(path));

@@ -1,4 +1,4 @@
-//! Short random runs in which much happens: both protocols, each bug, and edited rules.
+//! Random runs in which much happens: both protocols, each bug, edited rules, and changes of the settings.
 
 use raft_core::ServerId;
 use raft_sim::explore::Chance;
@@ -26,6 +26,27 @@ const EDITS: [&str; 12] = [
     "may-change-again = false",
     "may-change-in-term = false",
 ];
+
+/// The settings that change in a run: the name, the values, and a link or server that can have its own value.
+const SLIDERS: [(&str, &[&str], &str); 14] = [
+    ("load", &["off", "2/s", "10/s", "50/s", "200/s"], ""),
+    ("latency", &["1ms", "10ms..20ms", "70ms", "200ms", "500ms"], "on S1-S2"),
+    ("loss", &["0%", "0%", "10%", "100%"], "on S2->S1"),
+    ("bandwidth", &["unlimited", "10KB/s"], "on S1->S2"),
+    ("entry-size", &["0B", "2000B"], ""),
+    ("fsync", &["0ms", "2ms", "70ms", "200ms", "1s"], "on S1"),
+    ("disk-blocks", &["on", "off"], ""),
+    ("election-timeout", &["50ms..100ms", "150ms..300ms", "100ms", "1s..2s"], "on S2"),
+    ("heartbeat", &["20ms", "50ms", "300ms"], ""),
+    ("pre-vote", &["on", "off"], ""),
+    ("replication", &["stop-and-wait", "pipelined", "streaming"], ""),
+    ("batch", &["1", "8", "64"], ""),
+    ("window", &["1", "16"], ""),
+    ("snapshot-every", &["0", "10"], ""),
+];
+
+/// A function that returns a random action, which can be impossible.
+pub type Draw = fn(&World, &mut Chance) -> Option<Action>;
 
 /// Returns the header of a run. Of eight runs, two have no broken rule, four have a bug, and two have edited rules.
 pub fn header(seed: u64, chance: &mut Chance) -> Scenario {
@@ -123,6 +144,50 @@ pub fn action(world: &World, chance: &mut Chance) -> Option<Action> {
             parsed.ok()?.scenario.steps.remove(0).actions.remove(0)
         }
     })
+}
+
+/// Returns the header of a long run without a broken rule. Each eighth one has Multi-Paxos.
+pub fn long_header(seed: u64, chance: &mut Chance) -> Scenario {
+    let servers = chance.pick(&[3, 3, 5]);
+    let load = chance.pick(&["off", "10/s", "50/s"]);
+    let blocks = chance.pick(&["on", "off"]);
+    let timing = chance.pick(&["", "set election-timeout 50ms..100ms\nset heartbeat 20ms\nset latency 5ms"]);
+    let text = format!("raft 1\nservers {servers}\nseed {seed}\nset load {load}\nset disk-blocks {blocks}\n{timing}");
+    let protocol = if seed % 8 == 1 { Protocol::MultiPaxos } else { Protocol::Raft };
+    parse(&text).unwrap().scenario.with_protocol(protocol)
+}
+
+/// Returns the change of a setting, for the whole cluster or for a part of it.
+pub fn setting(world: &World, chance: &mut Chance) -> Option<Action> {
+    let (name, values, part) = *chance.pick(&SLIDERS);
+    let scope = if world.servers().len() > 1 && chance.once_in(4) { part } else { "" };
+    let action = parse_action(world, &format!("set {name} {} {scope}", chance.pick(values)));
+    let is_refused = matches!(&action, Action::Set(set) if world.protocol().refuses_setting(&set.change).is_some());
+    (!is_refused).then_some(action)
+}
+
+pub fn action_or_setting(world: &World, chance: &mut Chance) -> Option<Action> {
+    if chance.once_in(2) { action(world, chance) } else { setting(world, chance) }
+}
+
+/// Returns a fault that the protocols tolerate, its repair, or a write.
+pub fn fault(world: &World, chance: &mut Chance) -> Option<Action> {
+    let server = ServerId(1 + chance.below(world.servers().len() as u64) as u32);
+    let leader = world.leader().unwrap_or(server);
+    let lines = [
+        format!("crash {leader}"),
+        format!("crash {server}"),
+        format!("restart {server}"),
+        format!("isolate {leader}"),
+        "heal".into(),
+        "write x=1".into(),
+    ];
+    Some(parse_action(world, chance.pick::<String>(&lines)))
+}
+
+fn parse_action(world: &World, line: &str) -> Action {
+    let parsed = parse(&format!("raft 1\nservers {}\nat 0ms {line}", world.servers().len()));
+    parsed.unwrap_or_else(|error| panic!("{line}: {error}")).scenario.steps.remove(0).actions.remove(0)
 }
 
 /// Returns an action that silences a server or a link without a crash or a cut, or that ends such a silence.

@@ -103,12 +103,19 @@ impl<'a> Sentence<'a> {
         }
     }
 
-    /// Returns true if the gap `time` has this length of time, without its last digits.
-    pub fn lasts(&self, time: Time) -> Option<bool> {
-        let (number, unit) = self.gap("time")?.split_once(' ')?;
+    /// Reads `1.5 s` or `200ms`.
+    pub fn time(&self, name: &str) -> Option<Time> {
+        let words = self.gap(name)?;
+        let (number, unit) = words.split_at(words.find(char::is_alphabetic)?);
+        let number = number.trim_end();
         let unit = [("µs", 1), ("ms", 1_000), ("s", 1_000_000)].into_iter().find(|(name, _)| *name == unit)?.1;
         let (whole, tenth) = number.split_once('.').unwrap_or((number, "0"));
-        let told = whole.parse::<u64>().ok()? * unit + tenth.parse::<u64>().ok()? * unit / 10;
+        Some(Time(whole.parse::<u64>().ok()? * unit + tenth.parse::<u64>().ok()? * unit / 10))
+    }
+
+    /// Returns true if the gap `time` has this length of time, without its last digits.
+    pub fn lasts(&self, time: Time) -> Option<bool> {
+        let Time(told) = self.time("time")?;
         Some((told..=told + (told / 10).max(100)).contains(&time.0))
     }
 }

@@ -198,7 +198,7 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
             let Payload::Membership(members) = &leader.log().entry(leader.commit())?.payload else { return None };
             s.numbers("voters")? == [members.voters.len() as u64]
         }
-        _ => return super::load::holds(s, world).or_else(|| holds_of_logs(s, m, past)),
+        _ => return holds_of_logs(s, m, past),
     })
 }
 

@@ -58,6 +58,10 @@ impl Cluster<'_> {
             return None;
         }
         let from = recent.to.since(ELECTION_WINDOW);
+        // The series has no elections from before the load.
+        if from < self.world.load_since() {
+            return None;
+        }
         let count = writes.between(from, recent.to).elections;
         // One split vote has several candidates too, but is soon over.
         let began_early = writes.between(from, recent.to.since(Time(ELECTION_WINDOW.0 / 2))).elections > 0;
