@@ -63,7 +63,7 @@ test("the link, its preview and the embed follow the choice between the story an
     assert.match(shared, isMoment ? /&at=300ms/ : /#s2\.[^&]+$/);
     assert.equal(await link(preview, "Open as the recipient").getAttribute("href"), shared);
     assert.equal((await preview.locator("svg").textContent()).includes("term 4"), isMoment);
-    assert.ok((await embedCode(page, "Iframe")).includes(`?embed=1${new URL(shared).hash}"`));
+    assert.ok((await embedCode(page, "Iframe")).includes(`?embed=1&theme=light${new URL(shared).hash}"`));
   }
   await axe(page);
 });

@@ -14,6 +14,8 @@ const openPage = pages({ before, after });
 const CRASH = { hash: "#demo=leader-crash&at=900ms" };
 const FIGURE_8 = { hash: "#demo=figure-8&at=0ms" };
 
+const preview = (page) => page.getByRole("link", { name: /Try the embed/ });
+
 /** Returns the figure of a page of another site that has this code. */
 async function figureIn(t, code) {
   const site = await serveSite({ "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>A page</title>${code}` });
@@ -30,14 +32,31 @@ test("the frame and the component show the run with its logs, as their preview d
     const figure = await figureIn(t, await embedCode(page, form));
     await figure.getByRole("button", { name: /^Play: Figure 8/ }).waitFor();
     await figure.locator("html[data-view~=rows]").waitFor({ state: "attached" });
-    assert.match(await shownPicture(page), /the cluster and its logs at 0 ms/);
+    await preview(page).getByText("entry 1").waitFor();
   }
   await axe(page);
-  const preview = await page.getByRole("link", { name: /Try the embed/ }).getAttribute("href");
-  assert.ok((await embedCode(page, "Iframe")).includes(`src="${preview}"`));
+  assert.ok((await embedCode(page, "Iframe")).includes(`src="${await preview(page).getAttribute("href")}"`));
   await page.getByRole("checkbox", { name: "With the logs" }).uncheck();
   assert.match(await embedCode(page, "Iframe"), /view=ring,legend#/);
-  assert.doesNotMatch(await shownPicture(page), /its logs/);
+  await preview(page).getByText("entry 1").waitFor({ state: "detached" });
+});
+
+test("the preview has the trial's question, the charts of the embed's first moment, and the chosen theme", async (t) => {
+  const page = await openPage(t, { hash: "#trial=batch", colorScheme: "dark", reducedMotion: "reduce" });
+  const background = () => page.locator(".embed-preview").evaluate((it) => getComputedStyle(it).backgroundColor);
+  assert.match(await embedCode(page, "Iframe"), /\?embed=1&theme=light\b/);
+  assert.equal(await background(), "rgb(255, 255, 255)");
+  await preview(page).getByText("How many entries must a message carry?").waitFor();
+  await preview(page).getByText("400 committed").waitFor();
+  await axe(page);
+  await page.getByRole("checkbox", { name: "With the charts" }).uncheck();
+  await preview(page).locator(".load-charts").waitFor({ state: "detached" });
+  const theme = page.getByRole("combobox", { name: "Theme" });
+  await theme.selectOption({ label: "dark" });
+  assert.match(await embedCode(page, "Iframe"), /\?embed=1&theme=dark\b/);
+  assert.notEqual(await background(), "rgb(255, 255, 255)");
+  await theme.selectOption({ label: "same as the reader's system" });
+  assert.doesNotMatch(await embedCode(page, "Iframe"), /theme=/);
 });
 
 test("a run without entries has no logs in its figure", async (t) => {

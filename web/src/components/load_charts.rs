@@ -82,11 +82,31 @@ fn Charts() -> impl IntoView {
     let page = use_page();
     let span = Memo::new(move |_| page.scrub_bar.get().1);
     let series = Memo::new(move |known| page.watch(|playback| longest_series(playback, known)));
-    let rates = Memo::new(move |_| series.with(|series| Plot::of_rates(&series.columns, span.get())));
-    let latencies = Memo::new(move |_| series.with(|series| Plot::of_latencies(&series.columns, span.get())));
     let recent = Memo::new(move |_| {
         page.watch(|playback| playback.world().metrics().writes().map(Writes::recent).unwrap_or_default())
     });
+    view! { <ChartGrid series span recent is_live=true /> }
+}
+
+/// The charts of another run than the open one, up to its last moment.
+#[component]
+pub fn StillCharts(writes: Option<Writes>) -> impl IntoView {
+    let Some(writes) = writes else {
+        return view! { <p class="no-charts">{t("The charts appear once the cluster is under load.")}</p> }.into_any();
+    };
+    let recent = writes.recent();
+    let end = recent.to;
+    let series = Memo::new(move |_| KnownSeries { version: 0, end, columns: columns(&writes) });
+    let span = Memo::new(move |_| end);
+    let recent = Memo::new(move |_| recent);
+    view! { <ChartGrid series span recent is_live=false /> }.into_any()
+}
+
+/// Both charts with their figures. Only live ones have marks.
+#[component]
+fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, recent: Memo<WriteFigures>, is_live: bool) -> impl IntoView {
+    let rates = Memo::new(move |_| series.with(|series| Plot::of_rates(&series.columns, span.get())));
+    let latencies = Memo::new(move |_| series.with(|series| Plot::of_latencies(&series.columns, span.get())));
     let latency = |time: Option<Time>| time.map_or_else(|| "–".to_owned(), length);
     view! {
         <div class="load-charts" role="group" aria-label=t("Writes over time")>
@@ -113,7 +133,7 @@ fn Charts() -> impl IntoView {
                     <span class="load-key dashed">{verbatim("p99")} " " {move || latency(recent.get().p99)}</span>
                 </p>
                 <PlotView plot=latencies />
-                <Marks span />
+                {is_live.then(|| view! { <Marks span /> })}
                 <div class="ends" aria-hidden="true">
                     <span>"0"</span>
                     <span>{move || length(span.get())}</span>

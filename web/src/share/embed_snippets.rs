@@ -18,14 +18,36 @@ pub struct Run {
     pub has_logs: bool,
     /// True if the snippet has the option `view`, and does not leave the logs to the default.
     pub names_view: bool,
-    /// True if the embed is dark, whatever the system of the reader prefers.
-    pub is_dark: bool,
+    /// The colours of the embed.
+    pub theme: Theme,
     /// True if the embed has the shape and the large type of a slide.
     pub is_slide: bool,
     /// The name of the library's story whose picture stands in for a component that has not loaded.
     pub picture: Option<&'static str>,
     /// The charts and controls under the picture.
     pub dashboard: Dashboard,
+}
+
+/// The colours of an embed. It cannot see those of the page around it, so its author chooses.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Theme {
+    /// For a light page.
+    Light,
+    /// For a dark page.
+    Dark,
+    /// For a page that follows the reader's system.
+    System,
+}
+
+impl Theme {
+    /// Returns the value of the option `theme`; `None` for its default.
+    pub fn option(self) -> Option<&'static str> {
+        match self {
+            Theme::Light => Some("light"),
+            Theme::Dark => Some("dark"),
+            Theme::System => None,
+        }
+    }
 }
 
 /// The parts of an embed with logs.
@@ -49,7 +71,7 @@ impl Run {
             title: scenario.title.clone(),
             has_logs: is_about_logs(scenario),
             names_view: false,
-            is_dark: false,
+            theme: Theme::Light,
             is_slide: false,
             picture: None,
             dashboard: Dashboard::default(),
@@ -65,7 +87,7 @@ impl Run {
             title,
             has_logs: false,
             names_view: false,
-            is_dark: false,
+            theme: Theme::Light,
             is_slide: false,
             picture: None,
             dashboard: Dashboard::default(),
@@ -74,8 +96,7 @@ impl Run {
 
     /// Returns the address of the run as an embed.
     pub fn embed_url(&self) -> String {
-        let theme = if self.is_dark { "&theme=dark" } else { "" };
-        format!("{}?embed=1{}{theme}#{}", self.page, self.options("&", ""), self.fragment)
+        format!("{}?embed=1{}#{}", self.page, self.options("&", ""), self.fragment)
     }
 
     /// Returns the height that the embed needs.
@@ -117,7 +138,7 @@ impl Run {
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
         let options = self.options(" ", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
         let comment = if options.is_empty() { options } else { format!("# embed:{options}\n") };
-        format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks"))
+        format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks data-same-origin=\"1\""))
     }
 
     /// Returns the Markdown of a picture in this file, which links to the run.
@@ -131,6 +152,9 @@ impl Run {
         if self.names_view {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
             options.insert(0, ("view", parts.into()));
+        }
+        if let Some(theme) = self.theme.option() {
+            options.insert(0, ("theme", theme.into()));
         }
         if self.is_slide {
             options.push(("slide", "1".into()));

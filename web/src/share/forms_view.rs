@@ -5,18 +5,18 @@ use raft_core::Time;
 use raft_library::trials::OPENING_TIME;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
-use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::labels;
 
-use super::embed_snippets::Run;
-use super::export::cluster_picture;
+use super::embed_snippets::{Run, Theme};
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
+use super::preview_view::EmbedPreview;
 use super::settings_view::SettingsChoice;
 use super::{subject_view, text as texts};
+use crate::dom::events::on_number;
+use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
-use crate::dom::icons::PlayIcon;
-use crate::dom::take_away::{CopyField, url_of};
-use crate::dom::widgets::OuterLink;
+use crate::dom::take_away::CopyField;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
@@ -103,6 +103,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
     let chosen = RwSignal::new(0);
     let is_block = RwSignal::new(false);
     let is_slide = RwSignal::new(false);
+    let theme = RwSignal::new(Theme::Light);
     let trial = if is_staged { None } else { untrack(|| page.trial()) };
     let restarts_trial = RwSignal::new(trial.is_some());
     let is_sandbox = page.layout.get_untracked() == Layout::Tools;
@@ -137,7 +138,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
         let mut story = page.labelled();
         if let Some(lesson) = page.lesson.get_untracked() {
             let stop = if is_story { lesson.script.stops().first()? } else { lesson.stop() };
-            story = Labelled::plain(stop.run.scenario().clone());
+            story = labels::Labelled::plain(stop.run.scenario().clone());
             until = Until::Event(stop.event);
         }
         let title = page.shared_title(common::NAME);
@@ -147,6 +148,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
             has_logs,
             names_view,
             dashboard,
+            theme: theme.get(),
             is_slide: is_slide.get(),
             picture: hosted_picture(page),
             ..Run::of_link(link_base::get(), &link, title)
@@ -185,6 +187,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
             <When holds=move || takes_block && !is_slide.get()>
                 <TickBox name=texts::AS_BLOCK is_on=is_block />
             </When>
+            <ThemeField theme />
         </div>
         <When holds=takes_dashboard>
             <SettingsChoice chosen=settings />
@@ -200,18 +203,19 @@ fn hosted_picture(page: Page) -> Option<&'static str> {
     if is_release { subject_view::library_story(page) } else { None }
 }
 
-/// The first picture of an embed, as a link to the embed itself. The policy of the page allows no frame.
+/// The choice of an embed's colours.
 #[component]
-pub fn EmbedPreview(story: Labelled, until: Until, run: Run) -> impl IntoView {
-    let svg = cluster_picture(&story, until, run.has_logs).map(|(svg, _)| svg);
+fn ThemeField(theme: RwSignal<Theme>) -> impl IntoView {
+    const THEMES: [(Theme, &str); 3] =
+        [(Theme::Light, "light"), (Theme::Dark, "dark"), (Theme::System, texts::READERS_THEME)];
+    let choice = |(index, (_, name)): (usize, (Theme, &'static str))| {
+        view! { <Choice value=index.to_string() name is_chosen=index == 0 /> }
+    };
+    let choices = THEMES.into_iter().enumerate().map(choice).collect_view();
     view! {
-        <OuterLink href=run.embed_url() class="form-preview">
-            {svg.map(|svg| view! { <img src=url_of("image/svg+xml", &svg) alt=t(texts::PREVIEW) /> })}
-            <span>
-                <PlayIcon />
-                {t(texts::TRY)}
-            </span>
-        </OuterLink>
+        <Labelled name="Theme">
+            <select on:change=on_number(move |index| theme.set(THEMES[index as usize].0))>{choices}</select>
+        </Labelled>
     }
 }
 

@@ -15,6 +15,8 @@ mod title_view;
 #[cfg(target_arch = "wasm32")]
 mod picture_view;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod preview_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod raster_export;
 #[cfg(target_arch = "wasm32")]
 mod subject_view;

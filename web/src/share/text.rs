@@ -56,6 +56,8 @@ pub const WITH_LOGS: &str = "With the logs";
 pub const AS_BLOCK: &str = "As a Markdown code block";
 /// The tick box for an embed in 16:9, which a clicker steps through.
 pub const FOR_SLIDE: &str = "For a reveal.js slide";
+/// The theme of an embed that follows the system.
+pub const READERS_THEME: &str = "same as the reader's system";
 /// The note under a component whose links start with the single-file page.
 pub const NEEDS_FOLDER: &str = "The component needs the hosted folder. With one HTML file, use an iframe.";
 /// The code of an embed.

@@ -11,6 +11,7 @@ use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::run::Failure;
+use raft_sim_picture::Moment;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::text::Text;
@@ -208,6 +209,12 @@ impl Excerpt {
     /// Returns the world at the end.
     pub fn world(&self) -> &World {
         self.end.world()
+    }
+
+    /// Returns the content of the picture at the end.
+    #[doc(hidden)]
+    pub fn moment(&self) -> Moment<'_> {
+        self.end.moment()
     }
 
     /// Returns the end as the moment of a link.

@@ -13,8 +13,8 @@ use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::take_away::CopyButton;
-use crate::share::embed_snippets::Run;
-use crate::share::forms_view::EmbedPreview;
+use crate::share::embed_snippets::{Run, Theme};
+use crate::share::preview_view::EmbedPreview;
 use crate::state::answer_link;
 use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::STAGED_HEIGHT;
@@ -84,15 +84,18 @@ fn EmbedOffer(name: &'static str, base: String) -> impl IntoView {
         height = STAGED_HEIGHT as i32;
     }
     let is_dark = RwSignal::new(false);
-    let embedded = run.clone();
-    let code = move || Run { is_dark: is_dark.get(), ..embedded.clone() }.frame(height);
+    let run = StoredValue::new(run);
+    let themed = move || Run { theme: if is_dark.get() { Theme::Dark } else { Theme::Light }, ..run.get_value() };
+    let code = move || themed().frame(height);
+    let story = labels::Labelled::plain(scenario);
+    let preview = move || view! { <EmbedPreview story=story.clone() until=Until::Time(Time::ZERO) run=themed() is_thumbnail=true /> };
     let open = move || {
         page.go(answer_link::moment_route(name, Time::ZERO));
         scheduler::soon(move || page.share_as(Form::Frame));
     };
     Some(view! {
         <div class="offer">
-            <EmbedPreview story=labels::Labelled::plain(scenario) until=Until::Time(Time::ZERO) run />
+            <Anew view=preview />
             <div class="offer-buttons">
                 <CopyButton field=CODE words=texts::COPY_CODE />
                 <input type="text" id=CODE readonly aria-label=t(texts::CODE) value=code />

@@ -12,7 +12,7 @@ fn run(title: &str, has_logs: bool) -> Run {
         title: title.into(),
         has_logs,
         names_view: has_logs,
-        is_dark: false,
+        theme: Theme::System,
         is_slide: false,
         picture: None,
         dashboard: Dashboard::default(),
@@ -44,12 +44,21 @@ fn each_snippet_has_the_run_and_its_parts() {
          width=\"100%\" height=\"588\""
     ));
     assert_eq!(logs.picture("rows.svg"), "[![Figure 8 \\[why\\]](rows.svg)](https://host/raft/#s1.Kys&at=1.2s)");
-    let script = "<script src=\"https://host/raft/embed/v1.js\" data-code-blocks async></script>";
+    let script =
+        "<script src=\"https://host/raft/embed/v1.js\" data-code-blocks data-same-origin=\"1\" async></script>";
     assert_eq!(ring.code_block("raft 1\n", None), format!("{script}\n\n```raft\nraft 1\n```"));
     assert_eq!(
         logs.code_block("raft 1\n", Some("1.2s".into())),
         format!("{script}\n\n```raft\n# embed: view=rows,legend at=1.2s\nraft 1\n```"),
     );
+}
+
+#[test]
+fn each_new_snippet_is_light() {
+    let run = Run::of_link("https://host/raft/".into(), "#demo=terms", "Terms".into());
+    assert!(run.frame(474).contains("?embed=1&theme=light#demo=terms"));
+    assert!(run.component().contains(" theme=\"light\" "));
+    assert!(run.code_block("raft 1\n", None).contains("# embed: theme=light\n"));
 }
 
 #[test]

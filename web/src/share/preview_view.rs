@@ -1,0 +1,86 @@
+//! The preview of an embed. It is drawn here, because the page's content security policy allows no iframe.
+
+use leptos::prelude::*;
+use raft_library::trials::Trial;
+use raft_sim_explain::export::{Excerpt, Until};
+use raft_sim_picture::{Arrangement, Picture, Seating, View};
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::settings::Setting;
+use raft_sim_scenario::text;
+
+use super::embed_snippets::Run;
+use super::export::MAX_EVENTS;
+use super::text as texts;
+use crate::components::load_charts::StillCharts;
+use crate::dom::icons::PlayIcon;
+use crate::dom::widgets::OuterLink;
+use crate::drawing::still::WidePicture;
+use crate::text::language::{in_language, t};
+use crate::text::setting_text;
+
+/// The height that an embed has for its picture. More rows make it grow.
+const HEIGHT: f64 = 350.0;
+
+/// The width at which a thumbnail is drawn, before a stylesheet shrinks it.
+const THUMBNAIL_WIDTH: f64 = 600.0;
+
+/// The width of the picture until its box is measured.
+const MIN_WIDTH: f64 = 280.0;
+
+/// The first moment of an embed with its dashboard, in its theme, as a link to the embed itself.
+#[component]
+pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] is_thumbnail: bool) -> impl IntoView {
+    let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
+    let href = run.embed_url();
+    let Run { has_logs, theme, dashboard, .. } = run;
+    let excerpt = Excerpt::of_story(&story, None, until, MAX_EVENTS);
+    let charts = excerpt.as_ref().filter(|_| dashboard.has_charts).map(|excerpt| {
+        view! { <StillCharts writes=excerpt.world().metrics().writes().cloned() /> }
+    });
+    let picture = excerpt.map(|excerpt| {
+        let shown = StoredValue::new_local((excerpt, story));
+        let picture = Box::new(move |width: f64| {
+            shown.with_value(|(excerpt, story)| draw(excerpt, story, width.max(min_width), has_logs))
+        });
+        view! { <WidePicture picture sentences=Box::new(|| vec![texts::PREVIEW.into()]) /> }
+    });
+    let question = |trial: &'static Trial| {
+        view! {
+            <p>
+                <b>{t(trial.title)}</b>
+                " "
+                {t(trial.about)}
+            </p>
+        }
+    };
+    let control = |setting: &'static Setting| {
+        view! { <p>{t(text!("Readers can change “{setting}”.", setting = setting_text::label(setting)))}</p> }
+    };
+    let controls = dashboard.settings.into_iter().filter_map(Setting::find).map(control).collect_view();
+    let question = dashboard.trial.map(question);
+    let (charts_above, charts_below) = if question.is_some() { (charts, None) } else { (None, charts) };
+    view! {
+        <OuterLink href class="form-preview">
+            <div class="embed-preview" data-theme=theme.option()>
+                {question}
+                {charts_above}
+                {picture}
+                {charts_below}
+                {controls}
+            </div>
+            <span>
+                <PlayIcon />
+                {t(texts::TRY)}
+            </span>
+        </OuterLink>
+    }
+}
+
+fn draw(excerpt: &Excerpt, story: &Labelled, width: f64, has_logs: bool) -> Picture {
+    let moment = excerpt.moment();
+    let mut view = View::new(width, HEIGHT, if has_logs { Arrangement::Rows } else { Arrangement::Ring });
+    view.labels = &story.labels;
+    view.translate = in_language;
+    view.height = Seating::of(&moment, &view).height;
+    raft_sim_picture::picture(&moment, &view)
+}
