@@ -98,6 +98,17 @@ test("after the run of a failed test, the program gets a new cluster", { timeout
   await button(page, /^Library.*Your Raft/).waitFor({ timeout: 60_000 });
 });
 
+test("a new cluster replaces a run that no program can play, says why, and leads back to it", { timeout: 120_000 }, async (t) => {
+  const page = await openPage(t, { hash: "#trial=batch", stored: ["tools", "panel"], reducedMotion: "reduce" });
+  await write(page);
+  const before = await state(page);
+  await run(page);
+  await page.getByText("a program cannot play the original run: `set batch`").waitFor();
+  await page.getByRole("link", { name: "Back to the original run" }).click();
+  await until(page, "the trial", (now) => now.t === before.t && now.digest === before.digest);
+  await page.getByRole("region", { name: "Batch size" }).waitFor();
+});
+
 // core/cli/tests/cli/typical_mistakes.rs has the other mistakes. These need messages, timers and a disk in the page.
 const IN_THE_PAGE = ["votes twice in a term", "sends only one heartbeat", "keeps its election timer as the leader", "forgets its vote in a crash"];
 

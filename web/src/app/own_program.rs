@@ -25,6 +25,7 @@ use raft_sim_suite::run::Played;
 use raft_sim_suite::{recording, refused};
 use wasm_bindgen_futures::JsFuture;
 
+use super::screen_route::{self, Occasion};
 use super::url;
 use crate::dom::{browser, js, scheduler};
 use crate::program::script as editor;
@@ -254,13 +255,17 @@ pub fn run(page: Page) {
     editor::say(page, texts::STARTS);
     let current = for_program(&page.scenario(), setting(page));
     let is_of_test = state(page).is_of_test.get() && current.programs.are_needed();
-    let scenario = if is_of_test || refused(&current).is_some() {
+    let refusal = refused(&current).filter(|_| !is_of_test);
+    let scenario = if is_of_test || refusal.is_some() {
         Scenario { servers: Scenario::first_servers(3), ..Scenario::default() }
     } else {
         current
     };
     let scenario = Scenario { title: texts::FIRST_RUN.into(), ..scenario };
-    play(page, format(&scenario), LOOKAHEAD, begin);
+    play(page, format(&scenario), LOOKAHEAD, move |page, played| match refusal {
+        Some(refusal) => begin_instead(page, played, &refusal.reason),
+        None => begin(page, played),
+    });
 }
 
 /// Opens a recording of the editor's program a little before its end.
@@ -275,6 +280,16 @@ pub fn show_recording(page: Page, text: &str) {
 fn begin(page: Page, played: Played) {
     open(page, page.labelled().with_scenario(played.scenario), Time::ZERO);
     state(page).is_of_test.set(false);
+}
+
+/// Opens a new cluster in place of a run that no program can play, with the reason and a link back to that run.
+fn begin_instead(page: Page, played: Played, reason: &str) {
+    let mut replaced = untrack(|| screen_route::route(page, None, Occasion::Leaving));
+    replaced.view.at.get_or_insert(page.now());
+    replaced.back = None;
+    begin(page, played);
+    page.change_sandbox(|sandbox| sandbox.back = Some(Box::new(replaced)));
+    editor::say(page, Text::sentences([texts::PLAYS.into(), texts::new_cluster(reason)]));
 }
 
 fn open(page: Page, run: Labelled, at: Time) {

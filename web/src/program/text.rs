@@ -98,6 +98,11 @@ pub fn cannot_play(why: &str) -> Text {
     text!("A program cannot play this scenario: {why}", why = Text::verbatim(why))
 }
 
+/// Returns the reason why a new cluster has replaced the open run.
+pub fn new_cluster(why: &str) -> Text {
+    text!("This cluster is new, because a program cannot play the original run: {why}.", why = Text::verbatim(why))
+}
+
 /// Returns the state after a failure.
 pub fn failed(stage: &str) -> Text {
     text!("Your next task is the stage “{stage}”.", stage = Text::verbatim(stage))
