@@ -38,7 +38,10 @@ test("a round gives each verdict with its reason and its proof, and survives a r
   assert.ok(await button(page, "Check answer").isDisabled());
   assert.doesNotMatch(await dialog.innerText(), /Log Matching/);
   await dialog.getByLabel("A. Yes").check();
+  assert.equal(await dialog.locator(".answer-mark").count(), 0);
   await button(page, "Check answer").click();
+  await dialog.getByRole("radio", { name: "A. Yes ✕ wrong answer" }).waitFor();
+  await dialog.getByRole("radio", { name: "B. No ✓ right answer" }).waitFor();
   await dialog.getByText(/The right answer is: No.*checks only the index.*violates Log Matching/).waitFor();
   assert.ok(await dialog.getByLabel("B. No").isDisabled());
   await dialog.getByRole("link", { name: "Revisit chapter 9: The leftover entry" }).waitFor();

@@ -5,7 +5,8 @@ use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion};
 use raft_sim_scenario::text::Text;
 
 use super::paper_view::{ExamQuestion, UP_TO};
-use super::text as texts;
+use super::{practice_text, text as texts};
+use crate::dom::flow::When;
 use crate::text::language::{t, verbatim};
 
 /// A question that the student can answer.
@@ -15,6 +16,9 @@ pub fn OpenQuestion(
     question: SheetQuestion,
     answer: Signal<Option<usize>>,
     choose: Callback<Option<usize>>,
+    /// True once the student may see which boxes are right.
+    #[prop(optional, into)]
+    is_checked: Signal<bool>,
 ) -> impl IntoView {
     let field = StoredValue::new(question.field.clone());
     let kind = if matches!(question.field, AnswerField::OneOf(_)) { "radio" } else { "checkbox" };
@@ -22,10 +26,12 @@ pub fn OpenQuestion(
         let is_ticked =
             move || answer.get().is_some_and(|answer| field.with_value(|field| field.is_ticked(answer, place)));
         let click = move |_| choose.run(field.with_value(|field| field.clicked(answer.get_untracked(), place)));
+        let is_right = question.field.is_ticked(question.right, place);
         view! {
             <label>
                 <input type=kind name=format!("question-{number}") prop:checked=is_ticked on:change=click />
                 <span>{words}</span>
+                <AnswerMark is_right is_chosen=Signal::derive(is_ticked) is_checked />
             </label>
         }
     });
@@ -34,6 +40,18 @@ pub fn OpenQuestion(
         _ => boxes.collect_view().into_any(),
     };
     view! { <ExamQuestion place=number question choices /> }
+}
+
+/// The mark beside a box of a checked answer: on each right one, and on each wrong one that the student chose.
+#[component]
+pub fn AnswerMark(is_right: bool, is_chosen: Signal<bool>, is_checked: Signal<bool>) -> impl IntoView {
+    view! {
+        <When holds=move || is_checked.get() && (is_right || is_chosen.get())>
+            <b class="answer-mark" data-right=is_right.to_string()>
+                {t(if is_right { practice_text::RIGHT_BOX } else { practice_text::WRONG_BOX })}
+            </b>
+        </When>
+    }
 }
 
 /// The field for an index. Any other text is no answer, and gets an error.

@@ -14,6 +14,10 @@ pub const CHECK: &str = "Check answer";
 pub const TICK_ALL: &str = "Tick all that are right.";
 /// The verdict on a right answer.
 pub const RIGHT: &str = "✓ Right.";
+/// The mark of a box that belongs to the right answer.
+pub const RIGHT_BOX: &str = "✓ right answer";
+/// The mark of a chosen box that does not.
+pub const WRONG_BOX: &str = "✕ wrong answer";
 /// The words before the misconception behind a wrong answer.
 pub const BELIEF: &str = "This wrong belief leads to your answer:";
 /// The description of a proof.

@@ -128,11 +128,12 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
     let rules = practice.0.with_untracked(|round| round.exam().sheet(0).rules());
     // Only the exam is in English, and has assumptions.
     let is_of_exam = matches!(question, Question::Exam(_));
+    let is_checked = Signal::derive(move || submitted.get().is_some());
     let fields = match question {
         Question::Exam(question) => {
-            view! { <OpenQuestion number=position question answer=chosen.into() choose /> }.into_any()
+            view! { <OpenQuestion number=position question answer=chosen.into() choose is_checked /> }.into_any()
         }
-        Question::Story(question) => view! { <OpenStoryQuestion question chosen /> }.into_any(),
+        Question::Story(question) => view! { <OpenStoryQuestion question chosen is_checked /> }.into_any(),
     };
     view! {
         <div class="exam">
@@ -140,7 +141,7 @@ fn PracticeQuestion(position: usize, question: Question) -> impl IntoView {
                 class="practice-fields"
                 lang=is_of_exam.then_some("en")
                 dir=is_of_exam.then_some("ltr")
-                disabled=move || submitted.get().is_some()
+                disabled=move || is_checked.get()
                 on:keydown=submit_on_enter
             >
                 {fields}

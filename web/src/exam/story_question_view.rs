@@ -5,6 +5,7 @@ use raft_sim_explain::storyboard::Walk;
 use raft_sim_picture::{Arrangement, Picture, Seating, View};
 use raft_sim_scenario::Answer;
 
+use super::answer_view::AnswerMark;
 use super::story_question::{StoryQuestion, description, moment};
 use crate::drawing::still::WidePicture;
 use crate::text::language::in_language;
@@ -17,20 +18,27 @@ const MIN_WIDTH: f64 = 280.0;
 
 /// A question that the student can answer.
 #[component]
-pub fn OpenStoryQuestion(question: StoryQuestion, chosen: RwSignal<Option<usize>>) -> impl IntoView {
+pub fn OpenStoryQuestion(
+    question: StoryQuestion,
+    chosen: RwSignal<Option<usize>>,
+    is_checked: Signal<bool>,
+) -> impl IntoView {
     let walk = StoredValue::new_local(question.walk());
     let picture = Box::new(move |width| walk.with_value(|walk| draw(walk, width)));
     let sentences = Box::new(move || walk.with_value(description));
     let choice = |(position, answer): (usize, &Answer)| {
+        let is_chosen = Signal::derive(move || chosen.get() == Some(position));
+        let is_right = position == question.right;
         view! {
             <label>
                 <input
                     type="radio"
                     name="story-question"
-                    prop:checked=move || chosen.get() == Some(position)
+                    prop:checked=move || is_chosen.get()
                     on:change=move |_| chosen.set(Some(position))
                 />
                 <span>{said(&answer.text)}</span>
+                <AnswerMark is_right is_chosen is_checked />
             </label>
         }
     };
