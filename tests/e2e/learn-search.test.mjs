@@ -129,7 +129,7 @@ test("an answer leads to the lesson that explains it", async (t) => {
   await answer.getByRole("button", { name: "Show why not" }).click();
   await answer.getByText(/^Here a leader counts the copies/).waitFor();
   await button(page, "Open chapter 12").click();
-  await page.getByRole("region", { name: /^Chapter 12 of 12/ }).waitFor();
+  await page.getByRole("region", { name: /^Chapter 12 of 21/ }).waitFor();
 });
 
 test("a pasted log of etcd fills the numbers of the cluster, and the page names settings that fit", async (t) => {

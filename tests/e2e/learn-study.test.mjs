@@ -18,7 +18,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
   await button(page, "Crash S1").click();
   await says(page, "S1 has crashed.");
   await loadAnew(page, page.url().split("#")[0]);
-  await page.locator(".offer", { hasText: "Chapter 1 of 12" }).getByRole("button", { name: "Continue" }).click();
+  await page.locator(".offer", { hasText: "Chapter 1 of 21" }).getByRole("button", { name: "Continue" }).click();
   await says(page, "S1 has crashed.");
 
   await button(page, "Leave the course").click();
@@ -29,7 +29,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
   await says(page, "S1 has crashed.");
   assert.equal(await announcement.textContent(), "");
 
-  await button(page, /^Chapter 1 of 12/).click();
+  await button(page, /^Chapter 1 of 21/).click();
   await page.getByRole("heading", { name: "Part 2: Raft in production" }).waitFor();
   await page.locator(".contents a:focus", { hasText: "One server" }).press("Enter");
   await says(page, "S1 has crashed.");
@@ -44,7 +44,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
   await button(page, "← Back").click();
   await page.waitForURL(/#lesson=copies&stop=7/);
   await loadAnew(page, page.url().split("#")[0]);
-  await page.locator(".offer", { hasText: "Chapter 2 of 12" }).getByRole("button", { name: "Continue" }).click();
+  await page.locator(".offer", { hasText: "Chapter 2 of 21" }).getByRole("button", { name: "Continue" }).click();
   await page.waitForURL(/#lesson=copies&stop=7/);
 
   // Neither that finished chapter nor the first stop of another one replaces the stored stop.

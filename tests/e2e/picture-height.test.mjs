@@ -142,7 +142,7 @@ test("the course is found by its name", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   await page.getByRole("banner").getByRole("button", { name: /^Library/ }).click();
   await page.getByRole("button", { name: "Start the course" }).click();
-  await page.getByRole("region", { name: /^Chapter 1 of 12/ }).waitFor();
+  await page.getByRole("region", { name: /^Chapter 1 of 21/ }).waitFor();
   await openLink(page, CRASH);
-  await page.getByRole("region", { name: /^Chapter 1 of 12/ }).waitFor({ state: "detached" });
+  await page.getByRole("region", { name: /^Chapter 1 of 21/ }).waitFor({ state: "detached" });
 });

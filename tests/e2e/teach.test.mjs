@@ -109,7 +109,7 @@ test("each part that a presentation declares or refers to exists", async (t) => 
 
 test("each numbered picture of a chapter opens its stop when it is dropped on the page", async (t) => {
   const page = await teach(t);
-  await chooseSlides(page, "Chapter 1 of 12 · One server");
+  await chooseSlides(page, "Chapter 1 of 21 · One server");
   const { zip } = await saved(page, "Save as pictures");
   const png = await zip.file("002.png").async("nodebuffer");
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [1920, 1080]);

@@ -55,7 +55,7 @@ test("the home page has real links, Back and the logo return to it, and the titl
   const page = await visit(t, "");
   const home = await current(page);
   for (const [name, url, title] of [
-    [/^Learn/, "#lesson=one-server", /^Chapter 1 of 12/],
+    [/^Learn/, "#lesson=one-server", /^Chapter 1 of 21/],
     [/^Play/, "#level=first-write", /^Level 1/],
     [/^Library/, "#library", /^Library/],
   ]) {
@@ -153,7 +153,7 @@ test("Back restores the other branches of a run", async (t) => {
 
 test("the name of a chapter opens the chapters, and a presentation keeps its layout in an experiment", async (t) => {
   const page = await visit(t, "#lesson=one-server");
-  await button(page, /^Chapter 1 of 12/).click();
+  await button(page, /^Chapter 1 of 21/).click();
   await link(page.locator(".library"), /^2 /).click();
   assert.equal(await fragment(page), "#lesson=copies");
   await button(page, /^Help/).click();

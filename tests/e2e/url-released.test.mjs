@@ -1,8 +1,9 @@
 // Every released form of URL opens what it opened in its release. The table was recorded on the page of 0.1.3,
-// from `#home` on, on that of 0.1.4, and from `#library` on, on that of 0.1.5.
+// from `#home` on, on that of 0.1.4, from `#library` on, on that of 0.1.5, and from `#trial=` on, on that of 0.1.6.
 // The run of the home page is no promise: the rows that show it have the present one.
 // `#logs=` has the same answers on the whiteboard, and a rule to write has the frame of an exercise.
 // The bare link to a run with stops opens the viewer. The sandbox had the title "Free play".
+// The heading of a chapter counted only the chapters of part one.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -68,12 +68,14 @@ pub const UNREADABLE: &str = "This lesson cannot be read.";
 /// The advice after a link to an unknown lesson.
 pub const NAMED: &str = "No chapter has this name. The course starts at #lesson=one-server.";
 
-/// Returns the heading of a lesson, from 1. It counts the chapters up to the end of its part.
+/// Returns the heading of a lesson, from 1.
 pub fn title(course: &Course, number: usize) -> Text {
     let title = course.chapters[number - 1].title.clone();
-    match course.part_of(number) {
-        Some(part) => text!("Chapter {n} of {all} · {title}", n = number, all = part.chapters.end, title),
-        None => text!("Extra {n} · {title}", n = number - course.chapter_count(), title),
+    let all = course.chapter_count();
+    if number <= all {
+        text!("Chapter {n} of {all} · {title}", n = number, all, title)
+    } else {
+        text!("Extra {n} · {title}", n = number - all, title)
     }
 }
 
