@@ -13,7 +13,7 @@ use super::characters::{is_forbidden, shown};
 use super::error::{ParseError, Problem};
 use super::nodes::{End, Site, Who};
 use super::predicate::Compare;
-use super::units::{BYTE_UNITS, NoTime, Speed, named, number, time};
+use super::units::{BYTE_UNITS, NoTime, Speed, misspelt_bytes, named, number, time};
 use super::{MAX_NUMBER, MAX_SERVER_NUMBER, MAX_SERVERS, MAX_TIME, MAX_WORD};
 use super::{keywords, spelling};
 use crate::operation::ClientId;
@@ -583,7 +583,10 @@ impl<'a> Line<'a> {
         let (amount, unit) = text.split_at(unit);
         let size = BYTE_UNITS.iter().find(|(_, name)| *name == unit).map(|(size, _)| u64::from(*size));
         let Some((amount, size)) = number(amount).zip(size) else {
-            let nearest = number(word.text).map(|n| format!("{n}B"));
+            let per_second = &word.text[text.len()..];
+            let respelt = misspelt_bytes(text).filter(|bytes| (least..=1 << 30).contains(&bytes.0));
+            let respelt = respelt.map(|bytes| format!("{bytes}{per_second}"));
+            let nearest = respelt.or_else(|| number(word.text).map(|n| format!("{n}B")));
             return Err(ParseError { nearest, ..self.error(word, Problem::Expected(what)) });
         };
         let bytes = amount.checked_mul(size).and_then(|bytes| u32::try_from(bytes).ok());
@@ -597,6 +600,9 @@ impl<'a> Line<'a> {
             let nearest = number(word.text).filter(|n| *n <= 100).map(|n| format!("{n}%"));
             return Err(ParseError { nearest, ..self.error(word, Problem::Expected("a percentage such as 20%")) });
         };
+        if digits.contains('.') {
+            return Err(self.error(word, Problem::Expected("a whole percentage from 0% to 100%")));
+        }
         let percent = self.number_of(word, digits, "a percentage", 0, 100)?;
         Ok(u32::try_from(percent).expect("at most 100"))
     }

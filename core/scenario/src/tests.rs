@@ -502,6 +502,15 @@ fn wrong_settings() {
     check_mistake("set heartbeat 0ms", "2:22: this time must be from 1ms to 86400s, not \"0ms\"");
     check_mistake("set loss 20", "2:17: expected a percentage such as 20%, found \"20\"; did you mean \"20%\"?");
     check_mistake("set loss 101%", "2:17: a percentage must be from 0 to 100, not \"101%\"");
+    check_mistake("set loss 0.5%", "2:17: expected a whole percentage from 0% to 100%, found \"0.5%\"");
+    check_mistake(
+        "set bandwidth 1GB/s",
+        "2:22: expected \"unlimited\" or bytes per second such as 64KiB/s or 1MB/s, found \"1GB/s\"; did you mean \"1000MB/s\"?",
+    );
+    check_mistake(
+        "set window-bytes 12.5MB",
+        "2:25: expected a number of bytes such as 500B, 64KiB or 1MB, found \"12.5MB\"; did you mean \"12500KB\"?",
+    );
     check_mistake("set no-op of", "2:18: expected \"on\" or \"off\", found \"of\"; did you mean \"off\"?");
     check_mistake("set batch 0", "2:18: a number must be from 1 to 10000, not \"0\"");
     check_mistake("set speed 101", "2:18: expected a speed from 1/1000 to 100, such as 1/20, found \"101\"");

@@ -72,6 +72,31 @@ pub fn length(time: Time) -> String {
 pub(crate) const BYTE_UNITS: [(u32, &str); 5] =
     [(1 << 20, "MiB"), (1_000_000, "MB"), (1 << 10, "KiB"), (1_000, "KB"), (1, "B")];
 
+/// Multiplies a number such as `12.5` by a factor; `None` unless the product is whole.
+#[doc(hidden)]
+pub fn scaled(amount: &str, factor: u64) -> Option<u64> {
+    let (whole, part) = amount.split_once('.').unwrap_or((amount, ""));
+    let divisor = 10u64.checked_pow(part.len().try_into().ok()?)?;
+    let product = number(&[whole, part].concat())?.checked_mul(factor)?;
+    product.is_multiple_of(divisor).then_some(product / divisor)
+}
+
+/// Returns the factor of a prefix such as `k` or `Gi`, in upper or lower case.
+#[doc(hidden)]
+pub fn prefix_factor(prefix: &str) -> Option<u64> {
+    const DECIMAL: [(&str, u64); 4] = [("", 1), ("k", 1_000), ("M", 1_000_000), ("G", 1_000_000_000)];
+    const BINARY: [(&str, u64); 3] = [("Ki", 1 << 10), ("Mi", 1 << 20), ("Gi", 1 << 30)];
+    DECIMAL.iter().chain(&BINARY).find(|(name, _)| name.eq_ignore_ascii_case(prefix)).map(|(_, factor)| *factor)
+}
+
+/// Parses a size that a scenario has to write in another way, such as `1GB` or `12.5MB`.
+pub(crate) fn misspelt_bytes(text: &str) -> Option<Bytes> {
+    let text = text.strip_suffix('B')?;
+    let amount = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
+    let bytes = scaled(amount, prefix_factor(&text[amount.len()..])?)?;
+    u32::try_from(bytes).ok().map(Bytes)
+}
+
 /// A number of bytes, printed in the largest unit that divides it: `64KiB`, `1500B`.
 #[derive(Clone, Copy)]
 pub(crate) struct Bytes(pub(crate) u32);

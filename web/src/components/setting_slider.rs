@@ -14,7 +14,7 @@ use crate::dom::signal::{SetIfNew as _, react};
 use crate::state::tuning::scale::{self, Thumb};
 use crate::state::tuning::typed;
 use crate::text::language::t;
-use crate::text::{common, setting_text};
+use crate::text::setting_text;
 
 /// The pause that ends a burst of keys. It is longer than the usual delay before a held key repeats.
 const KEY_PAUSE_MILLIS: u64 = 700;
@@ -86,9 +86,9 @@ pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> imp
     let shown = move || t(setting_text::value(&slider.shown()));
     let read = move |event| match typed::read(binding.setting, &event_target_value(&event)) {
         Ok(change) => binding.set(change),
-        Err(mistake) => {
+        Err(advice) => {
             let unchanged = text!("The value stays {value}.", value = setting_text::value(&binding.get()));
-            error.set(Some(Text::sentences([common::mistake(&mistake), unchanged])));
+            error.set(Some(Text::sentences([advice, unchanged])));
         }
     };
     let escape = move |event: KeyboardEvent| {
@@ -167,6 +167,8 @@ fn ThumbInput(slider: Slider, thumb: Thumb, name: Text) -> impl IntoView {
             on:pointerdown=move |_| slider.commit()
             // A drag that returns to its start ends without a change event.
             on:pointerup=move |_| slider.commit()
+            // The finger has moved the thumb already when the browser decides that it scrolls.
+            on:pointercancel=move |_| slider.draft.set(None)
             on:blur=move |_| slider.commit()
         />
     }

@@ -56,8 +56,36 @@ fn a_typed_value_is_exact_or_refused() {
         ("batch", "0", None),
         ("bandwidth", "8 kB/s", Some("8KB/s")),
         ("bandwidth", "8", None),
+        ("bandwidth", "1GB/s", Some("1000MB/s")),
+        ("bandwidth", "12.5MB/s", Some("12500KB/s")),
+        ("bandwidth", "1 Gbps", Some("125MB/s")),
+        ("bandwidth", "100 mb/s", None),
+        ("bandwidth", "0", Some("unlimited")),
+        ("load", "3k", Some("3000/s")),
+        ("load", "1.5 K/s", Some("1500/s")),
+        ("load", "0", Some("off")),
+        ("batch", "1.5", None),
+        ("batch-bytes", "1.5 kb", Some("1500B")),
+        ("heartbeat", "2 sec", Some("2s")),
+        ("election-timeout", "1 to 1.5 seconds", Some("1s..1.5s")),
     ] {
         assert_eq!(typed::read(row(name), text).ok().map(|change| change.to_string()).as_deref(), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_refused_value_gets_the_limits_of_its_field() {
+    for (name, text, expected, limit) in [
+        ("loss", "0.5", "Enter a whole number from 0 to 100.", "100"),
+        ("load", "200000", "Enter a whole number from 0 to 100,000.", "100,000"),
+        ("batch", "many", "Enter a whole number from 1 to 10,000.", "10,000"),
+        ("heartbeat", "0", "Enter a time from 1 ms to one day,", "86400 s"),
+        ("batch-bytes", "2 GB", "Enter a size from 1 B to 1 GiB,", "1 GiB"),
+        ("bandwidth", "10 Gbps", "Enter a rate up to 1 GiB/s,", "1 GiB/s"),
+    ] {
+        let advice = typed::read(row(name), text).expect_err(text);
+        assert!(advice.starts_with(expected), "{advice:?}");
+        assert!(typed::read(row(name), limit).is_ok(), "{limit}");
     }
 }
 

@@ -1,24 +1,79 @@
-//! Reads a typed value, either as its field shows it (`10 to 20 ms`, `3,000`) or as a scenario writes it.
+//! Reads a typed value: as its field shows it (`10 to 20 ms`, `3,000`), as a scenario writes it, or in other common
+//! units (`3k`, `2 sec`, `1 Gbps`).
 
+use raft_sim_picture::text::grouped;
 use raft_sim_scenario::settings::{Setting, Takes};
-use raft_sim_scenario::{Change, ParseError};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::units::{prefix_factor, scaled};
+use raft_sim_scenario::{Change, text};
 
 /// The signs between the ends of a range, in each language of the page.
 const RANGE_SIGNS: [&str; 5] = ["..", "to", "到", "–", "-"];
 
-/// Parses a value. A number without a unit has that of its field.
-pub fn read(setting: &Setting, typed: &str) -> Result<Change, ParseError> {
-    let typed = without_separators(typed.trim()).replace('µ', "u").replace("kB", "KB");
-    let written = match setting.takes {
-        Takes::Span(..) => range(&typed),
-        Takes::Length(..) => with_unit(&typed, "ms"),
-        Takes::Percent(_) => with_unit(&typed, "%"),
-        Takes::Load(change) | Takes::Rate(change) if typed == "0" => return Ok(change(0)),
-        Takes::Load(_) => with_unit(&typed, "/s"),
-        Takes::Bytes(..) => with_unit(&typed, "B"),
-        _ => with_unit(&typed, ""),
+/// The spellings of each unit of time, with its microseconds.
+const TIME_UNITS: [(&[&str], u64); 3] = [
+    (&["us", "µs", "μs", "usec"], 1),
+    (&["ms", "msec", "millisecond", "milliseconds"], 1_000),
+    (&["s", "sec", "secs", "second", "seconds"], 1_000_000),
+];
+
+/// The units of a rate, with their number per byte. `b/s` is missing, because people write it for both.
+const RATE_UNITS: [(&str, u64); 4] = [("B/s", 1), ("Bps", 1), ("bit/s", 8), ("bps", 8)];
+
+/// Parses a value, or says what the field accepts. A number without a unit has that of its field.
+pub fn read(setting: &Setting, typed: &str) -> Result<Change, Text> {
+    let typed = without_separators(typed.trim());
+    let written = as_in_scenario(setting.takes, &typed).unwrap_or(typed);
+    setting.read(&written).map_err(|_| advice(setting.takes))
+}
+
+/// Returns a number with its unit in the scenario language; `None` for any other text, such as `unlimited`.
+fn as_in_scenario(takes: Takes, typed: &str) -> Option<String> {
+    let (amount, unit) = split(typed);
+    let with_prefix = |prefix: &str| scaled(amount, prefix_factor(prefix.trim_end())?);
+    Some(match takes {
+        Takes::Span(..) => range(typed)?,
+        Takes::Length(..) => time(typed, "ms")?,
+        Takes::Percent(_) if ["", "%"].contains(&unit) => format!("{}%", scaled(amount, 1)?),
+        Takes::Count(..) => with_prefix(unit)?.to_string(),
+        Takes::Load(_) => match with_prefix(unit.strip_suffix("/s").unwrap_or(unit))? {
+            0 => "off".into(),
+            writes => format!("{writes}/s"),
+        },
+        Takes::Bytes(..) => format!("{}B", with_prefix(unit.strip_suffix(['B', 'b']).unwrap_or(unit))?),
+        Takes::Rate(_) if typed == "0" => "unlimited".into(),
+        Takes::Rate(_) => {
+            let (prefix, per_byte) = RATE_UNITS.iter().find_map(|(name, n)| Some((unit.strip_suffix(name)?, n)))?;
+            format!("{}B/s", with_prefix(prefix)? / per_byte)
+        }
+        _ => return None,
+    })
+}
+
+fn advice(takes: Takes) -> Text {
+    let whole = |least: u32, most: u32| {
+        text!(
+            "Enter a whole number from {least} to {most}.",
+            least = grouped(least.into()),
+            most = grouped(most.into())
+        )
     };
-    setting.read(&written)
+    match takes {
+        Takes::Percent(_) => whole(0, 100),
+        Takes::Load(_) => whole(0, 100_000),
+        Takes::Count(least, most, _) => whole(least, most),
+        Takes::Length(least, _) => {
+            text!("Enter a time from {least} ms to one day, such as 20 ms or 2 s.", least = least.0 / 1_000)
+        }
+        Takes::Span(least, _) => text!(
+            "Enter a time from {least} ms to one day, or a range from low to high, such as 10 to 20 ms.",
+            least = least.0 / 1_000
+        ),
+        Takes::Bytes(least, _) => text!("Enter a size from {least} B to 1 GiB, such as 500 B or 64 KiB.", least),
+        Takes::Rate(_) => text!("Enter a rate up to 1 GiB/s, such as 12.5 MB/s or 100 Mbps, or 0 for no limit."),
+        // These have no field.
+        Takes::Switch(_) | Takes::OneOf(_) | Takes::Speed(_) => Text::default(),
+    }
 }
 
 /// Removes the commas between thousands. Any other comma stays and is refused, so that `1,5` never becomes 15.
@@ -28,27 +83,25 @@ fn without_separators(typed: &str) -> String {
     if has_only_separators { typed.replace(',', "") } else { typed.to_owned() }
 }
 
-fn range(typed: &str) -> String {
-    match RANGE_SIGNS.iter().find_map(|sign| typed.split_once(sign)) {
-        Some((low, high)) if !low.is_empty() => {
-            let high = with_unit(high.trim(), "ms");
-            format!("{}..{high}", with_unit(low.trim(), unit_of(&high)))
-        }
-        _ => with_unit(typed, "ms"),
-    }
+fn range(typed: &str) -> Option<String> {
+    let Some((low, high)) = RANGE_SIGNS.iter().find_map(|sign| typed.split_once(sign)) else {
+        return time(typed, "ms");
+    };
+    let (_, unit) = split(high);
+    let unit = if unit.is_empty() { "ms" } else { unit };
+    Some(format!("{}..{}", time(low, unit)?, time(high, unit)?))
 }
 
-fn with_unit(typed: &str, default_unit: &str) -> String {
-    let rest = unit_of(typed);
-    let number = &typed[..typed.len() - rest.len()];
-    let unit = rest.trim_start();
-    let has_second_number = unit_of(unit) != unit;
-    if number.is_empty() || has_second_number {
-        return typed.to_owned();
-    }
-    [number, if unit.is_empty() { default_unit } else { unit }].concat()
+fn time(typed: &str, default_unit: &str) -> Option<String> {
+    let (amount, unit) = split(typed);
+    let unit = if unit.is_empty() { default_unit } else { unit };
+    let (_, micros) = TIME_UNITS.iter().find(|(names, _)| names.iter().any(|name| name.eq_ignore_ascii_case(unit)))?;
+    Some(format!("{}us", scaled(amount, *micros)?))
 }
 
-fn unit_of(typed: &str) -> &str {
-    typed.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == '.')
+/// Returns the number at the start of a text, and the rest.
+fn split(typed: &str) -> (&str, &str) {
+    let typed = typed.trim();
+    let unit = typed.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == '.');
+    (&typed[..typed.len() - unit.len()], unit.trim_start())
 }
