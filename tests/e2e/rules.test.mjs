@@ -181,6 +181,6 @@ test("a rule that the reader writes: the run starts again with it, and stops at 
 test("beside a violation, the banner on a phone still says what the servers do instead", async (t) => {
   const page = await openPage(t, { hash: "#demo=double-vote&at=20ms", viewport: { width: 390, height: 844 } });
   await fall(page).waitFor();
-  assert.match(await banner(page).ariaSnapshot(), /Broken rule: A server votes .* Instead: It votes for every candidate that asks\./);
+  assert.match(await banner(page).ariaSnapshot(), /Bug: A server votes for every candidate that asks\./);
   assert.ok(await banner(page).evaluate((note) => [...note.children].every((it) => it.scrollWidth <= it.clientWidth)));
 });

@@ -135,9 +135,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
   });
 }
 
-test("a phone and an embed show the whole broken rule in words", async (t) => {
+test("a phone and an embed say in a whole sentence what the servers do wrong", async (t) => {
   const page = await openPage(t, { query: "?embed=1", hash: "#demo=votes-counted-by-message&stop=1" });
-  const rule = page.getByRole("note").getByText("Broken rule: A candidate counts the servers that voted for it.");
+  const rule = page.getByRole("note").getByText("Bug: A candidate counts the messages with a vote, so a duplicate counts twice.");
   for (const width of [320, 640]) {
     await page.setViewportSize({ width, height: 568 });
     await rule.waitFor();

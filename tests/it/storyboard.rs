@@ -187,7 +187,8 @@ fn the_report_of_a_drawn_story_has_each_stop_with_the_names_the_broken_rule_and_
     );
     let html = story_report(&drawn, None, 1_000);
     let [head, first, second] = html.split("<h2>").collect::<Vec<_>>()[..] else { panic!("two stops: {html}") };
-    assert!(head.contains("Broken rule: A server votes") && first.contains("&lt;Ann&gt;") && !html.contains("<Ann>"));
+    assert!(head.contains("Bug: A server votes for every candidate that asks.</strong> Correct rule: A server votes"));
+    assert!(first.contains("&lt;Ann&gt;") && !html.contains("<Ann>"));
     assert_eq!([first, second].map(|stop| stop.matches(">leader<").count()), [0, 2]);
     assert!(second.contains("<p>Both win.</p>\n<p><strong>Election Safety is violated: "));
     assert!(story_report(&drawn, None, 2).contains("too long"));

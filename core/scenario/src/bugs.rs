@@ -24,7 +24,7 @@ pub struct Row {
     pub name: &'static str,
     /// The rule, as the paper states it.
     pub rule: &'static str,
-    /// The behaviour without the rule.
+    /// The behaviour without the rule. It names its subject, because it also appears alone.
     pub instead: &'static str,
     /// The safety property that is violated. `None` if the cluster only stops making progress: Raft's safety properties
     /// do not cover progress.
@@ -89,7 +89,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "double-vote",
         rule: "A server votes for at most one candidate in a term, first come, first served.",
-        instead: "It votes for every candidate that asks.",
+        instead: "A server votes for every candidate that asks.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.2",
         seen: "",
@@ -98,7 +98,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "vote-reset-same-term",
         rule: "A server forgets its vote only when its term increases.",
-        instead: "It also forgets its vote when it becomes a follower in the same term.",
+        instead: "A server forgets its vote when it becomes a follower in the same term.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.1, §5.2",
         seen: "camunda#5356, redpanda#19",
@@ -107,7 +107,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "votes-counted-by-message",
         rule: "A candidate counts the servers that voted for it.",
-        instead: "It counts the messages with a vote, so a duplicate message counts twice.",
+        instead: "A candidate counts the messages with a vote, so a duplicate counts twice.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.2",
         seen: "akka-raft#45",
@@ -116,7 +116,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "vote-not-persisted",
         rule: "A server writes its vote to disk before it sends the vote. The vote survives a restart.",
-        instead: "It stores its term and not its vote.",
+        instead: "A server stores its term on disk, but not its vote.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.2, Figure 2",
         seen: "PySyncObj#84, influxdb@3bbe35f8",
@@ -125,7 +125,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "term-not-persisted",
         rule: "A server writes its current term to disk before it acts in this term. The term survives a restart.",
-        instead: "It stores neither its term nor its vote.",
+        instead: "A server stores neither its term nor its vote on disk.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "§5.1, Figure 2",
         seen: "PySyncObj#201",
@@ -134,7 +134,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "send-before-fsync",
         rule: "A server sends a vote only after the vote is on disk.",
-        instead: "It sends the vote while the disk write is still running.",
+        instead: "A server sends its vote before the vote is on disk.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "Figure 2",
         seen: "",
@@ -143,7 +143,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "ack-before-fsync",
         rule: "A follower acknowledges entries only after they are on disk.",
-        instead: "It acknowledges them while the disk write is still running.",
+        instead: "A follower acknowledges entries before they are on disk.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3, Figure 2",
         seen: "nats-server#7564, PySyncObj#84",
@@ -152,7 +152,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "self-ack-before-fsync",
         rule: "A leader's own copy of an entry counts only after it is on disk.",
-        instead: "The copy counts before the disk write is done.",
+        instead: "A leader counts its own copy of an entry before the copy is on disk.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "thesis §10.2.1",
         seen: "etcd#14370",
@@ -161,7 +161,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "no-prev-check",
         rule: "A follower rejects entries unless its log contains the entry before them, with the same term.",
-        instead: "It checks only that an entry exists, and not its term.",
+        instead: "A follower checks only that the previous entry exists, and not its term.",
         breaks: Some(SafetyProperty::LogMatching),
         section: "§5.3",
         seen: "",
@@ -170,7 +170,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "truncate-always",
         rule: "A follower deletes entries only if one of them conflicts with the leader's: same index, different term.",
-        instead: "It deletes all its entries after the start of the message.",
+        instead: "A follower deletes all its entries after the start of a message, even without a conflict.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
         seen: "hashicorp/raft#113, openraft@9540c904",
@@ -179,7 +179,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "commit-clamped-to-own-last",
         rule: "A message from the leader proves that the two logs match up to the last entry of the message. The follower commits no entry after that entry.",
-        instead: "It commits up to the end of its own log.",
+        instead: "A follower commits up to the end of its own log, beyond the entries of the message.",
         breaks: Some(SafetyProperty::StateMachineSafety),
         section: "§5.3",
         seen: "copycat#265, scylladb#9965",
@@ -188,7 +188,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "nack-sets-match",
         rule: "A leader counts an entry as stored on a follower only after the follower has acknowledged it.",
-        instead: "It counts the index in a rejection as acknowledged.",
+        instead: "A leader counts the index in a rejection as acknowledged.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
         seen: "CCF#2835",
@@ -197,7 +197,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "match-kept-across-terms",
         rule: "A new leader knows nothing about the other logs, even if it was leader in an earlier term.",
-        instead: "It uses what it knew in the earlier term.",
+        instead: "A new leader trusts what it knew about the other logs in an earlier term.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3, Figure 2",
         seen: "",
@@ -206,7 +206,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "crash-truncates-to-commit",
         rule: "All entries that a server has acknowledged survive its crash.",
-        instead: "After a restart it has only the entries that it knew to be committed.",
+        instead: "After a restart, a server has only the entries that it knew to be committed.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "Figure 2",
         seen: "",
@@ -215,7 +215,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "no-uptodate-check",
         rule: "A server denies its vote to a candidate whose log is less up to date than its own.",
-        instead: "It votes without comparing the logs.",
+        instead: "A server votes without comparing the logs.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.1",
         seen: "akka-raft#30",
@@ -224,7 +224,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "last-term-is-current-on-restart",
         rule: "The last term of a log is the term of its last entry.",
-        instead: "A candidate reports the term that it was in before the election, and not the term of its last entry. Some implementations restore this wrong value at a restart.",
+        instead: "A candidate reports its term before the election as the term of its last entry.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.1",
         seen: "influxdb@3bbe35f8",
@@ -233,7 +233,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "uptodate-by-length",
         rule: "The log with the later last term is more up to date. If the last terms are equal, the longer log is more up to date.",
-        instead: "The longer log wins, whatever its terms are.",
+        instead: "The longer log counts as more up to date, whatever its terms are.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.1",
         seen: "",
@@ -242,7 +242,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "commit-old-term",
         rule: "A leader counts copies only for entries of its own term. Older entries are committed together with them.",
-        instead: "It counts the copies of every entry.",
+        instead: "A leader also commits entries of older terms by counting their copies.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.4.2",
         seen: "logcabin#44, canonical/raft#220, PySyncObj#169",
@@ -251,7 +251,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "direct-config-jump",
         rule: "A change of more than one voter uses joint consensus.",
-        instead: "The cluster switches directly to the new configuration.",
+        instead: "The cluster changes several voters at once, without joint consensus.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§6",
         seen: "",
@@ -260,7 +260,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "joint-new-majority-only",
         rule: "Joint consensus needs a majority of the old voters and a majority of the new ones.",
-        instead: "A majority of the new voters is enough.",
+        instead: "In joint consensus, a majority of the new voters is enough.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§6",
         seen: "",
@@ -269,7 +269,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "conf-before-current-term-commit",
         rule: "A leader changes the configuration only after it has committed an entry of its own term.",
-        instead: "It changes the configuration at once.",
+        instead: "A new leader changes the configuration before it commits an entry of its term.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "thesis §4.1",
         seen: "copycat#23",
@@ -278,7 +278,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "concurrent-conf-changes",
         rule: "A configuration can change only after the previous change is committed.",
-        instead: "Several changes can run at the same time.",
+        instead: "Several membership changes can run at the same time.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "thesis §4.1",
         seen: "redisraft#17",
@@ -287,7 +287,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "campaign-with-unapplied-conf",
         rule: "A server uses the latest configuration in its log, committed or not.",
-        instead: "A candidate uses the latest configuration that it has applied.",
+        instead: "A candidate ignores the configurations that it has not applied yet.",
         breaks: Some(SafetyProperty::ElectionSafety),
         section: "thesis §4.1",
         seen: "raft-rs#221, etcd#12134",
@@ -305,7 +305,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "old-snapshot-installed",
         rule: "A server ignores a snapshot that ends at or before its commit index.",
-        instead: "It installs every snapshot.",
+        instead: "A server installs every snapshot, even an old one.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§7",
         seen: "openraft#543",
@@ -314,7 +314,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "snapshot-without-sessions",
         rule: "A snapshot contains the whole state machine, client sessions included.",
-        instead: "It contains only keys and values.",
+        instead: "A snapshot contains only keys and values, and no client sessions.",
         breaks: Some(SafetyProperty::ExactlyOnce),
         section: "§8, thesis §6.3",
         seen: "",
@@ -323,7 +323,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "no-dedup",
         rule: "The state machine recognises a retried command and applies it once.",
-        instead: "It applies the command again.",
+        instead: "The state machine applies a retried command again.",
         breaks: Some(SafetyProperty::ExactlyOnce),
         section: "§8, thesis §6.3",
         seen: "",
@@ -332,7 +332,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "read-before-current-term-commit",
         rule: "A leader answers reads only after it has committed an entry of its own term.",
-        instead: "It answers at once, from the state at the commit index that it had at its election.",
+        instead: "A new leader answers reads before it commits an entry of its term.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "§8, thesis §6.4",
         seen: "etcd#7331, consul#2644",
@@ -341,7 +341,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "read-without-quorum",
         rule: "Before a leader answers a read, it checks with a round of heartbeats that it is still the leader.",
-        instead: "It answers at once.",
+        instead: "A leader answers reads without checking that it is still the leader.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "§8, thesis §6.4",
         seen: "etcd#741, consul#68",
@@ -359,7 +359,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "vote-ignores-lease",
         rule: "If leaders have leases, a server that hears from a leader ignores vote requests.",
-        instead: "It votes for the candidates.",
+        instead: "A server grants votes while its leader still has a lease.",
         breaks: Some(SafetyProperty::ReadFreshness),
         section: "§6, thesis §4.2.3, §6.4.1",
         seen: "sofa-jraft#25, canonical/raft#137",
@@ -368,7 +368,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "stream-ack-unverified",
         rule: "With streams, a heartbeat reply acknowledges only entries that this leader's stream has shown to be the same in both logs.",
-        instead: "The reply acknowledges the whole log.",
+        instead: "A heartbeat reply acknowledges the follower's whole log, even unverified entries.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
         seen: "influxdb@3bbe35f8",
@@ -377,7 +377,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "stream-no-handshake-check",
         rule: "A follower names the last entry of its log. The leader starts a stream after this entry only if its own log has the same entry.",
-        instead: "It starts the stream after any index that the follower names.",
+        instead: "A leader starts a stream after any index that the follower names, without a check.",
         breaks: Some(SafetyProperty::LeaderCompleteness),
         section: "§5.3",
         seen: "",
@@ -386,7 +386,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "heartbeat-commit-unclamped",
         rule: "A heartbeat commits only entries that are verified to be in both logs.",
-        instead: "It commits everything that the leader has committed.",
+        instead: "A heartbeat commits a follower's entries, even unverified ones.",
         breaks: Some(SafetyProperty::StateMachineSafety),
         section: "§5.3",
         seen: "etcd#1203",
@@ -395,7 +395,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "no-noop",
         rule: "A new leader appends an empty entry at once, so that it can commit an entry of its own term.",
-        instead: "It waits for an entry of a client.",
+        instead: "A new leader appends no empty entry, and waits for the entry of a client.",
         breaks: None,
         section: "§8",
         seen: "redisraft#22, adjoint-io/raft#54",
@@ -404,7 +404,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "no-check-quorum",
         rule: "A leader steps down if a majority does not answer.",
-        instead: "It stays leader, and its clients wait.",
+        instead: "A leader without a majority stays leader, and its clients wait.",
         breaks: None,
         section: "thesis §6.2",
         seen: "etcd-io/raft@65b78dc",
@@ -413,7 +413,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "timer-reset-without-vote",
         rule: "A server resets its election timer when it receives AppendEntries from the current leader, when it grants a vote, and when it starts an election.",
-        instead: "It also resets the timer when it rejects a vote request or an old leader.",
+        instead: "A server resets its election timer even when it rejects a vote request or an old leader.",
         breaks: None,
         section: "§5.2, Figure 2",
         seen: "",
@@ -422,7 +422,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "stale-leader-ignored",
         rule: "A leader of an older term gets a reply with the newer term.",
-        instead: "It gets no reply.",
+        instead: "A leader of an older term gets no reply.",
         breaks: None,
         section: "§5.1",
         seen: "cockroach#131767",
@@ -431,7 +431,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "prevote-bumps-term",
         rule: "A server does not increase its term when it asks for pre-votes.",
-        instead: "It increases its term.",
+        instead: "A server increases its term when it asks for pre-votes.",
         breaks: None,
         section: "thesis §9.6",
         seen: "",
@@ -440,7 +440,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "prevote-ignores-lease",
         rule: "A server that hears from a leader refuses pre-votes.",
-        instead: "It grants them to every server whose log is up to date.",
+        instead: "A server grants pre-votes even while it hears from a leader.",
         breaks: None,
         section: "thesis §9.6",
         seen: "sofa-jraft#15",
@@ -449,7 +449,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "prevote-reject-term-ignored",
         rule: "A server adopts every newer term that it learns, also from a pre-vote request or from the rejection of such a request.",
-        instead: "Pre-vote requests and their rejections change no term.",
+        instead: "A server ignores the newer term in a pre-vote request or its rejection.",
         breaks: None,
         section: "§5.1, thesis §9.6",
         seen: "openraft#1796, canonical/raft#280",
@@ -458,7 +458,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "transfer-to-lagging",
         rule: "A leader transfers its leadership only to a server that has its complete log.",
-        instead: "It transfers its leadership at once.",
+        instead: "A leader transfers its leadership even to a server that lacks entries.",
         breaks: None,
         section: "thesis §3.10",
         seen: "openraft#1805, hashicorp/raft#581",
@@ -467,7 +467,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "removed-leader-stays",
         rule: "A leader that is no longer a voter steps down when this change is committed.",
-        instead: "It stays leader.",
+        instead: "A leader that is no longer a voter stays leader.",
         breaks: None,
         section: "§6",
         seen: "etcd-io/raft@72d62a1",
@@ -476,7 +476,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "learner-never-votes",
         rule: "A server answers vote requests even if it does not know yet that it is a voter.",
-        instead: "It votes only if it knows this.",
+        instead: "A server votes only if it already knows that it is a voter.",
         breaks: None,
         section: "thesis §4.1",
         seen: "raft-rs#58, etcd-io/raft@abb533c",
@@ -485,7 +485,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "auto-leave-by-proposer-only",
         rule: "If the leader fails during joint consensus, the next leader completes it.",
-        instead: "Only the leader that started it completes it.",
+        instead: "Only the leader that started joint consensus completes it.",
         breaks: None,
         section: "§6",
         seen: "etcd#12136",
@@ -494,7 +494,7 @@ pub const TABLE: &[Row] = &[
     Row {
         name: "snapshot-keeps-conflict",
         rule: "A server compares its log with the last entry of a new snapshot. If they conflict, the server deletes its whole log.",
-        instead: "It keeps the conflicting term at the snapshot's last index, and the entries after it.",
+        instead: "A server that installs a snapshot keeps the entries that conflict with it.",
         breaks: None,
         section: "§7",
         seen: "hashicorp/raft#697",

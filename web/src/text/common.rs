@@ -80,23 +80,10 @@ pub fn rules_off(bugs: &[Bug]) -> Option<Text> {
     })
 }
 
-/// Returns the broken rules in words, and the changed ones.
-pub fn broken_rules(bugs: &[Bug], edited: &[EditedRule]) -> Text {
-    let bugs = bugs.iter().map(|bug| text!("Broken rule: {rule}", rule = bug.row().rule));
-    Text::sentences(bugs.chain(edited.iter().map(|rule| text!("Changed rule: {rule}.", rule = Text::verbatim(rule)))))
-}
-
-/// Returns the same, and for a single bug what the servers do instead.
+/// Returns one sentence for each bug and each changed rule. Alone, a correct rule would read as the bug.
 pub fn rules_in_brief(bugs: &[Bug], edited: &[EditedRule]) -> Text {
-    match (bugs, edited) {
-        ([bug], []) => Text::sentences([broken_rules(bugs, edited), instead(*bug)]),
-        _ => broken_rules(bugs, edited),
-    }
-}
-
-/// Returns the behaviour of a server with a bug. It follows the rule that the bug breaks.
-pub fn instead(bug: Bug) -> Text {
-    text!("Instead: {instead}", instead = bug.row().instead)
+    let bugs = bugs.iter().map(|bug| text!("Bug: {instead}", instead = bug.row().instead));
+    Text::sentences(bugs.chain(edited.iter().map(|rule| text!("Changed rule: {rule}.", rule = Text::verbatim(rule)))))
 }
 
 /// Returns the message after a branch or a saved run was deleted.

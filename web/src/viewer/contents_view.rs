@@ -26,15 +26,16 @@ pub(super) fn broken_rule(page: Page) -> Option<Text> {
     page.cluster.with(|cluster| common::rules_off(&cluster.bugs).or_else(|| common::rules_edited(&cluster.rules)))
 }
 
-/// The title and the broken rule. A narrow frame has no room for what the servers do instead.
+/// The title, and what the servers do wrong. A narrow frame has no room for the correct rule.
 #[component]
 pub fn StoryHead() -> impl IntoView {
     let page = use_page();
-    let rules = move || t(page.cluster.with(|cluster| common::broken_rules(&cluster.bugs, &cluster.rules)));
+    let rules = move || t(page.cluster.with(|cluster| common::rules_in_brief(&cluster.bugs, &cluster.rules)));
     let details = move || {
         page.cluster.with(|cluster| match cluster.bugs[..] {
             [bug] if cluster.rules.is_empty() && !bug.is_of_paxos() => {
-                Text::sentences([common::instead(bug), text!("({section})", section = bug.row().section)])
+                let rule = text!("Correct rule: {rule}", rule = bug.row().rule);
+                Text::sentences([rule, text!("({section})", section = bug.row().section)])
             }
             _ => broken_rule(page).unwrap_or_default(),
         })

@@ -50,7 +50,10 @@ fn a_mistake_has_its_line_and_the_right_form() {
 fn a_level_without_its_own_words_takes_the_rule_from_the_table() {
     let rule = |line: &str| Level::read(&format!("{HEAD}goal leader\n{line}\n")).expect("a level").broken_rule();
     let BrokenRule { sentence, section, seen } = rule("bug vote-not-persisted").expect("a rule");
-    assert_eq!(rule_parts(&sentence).map(|parts| parts[2]), Some("It stores its term and not its vote."));
+    assert_eq!(
+        rule_parts(&sentence).map(|parts| parts[2]),
+        Some("A server stores its term on disk, but not its vote.")
+    );
     assert_eq!((section, &*seen), ("§5.2, Figure 2", "PySyncObj#84, influxdb@3bbe35f8"));
     assert_eq!(rule("bug double-vote").expect("a rule").seen, "");
     let edited = rule("rule majority = 1").expect("a rule");

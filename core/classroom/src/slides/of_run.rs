@@ -190,11 +190,11 @@ impl RunSlides<'_> {
     /// Names the broken rules and the violated property. The first slide with each of them also explains it.
     fn add_warnings(&mut self, slide: &mut Slide, said: &str, is_asked: bool) {
         let mut rules = Vec::new();
-        for (rule, instead) in self.walk.broken_rules() {
-            if self.deck.slides.is_empty() && !instead.is_empty() {
-                slide.notes.push(self.deck.say(Text::sentences([rule.clone(), instead])));
+        for (broken, correct) in self.walk.broken_rules() {
+            if self.deck.slides.is_empty() && !correct.is_empty() {
+                slide.notes.push(self.deck.say(Text::sentences([broken.clone(), correct])));
             }
-            rules.push(rule);
+            rules.push(broken);
         }
         // A violation can give the answer away, too.
         let violation = self.walk.world().checker().violations().first().filter(|_| !is_asked);

@@ -176,9 +176,9 @@ fn slides_name_a_broken_rule_and_explain_its_violation_once() {
          at 0ms settle S1 S2\nat 0ms settle S2 S3\nat 0ms stop Both win.\nat 0ms crash S2\nat 0ms stop Later.\n",
     );
     let [before, harm, later] = deck.slides() else { panic!("three slides: {:?}", headings(&deck)) };
-    let rule = "Broken rule: A server votes for at most one candidate in a term, first come, first served.";
-    assert!(before.svg().contains(&alloc::format!(">{rule}<")) && before.notes()[0].contains("every candidate"));
+    let rule = "Bug: A server votes for every candidate that asks.";
+    assert!(before.svg().contains(&alloc::format!(">{rule}<")) && before.notes()[0].contains("at most one"));
     assert!(body(harm)[0].starts_with("Election Safety is violated: ") && body(harm)[0].contains("Ann"));
-    assert!(body(later).is_empty() && later.svg().contains(">Election Safety is violated. Broken rule: A server"));
+    assert!(body(later).is_empty() && later.svg().contains(">Election Safety is violated. Bug: A server"));
     assert_eq!(later.warning, alloc::format!("Election Safety is violated. {rule}"));
 }

@@ -30,11 +30,11 @@ impl Walk {
         SlidePicture::styled(self.moment(), said, is_asked, translate, style)
     }
 
-    /// Returns each difference from correct Raft: the rule, and for a bug what the servers do instead.
+    /// Returns each difference from correct Raft: what the servers do, and for a bug the correct rule.
     pub fn broken_rules(&self) -> Vec<(Text, Text)> {
         let bugs = self.world().bugs().iter().map(|bug| {
             let row = bug.row();
-            (text!("Broken rule: {rule}", rule = row.rule), text!("Instead: {instead}", instead = row.instead))
+            (text!("Bug: {instead}", instead = row.instead), text!("Correct rule: {rule}", rule = row.rule))
         });
         let edited = self.world().edited_rules().iter();
         bugs.chain(edited.map(|rule| (text!("Changed rule: {rule}.", rule = Text::verbatim(rule)), Text::default())))

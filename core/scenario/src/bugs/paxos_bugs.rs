@@ -29,7 +29,10 @@ pub(super) const TABLE: &[Row] = &[
     ),
     row(
         "paxos-asks-before-fsync",
-        ["A candidate asks for votes only after its term is on disk.", "It asks at once, and can use a term twice."],
+        [
+            "A candidate asks for votes only after its term is on disk.",
+            "A candidate asks for votes before its term is on disk, and can use a term twice.",
+        ],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.may_ask = |_| true),
     ),
@@ -44,43 +47,61 @@ pub(super) const TABLE: &[Row] = &[
     ),
     row(
         RETURNS_WITHOUT_DISK,
-        ["A server that has lost its disk never returns under its old number.", "It can restart after \"wipe\"."],
+        [
+            "A server that has lost its disk never returns under its old number.",
+            "A server can return under its old number after \"wipe\".",
+        ],
         LeaderCompleteness,
         Change::Statement,
     ),
     row(
         "paxos-vote-without-snapshot",
-        ["A voter sends its snapshot if the candidate needs entries of it.", "It sends only the entries of its log."],
+        [
+            "A voter sends its snapshot if the candidate needs entries of it.",
+            "A voter sends only the entries of its log, and never its snapshot.",
+        ],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.sends_snapshot = |_, _| false),
     ),
     row(
         "paxos-counts-partial-vote",
-        ["A vote counts when all its entries have arrived.", "It counts with its first message."],
+        [
+            "A vote counts when all its entries have arrived.",
+            "A vote counts with its first message, before all its entries have arrived.",
+        ],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.counts_vote = |_| true),
     ),
     row(
         "paxos-minority-elects",
-        ["A candidate needs the votes of a majority.", "One vote less is enough."],
+        ["A candidate needs the votes of a majority.", "A candidate wins with one vote less than a majority."],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.votes_needed = |voters| voters / 2),
     ),
     row(
         "paxos-keeps-lower-term",
-        ["For each index, a new leader takes the entry with the highest term.", "It takes the lowest term."],
+        [
+            "For each index, a new leader takes the entry with the highest term.",
+            "For each index, a new leader takes the entry with the lowest term.",
+        ],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.prefers = |new, seen| new < seen),
     ),
     row(
         "paxos-skips-holes",
-        ["A new leader fills each hole with an empty entry of its term.", "It leaves the hole, and commits past it."],
+        [
+            "A new leader fills each hole with an empty entry of its term.",
+            "A new leader leaves a hole in its log, and commits past it.",
+        ],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.new_term = |entry, leader| if entry == Term(0) { entry } else { leader }),
     ),
     row(
         "paxos-truncates",
-        ["A follower replaces entries index by index.", "It deletes all entries after them, as in Raft."],
+        [
+            "A follower replaces entries index by index.",
+            "A follower deletes all entries after those that it replaces, as in Raft.",
+        ],
         LeaderCompleteness,
         Change::Paxos(|rules| rules.keeps_until = |accepted, _| accepted),
     ),
@@ -97,7 +118,10 @@ pub(super) const TABLE: &[Row] = &[
     ),
     row(
         "paxos-reads-early",
-        ["A new leader answers reads after it has committed the entries that it took over.", "It does not wait."],
+        [
+            "A new leader answers reads after it has committed the entries that it took over.",
+            "A new leader answers reads before it commits the entries that it took over.",
+        ],
         ReadFreshness,
         Change::Paxos(|rules| rules.may_read = |_, _| true),
     ),
