@@ -246,6 +246,17 @@ fn no_file_speaks_of_a_machine_or_is_left_unfinished() {
     nothing(found);
 }
 
+/// Safari before 26.2 ignores the shorthand if it has more than the kind of line.
+#[test]
+fn a_text_decoration_with_several_values_uses_longhands() {
+    let mut found = Vec::new();
+    for (path, text) in files("www", &[".css"]) {
+        let values = text.split("text-decoration:").skip(1).filter_map(|rest| rest.split([';', '}']).next());
+        found.extend(values.filter(|value| value.trim().contains(' ')).map(|value| format!("{path}:{value}")));
+    }
+    nothing(found);
+}
+
 #[test]
 fn every_package_has_the_licence_of_the_workspace() {
     assert!(text("Cargo.toml").contains("license = \"MIT OR Apache-2.0\""));
