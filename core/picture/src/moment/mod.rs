@@ -327,8 +327,8 @@ impl<'a> Moment<'a> {
 }
 
 fn is_about_snapshots(scenario: &Scenario) -> bool {
-    let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
-    actions.any(|it| matches!(it, Action::Note(caption) | Action::Stop(caption) if caption.contains("snapshot")))
+    let actions = scenario.steps.iter().flat_map(|step| &step.actions);
+    actions.filter_map(Action::caption).any(|caption| caption.contains("snapshot"))
 }
 
 fn has_no_keys(store: &Store) -> bool {
