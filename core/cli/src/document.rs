@@ -14,7 +14,7 @@ use raft_sim_classroom::whiteboard::Setup;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{LinkError, MAX_LINK, View, only_link};
 use raft_sim_explain::export::{MOST_PICTURE_BYTES, link_in};
-use raft_sim_explain::storyboard::Storyboard;
+use raft_sim_explain::storyboard::{Storyboard, without_stale_choices};
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{MAX_BYTES, MAX_MISTAKES, ParseError};
@@ -90,7 +90,10 @@ impl OpenDocument {
             let applied = view.apply(parsed.scenario.clone());
             let possible = applied.clone().ok().or_else(|| shrink(&parsed.scenario, &view));
             variant = possible.and_then(|possible| Variant::find(&parsed.scenario, &possible));
-            let scenario = variant.as_ref().map_or(applied, |variant| Ok(variant.scenario.clone()));
+            let scenario = match &variant {
+                Some(variant) => Ok(variant.scenario.clone()),
+                None => applied.map(without_stale_choices),
+            };
             let changed = scenario.and_then(|scenario| {
                 Document::parse(&labels.format(&scenario)).map_err(|mut mistakes| mistakes.swap_remove(0))
             });

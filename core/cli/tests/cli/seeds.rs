@@ -199,3 +199,12 @@ fn an_own_scenario_keeps_its_captions_and_expectations_with_another_seed() {
     assert!(raftlab(&["run", &link], "").out.contains("Mine."));
     assert_eq!(raftlab(&["check", &link], "").code, 1);
 }
+
+#[test]
+fn another_seed_drops_a_captions_choice_of_messages_that_no_longer_fly() {
+    let story = "raft 1\nservers 3\nat 1ms stop Look.\npoint messages in-flight vote\n";
+    let link = raftlab(&["link", "-"], story).out;
+    assert_eq!(raftlab(&["check", link.trim()], "").code, 1);
+    let answer = raftlab(&["check", &format!("{}&seed=2", link.trim())], "");
+    assert_eq!(answer.code, 0, "{}", answer.out);
+}

@@ -15,7 +15,7 @@ use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::world::World;
-use raft_sim_explain::storyboard::stops_in;
+use raft_sim_explain::storyboard::{stops_in, without_stale_choices};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
 
@@ -53,6 +53,8 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
         // Both belong to the original run.
         route.answer = None;
         route.stop = None;
+    } else if changes_run(&route.view) {
+        scenario = scenario.map(without_stale_choices);
     }
     let changed = run.with_scenario(scenario.map_err(LinkError::Scenario)?);
     if opens_viewer(page, &route, &changed) {
