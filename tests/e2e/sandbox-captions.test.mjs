@@ -41,7 +41,7 @@ for (const viewport of [
     await button(page, "Step back").click();
     await button(card, "Share the story").click();
     await page.getByRole("button", { name: /^The story 1 stop,/, pressed: true }).waitFor();
-    assert.match(await page.locator("#share-text").inputValue(), /at 100ms stop Chosen\./);
+    assert.match(await page.locator("#share-text").inputValue(), /at 100ms\n {2}stop Chosen\.\n {2}point messages /);
     const friend = await openPage(t, { url: `${await page.locator("#share-link").inputValue()}&at=1s` });
     assert.equal((await state(friend)).digest, digest);
   });

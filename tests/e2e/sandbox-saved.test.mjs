@@ -72,7 +72,7 @@ test("an action before a caption leaves the captioned version saved, and the pag
   await reload(page);
   await link(page, "Back to the story").click();
   await settled(page);
-  assert.match(await scenario(page), /at 1s stop Mine\.\n$/);
+  assert.match(await scenario(page), /at 1s\n {2}stop Mine\.\n( {2}point messages .*\n)+$/);
 });
 
 test("captions that are all reworded in the Text tab are saved beside the old ones, and can be presented", async (t) => {

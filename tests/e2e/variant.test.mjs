@@ -1,10 +1,11 @@
 // A story of the library with another seed or size is a plain run, and says so.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, leader, link, raftlab, scenario } from "./lib/play.mjs";
+import { button, leader, link, openLink, raftlab, scenario } from "./lib/play.mjs";
 import { serveSite } from "./lib/server.mjs";
 import { says } from "./lib/viewer.mjs";
 
@@ -35,6 +36,18 @@ test("an embed with another seed has generated captions, and links to the story"
   await load(`${raftlab("link", "#demo=first-election").trim()}&servers=7&stop=1`);
   assert.match(await link(frame, ORIGINAL).getAttribute("href"), /#demo=first-election$/);
   assert.equal(await frame.locator("#story-says").count(), 0);
+});
+
+test("a story in the words of 0.1.5 becomes a variant too, and only the library's are under Library", async (t) => {
+  const released = readFileSync(new URL("../it/library/wiped-disk-0.1.5.raft", import.meta.url), "utf8");
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(released)}&servers=7` });
+  await link(page, ORIGINAL).click();
+  await says(page, "Can a server rejoin");
+  const crumbWidth = async () => (await page.locator(".chooser small").boundingBox()).width;
+  assert.ok((await crumbWidth()) > 40);
+  await openLink(page, `#text=${encodeURIComponent("raft 1\nat 0ms stop Mine.\n")}&stop=1`);
+  await says(page, "Mine.");
+  assert.ok((await crumbWidth()) <= 1);
 });
 
 test("the controls for another seed drop the captions of a story", async (t) => {

@@ -15,6 +15,8 @@ pub(crate) mod store;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod stories_view;
 mod stories;
+#[cfg(test)]
+mod round_trip;
 pub mod text;
 
 use core::fmt;

@@ -1,0 +1,195 @@
+//! What the author saw is what the reader gets: random sandbox runs go through a link, a file and the saved work.
+//!
+//! `tests/e2e/round-trip.test.mjs` does the same through the page's own buttons.
+
+use raft_core::Time;
+use raft_sim_classroom::whiteboard::{Cursor, Editor};
+use raft_sim_engine::share_link::View;
+use raft_sim_engine::share_link::route::{Place, Route};
+use raft_sim_engine::world::rng::Chance;
+use raft_sim_explain::storyboard::{stops_in, unmet_choices};
+use raft_sim_scenario::document::Document;
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::parse;
+
+use super::{Book, SavedBranch, SavedRun};
+use crate::state::playback::Playback;
+
+const FAULTS: &[&str] = &["crash", "restart", "pause", "resume", "isolate", "timeout"];
+const OTHER_ACTIONS: &[&str] = &["write x=1", "write y=2", "read x", "heal", "hold S1->S2", "release all"];
+const SLIDERS: &[&str] = &[
+    "loss 20%",
+    "loss 0%",
+    "latency 40ms",
+    "fsync 5ms",
+    "batch 4",
+    "bandwidth 1MB/s",
+    "replication pipelined",
+    "replication streaming",
+    "load 20/s",
+    "load 300/s",
+    "load off",
+];
+
+/// A moment as a person sees it.
+#[derive(Clone, PartialEq, Debug)]
+struct Seen {
+    now: Time,
+    digest: u64,
+    messages: Vec<String>,
+}
+
+impl Seen {
+    fn in_picture(playback: &Playback) -> Seen {
+        let moment = playback.moment();
+        let messages = moment.messages.iter().map(|it| format!("{} {} {}->{}", it.id, it.kind, it.from, it.to));
+        Seen { now: playback.now(), digest: playback.world().digest(), messages: messages.collect() }
+    }
+}
+
+/// A person in the sandbox.
+struct Author {
+    playback: Playback,
+    /// The picture under each caption, at the time of writing.
+    seen: Vec<(String, Seen)>,
+}
+
+impl Author {
+    fn after_random_work(seed: u64) -> Author {
+        let chance = &mut Chance::new(seed);
+        let header = format!("raft 1\nservers {}\nseed {seed}\n", chance.pick(&[3, 5]));
+        let mut author = Author { playback: Playback::new(read(&header)), seen: Vec::new() };
+        for _ in 0..40 {
+            author.work(chance);
+        }
+        author.write_caption();
+        author.work(chance);
+        author
+    }
+
+    fn work(&mut self, chance: &mut Chance) {
+        let now = self.playback.now();
+        match chance.below(16) {
+            0..4 => seek(&mut self.playback, now + Time(chance.below(300_000))),
+            4 => seek(&mut self.playback, now.since(Time(chance.below(200_000)))),
+            5 | 6 => _ = self.playback.step(chance.below(12) as i64 - 3),
+            7 => self.act(&format!("{} S{}", chance.pick(FAULTS), 1 + chance.below(3))),
+            8 | 9 => self.act(chance.pick::<&str>(OTHER_ACTIONS)),
+            10 | 11 => self.act(&format!("set {}", chance.pick(SLIDERS))),
+            12 => self.remove_caption(chance),
+            _ => self.write_caption(),
+        }
+    }
+
+    fn act(&mut self, words: &str) {
+        let mut scenario = parse(&format!("raft 1\nat 0ms {words}")).expect("an action").scenario;
+        // A random action can be impossible, and the page refuses it, too.
+        _ = self.playback.act_all(scenario.steps.remove(0).actions);
+    }
+
+    fn write_caption(&mut self) {
+        let caption = format!("Caption {}.", self.seen.len());
+        self.playback.add_stop(&caption).expect("there is room");
+        self.seen.push((caption, Seen::in_picture(&self.playback)));
+    }
+
+    fn remove_caption(&mut self, chance: &mut Chance) {
+        let captions = self.playback.captions();
+        if !captions.is_empty() {
+            let before = Seen::in_picture(&self.playback);
+            self.playback.edit_caption(chance.pick(&captions).0, "").expect("an empty text");
+            assert_eq!(Seen::in_picture(&self.playback), before, "{}", self.playback.labelled().format());
+        }
+    }
+
+    fn link(&self) -> String {
+        let view = View { at: Some(self.playback.now()), event: self.playback.linked_event(), ..View::default() };
+        Route { view, ..Place::of_run(&self.playback.labelled()).into() }.to_string()
+    }
+
+    /// Checks each stop of the downloaded file in the viewer. Returns the number of stops that show a message.
+    fn check_file(&self) -> usize {
+        let text = self.playback.labelled().format();
+        let run = &read(&text);
+        assert_eq!(*run, self.playback.labelled(), "{text}");
+        assert_eq!(unmet_choices(run), [], "{text}");
+        let mut with_messages = 0;
+        for (index, stop) in stops_in(run).iter().enumerate() {
+            let mut viewer = Playback::new(run.clone());
+            viewer.open_in_viewer(index + 1, false);
+            while viewer.is_preparing() {
+                viewer.tick_story(0, &mut || true);
+            }
+            let shown = Seen::in_picture(&viewer);
+            for caption in &stop.texts {
+                let (_, seen) = self.seen.iter().find(|(own, _)| own == caption).expect("a caption of the author");
+                assert_eq!(shown, *seen, "at {caption}\n{text}");
+            }
+            with_messages += usize::from(!shown.messages.is_empty());
+        }
+        with_messages
+    }
+
+    /// Checks a run that has opened at its stored moment. With the same scenario, it has the stops of the file.
+    fn check_opened(&self, opened: &Playback, form: &str) {
+        let text = opened.labelled().format();
+        assert_eq!(opened.labelled(), self.playback.labelled(), "through {form}:\n{text}");
+        assert_eq!(Seen::in_picture(opened), Seen::in_picture(&self.playback), "through {form}:\n{text}");
+    }
+
+    fn check_link(&self, link: &str, form: &str) {
+        let Ok(Route { place: Place::Scenario(run), view, .. }) = Route::parse(link) else { panic!("{form}: {link}") };
+        let mut opened = Playback::new(run);
+        seek(&mut opened, view.at.expect("a moment"));
+        if let Some(event) = view.event {
+            opened.seek_event(event);
+        }
+        self.check_opened(&opened, form);
+    }
+
+    /// Saves the run by name and as a story, and checks both after the browser has stored them.
+    fn check_saved_work(&self) {
+        let branches = self.playback.branches().iter().map(SavedBranch::of).collect();
+        let run = SavedRun { name: "Run".into(), link: self.link(), branches, ..SavedRun::default() };
+        let cursor = Cursor::of(self.playback.run());
+        let stored = Editor::new(self.playback.labelled(), cursor, String::from).stored_for_sandbox();
+        let story = SavedRun {
+            name: "Story".into(),
+            link: stored.link,
+            id: Some("1".into()),
+            draft: stored.draft,
+            ..SavedRun::default()
+        };
+        let book = Book::read(&Book { runs: vec![run, story], ..Book::default() }.text()).expect("the saved work");
+
+        self.check_link(&book.runs[0].link, "a saved run");
+        let branches = book.runs[0].branches.iter().filter_map(SavedBranch::branch).map(|it| (it.scenario, it.end));
+        assert!(branches.eq(self.playback.branches().iter().map(|it| (it.scenario.clone(), it.end))));
+
+        let editor = Editor::reopen(&book.runs[1].story().expect("a story"), String::from).expect("a readable story");
+        let mut opened = Playback::new(editor.story().clone());
+        opened.show_version((*editor.story().scenario).clone(), editor.cursor().now, editor.cursor().event);
+        self.check_opened(&opened, "a saved story");
+    }
+}
+
+fn read(text: &str) -> Labelled {
+    Document::parse(text).unwrap_or_else(|mistakes| panic!("{}\n{text}", mistakes[0])).first_run().labelled()
+}
+
+fn seek(playback: &mut Playback, to: Time) {
+    while !playback.seek(to) {}
+}
+
+#[test]
+fn a_random_run_looks_the_same_through_a_link_a_file_and_the_saved_work() {
+    let mut stops_with_messages = 0;
+    let runs = effort::runs(300);
+    for seed in 0..runs {
+        let author = Author::after_random_work(seed);
+        stops_with_messages += author.check_file();
+        author.check_link(&author.link(), "a link");
+        author.check_saved_work();
+    }
+    assert!(stops_with_messages as u64 > runs, "only {stops_with_messages} stops show a message");
+}
