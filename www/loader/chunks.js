@@ -2,7 +2,6 @@
 // with those of wasm-bindgen and `wasm_split`. `web/src/dom/loading.rs` is the other side.
 
 import { abortDownloads, download, downloadModule, moduleResponse } from "./downloads.js";
-import { holdCommands } from "./held-commands.js";
 import { createWaiting, PATIENCE } from "./waiting.js";
 
 /**
@@ -15,6 +14,7 @@ import { createWaiting, PATIENCE } from "./waiting.js";
  * @property {() => void} complete reports that all chunks are linked
  * @property {() => void} keepOffline installs the service worker
  * @property {() => Promise<void>} reloadIfOutdated reloads an unused page whose version has left the host
+ * @property {(isOpening: () => boolean) => () => Promise<void>} holdCommandsWhile delays the embedding page's commands
  * @property {Function} card
  * @property {(text: string) => string} said
  * @property {boolean} embed
@@ -89,7 +89,7 @@ export async function startRelease(host, page) {
   await Promise.race([preloaded, new Promise((giveUp) => setTimeout(giveUp, PATIENCE))]);
 
   const waiting = createWaiting(host, abortDownloads);
-  waiting.onChange(holdCommands(() => waiting.has("scenario")));
+  waiting.onChange(host.holdCommandsWhile(() => waiting.has("scenario")));
   /** @type {Record<string, (first: string, then: () => void) => unknown>} */
   const raftLoader = {
     code: (name, then) => waiting.add("code", () => loadChunk(name), then),

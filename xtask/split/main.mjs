@@ -42,7 +42,8 @@ copyFileSync(join(page, folder, "later.css"), join(page, "later.css"));
 // reload a cached page of an earlier version. Its query keeps an earlier copy of it away from this page.
 // A still needs both scripts and the styles, so they come in one round trip, before `boot.js` asks for the module.
 const [js, wasm] = [`${folder}playground.js`, `${folder}playground_bg.wasm`];
-const tags = `<script type="module" src="./boot.js?${version}" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}" fetchpriority="high"></script>
+const [, release] = /^version = "(.*)"$/m.exec(readFileSync(new URL("../../Cargo.toml", import.meta.url), "utf8"));
+const tags = `<script type="module" src="./boot.js?${version}" data-js="${js}" data-wasm="${wasm}" data-folder="${folder}" data-release="${release}" fetchpriority="high"></script>
 <script defer src="${folder}still.js" fetchpriority="high"></script>
 <link rel="preload" href="${folder}later.css" as="style">
 <link rel="modulepreload" href="${js}" crossorigin="anonymous">`;

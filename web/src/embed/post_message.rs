@@ -43,6 +43,10 @@ struct Conversation {
 /// Starts to listen, and reports that the page is ready.
 pub fn listen(page: Page) {
     on_window("message", move |event| receive(page, event.unchecked_ref()));
+    // `boot.js` reports it for an iframe that starts late.
+    if browser::root().has_attribute("data-announced") {
+        return;
+    }
     // This does not wait for a frame, because an invisible page has none.
     scheduler::later(0, move || post(page, "ready", &[("version", JsValue::from(env!("CARGO_PKG_VERSION")))]));
 }
