@@ -88,7 +88,10 @@ test("an embed without an origin loads once it is visible or gets a command", { 
   const old = iframe(openPage.server.url("?embed=1#demo=leader-crash"), WITHOUT_ORIGIN).replace("lazy", "eager");
   const modules = [];
   const prepare = (page) => page.on("request", (request) => request.url().endsWith(".wasm") && modules.push(request));
-  const page = await openNotes(t, notes(FAR + old + component(openPage.server, 'same-origin="0"')), { prepare });
+  // After so many other iframes, its turn to start unseen does not come during this test.
+  const others = "<div><iframe hidden></iframe></div>".repeat(20);
+  const html = notes(others + FAR + old + component(openPage.server, 'same-origin="0"'));
+  const page = await openNotes(t, html, { prepare });
   await page.locator("raft-playground:defined").evaluate((embed) => embed.state());
   assert.equal(await page.locator("raft-playground iframe").getAttribute("sandbox"), WITHOUT_ORIGIN);
   assert.equal(modules.length, 1);
@@ -120,15 +123,108 @@ test("an embed prints its picture and caption, and one that never loaded a link"
   assert.equal(await link.getAttribute("href"), server.url("#demo=figure-8"));
 });
 
-test("a clicker steps through the stops of a story and a chapter, which fit their slides and print", async (t) => {
-  const slide = (link) =>
-    `<section><h2>Raft</h2>${component(openPage.server, `link="${link}" slide="1" clicker="1"`)}</section>`;
+/** Returns a deck of reveal.js with these slides, and its other files. */
+function deckOf(...slides) {
   const deck = `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal.css">
 <link rel="stylesheet" href="theme/white.css"><div class="reveal"><div class="slides">
-${slide(`#text=${encodeURIComponent(STORY)}`)}${slide("#lesson=copies&stop=1")}<section>Questions</section></div></div>
+${slides.map((slide) => `<section><h2>Raft</h2>${slide}</section>`).join("")}<section>Questions</section></div></div>
 <script src="reveal.js"></script><script>Reveal.initialize({ transition: "none" });</script>`;
   const file = (path) => [path, read(`node_modules/reveal.js/dist${path}`)];
-  const files = Object.fromEntries(["/reveal.js", "/reveal.css", "/theme/white.css"].map(file));
+  return { deck, files: Object.fromEntries(["/reveal.js", "/reveal.css", "/theme/white.css"].map(file)) };
+}
+
+/** Prints a page, and returns the stops and the picture on the sheet of its embed; null without a sheet. */
+async function printedSheet(page, embed) {
+  await embed.locator("html").evaluate(() => {
+    const record = () => {
+      const texts = (selector) => [...document.querySelectorAll(selector)].map((it) => it.textContent.trim());
+      const sheet = document.getElementById("story-sheet");
+      const fits = sheet?.scrollHeight <= sheet?.clientHeight;
+      globalThis.printed = sheet && { stops: texts("#story-sheet li"), picture: texts("#sheet-picture")[0], fits };
+    };
+    globalThis.printed = undefined;
+    addEventListener("beforeprint", record, { once: true });
+  });
+  await page.pdf();
+  await embed.locator("#story-sheet").waitFor({ state: "detached" });
+  return embed.locator("html").evaluate(() => globalThis.printed);
+}
+
+test("an untouched story prints its key stop or its last, and its captions up to the first question", async (t) => {
+  const page = await openNotes(t, notes(component(openPage.server, 'scenario="figure-8"')));
+  const embed = page.frameLocator("iframe");
+  await started(embed);
+  const call = (method, ...given) =>
+    page.locator("raft-playground").evaluate((it, [method, given]) => it[method](...given), [method, given]);
+  const before = await call("state");
+  const figure = await printedSheet(page, embed);
+  assert.match(figure.stops.at(-1), /^In the picture: .*Is it committed\?☐\sYes\s☐\sNo$/);
+  assert.ok(figure.stops.length > 1 && figure.fits);
+  assert.deepEqual(await call("state"), before);
+
+  // The key stop of this story comes before its question.
+  await call("load", "#demo=ack-before-fsync");
+  assert.match((await printedSheet(page, embed)).stops[0], /^In the picture: /);
+
+  await call("load", STORY);
+  const own = await printedSheet(page, embed);
+  assert.deepEqual(own.stops, ["One.", "In the picture: Two."]);
+  assert.match(own.picture, /leader/);
+  await call("next");
+  assert.equal(await printedSheet(page, embed), null);
+  for (const moment of ["stop=0", "at=0ms"]) {
+    await call("load", `#demo=figure-8&${moment}`);
+    assert.equal(await printedSheet(page, embed), null, moment);
+  }
+});
+
+test("a story's component has its final height before it loads", async (t) => {
+  const page = await openNotes(t, notes(component(openPage.server, 'scenario="figure-8" slide="false"')));
+  const element = page.locator("raft-playground:defined");
+  for (const width of [358, 600, 688]) {
+    const heights = await element.evaluate(async (embed, width) => {
+      embed.style.width = `${width}px`;
+      // The component starts again in its new place.
+      document.body.append(embed);
+      const reserved = embed.offsetHeight;
+      const { detail } = await new Promise((done) => embed.addEventListener("resize", done, { once: true }));
+      await embed.state();
+      return [reserved, detail.height, embed.offsetHeight];
+    }, width);
+    assert.deepEqual(heights, Array(3).fill(heights[0]), `${width} px`);
+  }
+  assert.equal(await page.frameLocator("iframe").locator("html").getAttribute("data-slide"), null);
+});
+
+test("a view without a known part shows and sends its error", async (t) => {
+  const listen = '<script>addEventListener("message", ({ data }) => (globalThis.error ??= data.message))</script>';
+  const page = await openNotes(t, notes(listen + component(openPage.server, 'view="ringg"')));
+  const message = await (await page.waitForFunction(() => globalThis.error)).jsonValue();
+  assert.match(message, /“ringg” is not a part of an embed. Did you mean “ring”\?/);
+  await page.frameLocator("iframe").getByRole("alert").getByText(message).waitFor();
+});
+
+test("a trial begins with its question, and a clicker goes on from its slider", async (t) => {
+  const { deck, files } = deckOf(component(openPage.server, 'link="#trial=batch" slide="1" clicker="1"'));
+  const page = await openNotes(t, deck, { files });
+  const trial = page.frameLocator("iframe");
+  const slider = trial.getByRole("slider", { name: "Entries per message" });
+  await slider.waitFor({ timeout: 60_000 });
+  const top = async (selector) => (await trial.locator(selector).boundingBox()).y;
+  assert.ok((await top("#trial-title")) < (await top(".load-charts")));
+  for (const control of [slider, trial.locator(".bar").getByRole("slider")]) {
+    await control.click();
+    const value = await slider.inputValue();
+    await page.keyboard.press("PageDown");
+    await page.waitForFunction(() => Reveal.getIndices().h === 1);
+    await page.evaluate(() => Reveal.slide(0));
+    assert.equal(await slider.inputValue(), value);
+  }
+});
+
+test("a clicker steps through the stops of a story and a chapter, which fit their slides and print", async (t) => {
+  const slide = (link) => component(openPage.server, `link="${link}" slide="1" clicker="1"`);
+  const { deck, files } = deckOf(slide(`#text=${encodeURIComponent(STORY)}`), slide("#lesson=copies&stop=1"));
   const page = await openNotes(t, deck, { files });
   const [story, chapter] = [0, 1].map((place) => page.locator("section").nth(place).frameLocator("iframe"));
   await Promise.all([started(story), started(chapter)]);
@@ -146,6 +242,8 @@ ${slide(`#text=${encodeURIComponent(STORY)}`)}${slide("#lesson=copies&stop=1")}<
   await isAt(0);
   await page.keyboard.press("PageDown");
   await isAt(1);
+  const name = await chapter.getByRole("heading", { name: /^Chapter 2 of/ }).boundingBox();
+  assert.ok(name.width > 100, "the chapter's name is visible");
   await page.keyboard.press("PageUp");
   await isAt(0);
   await page.keyboard.press("PageUp");

@@ -6,7 +6,7 @@ import { join } from "node:path";
 
 import { launch, open } from "./lib/browser.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
-import { notes } from "./lib/notes.mjs";
+import { iframe as iframeOf, notes } from "./lib/notes.mjs";
 import { DIST, servePage, serveSite } from "./lib/server.mjs";
 import { embedCode } from "./lib/share.mjs";
 import { course, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
@@ -22,6 +22,8 @@ async function inspect(page) {
 }
 
 const [OF_LINK, OF_LESSON] = [950_000, 1_200_000];
+/** A trial needs the tools, and so all chunks. */
+const OF_TRIAL = 2_600_000;
 
 // An embed is measured on another site, in the code that the Share dialog writes for it.
 const browser = await launch();
@@ -38,6 +40,7 @@ const WAYS = [
   { name: "a link to the longest scenario", limit: OF_LINK, hash: `#demo=${demo}`, act: play(demo) },
   { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
   { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
+  { name: "an embedded trial", limit: OF_TRIAL, snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
   { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
   { name: "a link, and the details of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
@@ -80,6 +83,11 @@ async function playEmbeds(page) {
     await frame.locator("html[data-boot=ready]").waitFor({ state: "attached" });
     await play(demo)(frame);
   }
+}
+
+/** Waits until the embed of a page shows the card and the charts of its trial. */
+async function showTrial(page) {
+  for (const part of [".trial", ".load-charts"]) await page.frameLocator("iframe").locator(part).waitFor({ timeout: 60_000 });
 }
 
 function report(title, files, limit) {

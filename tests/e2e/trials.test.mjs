@@ -106,6 +106,8 @@ test("the snippets of Share embed a trial, and a run with chosen settings", asyn
   const trial = post.locator("div > iframe").contentFrame();
   await waitForRates(trial, "400 –");
   await trial.locator(".load-charts").waitFor();
+  const top = async (selector) => (await trial.locator(selector).boundingBox()).y;
+  assert.ok((await top("#trial-title")) < (await top(".picture")), "the question comes first");
   await typeBatch(trial, "4");
   await waitForRates(trial, "400 200");
   assert.equal(await hiddenPixels(trial), 0);

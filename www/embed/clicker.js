@@ -4,7 +4,7 @@
   /** @typedef {"next" | "back"} Direction */
   /** @typedef {HTMLElement & Record<Direction | "show" | "state", () => Promise<unknown>>} Embed */
 
-  const EMBEDS = 'raft-playground[clicker]:not([clicker="0"])';
+  const EMBEDS = 'raft-playground[clicker]:not([clicker="0"], [clicker="false" i])';
   const CURRENT_SLIDE = ".reveal:not(.overview, .paused, .embedded:not(.focused)) section.present:not(.stack)";
 
   /** The milliseconds after which the talk goes on without an embed that has not loaded. */

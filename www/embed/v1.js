@@ -64,7 +64,9 @@
         style.aspectRatio = "16/9";
         style.marginInline = "auto";
       }
-      const height = this.getAttribute("height") ?? (isSlide ? 0 : Math.floor(this.clientWidth * 0.62) + 78);
+      // A story will ask for this height: see `story_height` in `web/src/state/embed_options.rs`.
+      const width = this.clientWidth;
+      const height = this.getAttribute("height") ?? (isSlide ? 0 : width < 560 ? 600 : Math.max(Math.floor((width * 62) / 100) + 78, 474));
       if (height > 0) style.height = `${height}px`;
       if (this.#isOn("clicker")) clicker ??= loadClicker();
       // Nobody scrolls through the PDF view of reveal.js before printing it.
@@ -155,7 +157,7 @@
      * @param {boolean} byDefault
      */
     #isOn(name, byDefault = false) {
-      return this.hasAttribute(name) ? this.getAttribute(name) !== "0" : byDefault;
+      return this.hasAttribute(name) ? !/^(0|false)$/i.test(this.getAttribute(name)) : byDefault;
     }
 
     /** Updates the stand-in for paper. Its picture is hidden, so only printing downloads it. */

@@ -78,17 +78,6 @@ function nearestOf(recordings) {
 }
 
 /**
- * Returns the height that `report_height` in `web/src/embed/embedded_page.rs` will ask for.
- * @param {string} view
- * @returns {number}
- */
-function embedHeight(view) {
-  if (innerWidth < 560) return 600;
-  if (view.includes("rows")) return namesRows ? 488 : 474;
-  return Math.max(474, Math.floor((innerWidth * 62) / 100) + 78);
-}
-
-/**
  * @param {Element} still
  * @param {string} view
  */
@@ -96,9 +85,6 @@ function fitEmbed(still, view) {
   html.dataset.view = view;
   still.querySelector("h1")?.classList.toggle("unseen", namesRows);
   still.querySelector(".open-full")?.setAttribute("href", location.pathname + location.hash);
-  if (parent === window || innerWidth === 0) return;
-  const channel = query.get("channel") ?? "";
-  parent.postMessage({ raftPlayground: 1, channel, type: "resize", height: embedHeight(view) }, "*");
 }
 
 /** @param {Element} still */

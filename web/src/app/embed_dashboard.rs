@@ -1,4 +1,4 @@
-//! The dashboard under the picture of an embed: the charts, the card of a trial, and the controls of chosen settings.
+//! The dashboard of an embed: the card of a trial, the charts, and the controls of chosen settings.
 
 use leptos::html;
 use leptos::prelude::*;
@@ -33,13 +33,13 @@ pub fn EmbedDashboard() -> impl IntoView {
     view! {
         <section class="dashboard" aria-label=t("Settings") tabindex="0">
             <div class="dashboard-content" node_ref=content>
+                <OpenTrial />
                 <When holds=has_charts>
                     <When holds=move || !page.watch(Playback::has_load_series)>
                         <p class="no-charts">{t("The charts appear once the cluster is under load.")}</p>
                     </When>
                     <LoadCharts />
                 </When>
-                <OpenTrial />
                 {page.embed_options.has_settings.then(|| view! { <ChosenSettings /> })}
             </div>
         </section>

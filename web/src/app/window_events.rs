@@ -8,7 +8,7 @@ use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
 use crate::saved::offer_view;
 use crate::state::app_state::Page;
-use crate::state::keymap;
+use crate::state::keymap::{self, Command};
 use crate::state::popover::Popover;
 
 /// Handles a key that is pressed anywhere.
@@ -28,7 +28,9 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
     let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
     let is_typing = matches!(tag.as_str(), "input" | "textarea" | "select");
-    if is_typing && pressed != "Escape" {
+    // A presenter's clicker must go on to the next slide, whichever control of an embed has the focus.
+    let is_clicker = page.is_embed && matches!(command, Command::NextSection | Command::PreviousSection);
+    if is_typing && pressed != "Escape" && !is_clicker {
         return;
     }
     if key_settings::is_off(page, &pressed) {
@@ -38,7 +40,7 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     if pressed == " " && matches!(tag.as_str(), "button" | "a" | "summary" | "g" | "circle") {
         return;
     }
-    if page.command(command) {
+    if page.command(command) || is_clicker {
         event.prevent_default();
     }
 }

@@ -40,7 +40,7 @@ const ANSWERS: &str = "lesson-answers";
 pub fn LessonStrip() -> impl IntoView {
     let page = use_page();
     // The layout of a lesson has the name in its header.
-    let has_head = page.is_embed || page.layout.get_untracked() != Layout::Lesson;
+    let has_head = page.layout.get_untracked() != Layout::Lesson;
     // Between two stops, neither is true of the picture.
     let stop = Memo::new(move |_| {
         page.lesson.with_some(|it| Some(it.stop().clone())).filter(|_| !page.is_between_stops.get())
@@ -78,7 +78,7 @@ pub fn LessonHead() -> impl IntoView {
     };
     if page.is_embed {
         return view! {
-            <h2 class="unseen" id="lesson-name">
+            <h2 class:unseen=page.embed_options.exam id="lesson-name">
                 {name}
             </h2>
         }

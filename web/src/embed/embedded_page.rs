@@ -60,14 +60,17 @@ pub fn report_height(page: Page) {
         let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
         let strip =
             if page.embed_options.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
-        let notice = browser::find(".variant-notice").map_or(0, |notice| js::number(&notice, "offsetHeight") as i32);
+        let notices = browser::all(".variant-notice, .view-error");
+        let notices: i32 = notices.iter().map(|notice| js::number(notice, "offsetHeight") as i32).sum();
         let dashboard = browser::find(".dashboard-content").map_or(0, |content| content.scroll_height());
         let height = if is_staged {
             STAGED_HEIGHT as i32
+        } else if page.is_in_viewer() {
+            story_height(width as i32)
         } else {
-            untrack(|| page.fitted_embed_options()).height(width as i32) + strip + notice + dashboard
+            untrack(|| page.fitted_embed_options()).height(width as i32) + strip + notices + dashboard
         };
-        post_message::resize(page, if page.is_in_viewer() { height.max(story_height(width as i32)) } else { height });
+        post_message::resize(page, height);
     }
 }
 

@@ -7,7 +7,8 @@
 use raft_sim_engine::share_link::route::Frame;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::mechanisms::{Mechanism, MechanismSet};
-use raft_sim_scenario::{Action, Scenario};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Scenario, distance, text};
 
 use super::keymap::Command;
 
@@ -18,9 +19,13 @@ mod table;
 /// The height of an embed with a lesson or a level: its picture and its strip.
 pub const STAGED_HEIGHT: u32 = 680;
 
-/// Returns the least height of an embed in the viewer. In a narrow one, the caption has more lines.
+/// The greatest number of wrong letters for which an error suggests a name.
+const MAX_TYPOS: usize = 2;
+
+/// Returns the height of an embed in the viewer. In a narrow one, the caption has more lines. `www/embed/v1.js` has the
+/// same formula, because it reserves the room before anything loads.
 pub fn story_height(width: i32) -> i32 {
-    if width < 560 { 600 } else { 474 }
+    if width < 560 { 600 } else { (width * 62 / 100 + 78).max(474) }
 }
 
 /// A visible part of the page.
@@ -162,8 +167,8 @@ impl EmbedOptions {
 
     /// Reads the options from a query. Ignores unknown values, which can belong to a later version.
     pub fn read(value: impl Fn(&str) -> Option<String>) -> EmbedOptions {
-        let on = |name| value(name).is_some_and(|value| value != "0");
-        let off = |name| value(name).is_some_and(|value| value == "0");
+        let on = |name| value(name).is_some_and(|value| !is_off(&value));
+        let off = |name| value(name).is_some_and(|value| is_off(&value));
         let readonly = on("readonly");
         let exam = on("exam");
         let raftscope = value("like").is_some_and(|like| like == "raftscope");
@@ -171,11 +176,12 @@ impl EmbedOptions {
         let default_controls = if raftscope { "step,play,clock,scrub,speed" } else { "step,play,clock,scrub" };
         // The caption and the poster are on by default, except in an embed like RaftScope.
         let has_extra = |name| if raftscope { on(name) } else { !off(name) };
-        // Embeds that were written for 0.1.5 or earlier call the event list `story`.
-        let asked_view = value("view").map(|names| names.replace("story", "events"));
         let mut embed = EmbedOptions {
-            parts: bits(asked_view, default_parts, &PARTS.map(|(name, part)| (name, part.bit()))),
-            controls: bits(value("controls"), default_controls, &CONTROLS.map(|(name, control)| (name, control.bit()))),
+            parts: part_bits(value("view").as_deref().unwrap_or(default_parts)),
+            controls: bits(
+                value("controls").as_deref().unwrap_or(default_controls),
+                &CONTROLS.map(|(name, control)| (name, control.bit())),
+            ),
             choice: match (value("view").as_deref(), value("controls")) {
                 (None, None) => Choice::Nothing,
                 (Some("rows,legend"), None) => Choice::Rows,
@@ -190,7 +196,7 @@ impl EmbedOptions {
             raftscope,
             uses_viewer: !raftscope && value("controls").is_none(),
             has_story_title: value("view").is_none(),
-            charts: value("charts").map(|value| value != "0"),
+            charts: value("charts").map(|value| !is_off(&value)),
             has_settings: value("settings").is_some_and(|names| !names.is_empty()),
         };
         embed.resolve_conflicts();
@@ -357,14 +363,49 @@ pub fn rows_fit(servers: usize, height: f64) -> bool {
 /// The width from which the events are beside the picture. `styles/embed.css` has the same value.
 const WIDE: i32 = 700;
 
+/// Returns the error for a `view` that names no known part, unless it asks for none.
+pub fn view_error(list: &str) -> Option<Text> {
+    if part_bits(list) != 0 || is_off(list) || list == "none" {
+        return None;
+    }
+    let name = names_in(list).next()?;
+    let found = Text::verbatim(crate::text::common::cut(name, 40));
+    let hint = suggestion(&found, &PARTS.map(|(name, _)| name));
+    Some(Text::sentences([text!("“{found}” is not a part of an embed.", found), hint]))
+}
+
+/// Suggests the name that was probably meant, or else lists all names.
+fn suggestion(found: &str, names: &[&str]) -> Text {
+    match names.iter().min_by_key(|known| distance(found, known)) {
+        Some(nearest) if distance(found, nearest) <= MAX_TYPOS => {
+            text!("Did you mean “{nearest}”?", nearest = Text::verbatim(nearest))
+        }
+        _ => text!("Write one of: {names}.", names = Text::verbatim(names.join(", "))),
+    }
+}
+
+/// Returns true for a value that switches an option off. `www/boot.js` and `www/embed` accept the same values.
+fn is_off(value: &str) -> bool {
+    value == "0" || value.eq_ignore_ascii_case("false")
+}
+
+/// Splits the value of an option that is a list.
+fn names_in(list: &str) -> impl Iterator<Item = &str> {
+    list.split([',', ' ', '+']).filter(|name| !name.is_empty())
+}
+
+fn part_bits(list: &str) -> u8 {
+    // Embeds that were written for 0.1.5 or earlier call the event list `story`.
+    bits(&list.replace("story", "events"), &PARTS.map(|(name, part)| (name, part.bit())))
+}
+
 /// Returns the bit set for a list such as `ring,logs`. `names` has the bit of each known name.
-fn bits(list: Option<String>, default: &str, names: &[(&str, u8)]) -> u8 {
-    let list = list.as_deref().unwrap_or(default);
+fn bits(list: &str, names: &[(&str, u8)]) -> u8 {
     if list == "all" {
         return ALL;
     }
     let mut bits = 0;
-    for word in list.split([',', ' ', '+']) {
+    for word in names_in(list) {
         if let Some((_, bit)) = names.iter().find(|(name, _)| *name == word) {
             bits |= bit;
         }

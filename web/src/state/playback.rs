@@ -32,7 +32,7 @@ mod version;
 mod texts;
 mod captions;
 
-// The drives other than the clock. The last four modules are the viewer's.
+// The drives other than the clock. The last five modules are the viewer's.
 mod by_hand;
 mod lesson;
 mod level;
@@ -40,6 +40,7 @@ mod story;
 mod reader;
 mod outline;
 mod schedule;
+mod printout;
 
 use std::sync::Arc;
 
@@ -61,6 +62,7 @@ use halts::Halts;
 use load::Speedometer;
 use pace::FixedClock;
 pub use pace::Pace;
+pub use printout::Printout;
 pub use reader::{Bookmark, Reader};
 use reading::Reading;
 use script_end::AtScriptEnd;

@@ -202,8 +202,9 @@ fn key(page: Page, previewed: RwSignal<Option<Spot>>, event: &KeyboardEvent) {
         "ArrowDown" | "ArrowLeft" if event.shift_key() => now.saturating_sub(span / 20),
         "ArrowUp" | "ArrowRight" => now + span / 200,
         "ArrowDown" | "ArrowLeft" => now.saturating_sub(span / 200),
-        "PageUp" => now + span / 20,
-        "PageDown" => now.saturating_sub(span / 20),
+        // In an embed, these are the keys of a presenter's clicker.
+        "PageUp" if !page.is_embed => now + span / 20,
+        "PageDown" if !page.is_embed => now.saturating_sub(span / 20),
         "Home" => 0,
         "End" => page.read(|playback| playback.end().0),
         "Escape" if previewed.with_untracked(Option::is_some) => {

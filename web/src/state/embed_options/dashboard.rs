@@ -2,16 +2,15 @@
 
 use raft_library::trials::Trial;
 use raft_sim_scenario::settings::{Setting, TABLE};
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{distance, text};
+
+use super::{names_in, suggestion};
 
 /// The heights in pixels at the width of a snippet, where `styles/trials.css` has two columns.
 const CHARTS_HEIGHT: i32 = 200;
 const TRIAL_HEIGHT: i32 = 270;
 const SETTINGS_ROW_HEIGHT: i32 = 70;
-
-/// The greatest number of wrong letters for which an error suggests a name.
-const MAX_TYPOS: usize = 2;
 
 /// The content of the dashboard in a snippet.
 #[derive(Clone, Debug, Default)]
@@ -49,7 +48,7 @@ impl Dashboard {
 /// Returns the settings in a list such as `load,batch`, each once, or the error for its first unknown name.
 pub fn parse_settings(list: &str) -> Result<Vec<&'static Setting>, Text> {
     let mut settings: Vec<&'static Setting> = Vec::new();
-    for name in list.split([',', ' ', '+']).filter(|name| !name.is_empty()) {
+    for name in names_in(list) {
         let setting = Setting::find(name).ok_or_else(|| unknown_setting(name))?;
         if !settings.iter().any(|earlier| earlier.name == name) {
             settings.push(setting);
@@ -61,14 +60,8 @@ pub fn parse_settings(list: &str) -> Result<Vec<&'static Setting>, Text> {
 fn unknown_setting(name: &str) -> Text {
     let found = Text::verbatim(crate::text::common::cut(name, 40));
     let names: Vec<&str> = TABLE.iter().map(|setting| setting.name).collect();
-    match names.iter().min_by_key(|known| distance(&found, known)) {
-        Some(nearest) if distance(&found, nearest) <= MAX_TYPOS => {
-            text!("“{found}” is not a setting. Did you mean “{nearest}”?", found, nearest = Text::verbatim(nearest))
-        }
-        _ => {
-            text!("“{found}” is not a setting. Write one of: {names}.", found, names = Text::verbatim(names.join(", ")))
-        }
-    }
+    let hint = suggestion(&found, &names);
+    Text::sentences([text!("“{found}” is not a setting.", found), hint])
 }
 
 #[cfg(test)]

@@ -70,6 +70,25 @@ fn switches_are_off_until_they_are_asked_for() {
 }
 
 #[test]
+fn false_switches_an_option_off() {
+    for name in ["readonly", "exam", "links", "caption", "poster", "charts"] {
+        for value in ["false", "False"] {
+            assert_eq!(embed(&format!("{name}={value}")), embed(&format!("{name}=0")), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_view_without_a_known_part_is_an_error() {
+    let error = |list| view_error(list).map(|error| error.to_string());
+    assert_eq!(error("ringg").as_deref(), Some("“ringg” is not a part of an embed. Did you mean “ring”?"));
+    assert!(error("hologram,x").is_some_and(|error| error.contains("Write one of: ring, rows, legend")));
+    for list in ["events,hologram", "story", "all", "", "0", "none"] {
+        assert_eq!(error(list), None, "{list}");
+    }
+}
+
+#[test]
 fn a_figure_like_raftscope_has_its_parts_and_no_poster() {
     check("like=raftscope", "ring rows logs events", "step play clock scrub speed");
     check("like=raftscope&view=ring&controls=play", "ring", "play");
@@ -98,8 +117,7 @@ fn keys_have_no_effect_without_their_control() {
 
 #[test]
 fn the_height_of_a_figure_depends_on_its_parts() {
-    // The initial height of `<raft-playground>`: `www/embed/v1.js` has the same numbers.
-    assert_eq!(embed("").height(640), 640 * 62 / 100 + 78);
+    assert_eq!(embed("").height(640), story_height(640), "an embed keeps its height when it leaves the viewer");
     assert!(embed("view=ring").height(640) < embed("").height(640));
     assert!(embed("view=all").height(640) > embed("view=all").height(720), "beside each other they need less");
     assert_eq!(embed("view=logs&controls=0&links=0").height(640), 290);
