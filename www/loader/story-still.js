@@ -89,8 +89,11 @@ function fitEmbed(still, view) {
 
 /** @param {Element} still */
 function fitLink(still) {
-  // Only a link with the story's name knows its topic.
-  if (!location.hash.startsWith("#demo=")) still.querySelector(".chooser small")?.replaceChildren("Library");
+  // Only a link with the story's name opens it as a part of the library.
+  if (!location.hash.startsWith("#demo=")) {
+    still.querySelector(".chooser")?.classList.remove("in-library");
+    still.querySelector(".chooser small")?.replaceChildren("Library");
+  }
   if (parent === window) document.getElementById("story-next")?.focus({ preventScroll: true });
 }
 
