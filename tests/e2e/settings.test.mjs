@@ -108,7 +108,7 @@ test("a drag or a burst of keys adds one step, and a value out of range adds non
   const page = await openPage(t, SANDBOX);
   const panel = await openSettings(page);
   for (const [name, typed, message, value] of [
-    ["Lost messages", "101", /100.*The value stays 0 %/, "0 %"],
+    ["Lost messages", "101", /^Enter a whole number from 0 to 100. The value stays 0 %/, "0 %"],
     ["Writes per second", "200,000", /100,?000.*The value stays 0/, "0"],
     ["Election timeout", "300 to 150", /The value stays 150 to 300 ms/, "150 to 300 ms"],
   ]) {
@@ -196,3 +196,30 @@ test("on a phone, neither the keyboard nor another panel scrolls the picture awa
   await page.getByRole("tab", { name: "Settings" }).click();
   await page.waitForFunction(() => scrollY === 0);
 });
+
+/** Moves a finger from a share of an element's width by so many pixels. */
+async function swipe(element, share, right, down) {
+  await element.scrollIntoViewIfNeeded();
+  const { x, y, width, height } = await element.boundingBox();
+  const screen = await element.page().context().newCDPSession(element.page());
+  const touch = (type, ...touchPoints) => screen.send("Input.dispatchTouchEvent", { type, touchPoints });
+  const after = (part) => ({ x: x + share * width + part * right, y: y + height / 2 + part * down });
+  await touch("touchStart", after(0));
+  for (const part of [0.25, 0.5, 0.75, 1]) await touch("touchMove", after(part));
+  await touch("touchEnd");
+  await frames(element.page());
+}
+
+for (const query of ["", "?embed=1&poster=0&settings=loss"]) {
+  test(`a finger that scrolls over a slider changes nothing, and a sideways one does: ${query || "sandbox"}`, async (t) => {
+    const page = await openPage(t, { ...SANDBOX, query, viewport: { width: 390, height: 844 }, touch: true });
+    if (!query) await openSettings(page);
+    await swipe(slider(page, "Time"), 0.2, 0, -80);
+    assert.equal((await state(page)).t, 1_000_000);
+    await swipe(slider(page, "Lost messages"), 0.8, 0, -80);
+    assert.equal(await field(page, "Lost messages").inputValue(), "0 %");
+    assert.equal(await slider(page, "Lost messages").inputValue(), "0");
+    await swipe(slider(page, "Lost messages"), 0.5, 250, 0);
+    assert.deepEqual(await steps(page), ["set loss 100%"]);
+  });
+}

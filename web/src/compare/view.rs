@@ -19,7 +19,7 @@ use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::Modal;
 use crate::components::one_file::OneFile;
-use crate::dom::events::on_number;
+use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::fields::Choice;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
@@ -283,6 +283,7 @@ fn CommonClock(desk: Desk) -> impl IntoView {
             <input
                 id="compare-clock"
                 type="range"
+                use:undo_on_scroll
                 min=move || millis(desk.read(|compared| compared.start).unwrap_or_default())
                 step="5"
                 aria-label=t(texts::CLOCK)

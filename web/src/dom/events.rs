@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::wasm_bindgen::prelude::Closure;
-use leptos::web_sys::{Event, EventTarget, KeyboardEvent};
+use leptos::web_sys::{Element, Event, EventTarget, HtmlInputElement, KeyboardEvent};
 
 use super::browser;
 
@@ -50,5 +50,19 @@ impl Drop for Listener {
 
 /// Selects the text of a field that gets the focus, so that typing replaces it.
 pub fn select_all(event: leptos::web_sys::FocusEvent) {
-    leptos::prelude::event_target::<leptos::web_sys::HtmlInputElement>(&event).select();
+    event_target::<HtmlInputElement>(&event).select();
+}
+
+/// Returns a slider to its value if the finger that touched it scrolls: `<input type="range" use:undo_on_scroll />`.
+pub fn undo_on_scroll(slider: Element) {
+    let before = StoredValue::new(String::new());
+    listen(&slider, "pointerdown", Box::new(move |event| before.set_value(event_target_value(&event))));
+    let undo = move |event: Event| {
+        let slider: HtmlInputElement = event_target(&event);
+        slider.set_value(&before.get_value());
+        if let Ok(input) = Event::new("input") {
+            let _ = slider.dispatch_event(&input);
+        }
+    };
+    listen(&slider, "pointercancel", Box::new(undo));
 }

@@ -25,6 +25,9 @@ use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::t;
 
+/// The pixels that a finger can move without meaning a direction.
+const TOUCH_SLOP: u32 = 8;
+
 /// The facts about the bar that the painter needs.
 #[derive(Default)]
 struct ScrubState {
@@ -120,15 +123,30 @@ pub fn ScrubBar() -> impl IntoView {
             scheduler::soon(move || page.repaint());
         });
     });
-    let down = move |event: PointerEvent| {
-        let Some(bar) = bar.get_untracked().filter(|_| event.button() == 0) else { return };
+    // The start of a touch that may still scroll the page. It seeks only once it moves sideways, or ends as a tap.
+    let touched = StoredValue::new(None::<(i32, i32)>);
+    let begin_drag = move |event: &PointerEvent| {
+        let Some(bar) = bar.get_untracked() else { return };
         let _ = bar.set_pointer_capture(event.pointer_id());
         let place = Place::of(&bar);
+        touched.set_value(None);
         dragged.set_value(Some(place));
         page.pause();
-        seek(page, pointed(page, place, &event).at);
+        seek(page, pointed(page, place, event).at);
+    };
+    let down = move |event: PointerEvent| {
+        if event.pointer_type() == "touch" {
+            touched.set_value(Some((event.client_x(), event.client_y())));
+        } else if event.button() == 0 {
+            begin_drag(&event);
+        }
     };
     let drag = move |event: PointerEvent| {
+        if let Some((x, y)) = touched.get_value()
+            && event.client_x().abs_diff(x) > event.client_y().abs_diff(y).max(TOUCH_SLOP)
+        {
+            begin_drag(&event);
+        }
         let (Some(bar), dragged) = (bar.get_untracked(), dragged.get_value()) else { return };
         let spot = pointed(page, dragged.unwrap_or_else(|| Place::of(&bar)), &event);
         if dragged.is_some() {
@@ -139,6 +157,10 @@ pub fn ScrubBar() -> impl IntoView {
         previewed.set_if_new((dragged.is_some() == (event.pointer_type() == "touch")).then_some(spot));
     };
     let drop = move |event: PointerEvent| {
+        if touched.get_value().is_some() && event.type_() == "pointerup" {
+            begin_drag(&event);
+        }
+        touched.set_value(None);
         dragged.set_value(None);
         if event.pointer_type() == "touch" {
             previewed.set_if_new(None);

@@ -9,7 +9,7 @@ use raft_core::Time;
 use super::desk::TraceDesk;
 use super::report_view::TitledSection;
 use super::{Said, Walk, text as texts};
-use crate::dom::events::on_number;
+use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::drawing::geometry::tenths;
@@ -81,6 +81,7 @@ fn TracePosition(desk: TraceDesk) -> impl IntoView {
             <StepButton desk name=texts::BACK sign="‹" to=|walk| walk.here().checked_sub(1) />
             <input
                 type="range"
+                use:undo_on_scroll
                 min="0"
                 max=desk.peek(Walk::len).unwrap_or_default().to_string()
                 aria-label=t(texts::PLACE)
