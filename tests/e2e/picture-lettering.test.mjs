@@ -47,9 +47,7 @@ const hasChinese = (page) =>
   });
 
 for (const [index, language] of ["en", "zh"].entries()) {
-  const places = Object.entries(PLACES);
-  // A sample takes another place for each language.
-  for (const [place, { viewport, query, smallest }] of sample([...places.slice(index), ...places.slice(0, index)], 3)) {
+  for (const [place, { viewport, query, smallest }] of sample(Object.entries(PLACES), 2, index)) {
     test(`${place}, ${language}: the texts fit at each mark of ten scenarios`, { timeout: 180_000 }, async (t) => {
       const page = await openPage(t, { stored: ["panel", "diagram"], viewport, query: `${query}lang=${language}`, reducedMotion: "reduce" });
       if (language === "zh") assert.ok(await hasChinese(page), "install a Chinese font, such as fonts-wqy-microhei");

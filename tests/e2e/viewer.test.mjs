@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { sample } from "./lib/effort.mjs";
 import { countWork, frames, staysTheSame } from "./lib/frames.mjs";
 import { fragment } from "./lib/place.mjs";
 import { button, command, link, openLink, scenario, state, until } from "./lib/play.mjs";
@@ -54,8 +55,8 @@ async function openOn(t, screen, hash) {
   return [page, () => page.frames()[1]];
 }
 
-for (const [name, { hash, first, last, right, isManual }] of Object.entries(STORIES)) {
-  for (const screen of Object.keys(SCREENS)) {
+for (const [turn, [name, { hash, first, last, right, isManual }]] of Object.entries(STORIES).entries()) {
+  for (const screen of sample(Object.keys(SCREENS), 3, turn)) {
     const hand = { link: isManual ? "mouse" : "keyboard", embed: "mouse", phone: "touch" }[screen];
     test(`${name}, by ${screen} and ${hand}: read, answer, experiment, return, reload`, async (t) => {
       const [page, view] = await openOn(t, screen, hash);
@@ -104,10 +105,10 @@ const CROWDED = [
   text("servers 9", "set load 200/s", "at 1s partition S1 S2 | S3 S4 | S5 S6 S7 S8 S9", "note Long logs."),
 ];
 
-for (const [screen, options] of Object.entries(SCREENS)) {
+for (const [turn, [screen, options]] of Object.entries(SCREENS).entries()) {
   test(`nothing is clipped or covered in crowded stories, and the layout stays the same: ${screen}`, async (t) => {
     const page = await openPage(t, { ...options, reducedMotion: "reduce" });
-    for (const hash of new Set(CROWDED)) {
+    for (const hash of sample([...new Set(CROWDED)], 3, turn)) {
       await command(page, "load", { link: hash });
       // The layout is final once the story is simulated to its end.
       await page.locator("#story-next").press("End");
@@ -137,7 +138,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
 test("a phone and an embed say in a whole sentence what the servers do wrong", async (t) => {
   const page = await openPage(t, { query: "?embed=1", hash: "#demo=votes-counted-by-message&stop=1" });
-  const rule = page.getByRole("note").getByText("Bug: A candidate counts the messages with a vote, so a duplicate counts twice.");
+  const rule = page
+    .getByRole("note")
+    .getByText("Bug: A candidate counts the messages with a vote, so a duplicate counts twice.");
   for (const width of [320, 640]) {
     await page.setViewportSize({ width, height: 568 });
     await rule.waitFor();

@@ -2,8 +2,12 @@
 
 const IS_THOROUGH = Number(process.env.THOROUGH ?? 0) > 0;
 
-/** Returns all cases of a sweep in a thorough run, and otherwise the first and then each `step`th. */
-export const sample = (cases, step) => (IS_THOROUGH ? cases : cases.filter((_, index) => index % step === 0));
+/**
+ * Returns all cases of a sweep in a thorough run, and otherwise each `step`th. With the index of an outer loop as its
+ * `turn`, an inner loop takes other cases each time.
+ */
+export const sample = (cases, step, turn = 0) =>
+  IS_THOROUGH ? cases : cases.filter((_, index) => index % step === turn % step);
 
 /** Returns the length of a random test. */
 export const count = ({ quick, thorough }) => (IS_THOROUGH ? thorough : quick);
