@@ -51,7 +51,7 @@ test("the mouse plays the last chapter of part one, and its summary leads on", L
   const prepare = (page) => page.addInitScript((names) => (localStorage["raft-playground.done"] ??= names), lessons().slice(0, 11).join(" "));
   const page = await openPage(t, { ...STILL, prepare });
   await page.getByRole("link", { name: /^Learn/ }).click();
-  await strip(page, "Chapter 12 of 12").waitFor();
+  await strip(page, "Chapter 12 of 21").waitFor();
   await walk(page, SUMMARY, () => page.locator(NEXT).first().click());
   assert.deepEqual(await done(page), lessons().slice(0, 12).sort());
   await page.getByRole("row", { name: /one vote in each term.*votedFor/ }).waitFor();
@@ -87,7 +87,7 @@ function hiddenThings() {
 /** Reaches a control with Tab from where the stop has put the focus, and presses Enter. */
 async function byKeyboard(control) {
   const page = control.page();
-  await page.waitForFunction(() => document.activeElement.matches("#lesson-go-on, #lesson-answers"));
+  await page.waitForFunction(() => document.activeElement.matches("#lesson-go-on, #lesson-answers, #to-control-run"));
   for (let tabs = 0; !(await control.evaluateAll(([it]) => it === document.activeElement)); tabs++) {
     assert.ok(tabs < 6, `Tab reaches the answer at ${page.url()}`);
     await page.keyboard.press("Tab");
@@ -118,7 +118,9 @@ for (const [way, query, use] of [["in English by keyboard", "", byKeyboard], ["i
       if (/\b[a-z]+ [a-z]+ [a-z]+\b/.test(words)) wrong.push(`${here}: ${words}`);
     };
     // Each choice goes through all its wrong rules first, each with its control run.
-    const press = async () => use((await wrongRules(page)) ?? page.locator(`${NEXT}, #to-control-run`).last());
+    const controlRun = page.locator("#to-control-run");
+    const wayOn = async () => ((await controlRun.count()) > 0 ? controlRun : page.locator(NEXT).last());
+    const press = async () => use((await wrongRules(page)) ?? (await wayOn()));
     await walk(page, "#lesson=raft-or-paxos&stop=8", press, look);
     await look("the last stop");
     assert.equal(tried.size, 27);
@@ -176,10 +178,11 @@ test("a wrong choice leads to the right rule under the same fault, and the chapt
   await button(page, "Use heartbeats, and no entry at all").click();
   await walk(page, "#lesson=cheap-reads&try=heartbeat-only&stop=5", () => page.locator(NEXT).click());
   await page.locator("#client-2", { hasText: "x=1" }).waitFor();
-  await button(page, "Watch the right rule").click();
+  assert.deepEqual(await page.locator(".talk-buttons .primary").allTextContents(), ["Watch the right rule"]);
+  await page.locator("#to-control-run:focus").press("Enter");
   await page.waitForURL(/&try=heartbeat-only&stop=6$/);
   await page.reload();
-  await page.getByText("The right rule: Use heartbeats, after one entry per term").waitFor();
+  await page.getByText("The right rule: Use heartbeats, but a new leader commits an entry first").waitFor();
   await button(page, "Continue").click();
   await page.locator("#client-2", { hasText: "x=2" }).waitFor();
   await button(page, "Back to the choice").click();
@@ -309,7 +312,7 @@ test("each stop has an address, and the browser goes back to the lesson before",
   await page.reload();
   await says(page, "The promise holds.");
   await button(page, "Next chapter").click();
-  await strip(page, "Chapter 3 of 12").waitFor();
+  await strip(page, "Chapter 3 of 21").waitFor();
   await page.goBack();
   await says(page, "S2 has its own copy");
   await button(page, "Leave the course").click();
@@ -322,7 +325,7 @@ test("old addresses open their lessons, and old progress counts", async (t) => {
   const page = await openPage(t, { hash: "#lesson=4", prepare });
   await strip(page, "Extra 2 · Split vote").waitFor();
   await openLink(page, "#lesson=figure-8");
-  await strip(page, "Chapter 12 of 12").waitFor();
+  await strip(page, "Chapter 12 of 21").waitFor();
   await page.keyboard.press("o");
   await page.getByText("2 of 21 chapters done").waitFor();
   await page.keyboard.press("Escape");

@@ -32,6 +32,9 @@ use crate::text::language::{authored, t};
 /// The id of the button that goes on.
 const CONTINUE: &str = "lesson-go-on";
 
+/// The id of the button that shows the right rule.
+const TO_CONTROL_RUN: &str = "to-control-run";
+
 /// The id of the group of answers, which takes the place of this button.
 const ANSWERS: &str = "lesson-answers";
 
@@ -47,9 +50,10 @@ pub fn LessonStrip() -> impl IntoView {
     });
     let is_asking = Memo::new(move |_| stop.with_some(|stop| stop.question.is_some() || !stop.options.is_empty()));
     react(move || {
-        let is_asking = is_asking.get();
         page.lesson.track();
-        scheduler::soon(move || follow(page, if is_asking { ANSWERS } else { CONTINUE }));
+        let main_button = if offers_control_run(page) { TO_CONTROL_RUN } else { CONTINUE };
+        let next = if is_asking.get() { ANSWERS } else { main_button };
+        scheduler::soon(move || follow(page, next));
     });
     view! {
         <section id="lesson" aria-labelledby="lesson-name">
@@ -57,10 +61,10 @@ pub fn LessonStrip() -> impl IntoView {
             <StopText stop />
             <ChapterEssay />
             <div class="talk-buttons">
+                <ControlRunButton />
                 <When holds=move || is_asking.get() fallback=move || view! { <GoOnButton /> }>
                     <Answers stop />
                 </When>
-                <ControlRunButton />
                 <ChapterEndLink />
             </div>
             <LessonProgress />
@@ -230,8 +234,9 @@ fn GoOnButton() -> impl IntoView {
         Some(Button::Deed(words) | Button::Switch(words)) => authored(words),
         _ => t(page.lesson.with_some(|lesson| way_on(lesson, page.is_embed))),
     };
+    let is_primary = move || !page.is_between_stops.get() && !offers_control_run(page);
     view! {
-        <button id=CONTINUE class:primary=move || !page.is_between_stops.get() on:click=move |_| advance(page, None)>
+        <button id=CONTINUE class:primary=is_primary on:click=move |_| advance(page, None)>
             <When holds=is_switch>
                 <small>{t(texts::NEW_RULE)}</small>
                 " "
@@ -258,14 +263,17 @@ fn way_on(lesson: &OpenLesson, is_embed: bool) -> &'static str {
     }
 }
 
-/// The way from a wrong rule to its control run. It is the second button, because that run gives the answer away.
+fn offers_control_run(page: Page) -> bool {
+    page.lesson.with_some(OpenLesson::offers_control_run) && !page.is_between_stops.get()
+}
+
+/// The way from a wrong rule to its control run. It is the main button, because that run proves the right rule.
 #[component]
 fn ControlRunButton() -> impl IntoView {
     let page = use_page();
-    let is_offered = move || page.lesson.with_some(OpenLesson::offers_control_run) && !page.is_between_stops.get();
     view! {
-        <When holds=is_offered>
-            <button id="to-control-run" on:click=move |_| watch_control_run(page)>
+        <When holds=move || offers_control_run(page)>
+            <button id=TO_CONTROL_RUN class="primary" on:click=move |_| watch_control_run(page)>
                 {t(texts::TO_CONTROL_RUN)}
             </button>
         </When>
