@@ -144,3 +144,24 @@ test("links of strangers are opened or refused, and the page answers afterwards"
     });
   }
 });
+
+test("a mistyped public URL is refused, and an accepted one can be tried without a request by the page", async (t) => {
+  const hosted = "https://course.example/raft/";
+  const page = await openPage(t, { hash: "#demo=leader-crash" });
+  const notice = page.locator(".link-notice");
+  const field = notice.getByRole("textbox", { name: "Public URL" });
+  await button(page, "Share").click();
+  await button(page, "Enter a public URL").click();
+  await notice.getByText(/^How to host the playground|docs\/hosting\.md/).waitFor();
+  for (const [url, reason] of [
+    [`https://${hosted}`, "is not an http or https URL"],
+    [hosted + "x".repeat(20_000), "can have at most 500"],
+  ]) {
+    await field.fill(url);
+    await field.press("Enter");
+    await notice.getByRole("alert").getByText(reason).waitFor();
+  }
+  await field.fill(hosted);
+  await field.press("Enter");
+  assert.equal(await notice.getByRole("link", { name: "Try the URL" }).getAttribute("href"), hosted);
+});

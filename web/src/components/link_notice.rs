@@ -8,6 +8,7 @@ use raft_sim_scenario::text::Text;
 
 use super::one_file::{OneFile, OneFileButton};
 use crate::dom::flow::{Anew, When};
+use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::use_page;
 use crate::state::link_base;
@@ -48,9 +49,12 @@ pub fn LinkNotice(
         let file = file?;
         (link_base::is_local() && !is_embed).then(|| view! { <OneFileButton file /> })
     };
+    // Only the user can see whether a playground is there, because the page sends no request to that host.
+    let try_link = move || link_base::public_url().map(|href| view! { <OuterLink href>{t("Try the URL")}</OuterLink> });
     Some(view! {
         <div class="link-notice" data-local=link_base::is_local>
             <span aria-live="polite">{move || t(sentence())}</span>
+            <Anew view=try_link />
             <button
                 hidden=!takes_url
                 aria-expanded=move || is_editing.get().to_string()
@@ -123,7 +127,22 @@ fn PublicUrlForm(close: Callback<()>) -> impl IntoView {
             <When holds=move || error.with(Option::is_some)>
                 <small role="alert">{move || t(error.get().unwrap_or_default())}</small>
             </When>
-            <small>{t("The URL of a hosted playground, for all links, embeds and slides. Nothing is uploaded.")}</small>
+            <small>
+                {t("The URL of a hosted playground, for all links, embeds and slides. Nothing is uploaded.")} " "
+                <HostingGuide />
+            </small>
         </div>
+    }
+}
+
+/// The link to the guide, or its file in a development build, which has no reference pages.
+#[component]
+fn HostingGuide() -> impl IntoView {
+    match browser::root().get_attribute("data-docs") {
+        Some(docs) => {
+            let href = docs + "hosting.html";
+            view! { <OuterLink href>{t("How to host the playground")}</OuterLink> }.into_any()
+        }
+        None => t("The file docs/hosting.md explains how to host one.").into_any(),
     }
 }

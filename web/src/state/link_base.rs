@@ -10,9 +10,16 @@ use raft_sim_scenario::text::Text;
 
 use crate::dom::signal::react;
 use crate::dom::{browser, storage};
+use crate::text::common;
 
 /// The name under which the browser stores the public URL. An empty value means none.
 const PUBLIC_URL: &str = "public-url";
+
+/// The most characters of a public URL. It is a part of every link and QR code, which need their room for the run.
+const MAX_LENGTH: usize = 500;
+
+/// The most characters of a refused URL that its error repeats.
+const MAX_QUOTED: usize = 80;
 
 /// Returns the base of links, without query and fragment, and subscribes to it.
 pub fn get() -> String {
@@ -89,8 +96,18 @@ fn store(url: String) {
 
 /// Returns the base for a typed URL, which can also be a link to a run on the hosted page.
 fn parse(typed: &str) -> Result<String, Text> {
-    let quoted = Text::verbatim(typed);
-    let Some(url) = web_url(typed) else {
+    let quoted = Text::verbatim(common::cut(typed, MAX_QUOTED));
+    let length = typed.chars().take_while(|letter| *letter != '#').count();
+    if length > MAX_LENGTH {
+        return Err(text!(
+            "“{url}” has {length} characters, but a public URL can have at most {most}.",
+            url = quoted,
+            length,
+            most = MAX_LENGTH
+        ));
+    }
+    // A browser takes the second scheme of `https://https://example.org/` for the host.
+    let Some(url) = web_url(typed).filter(|url| !["http", "https"].contains(&url.hostname().as_str())) else {
         return Err(text!(
             "“{url}” is not an http or https URL. Write it like https://example.org/raft/.",
             url = quoted
