@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { sample } from "./lib/effort.mjs";
 import { glimpse } from "./lib/frames.mjs";
 import { makeMoves } from "./lib/game.mjs";
 import { button, command, openLink, state, until } from "./lib/play.mjs";
@@ -95,7 +96,7 @@ async function byKeyboard(control) {
   await page.keyboard.press("Enter");
 }
 
-for (const [way, query, use] of [["in English by keyboard", "", byKeyboard], ["in Chinese by touch", "?lang=zh-Hans", (control) => control.tap()]]) {
+for (const [way, query, use] of sample([["in Chinese by touch", "?lang=zh-Hans", (control) => control.tap()], ["in English by keyboard", "", byKeyboard]], 2)) {
   test(`a phone shows each stop and all that it names without scrolling, and the rules collect, ${way}`, LONG, async (t) => {
     const chunks = [];
     const prepare = (page) => page.on("request", (request) => chunks.push(...(/(?<=split_)\w+(?=\.wasm$)/.exec(request.url()) ?? [])));

@@ -172,7 +172,7 @@ test("the link, the iframe and the file of a chapter open the chapter", async (t
   const heading = /Chapter \d+ of \d+ · One vote/;
   await notes.frameLocator("iframe").getByText(heading).first().waitFor();
 
-  const skip = !existsSync(join(DIST, "raft-playground.html")) && "needs cargo xtask single-file";
+  const skip = !existsSync(join(DIST, "raft-playground.html")) && "needs a release";
   await t.test("the file", { skip }, async (t) => {
     const folder = mkdtempSync(join(tmpdir(), "chapter-"));
     t.after(() => rmSync(folder, { recursive: true }));
