@@ -87,7 +87,7 @@ function hurriedReader(start) {
     const hasEnded = () => !document.querySelector(".dashes i:not(.shown)") && document.querySelector("#lesson-go-on.primary");
     for (let turn = 0; !hasEnded(); turn++) {
       if (turn > 2_000) throw new Error(`the lesson does not end: ${document.querySelector("#lesson")?.textContent}`);
-      const buttons = document.querySelectorAll(".prediction button, #lesson-go-on.primary");
+      const buttons = document.querySelectorAll(".prediction button, #lesson-go-on.primary, #to-control-run");
       if (speed && buttons.length > 0) await ask("speed", { value: speed });
       buttons[turn % buttons.length]?.click();
       await frames(2);
