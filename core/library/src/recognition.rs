@@ -12,7 +12,7 @@ pub use titles::{name_by_title, name_by_title_hash};
 
 const WORDINGS: &str = include_str!("../wordings.txt");
 
-/// How close a scenario is to a story.
+/// The degree to which a scenario matches a story.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Likeness {
@@ -31,7 +31,7 @@ pub struct Recognised {
     pub name: &'static str,
     /// The story as the library has it now.
     pub original: Scenario,
-    /// How close the scenario is to it.
+    /// The degree to which the scenario matches it.
     pub likeness: Likeness,
     /// True if the scenario has words that the story no longer has.
     pub has_earlier_wording: bool,

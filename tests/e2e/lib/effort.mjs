@@ -1,4 +1,4 @@
-// How much of a long sweep a test makes: a sample by default, and all of it with `THOROUGH=1`, as in `tests/effort`.
+// The size of a long sweep: a sample by default, and all cases with `THOROUGH=1`, as in `tests/effort`.
 
 const IS_THOROUGH = Number(process.env.THOROUGH ?? 0) > 0;
 

@@ -1,4 +1,4 @@
-//! What the author saw is what the reader gets: random sandbox runs go through a link, a file and the saved work.
+//! Round trips: random sandbox runs go through a link, a file and the saved work, and must show what their author saw.
 //!
 //! `tests/e2e/round-trip.test.mjs` does the same through the page's own buttons.
 
