@@ -18,6 +18,7 @@ use super::with_raft::{States, for_raft};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 use crate::state::app_state::Page;
+use crate::state::comparison::GivenRuns;
 use crate::state::playback::Pace;
 
 /// The number of events of each run between two frames.
@@ -45,17 +46,24 @@ pub enum Pairing {
     Raft,
     /// The three replication modes.
     Modes(Workload),
+    /// The runs in [`Given`].
+    Given,
 }
+
+/// The runs that another part of the page has given.
+#[derive(Default)]
+pub struct Given(pub std::cell::RefCell<Option<GivenRuns>>);
 
 impl Pairing {
     /// Returns its part of the URL.
-    fn overlay(self) -> Overlay {
-        match self {
+    fn overlay(self) -> Option<Overlay> {
+        Some(match self {
+            Pairing::Given => return None,
             Pairing::Branch(_) => Overlay::CompareBranch,
             Pairing::Contrast(_) => Overlay::CompareSettings,
             Pairing::Raft => Overlay::CompareProgram,
             Pairing::Modes(workload) => Overlay::CompareModes(workload),
-        }
+        })
     }
 
     /// Returns the setting in which two clusters differ.
@@ -66,7 +74,7 @@ impl Pairing {
     /// Lets the URL name it.
     pub fn publish(self, page: Page) {
         page.contrast.set_if_new(self.contrast());
-        page.dialog_content.set_if_new(Some(self.overlay()));
+        page.dialog_content.set_if_new(self.overlay());
     }
 }
 
@@ -106,6 +114,10 @@ impl Compared {
                     let all: Vec<_> = setup.scenarios().into_iter().map(Arc::new).collect();
                     (start, third) = (setup.start, Some(all[2].clone()));
                     ([0, 1].map(texts::mode), [all[0].clone(), all[1].clone()], start + FIRST_LOOK)
+                }
+                Pairing::Given => {
+                    let given = page.state::<Given>().0.borrow().clone().ok_or(texts::GONE)?;
+                    (given.names, given.scenarios.map(Arc::new), given.end)
                 }
                 Pairing::Branch(n) => {
                     let other = playback.branches().get(n).ok_or(texts::GONE)?;

@@ -11,7 +11,7 @@ use raft_sim_engine::share_link::route::{Overlay, Place, Route, Workload};
 use raft_sim_engine::timeline::compare::{Contrast, Knob};
 use raft_sim_scenario::text::Text;
 
-use super::desk::{Desk, Pairing, branch_name};
+use super::desk::{Desk, Given, Pairing, branch_name};
 use super::modes_view::{ModePanes, WorkloadChoice};
 use super::protocols_view::ProtocolNumbers;
 use super::side_by_side::{BothClusters, BothMetrics, Differences, FirstDivergence};
@@ -24,6 +24,7 @@ use crate::dom::fields::Choice;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
 use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::comparison::GivenRuns;
 use crate::state::link_base;
 use crate::state::playback::Pace;
 use crate::text::common;
@@ -45,6 +46,12 @@ pub fn open(page: Page, branch: Option<usize>) {
         Some(branch) => show(page, Pairing::Branch(branch)),
         None => protocols(page, None),
     }
+}
+
+/// Opens the dialog with two given runs.
+pub fn given(page: Page, runs: GivenRuns) {
+    page.state::<Given>().0.replace(Some(runs));
+    show(page, Pairing::Given);
 }
 
 /// Opens the dialog with the three replication modes.
@@ -165,7 +172,7 @@ fn PairingChoice(desk: Desk) -> impl IntoView {
     let raft = page.scenario().programs.are_needed().then(|| (RAFT.to_owned(), texts::RAFT.into()));
     let here = match desk.choice.get_untracked() {
         Pairing::Branch(n) => n.to_string(),
-        Pairing::Raft | Pairing::Modes(_) => RAFT.to_owned(),
+        Pairing::Raft | Pairing::Modes(_) | Pairing::Given => RAFT.to_owned(),
         Pairing::Contrast(contrast) => contrast.knob.word().to_owned(),
     };
     let choice = |(value, name): (String, Text)| {

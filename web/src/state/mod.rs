@@ -4,6 +4,7 @@
 
 pub mod activity;
 pub mod answer_link;
+pub mod comparison;
 pub mod course;
 pub mod facts;
 pub mod membership;

@@ -11,6 +11,7 @@ use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 
 use super::app_state::{Notice, Page};
+use super::comparison::GivenRuns;
 use super::keymap::Command;
 
 /// Something that another part of the page does.
@@ -38,6 +39,8 @@ pub enum Task {
     AnswerWhy(Question, Option<Position>),
     /// Compares the run with another branch, or lets the user choose.
     CompareBranch(Option<usize>),
+    /// Compares two given runs. The open run waits, and goes on unchanged when the dialog closes.
+    CompareRuns(Box<GivenRuns>),
     /// Compares two protocol settings.
     CompareProtocols,
     /// Compares the three replication modes.
