@@ -48,7 +48,7 @@ use crate::wording::Wording;
 
 pub(crate) use entries::plate;
 pub use key::samples;
-pub(crate) use messages::{Flight, name_of_message};
+pub(crate) use messages::{Flight, Pose, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::{STRIP, struck_out};
 pub(crate) use violation::frame as conflict_frame;

@@ -7,7 +7,7 @@ use core::ops::Range;
 use super::file::written;
 use crate::geometry::{Curve, Point, mix};
 use crate::moment::{MessageState, Moment};
-use crate::parts::Flight;
+use crate::parts::{Flight, Pose};
 use crate::seating::Seating;
 use crate::view::View;
 
@@ -25,8 +25,7 @@ pub(super) struct Leg {
     pub body: String,
     route: Option<Curve>,
     is_lost: bool,
-    /// See [`Flight::keyframes`].
-    keyframes: Vec<(f64, Point, f64)>,
+    poses: Vec<Pose>,
 }
 
 impl Leg {
@@ -47,7 +46,7 @@ impl Leg {
             body: written(&flight.token),
             route: seating.route(message.from, message.to, message.is_reply()),
             is_lost: message.never_arrives(),
-            keyframes: flight.keyframes,
+            poses: flight.poses,
         })
     }
 
@@ -61,7 +60,7 @@ impl Leg {
     pub fn stops(&self, end: u32) -> Vec<(u32, Point, f64)> {
         let Range { start: first, end: last } = self.shares;
         let mut stops = Vec::from([self.stop_at(self.since, first)]);
-        for &(share, at, scale) in &self.keyframes {
+        for &Pose { time: share, centre: at, scale } in &self.poses {
             if first < share && share < last {
                 let passed = (share - first) / (last - first);
                 stops.push((self.since + (passed * f64::from(end - self.since)) as u32, at, scale));
@@ -72,11 +71,10 @@ impl Leg {
     }
 
     fn stop_at(&self, tick: u32, share: f64) -> (u32, Point, f64) {
-        let last = self.keyframes.len() - 1;
-        let next = (1..last).find(|next| share <= self.keyframes[*next].0).unwrap_or(last);
-        let (start, from, from_scale) = self.keyframes[next - 1];
-        let (end, to, to_scale) = self.keyframes[next];
-        let passed = (share - start) / (end - start);
-        (tick, from.towards(to, passed), mix(from_scale, to_scale, passed))
+        let last = self.poses.len() - 1;
+        let next = (1..last).find(|next| share <= self.poses[*next].time).unwrap_or(last);
+        let (from, to) = (self.poses[next - 1], self.poses[next]);
+        let passed = (share - from.time) / (to.time - from.time);
+        (tick, from.centre.towards(to.centre, passed), mix(from.scale, to.scale, passed))
     }
 }

@@ -19,8 +19,17 @@ pub struct Flight {
     pub arrow: Vec<Mark>,
     /// The token, around the origin.
     pub token: Vec<Mark>,
-    /// Shares of the flight's time from 0 to 1, each with the token's centre and scale.
-    pub keyframes: Vec<(f64, Point, f64)>,
+    /// The poses between which the token moves straight, from the time 0 to the time 1.
+    pub poses: Vec<Pose>,
+}
+
+/// A token at one time of its flight.
+#[derive(Clone, Copy, Debug)]
+pub struct Pose {
+    /// The share of the flight's time.
+    pub time: f64,
+    pub centre: Point,
+    pub scale: f64,
 }
 
 impl Flight {
@@ -29,8 +38,7 @@ impl Flight {
         let view = View { is_moving: true, ..*view };
         let sheet = Sheet::new(moment, &view, seating);
         let mut placed = Placed::new(&sheet, Queue::of_one(&sheet, message))?;
-        let fades = message.cut_at.is_some() && placed.way.untravelled.is_none();
-        if fades || crowd::is_in_flow(&sheet, message) {
+        if placed.way.fades || crowd::is_in_flow(&sheet, message) {
             return None;
         }
         let is_dot = placed.token.form == Form::Dot;
@@ -40,10 +48,10 @@ impl Flight {
         // The animation moves straight between keyframes, so corners need more of them.
         let steps = if placed.way.curve.is_straight() { 1 } else { 9 / (phases.len() - 1) };
         let within = |phase: &[f64], step| mix(phase[0], phase[1], step as f64 / steps as f64);
-        let mut keyframes = Vec::new();
+        let mut poses = Vec::new();
         for time in phases.windows(2).flat_map(|phase| (0..steps).map(|step| within(phase, step))).chain([1.0]) {
             placed.fly(&sheet, time);
-            keyframes.push((time, placed.area.centre(), placed.area.width() / size.x));
+            poses.push(Pose { time, centre: placed.area.centre(), scale: placed.area.width() / size.x });
         }
         let colour = placed.queue.colour();
         let mut arrows = Arrows::default();
@@ -53,6 +61,6 @@ impl Flight {
         } else {
             Vec::from([Group::new(Subject::Part(""), point(-size.x / 2.0, 0.0), placed.token.marks(1.0)).into()])
         };
-        Some(Flight { arrow: arrows.into_marks(), token, keyframes })
+        Some(Flight { arrow: arrows.into_marks(), token, poses })
     }
 }

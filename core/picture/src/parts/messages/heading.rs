@@ -117,6 +117,23 @@ fn flow_title(sheet: &Sheet<'_>) -> Option<Title> {
 
 /// Returns the texts that say who asks, and what, the longest first.
 fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
+    let askers = naming_askers(sheet, exchange);
+    let ends = naming_both_ends(sheet, exchange).unwrap_or_else(|| askers.clone());
+    // Otherwise, an arrow through a wall would look as if the wall were open.
+    let has_passed_cut = |it: &&MessageState<'_>| it.has_ended && !it.is_lost && is_link_cut(sheet, it.from, it.to);
+    if !sheet.view.is_moving && exchange.iter().any(has_passed_cut) {
+        let earlier = |message: &Text| text!("{message}, before the cut", message);
+        return Vec::from([earlier(&ends), earlier(&askers), text!("before the cut")]);
+    }
+    let long = with_fate(sheet, exchange, &ends)
+        .or_else(|| with_content(sheet, exchange, &ends))
+        .or_else(|| with_last_entry(sheet, exchange, &ends))
+        .unwrap_or_else(|| ends.clone());
+    Vec::from([long, ends, askers])
+}
+
+/// Returns words such as "from S1 and S2". In motion, they stay the same while the replies return.
+fn naming_askers(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Text {
     let mut askers: Vec<Place> = Vec::new();
     for message in exchange {
         if let Err(at) = askers.binary_search(&message.asker()) {
@@ -124,48 +141,53 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
         }
     }
     let sender = Text::list(askers.iter().copied());
-    let requests: Vec<&MessageState<'_>> = exchange.iter().copied().filter(|it| !it.is_reply()).collect();
-    let is_still = !sheet.view.is_moving;
-    let is_answer = exchange[0].kind == MessageKind::Answer;
-    let short = match (exchange, requests.is_empty() && is_still) {
-        _ if is_answer => text!("to {receiver}", receiver = &sender),
-        ([_], true) => text!("reply to {sender}", sender = &sender),
-        (_, true) => text!("replies to {sender}", sender = &sender),
-        (_, false) => text!("from {sender}", sender = &sender),
-    };
-    let ends = match exchange {
-        [only] if is_still && only.is_reply() && !is_answer => {
-            text!("reply from {from} to {to}", from = only.from, to = only.to)
-        }
-        [only] if is_still => text!("from {from} to {to}", from = only.from, to = only.to),
-        _ => short.clone(),
-    };
-    // Otherwise, an arrow through a wall would look as if the wall were open.
-    if is_still && exchange.iter().any(|it| it.has_ended && !it.is_lost && is_link_cut(sheet, it.from, it.to)) {
-        let earlier = |message: &Text| text!("{message}, before the cut", message);
-        return Vec::from([earlier(&ends), earlier(&short), text!("before the cut")]);
+    if exchange[0].kind == MessageKind::Answer {
+        text!("to {receiver}", receiver = sender)
+    } else if sheet.view.is_moving || exchange.iter().any(|it| !it.is_reply()) {
+        text!("from {sender}", sender)
+    } else if exchange.len() == 1 {
+        text!("reply to {sender}", sender)
+    } else {
+        text!("replies to {sender}", sender)
+    }
+}
+
+/// Returns words such as "from S1 to S2", if a still has only one message of an exchange.
+fn naming_both_ends(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Option<Text> {
+    let [only] = exchange else { return None };
+    if sheet.view.is_moving {
+        None
+    } else if only.is_reply() && only.kind != MessageKind::Answer {
+        Some(text!("reply from {from} to {to}", from = only.from, to = only.to))
+    } else {
+        Some(text!("from {from} to {to}", from = only.from, to = only.to))
+    }
+}
+
+/// Adds that the messages of a still are lost or delayed, or that only some have arrived.
+fn with_fate(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], message: &Text) -> Option<Text> {
+    if sheet.view.is_moving {
+        return None;
     }
     let flying = exchange.iter().filter(|it| !it.has_ended).count();
-    let long = if is_still && exchange.iter().all(|it| it.never_arrives()) {
-        text!("{message}, lost", message = &ends)
-    } else if is_still && !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {
-        text!("{message}, delayed", message = &ends)
-    } else if is_still && 0 < flying && flying < exchange.len() {
+    if exchange.iter().all(|it| it.never_arrives()) {
+        Some(text!("{message}, lost", message))
+    } else if !sheet.view.is_whiteboard && exchange.iter().all(|it| it.is_held) {
+        Some(text!("{message}, delayed", message))
+    } else if 0 < flying && flying < exchange.len() {
         // On a trunk, the thin rest of a line is hidden under those that have arrived.
-        text!("{message}, {n} still in flight", message = &ends, n = flying)
+        Some(text!("{message}, {n} still in flight", message, n = flying))
     } else {
-        with_content(sheet, &requests, &ends)
-            .or_else(|| with_last_entry(sheet, exchange, &ends))
-            .unwrap_or_else(|| ends.clone())
-    };
-    Vec::from([long, ends, short])
+        None
+    }
 }
 
 /// Adds what the receivers check, if all requests say the same.
-fn with_content(sheet: &Sheet<'_>, requests: &[&MessageState<'_>], from: &Text) -> Option<Text> {
-    let request = requests.first()?;
+fn with_content(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], from: &Text) -> Option<Text> {
+    let mut requests = exchange.iter().filter(|it| !it.is_reply());
+    let request = requests.next()?;
     let content = |it: &MessageState<'_>| (it.from, it.position, words::indexes(it));
-    let are_alike = requests.iter().all(|other| content(other) == content(request));
+    let are_alike = requests.all(|other| content(other) == content(request));
     if !are_alike || !names_positions(sheet) {
         return None;
     }

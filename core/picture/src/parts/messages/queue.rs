@@ -36,18 +36,29 @@ impl<'m> Queue<'m> {
         if self.first().is_aside { Colour::Soft } else { Colour::of(self.first().term) }
     }
 
+    /// Returns true if both queues travel on the same line, in the same direction.
+    pub fn shares_line_with(&self, other: &Queue<'_>) -> bool {
+        (self.first().from, self.first().to, self.track) == (other.first().from, other.first().to, other.track)
+    }
+
     fn takes(&self, sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
         let first = self.first();
         let state = |it: &MessageState<'_>| (it.from, it.to, it.agrees, it.is_held, it.has_ended);
         if state(first) != state(message) || !is_same_broadcast(first, message) {
             return false;
         }
-        // A branch has room for only one token.
-        let line = sheet.seating.route(first.from, first.to, false);
-        let length = if sheet.seating.is_spread { line.map_or(0.0, |line| line.length()) } else { 0.0 };
-        let are_close = (first.share - message.share).abs() * length < TOKEN_DISTANCE;
-        first.is_held || first.has_ended || are_close && first.has_words()
+        first.is_held || first.has_ended || first.has_words() && are_close(sheet, first, message)
     }
+}
+
+/// Returns true if the tokens of two messages on one line would touch.
+fn are_close(sheet: &Sheet<'_>, one: &MessageState<'_>, other: &MessageState<'_>) -> bool {
+    // A branch has room for only one token.
+    if !sheet.seating.is_spread {
+        return true;
+    }
+    let length = sheet.seating.route(one.from, one.to, false).map_or(0.0, |line| line.length());
+    (one.share - other.share).abs() * length < TOKEN_DISTANCE
 }
 
 /// Returns true if two messages must have the same form.

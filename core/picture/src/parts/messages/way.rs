@@ -28,6 +28,8 @@ pub struct Way {
     pub untravelled: Option<Curve>,
     /// The share of the time on `curve` that has passed.
     pub time: f64,
+    /// True if its link was cut behind it, so that it disappears where it was.
+    pub fades: bool,
     pub opacity: f64,
     /// True if the line is shared with others at its end, and false if at its start.
     converges: bool,
@@ -56,27 +58,24 @@ impl Way {
         let curve = if returns { line.reversed() } else { line };
         let has_branch = !sheet.seating.is_spread || message.asker().server().is_none();
         let time = if message.has_ended { 0.5 } else { message.share };
-        let whole = Way { curve, untravelled: None, time, opacity: 1.0, converges: returns, has_branch };
-        if !message.is_lost && message.cut_at.is_none() {
+        let whole = Way { curve, untravelled: None, time, fades: false, opacity: 1.0, converges: returns, has_branch };
+        if !message.never_arrives() {
             return whole;
         }
-        let at_wall = wall_ahead(sheet, message).and_then(|y| curve.share_at_height(y));
-        let end = at_wall.unwrap_or_else(|| {
-            // A cut link that is drawn already has a cross. Otherwise, a longer line leaves room for the token.
-            let is_cut_drawn = sheet.view.is_moving || !message.replaces_cut();
-            let ends_at_cross = is_cut_drawn && is_link_cut(sheet, message.from, message.to);
-            if ends_at_cross || !sheet.seating.is_spread {
-                place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
-            } else {
-                LOST_AT
-            }
-        });
+        let end = place_of_loss(sheet, message, curve);
         let way = Way { curve: curve.until(end), untravelled: Some(curve.after(end)), ..whole };
         match message.cut_at {
-            Some(cut_at) if cut_at > end => Way { time: cut_at, opacity: 1.0 - (time - cut_at) / FADING, ..whole },
+            Some(cut_at) if cut_at > end => {
+                Way { time: cut_at, fades: true, opacity: 1.0 - (time - cut_at) / FADING, ..whole }
+            }
             Some(_) => Way { time: (time / end).min(1.0), ..way },
             None => way,
         }
+    }
+
+    /// Returns true if the message is lost at the end of the curve.
+    pub fn ends_at_cross(&self) -> bool {
+        self.untravelled.is_some()
     }
 
     /// Returns the curve from the end that it shares with others.
@@ -129,6 +128,21 @@ impl Way {
         let growth = mix(from.growth, to.growth, passed);
         // It stays small for most of the way on which it has neighbours.
         Keyframe { time, share: mix(from.share, to.share, passed), growth: growth * growth * growth }
+    }
+}
+
+/// Returns the share of its line at which a message is lost: at a wall, at the cross of a cut link, or near its end.
+fn place_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) -> f64 {
+    if let Some(at_wall) = wall_ahead(sheet, message).and_then(|y| curve.share_at_height(y)) {
+        return at_wall;
+    }
+    // A cut link that is drawn already has a cross. Otherwise, a longer line leaves room for the token.
+    let is_cut_drawn = sheet.view.is_moving || !message.replaces_cut();
+    let ends_at_cut = is_cut_drawn && is_link_cut(sheet, message.from, message.to);
+    if ends_at_cut || !sheet.seating.is_spread {
+        place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
+    } else {
+        LOST_AT
     }
 }
 

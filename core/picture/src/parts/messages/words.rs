@@ -55,12 +55,8 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
         return exchange(message, parts);
     }
     // Two trunks are close together, so the tokens of an election say whose they are.
-    let candidate = message.asker();
-    let is_rival = |it: &MessageState<'_>| request_of(it.kind) == MessageKind::Vote && it.asker() != candidate;
-    if request_of(message.kind) == MessageKind::Vote
-        && sheet.askers.len() > 1
-        && sheet.moment.messages.iter().any(is_rival)
-    {
+    if sheet.askers.len() > 1 && has_rival(sheet, message) {
+        let candidate = message.asker();
         return if message.is_reply() {
             text!("to {receiver}", receiver = candidate)
         } else {
@@ -81,6 +77,13 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
         (MessageKind::PreVote, _) => text!("pre-vote?"),
         _ => exchange(message, parts),
     }
+}
+
+/// Returns true if a message belongs to an election, and the picture has those of another candidate too.
+fn has_rival(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
+    let is_of_election = |it: &MessageState<'_>| request_of(it.kind) == MessageKind::Vote;
+    is_of_election(message)
+        && sheet.moment.messages.iter().any(|it| is_of_election(it) && it.asker() != message.asker())
 }
 
 fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownParts, is_brief: bool) -> Text {

@@ -1,0 +1,162 @@
+//! The places of resting tokens. Each takes the nearest free place on its line, and if one finds none, all tokens of
+//! its broadcast say less.
+
+use alloc::vec::Vec;
+
+use super::placing::{Placed, inside};
+use super::queue::is_same_broadcast;
+use super::token::{Form, Token};
+use crate::geometry::{Rect, bounded};
+use crate::parts::Sheet;
+
+/// The distance between the places that a token tries.
+const STEP: f64 = 6.0;
+
+/// The distance that a token goes to get off another line.
+const DETOUR: f64 = 60.0;
+
+/// The width of the cross at which a message is lost.
+const CROSS: f64 = 14.0;
+
+/// The width of an arrowhead.
+const ARROWHEAD: f64 = 10.0;
+
+/// The importance of a token, the greatest first. Field order matters, because the derived ordering puts the subject of
+/// a stop first and heartbeats last.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    is_wordless: bool,
+    is_aside: bool,
+    never_arrives: bool,
+}
+
+impl Rank {
+    /// The rank of the least important message that a stop is about.
+    const LOST_SUBJECT: Rank = Rank { is_wordless: false, is_aside: false, never_arrives: true };
+
+    fn of(placed: &Placed<'_>) -> Rank {
+        let message = placed.queue.first();
+        Rank { is_wordless: !message.has_words(), is_aside: message.is_aside, never_arrives: message.never_arrives() }
+    }
+}
+
+/// Places the tokens that rest, one broadcast after the other.
+pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
+    // A short line has the fewest places, so it chooses first.
+    let turn = |placed: &Placed<'_>| (Rank::of(placed), placed.way.curve.length() as u32);
+    let mut waiting: Vec<usize> = Vec::new();
+    let mut taken = Vec::new();
+    for (n, placed) in all.iter().enumerate().filter(|(_, placed)| placed.rests(sheet)) {
+        waiting.insert(waiting.partition_point(|other| turn(&all[*other]) <= turn(placed)), n);
+        if placed.way.ends_at_cross() {
+            taken.push(Rect::around(placed.way.curve.end(), CROSS, CROSS));
+        }
+    }
+    while let Some(&next) = waiting.first() {
+        let (broadcast, others): (Vec<usize>, Vec<usize>) =
+            waiting.iter().partition(|n| is_same_broadcast(all[**n].queue.first(), all[next].queue.first()));
+        waiting = others;
+        place_broadcast(sheet, all, &broadcast, &mut taken);
+    }
+}
+
+/// Places the tokens of one broadcast, in the largest form for which all of them have room.
+fn place_broadcast(sheet: &Sheet<'_>, all: &mut [Placed<'_>], broadcast: &[usize], taken: &mut Vec<Rect>) {
+    let taken_by_others = taken.len();
+    let mut form = broadcast.iter().map(|n| all[*n].token.form).max().unwrap_or(Form::Dot);
+    while !broadcast.iter().all(|n| place_token(sheet, all, *n, form, taken)) {
+        taken.truncate(taken_by_others);
+        form = form.smaller();
+    }
+}
+
+/// Gives the token `n` a form and a place. Returns false if that form has no room, which a dot always has.
+fn place_token(sheet: &Sheet<'_>, all: &mut [Placed<'_>], n: usize, form: Form, taken: &mut Vec<Rect>) -> bool {
+    if all[n].token.form != form {
+        all[n].token = Token::of(sheet, &all[n].queue, form);
+    }
+    if all[n].is_only_a_cross(sheet) {
+        all[n].fly(sheet, 1.0);
+        return true;
+    }
+    match free_place(sheet, all, n, taken) {
+        Some(place) => (all[n].share, all[n].area) = place,
+        None if form == Form::Dot => all[n].fly(sheet, all[n].way.time),
+        None => return false,
+    }
+    taken.push(all[n].area.grown(0.5));
+    true
+}
+
+/// Returns the share at which a token would be if it were alone.
+fn wanted_share(placed: &Placed<'_>) -> f64 {
+    let Placed { way, token, queue, .. } = placed;
+    if token.form == Form::Dot && !queue.first().has_words() {
+        return way.time;
+    }
+    let [_, first_readable, last_readable, _] = way.keyframes(token.size);
+    way.state_at(bounded(way.time, first_readable.time, last_readable.time), token.size).share
+}
+
+/// Returns the share and the area of the best free place for the token `n`. The cost of a place is a distance in pixels.
+fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -> Option<(f64, Rect)> {
+    let Placed { way, token, .. } = &all[n];
+    let length = way.curve.length();
+    let wanted = wanted_share(&all[n]);
+    // On a trunk, words would not say whose they are.
+    let reach = if sheet.seating.is_spread || token.form == Form::Dot { length } else { sheet.seating.lane / 2.0 };
+    // A token can hang on its line by one of its ends, or by an edge.
+    let by_end = (token.size.x - token.size.y) / 2.0 + 3.0;
+    let by_edge = token.size.y / 2.0 - 2.0;
+    let shifts = [(0.0, 0.0), (-by_end, 0.0), (by_end, 0.0), (0.0, -by_edge), (0.0, by_edge)];
+    let is_free = |area: Rect| !taken.iter().any(|it| it.overlaps(area)) && sheet.has_room_for_token(area);
+    let mut best = None;
+    let mut lowest_cost = f64::MAX;
+    for step in 0..=(reach / STEP) as u32 {
+        let distance = f64::from(step) * STEP;
+        for share in [wanted + distance / length, wanted - distance / length] {
+            if distance >= lowest_cost || !(0.0..=1.0).contains(&share) {
+                continue;
+            }
+            let at = way.curve.at(share);
+            for (x, y) in shifts {
+                let cost = distance + 1.5 * f64::abs(x) + 4.0 * f64::abs(y);
+                let area = inside(sheet, at.plus(x, y), token.size);
+                if cost >= lowest_cost || !is_free(area) {
+                    continue;
+                }
+                let cost = cost + cost_of_hiding(sheet, all, n, area);
+                if cost < lowest_cost {
+                    lowest_cost = cost;
+                    best = Some((share, area));
+                }
+            }
+        }
+    }
+    best
+}
+
+/// Returns the cost of the arrowheads that a token would hide, and of the other lines that it would seem to be on.
+fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, area: Rect) -> f64 {
+    let own = &all[n];
+    if !own.queue.first().has_words() {
+        return 0.0;
+    }
+    let least_rank = Rank::of(own).max(Rank::LOST_SUBJECT);
+    let mut cost = 0.0;
+    for other in all.iter().filter(|other| other.rests(sheet) && Rank::of(other) <= least_rank) {
+        if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
+            cost += 2.0 * DETOUR;
+        }
+        if sheet.seating.is_spread && !other.queue.shares_line_with(&own.queue) && seems_to_be_on(area, other) {
+            cost += DETOUR;
+        }
+    }
+    cost
+}
+
+fn seems_to_be_on(token: Rect, other: &Placed<'_>) -> bool {
+    let quarter = token.width() / 4.0;
+    let is_near = |x| other.way.curve.distance(token.centre().plus(x, 0.0)) < token.height() / 2.0;
+    [-quarter, 0.0, quarter].into_iter().any(is_near)
+}
