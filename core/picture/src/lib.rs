@@ -15,6 +15,7 @@
 //!
 //! - [`moment`]: what there is to show; [`view`]: the size, the arrangement and the parts.
 //! - `mechanisms`: votes, quorums, disks and the rest of Raft, for the runs that use them.
+//! - `subjects`: the mechanisms, servers and entries that a picture is about.
 //! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
 //! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
 //! - [`mentions`]: the things that a sentence names; [`description`]: the picture in words.
@@ -53,6 +54,7 @@ pub mod mechanisms;
 pub mod view;
 #[doc(hidden)]
 pub mod extent;
+mod subjects;
 pub mod seating;
 mod parts;
 pub mod marks;

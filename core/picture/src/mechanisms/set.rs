@@ -8,16 +8,7 @@ use raft_sim_scenario::document::PICTURE_MECHANISMS;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::{Action, Change, Network, Protocol, Reads, Replication, Scenario, Scope, Set};
 
-/// The words with which a caption makes a mechanism its subject.
-const KEYWORDS: [(&str, Mechanism); 7] = [
-    ("nextIndex", Mechanism::NextIndex),
-    ("matchIndex", Mechanism::NextIndex),
-    ("commitIndex", Mechanism::CommitIndex),
-    ("lastApplied", Mechanism::CommitIndex),
-    ("serial number", Mechanism::Sessions),
-    ("CheckQuorum", Mechanism::CheckQuorum),
-    ("session", Mechanism::Sessions),
-];
+use crate::subjects::mechanisms_named_in;
 
 /// The time of a disk write from which a reader can see it.
 const VISIBLE_WRITE: Time = Time::millis(5);
@@ -35,22 +26,25 @@ impl MechanismSet {
     pub fn named(words: &[&str]) -> MechanismSet {
         let mut set = MechanismSet::default();
         for (word, mechanism) in PICTURE_MECHANISMS {
-            set.add_subject(mechanism, words.contains(&word));
+            if words.contains(&word) {
+                set.add_subject(mechanism);
+            }
         }
         set
     }
 
     /// Returns the mechanisms that a scenario uses. Its world, at any time, has the settings of its preset.
     pub fn used_by(scenario: &Scenario, labels: &Labels, world: &World) -> MechanismSet {
-        use Mechanism::{NextIndex, Sessions, Snapshots, Violations, Votes, Waiting};
         let mut set = MechanismSet::default();
         // On a whiteboard, a later move must not change the earlier stops.
         if !labels.is_drawn(scenario) {
             let settings = world.settings().all();
             set = MechanismSet::of_text(scenario);
-            set.add(Votes, true);
-            set.add(Sessions, true);
-            set.add(Waiting, settings.network == Network::Auto);
+            set.add(Mechanism::Votes);
+            set.add(Mechanism::Sessions);
+            if settings.network == Network::Auto {
+                set.add(Mechanism::Waiting);
+            }
             for change in [
                 Change::Reads(settings.reads),
                 Change::CheckQuorum(settings.check_quorum),
@@ -59,32 +53,37 @@ impl MechanismSet {
                 set.add_setting(&Set { change, on: Scope::All }, scenario);
             }
         }
-        [Violations, NextIndex, Snapshots].into_iter().for_each(|mechanism| set.add(mechanism, true));
+        set.add(Mechanism::Violations);
+        set.add(Mechanism::NextIndex);
+        set.add(Mechanism::Snapshots);
         set
     }
 
     /// Returns the mechanisms that the settings, bugs, steps and captions of a scenario ask for.
     pub fn of_text(scenario: &Scenario) -> MechanismSet {
-        use Mechanism::{CheckQuorum, Durability, Sessions, Voters};
         let mut set = MechanismSet::default();
-        set.add(Voters, !scenario.learners.is_empty());
-        scenario.settings.iter().for_each(|setting| set.add_setting(setting, scenario));
+        if !scenario.learners.is_empty() {
+            set.add(Mechanism::Voters);
+        }
+        for setting in &scenario.settings {
+            set.add_setting(setting, scenario);
+        }
         for bug in &scenario.bugs {
-            set.add(Durability, bug.is_about_durability());
-            set.add_subject(CheckQuorum, matches!(bug.row().change, bugs::Change::Host(HostMistake::OmitsCheckQuorum)));
+            if bug.is_about_durability() {
+                set.add(Mechanism::Durability);
+            }
+            if matches!(bug.row().change, bugs::Change::Host(HostMistake::OmitsCheckQuorum)) {
+                set.add_subject(Mechanism::CheckQuorum);
+            }
         }
         for step in &scenario.steps {
             let crashes = step.actions.iter().filter(|action| matches!(action, Action::Crash(_))).count();
-            set.add(Durability, crashes >= scenario.servers.len().max(2));
+            let is_power_cut = crashes >= scenario.servers.len().max(2);
+            if is_power_cut {
+                set.add(Mechanism::Durability);
+            }
             for action in &step.actions {
-                match action {
-                    Action::Set(setting) => set.add_setting(setting, scenario),
-                    Action::Reconfigure { .. } | Action::ForceNewCluster(_) => set.add(Voters, true),
-                    Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) => set.add(Durability, true),
-                    Action::Retry(_) => set.add_subject(Sessions, true),
-                    _ if let Some(text) = action.caption().or(action.reason()) => set = set.with_subjects_of(text),
-                    _ => {}
-                }
+                set.add_action(action, scenario);
             }
         }
         set
@@ -93,46 +92,65 @@ impl MechanismSet {
     /// Returns the set with the mechanisms that a text calls by their names, such as `nextIndex`.
     #[must_use]
     pub fn with_subjects_of(mut self, text: &str) -> MechanismSet {
-        KEYWORDS.into_iter().for_each(|(word, mechanism)| self.add_subject(mechanism, text.contains(word)));
+        for mechanism in mechanisms_named_in(text) {
+            // A text may say that there is no snapshot, so the word alone reserves no room.
+            if mechanism != Mechanism::Snapshots {
+                self.add_subject(mechanism);
+            }
+        }
         self
     }
 
-    fn add_setting(&mut self, setting: &Set, scenario: &Scenario) {
-        match setting.change {
-            Change::Reads(reads @ (Reads::Index | Reads::Lease)) => {
-                self.add(Mechanism::Reads, true);
-                self.add(Mechanism::Leases, reads == Reads::Lease);
-            }
-            Change::CheckQuorum(is_on) => self.add(Mechanism::CheckQuorum, is_on),
-            Change::Fsync(time) => self.add(Mechanism::Durability, time >= VISIBLE_WRITE),
-            Change::Replication(kind) => self.add(Mechanism::Windows, kind != Replication::StopAndWait),
-            Change::SnapshotEvery(entries) => self.add(Mechanism::Snapshots, entries > 0),
-            Change::Bandwidth(bytes) => self.add(Mechanism::Windows, bytes > 0),
-            // Between sites, slow links are normal.
-            Change::Latency(_) => self.add(Mechanism::Windows, setting.on != Scope::All && scenario.sites.is_empty()),
+    fn add_action(&mut self, action: &Action, scenario: &Scenario) {
+        match action {
+            Action::Set(setting) => self.add_setting(setting, scenario),
+            Action::Reconfigure { .. } | Action::ForceNewCluster(_) => self.add(Mechanism::Voters),
+            Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) => self.add(Mechanism::Durability),
+            Action::Retry(_) => self.add_subject(Mechanism::Sessions),
+            _ if let Some(text) = action.caption().or(action.reason()) => *self = self.with_subjects_of(text),
             _ => {}
         }
     }
 
-    fn add(&mut self, mechanism: Mechanism, is_used: bool) {
-        self.shown |= u16::from(is_used) << mechanism as u16;
+    fn add_setting(&mut self, setting: &Set, scenario: &Scenario) {
+        match setting.change {
+            Change::Reads(Reads::Index) => self.add(Mechanism::Reads),
+            Change::Reads(Reads::Lease) => {
+                self.add(Mechanism::Reads);
+                self.add(Mechanism::Leases);
+            }
+            Change::CheckQuorum(true) => self.add(Mechanism::CheckQuorum),
+            Change::Fsync(time) if time >= VISIBLE_WRITE => self.add(Mechanism::Durability),
+            Change::Replication(kind) if kind != Replication::StopAndWait => self.add(Mechanism::Windows),
+            Change::SnapshotEvery(1..) => self.add(Mechanism::Snapshots),
+            Change::Bandwidth(1..) => self.add(Mechanism::Windows),
+            // Between sites, slow links are normal.
+            Change::Latency(_) if setting.on != Scope::All && scenario.sites.is_empty() => self.add(Mechanism::Windows),
+            _ => {}
+        }
     }
 
-    fn add_subject(&mut self, mechanism: Mechanism, is_subject: bool) {
-        self.add(mechanism, is_subject);
-        self.subjects |= u16::from(is_subject) << mechanism as u16;
+    fn add(&mut self, mechanism: Mechanism) {
+        self.shown |= bit(mechanism);
+    }
+
+    fn add_subject(&mut self, mechanism: Mechanism) {
+        self.add(mechanism);
+        self.subjects |= bit(mechanism);
     }
 
     /// Leaves out the inner state of Raft for programs and Multi-Paxos, which report none.
     pub(super) fn known_in(self, world: &World) -> MechanismSet {
-        let observed = 1 << Mechanism::Violations as u16 | 1 << Mechanism::Waiting as u16;
-        let known = if world.has_programs() || world.protocol() != Protocol::Raft { observed } else { u16::MAX };
-        MechanismSet { shown: self.shown & known, subjects: self.subjects & known }
+        if !world.has_programs() && world.protocol() == Protocol::Raft {
+            return self;
+        }
+        let observable = bit(Mechanism::Violations) | bit(Mechanism::Waiting);
+        MechanismSet { shown: self.shown & observable, subjects: self.subjects & observable }
     }
 
     /// Returns true if the set has a mechanism.
     pub fn has(self, mechanism: Mechanism) -> bool {
-        self.shown & 1 << mechanism as u16 != 0
+        self.shown & bit(mechanism) != 0
     }
 
     /// Returns true if the set has no mechanism.
@@ -141,6 +159,10 @@ impl MechanismSet {
     }
 
     pub(crate) fn is_about(self, mechanism: Mechanism) -> bool {
-        self.subjects & 1 << mechanism as u16 != 0
+        self.subjects & bit(mechanism) != 0
     }
+}
+
+fn bit(mechanism: Mechanism) -> u16 {
+    1 << mechanism as u16
 }

@@ -26,7 +26,8 @@ use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 
-use crate::mechanisms::Mechanisms;
+use crate::mechanisms::{Mechanism, Mechanisms};
+use crate::subjects::captions_name;
 #[doc(hidden)]
 pub use exchanges::EXCHANGE_RECORDS;
 pub use from_world::members;
@@ -262,7 +263,7 @@ impl<'a> Moment<'a> {
     pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
         // Bars and flows would hide the subject of such a story. Its words alone may say that there is no snapshot.
-        if self.has_sent_snapshot && is_about_snapshots(scenario) {
+        if self.has_sent_snapshot && captions_name(scenario, Mechanism::Snapshots) {
             self.is_heavy_load = false;
         }
         let is_filler = |operation: &Operation| &**operation.key() == FILLER;
@@ -324,11 +325,6 @@ impl<'a> Moment<'a> {
     pub(crate) fn last_index(&self) -> u64 {
         self.servers.iter().map(|server| server.last().index.0).max().unwrap_or(0)
     }
-}
-
-fn is_about_snapshots(scenario: &Scenario) -> bool {
-    let actions = scenario.steps.iter().flat_map(|step| &step.actions);
-    actions.filter_map(Action::caption).any(|caption| caption.contains("snapshot"))
 }
 
 fn has_no_keys(store: &Store) -> bool {

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 use raft_sim_engine::world::node_host::Condition;
 
-use super::{Layer, Sheet, entries, focus};
+use super::{Layer, Sheet, entries};
 use crate::geometry::{Rect, bounded, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
@@ -28,7 +28,7 @@ const STUB: f64 = 6.0;
 /// Returns true if bars replace the entries. A reader who goes to an entry gets the entries back.
 pub fn are_shown(sheet: &Sheet<'_>) -> bool {
     let follows_end = sheet.view.first_column.is_none_or(|first| first > sheet.moment.last_index());
-    sheet.moment.has_log_bars() && follows_end && focus::ringed(sheet).is_none()
+    sheet.moment.has_log_bars() && follows_end && sheet.subjects.ringed_index().is_none()
 }
 
 /// The layout of each row, whose middle line is at the height 0.

@@ -58,7 +58,7 @@ fn sign(client: &ClientState<'_>) -> Option<Glyph> {
 /// Returns the marks of a card whose left edge has its middle at the origin.
 fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) -> Vec<Mark> {
     let (view, is_tall) = (sheet.view, height > 40.0);
-    let is_lit = client.operation.is_some() && sheet.is_lit(&|mention| mention.names_client(client));
+    let is_lit = sheet.subjects.stresses_client(client);
     let (ground, ink) = match () {
         () if client.is_wronged => (Colour::FaultTint, Colour::Fault),
         () if is_lit => (Colour::Faint, Colour::Ink),

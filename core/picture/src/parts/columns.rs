@@ -6,7 +6,7 @@ use alloc::string::ToString;
 use raft_core::{Payload, Term};
 
 use super::entries::PADDING;
-use super::{Sheet, focus, removed, retries};
+use super::{Sheet, removed, retries};
 use crate::caption::Caption;
 use crate::geometry::{Rect, bounded, point};
 use crate::lettering::Font;
@@ -147,14 +147,14 @@ impl<'s> Space<'s> {
         let Sheet { moment, view, seating, .. } = sheet;
         let has_end = view.has_progress || view.first_column.is_some();
         let room = seating.logs.1 - seating.logs.0 - if has_end { END } else { 0.0 };
-        let ringed = focus::ringed(sheet);
+        let ringed = sheet.subjects.ringed_index();
         let ends = moment.servers.iter().map(|server| removed::last_column(sheet, server));
         let end = ends.chain(ringed).max().unwrap_or(0);
         let mut start = view.labels.first_index().min(ringed.unwrap_or(u64::MAX)).min(end.max(1));
         let mut hidden = if start > 1 { (room * 0.25).min(96.0) } else { 0.0 };
         // In a lesson about snapshots, the entries that all servers have dropped give up their columns.
         let dropped = moment.servers.iter().filter_map(|server| Some(server.log?.base().index.0)).min().unwrap_or(0);
-        if dropped >= 4 && moment.mechanisms.set.is_about(Mechanism::Snapshots) {
+        if dropped >= 4 && sheet.subjects.is_about(Mechanism::Snapshots) {
             start = dropped + 1;
             hidden = (room * 0.55).min(130.0);
         }
@@ -230,7 +230,7 @@ impl<'s> Space<'s> {
     fn first_column(&self, count: u64) -> u64 {
         let latest = (self.end + 1).saturating_sub(count).max(self.start);
         if let Some(chosen) = self.sheet.view.first_column {
-            let wanted = if chosen > self.end { focus::ringed(self.sheet).unwrap_or(chosen) } else { chosen };
+            let wanted = if chosen > self.end { self.sheet.subjects.ringed_index().unwrap_or(chosen) } else { chosen };
             return wanted.min(latest).max(1);
         }
         if latest == self.start {
@@ -238,7 +238,7 @@ impl<'s> Space<'s> {
         }
         let mut lowest = u64::MAX;
         let mut highest = 0;
-        for index in focus::indexes(self.sheet) {
+        for index in self.sheet.subjects.indexes() {
             if highest.max(index) - lowest.min(index) < count {
                 lowest = lowest.min(index);
                 highest = highest.max(index);
@@ -258,7 +258,7 @@ fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
     let height = bounded(pitch - 12.0, (pitch - 5.0).min(35.0), highest);
     // The copies of a request have words above and under them.
     let between_lines = pitch - 2.0 * retries::LINE;
-    let has_lines = sheet.moment.mechanisms.set.is_about(Mechanism::Sessions) && between_lines >= 35.0;
+    let has_lines = sheet.subjects.is_about(Mechanism::Sessions) && between_lines >= 35.0;
     if has_lines { height.min(between_lines) } else { height }
 }
 

@@ -154,7 +154,7 @@ impl Cell<'_> {
     fn ink(&self) -> Colour {
         if self.is_lit && self.state == EntryState::Committed {
             Colour::On
-        } else if self.is_lit || self.sheet.mentions.is_empty() {
+        } else if self.is_lit || !self.sheet.subjects.has_sentence() {
             Colour::of(self.shown_term())
         } else {
             Colour::Soft

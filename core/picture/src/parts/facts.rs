@@ -6,7 +6,6 @@ use alloc::vec::Vec;
 use raft_core::{Index, Payload, Position, ServerId, Tally};
 
 use super::columns::Grid;
-use super::focus::{self, Held};
 use super::glyphs::{self, MOST_PIPS};
 use super::{Layer, Line, Sheet};
 use crate::caption::Caption;
@@ -15,6 +14,7 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{Counted, Load, RaftPart, ServerState, Standing};
 use crate::seating::Island;
+use crate::subjects::Held;
 use crate::text;
 
 /// The width of a pip.
@@ -43,7 +43,7 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
     if !sheet.view.has_facts || moment.history.is_none() || !moment.parts.has(RaftPart::Counts) {
         return;
     }
-    let named = focus::named(sheet);
+    let named = sheet.subjects.named_entries();
     let mut counted = Vec::new();
     let led = |has_leader: bool| {
         seating.islands.iter().filter(move |it| guide(moment, it).is_some_and(ServerState::leads) == has_leader)
@@ -51,7 +51,7 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
     for island in led(true).chain(led(false)).filter(|island| island.has_foot()) {
         let mut uncounted = named.iter().filter(|held| grid.shows(held.at.index.0) && !counted.contains(&held.at));
         let mut chosen = uncounted.find_map(|held| copy_in(moment, island, held.at));
-        if chosen.is_none() && !focus::limits_counts(sheet) {
+        if chosen.is_none() && !sheet.subjects.limits_counts() {
             chosen = next_to_commit(sheet, grid, island).filter(|held| !counted.contains(&held.at));
         }
         let Some(Held { holder, at, entry }) = chosen else { continue };

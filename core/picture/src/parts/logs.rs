@@ -4,7 +4,6 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::{Index, Log, Position, Term};
-use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
@@ -137,7 +136,7 @@ fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
 }
 
 fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
-    let needs_caption = grid.shows_content() || !sheet.mentions.is_empty();
+    let needs_caption = grid.shows_content() || sheet.subjects.has_sentence();
     let removed = removed::in_columns(sheet, server);
     let mut marks = Vec::new();
     for index in grid.columns.first..=grid.last_shown() {
@@ -147,24 +146,11 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> 
             if needs_caption { Caption::in_log(sheet.moment, entry) } else { Caption::plain(Text::default()) };
         let is_successor = removed.iter().any(|(other, _)| *other == at.index);
         let area = if is_successor { removed::split_cell(sheet, grid, index).0 } else { grid.cell(index, 0.0) };
-        let is_lit = is_lit(sheet, server, at, &caption.text);
+        let is_lit = sheet.subjects.stresses_entry(server, at, &caption.text);
         let cell = entries::Cell { sheet, grid, area, at, state: state_at(server, index), is_lit };
         marks.push(cell.draw(caption).into());
     }
     marks
-}
-
-fn is_lit(sheet: &Sheet<'_>, server: &ServerState<'_>, at: Position, caption: &str) -> bool {
-    let clash = sheet.moment.mechanisms.violation.as_ref();
-    if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
-        return true;
-    }
-    if !sheet.mentions.is_empty() {
-        return sheet.mentions.iter().any(|mention| mention.names_entry(at, caption));
-    }
-    // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
-    let first = if sheet.view.is_whiteboard { server.commit.next() } else { server.commit };
-    at.index >= first && server.condition != Condition::Down
 }
 
 /// Returns the snapshot of a log, and its folded entries as one stripe for each term.

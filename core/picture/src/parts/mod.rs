@@ -6,7 +6,6 @@ mod names;
 mod rows;
 mod clients;
 mod columns;
-mod focus;
 mod logs;
 mod bars;
 mod removed;
@@ -40,9 +39,9 @@ use raft_sim_scenario::text::Text;
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Group, Label, Mark, Picture};
-use crate::mentions::{Look, Mention};
 use crate::moment::{Moment, RaftPart};
 use crate::seating::Seating;
+use crate::subjects::Subjects;
 use crate::view::{Arrangement, View};
 use crate::wording::Wording;
 
@@ -191,8 +190,7 @@ struct Sheet<'s> {
     moment: &'s Moment<'s>,
     view: &'s View<'s>,
     seating: &'s Seating,
-    /// The things that a sentence names; empty if the picture shows none of them.
-    mentions: &'s [Mention],
+    subjects: Subjects<'s>,
     /// The areas of servers, their words and clients, which no message may cover.
     solid: Vec<Solid>,
     /// The areas of other texts, which no further text may cover.
@@ -232,22 +230,11 @@ impl Solid {
 
 impl<'s> Sheet<'s> {
     fn new(moment: &'s Moment<'s>, view: &'s View<'s>, seating: &'s Seating) -> Sheet<'s> {
-        let is_shown = |mention: &Mention| {
-            moment.servers.iter().any(|server| mention.names_server(server))
-                || moment.clients.iter().any(|client| client.operation.is_some() && mention.names_client(client))
-                || view.arrangement != Arrangement::Ring
-                    && match mention {
-                        Mention::Entries(first, ..) => *first <= moment.last_index(),
-                        _ => matches!(mention.look(moment), Some(Look::Entry(..))),
-                    }
-        };
-        // Messages come and go, and the picture would blink if they alone made the rest pale.
-        let mentions = if view.mentions.iter().any(is_shown) { view.mentions } else { &[] };
         Sheet {
             moment,
             view,
             seating,
-            mentions,
+            subjects: Subjects::of(moment, view),
             solid: Vec::new(),
             taken: Vec::new(),
             row_ends: Vec::new(),
@@ -293,11 +280,6 @@ impl<'s> Sheet<'s> {
     /// Returns true while a load runs, under which the marks of single writes would flicker.
     fn is_busy(&self) -> bool {
         self.moment.has_load && self.view.is_moving
-    }
-
-    /// Returns true if a sentence names a thing, or if there is no sentence.
-    fn is_lit(&self, names: &dyn Fn(&Mention) -> bool) -> bool {
-        self.mentions.is_empty() || self.mentions.iter().any(names)
     }
 
     /// Returns true if an area is inside the picture, and covers no text.

@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use super::columns::Grid;
 use super::glyphs::{WAIT, YES};
-use super::{Layer, Sheet, focus};
+use super::{Layer, Sheet};
 use crate::geometry::{Rect, circle, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
@@ -27,10 +27,10 @@ fn counted(sheet: &Sheet<'_>) -> Option<Quorum> {
     let moment = sheet.moment;
     let mut quorum = shown(sheet)?.clone();
     let Some(column) = quorum.column else { return Some(quorum) };
-    if !focus::limits_counts(sheet) {
+    if !sheet.subjects.limits_counts() {
         return Some(quorum);
     }
-    let named = focus::named(sheet);
+    let named = sheet.subjects.named_entries();
     // During a change of the voters, a caption without an entry is about this change.
     let is_about_change = named.is_empty() && quorum.rails.len() > 1;
     if is_about_change || named.iter().any(|held| held.at.index == column) {

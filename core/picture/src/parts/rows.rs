@@ -30,7 +30,7 @@ pub fn draw_names(sheet: &mut Sheet<'_>) {
     let font = Font::bold(seating.word_size);
     for (server, seat) in sheet.moment.servers.iter().zip(&seating.servers) {
         let name = names::within(sheet, server, font, seating.name_width - 7.0);
-        let colour = if sheet.is_lit(&|mention| mention.names_server(server)) { Colour::Ink } else { Colour::Soft };
+        let colour = if sheet.subjects.stresses_server(server) { Colour::Ink } else { Colour::Soft };
         let start = seat.at.plus(seat.to_words - seating.name_width, 0.0);
         let label = Label::new("row-name", start, name, font, colour).anchored(Anchor::Start);
         sheet.taken.push(label.area());

@@ -24,7 +24,7 @@ use crate::view::Arrangement;
 pub fn draw(sheet: &mut Sheet<'_>) {
     let (moment, seating) = (sheet.moment, sheet.seating);
     for (server, seat) in moment.servers.iter().zip(&seating.servers) {
-        let is_lit = sheet.is_lit(&|mention| mention.names_server(server));
+        let is_lit = sheet.subjects.stresses_server(server);
         let place = moment.members_for(server).and_then(|members| text::seat(server.id, members));
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
         add_name_and_value(&mut marks, sheet, server, is_lit);
@@ -298,7 +298,7 @@ fn states(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static st
     });
     let session = mechanisms.retry.as_ref().filter(|_| has_logs).and_then(|retry| {
         // Beside a request that waits, an earlier one that is done would only distract.
-        let matters = |serial| serial == retry.serial || mechanisms.set.is_about(Mechanism::Sessions);
+        let matters = |serial| serial == retry.serial || sheet.subjects.is_about(Mechanism::Sessions);
         let (_, serial) = *retry.sessions.iter().find(|(id, serial)| *id == server.id && matters(*serial))?;
         let choices = [requests::done(retry.client, serial), requests::request_name(retry.client, serial)];
         whole("session", &choices, Colour::Ink, None)

@@ -1,0 +1,121 @@
+//! The entries that a picture is about. They keep their columns when the logs fold, and only they are counted.
+
+use alloc::vec::Vec;
+
+use raft_core::{Entry, Index, Position, Term};
+use raft_sim_engine::world::node_host::Condition;
+
+use super::Subjects;
+use crate::mentions::Mention;
+use crate::moment::ServerState;
+use crate::text;
+
+/// The number of latest entries among which a value is looked for.
+const SEARCHED: u64 = 32;
+
+/// The mention of a lesson's stop that names no single entry.
+const WHOLE_LOGS: Mention = Mention::Entries(1, u64::MAX, None);
+
+/// An entry in the log of a server.
+#[derive(Clone, Copy)]
+pub struct Held<'s> {
+    pub holder: &'s ServerState<'s>,
+    pub at: Position,
+    pub entry: &'s Entry,
+}
+
+impl<'s> Held<'s> {
+    /// Returns the entry of a server at an index, unless that is a hole of Multi-Paxos.
+    pub fn of(holder: &'s ServerState<'s>, index: u64) -> Option<Held<'s>> {
+        let entry = holder.entry(index).filter(|entry| entry.term > Term(0))?;
+        Some(Held { holder, at: Position { term: entry.term, index: Index(index) }, entry })
+    }
+}
+
+fn is_about_entries(mention: &Mention) -> bool {
+    matches!(mention, Mention::Value(_) | Mention::Entries(..)) && *mention != WHOLE_LOGS
+}
+
+impl<'s> Subjects<'s> {
+    /// Returns true if an entry of a server has its full colour. `caption` is its English text.
+    pub fn stresses_entry(self, server: &ServerState<'_>, at: Position, caption: &str) -> bool {
+        let clash = self.moment.mechanisms.violation.as_ref();
+        if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
+            return true;
+        }
+        if self.has_sentence() {
+            return self.stresses(&|mention| mention.names_entry(at, caption));
+        }
+        // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
+        let first = if self.view.is_whiteboard { server.commit.next() } else { server.commit };
+        at.index >= first && server.condition != Condition::Down
+    }
+
+    /// Returns true if only the entries that the caption names may be counted. Beside the tools, the sentence is a
+    /// running commentary, and the counts stay.
+    pub fn limits_counts(self) -> bool {
+        let view = self.view;
+        if view.mentions.is_empty() || view.mentions.contains(&WHOLE_LOGS) || view.has_progress {
+            return false;
+        }
+        let is_stop_of_story = (view.extent.is_known() || view.is_slide) && !view.is_moving;
+        is_stop_of_story || view.mentions.iter().any(is_about_entries)
+    }
+
+    /// Returns one entry for each that the caption names, in its order. If it names none, a client stands for its
+    /// write.
+    pub fn named_entries(self) -> Vec<Held<'s>> {
+        let mentions = self.view.mentions;
+        if mentions.iter().any(is_about_entries) {
+            return mentions.iter().filter(|it| is_about_entries(it)).filter_map(|it| self.resolve(it)).collect();
+        }
+        let clients = self.moment.clients.iter().filter(|client| mentions.iter().any(|it| it.names_client(client)));
+        clients.filter_map(|client| self.resolve(&Mention::Value(alloc::format!("{}", client.operation?)))).collect()
+    }
+
+    /// Returns the entry that a mention means. Where logs differ, "entry 2" is that of a named server, or of the
+    /// leader.
+    fn resolve(self, mention: &Mention) -> Option<Held<'s>> {
+        let mut candidates = Vec::new();
+        for server in &self.moment.servers {
+            let mut last = server.last().index.0;
+            let mut first = last.saturating_sub(SEARCHED);
+            if let Mention::Entries(from, to, _) = mention {
+                last = last.min(*to);
+                first = last.saturating_sub(SEARCHED).max(*from);
+            }
+            let mut entries = (first..=last).rev().filter_map(|index| Held::of(server, index));
+            candidates.extend(entries.find(|held| mention.names_entry(held.at, &text::caption(held.entry))));
+        }
+        candidates.iter().copied().max_by_key(|held| {
+            let is_named = self.view.mentions.contains(&Mention::Server(held.holder.id));
+            let led_term = held.holder.leads().then_some(held.holder.term);
+            let copies = candidates.iter().filter(|other| other.at == held.at).count();
+            (held.at.index, is_named, led_term, copies)
+        })
+    }
+
+    /// Returns the index of the entry that has a ring around it.
+    pub fn ringed_index(self) -> Option<u64> {
+        let pointed = self.moment.pointed.and_then(|pointed| Some(pointed.entry()?.index.0));
+        pointed.or(self.view.deciding.map(|entry| entry.index.0))
+    }
+
+    /// Returns the indexes that should have a column, the most important one first.
+    pub fn indexes(self) -> Vec<u64> {
+        let moment = self.moment;
+        let mut all = Vec::from_iter(self.ringed_index());
+        // The sentences change while time runs, and the columns would jump with them.
+        if self.view.is_moving {
+            return all;
+        }
+        if self.limits_counts() {
+            all.extend(self.named_entries().iter().map(|held| held.at.index.0));
+        }
+        let facts = moment.mechanisms.violation.iter().flat_map(|clash| &clash.facts);
+        all.extend(facts.filter_map(|(_, index)| index.map(|index| index.0)));
+        all.extend(moment.servers.iter().filter_map(|server| Some(server.replaced?.at.index.0)));
+        all.extend(moment.checks.iter().map(|check| check.index.0));
+        all
+    }
+}
