@@ -57,8 +57,9 @@ impl Leases {
 
     pub fn in_words(&self, is_asked: bool) -> impl Iterator<Item = Text> {
         self.spans.iter().filter(|span| span.left > Time::ZERO).map(move |span| {
-            let harm = self.unsafe_from(span).filter(|_| !is_asked).map(|_| text!("reads can be stale"));
-            joined(joined(span.words.clone(), span.time()), harm.unwrap_or_default())
+            let words = joined(span.words.clone(), span.time());
+            let tells_harm = !is_asked && self.unsafe_from(span).is_some();
+            if tells_harm { joined(words, text!("reads can be stale")) } else { words }
         })
     }
 }
@@ -67,20 +68,26 @@ pub fn read(world: &World) -> Leases {
     let spans: Vec<_> = world.servers().iter().map(|server| span(world, server)).collect();
     let holder = spans.iter().filter(|span| span.is_lease).min_by_key(|span| span.term);
     let is_replaced = holder.zip(world.leading()).is_some_and(|(holder, leader)| holder.term < leader.term());
-    let safe = holder.and_then(|holder| {
-        let members = world.server(holder.server)?.view()?.members;
-        let can_elect = |after: &Time| {
-            let is_free = |id| spans.iter().any(|span| span.server == id && id != holder.server && span.left <= *after);
-            members.tally(&world.in_force().rules, &is_free as &dyn Fn(ServerId) -> bool).agreed
-        };
-        let safe = if is_replaced { Time::ZERO } else { spans.iter().map(|span| span.left).filter(can_elect).min()? };
-        Some((holder.server, safe))
-    });
+    let safe = holder.and_then(|holder| Some((holder.server, safe_time(world, &spans, holder.server, is_replaced)?)));
     Leases { spans, safe, is_replaced, axis: Time(world.settings().all().election_timeout.start.0 * 2) }
 }
 
+/// Returns the time until a majority may elect another server than the holder of a lease.
+fn safe_time(world: &World, spans: &[Span], holder: ServerId, is_replaced: bool) -> Option<Time> {
+    let members = world.server(holder)?.view()?.members;
+    if is_replaced {
+        return Some(Time::ZERO);
+    }
+    let can_elect = |after: &Time| {
+        let is_free = |id| id != holder && spans.iter().any(|span| span.server == id && span.left <= *after);
+        members.tally(&world.in_force().rules, &is_free as &dyn Fn(ServerId) -> bool).agreed
+    };
+    spans.iter().map(|span| span.left).filter(can_elect).min()
+}
+
 fn span(world: &World, host: &Server) -> Span {
-    let (server, settings) = (host.id, world.settings().all());
+    let server = host.id;
+    let settings = world.settings().all();
     let is_lease = host.view().is_some_and(|view| view.read_lease.is_some());
     // A broken rule lets a server vote although its timer runs.
     let is_kept = world.in_force().rules.sticks_to_leader(true, settings.check_quorum, false);

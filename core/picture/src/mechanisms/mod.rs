@@ -76,7 +76,12 @@ impl Mechanisms {
         if set.has(Mechanism::Windows) {
             all.windows = replication::windows(world, remarks);
         }
-        all.next_indexes = replication::indexes(world, set, remarks);
+        if set.has(Mechanism::CommitIndex) {
+            replication::add_commit_indexes(world, remarks);
+        }
+        if set.has(Mechanism::NextIndex) {
+            all.next_indexes = replication::next_indexes(world, set, remarks);
+        }
         all.quorum = quorums::read(world, set);
         all.calls = requests::calls(world, set, all.retry.as_ref());
         all.leases = set.has(Mechanism::Leases).then(|| leases::read(world));

@@ -97,35 +97,38 @@ pub fn next_index(next: Index) -> Text {
     variable("nextIndex", next)
 }
 
-/// Returns the followers whose `nextIndex` gets a label, and adds the remarks about the other indexes.
-pub fn indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Vec<(ServerId, Index)> {
-    let remark = |server, topic, head, detail| Remark { server, topic, head, detail, progress: None };
-    for server in world.servers().iter().filter(|server| set.has(Mechanism::CommitIndex) && server.is_up()) {
-        let commit =
+/// Adds the `commitIndex` and `lastApplied` of each running server.
+pub fn add_commit_indexes(world: &World, remarks: &mut Vec<Remark>) {
+    for server in world.servers().iter().filter(|server| server.is_up()) {
+        let head =
             Wording { long: variable("commitIndex", server.commit()), short: variable("commit", server.commit()) };
-        let applied =
+        let detail =
             Wording { long: variable("lastApplied", server.applied()), short: variable("applied", server.applied()) };
-        remarks.push(remark(server.id, Topic::CommitIndex, commit, applied));
+        remarks.push(Remark { server: server.id, topic: Topic::CommitIndex, head, detail, progress: None });
     }
+}
+
+/// Returns the followers whose `nextIndex` gets a label, and adds the remarks about their `matchIndex`.
+pub fn next_indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Vec<(ServerId, Index)> {
     let mut all = Vec::new();
-    let Some(leader) = world.leading().filter(|_| set.has(Mechanism::NextIndex)) else { return all };
+    let Some(leader) = world.leading() else { return all };
+    let Some(view) = leader.view() else { return all };
     let is_subject = set.is_about(Mechanism::NextIndex);
-    for follower in leader.view().map_or(&[][..], |view| view.followers) {
+    let is_safe = world.checker().violations().is_empty();
+    for follower in view.followers {
         remarks.extend(miscounted(world, leader, follower));
         // Until a voter hears from the winner, its row is about its vote.
-        if world
-            .server(follower.server)
-            .and_then(Server::view)
-            .is_some_and(|it| it.term == leader.term() && it.leader.is_none())
-        {
+        let own_view = world.server(follower.server).and_then(Server::view);
+        if own_view.is_some_and(|it| it.term == leader.term() && it.leader.is_none()) {
             continue;
         }
         if is_subject {
-            let matched =
-                Wording { long: variable("matchIndex", follower.matched), short: variable("match", follower.matched) };
-            remarks.push(remark(follower.server, Topic::MatchIndex, matched, Default::default()));
+            let mut remark =
+                Remark::new(follower.server, Topic::MatchIndex, variable("match", follower.matched), Text::default());
+            remark.head.long = variable("matchIndex", follower.matched);
+            remarks.push(remark);
         }
-        if is_subject || world.checker().violations().is_empty() && is_under_repair(world, leader, follower) {
+        if is_subject || (is_safe && is_under_repair(world, leader, follower)) {
             all.push((follower.server, follower.next));
         }
     }
@@ -147,12 +150,12 @@ fn miscounted(world: &World, leader: &Server, progress: &Progress) -> Option<Rem
 
 /// Returns true from a follower's first rejection until the leader learns of a match.
 fn is_under_repair(world: &World, leader: &Server, progress: &Progress) -> bool {
-    let reachable = world.server(progress.server).filter(|it| it.is_up() && !world.is_cut(leader.id, it.id));
-    let Some(log) =
-        reachable.filter(|it| it.view().is_some_and(|view| view.leader == Some(leader.id))).map(Server::log)
-    else {
+    let Some(follower) = world.server(progress.server) else { return false };
+    let is_reachable = follower.is_up() && !world.is_cut(leader.id, follower.id);
+    if !is_reachable || follower.view().is_none_or(|view| view.leader != Some(leader.id)) {
         return false;
-    };
+    }
+    let log = follower.log();
     let previous = leader.log().position(progress.next.previous());
     let will_reject = previous.is_some_and(|at| at.index > log.base().index && !log.holds(at));
     let has_gone_back =

@@ -147,52 +147,77 @@ struct LoggedWrite {
 
 pub fn retry(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Option<Retry> {
     let is_subject = set.is_about(Mechanism::Sessions);
-    let has_retried = |client: &Client| {
-        client.waits_for().is_some_and(|attempt| attempt.tries > 1) || client.latest(4).any(|call| call.tries > 1)
-    };
     if !is_subject && !world.clients().iter().any(has_retried) {
         return None;
     }
     let holder = world.leading().or_else(|| world.servers().iter().max_by_key(|server| server.log().last()))?;
-    let last = holder.log().last_index().0;
-    let write = |index| {
-        let request = Request::of_entry(holder.log().entry(index)?).filter(|it| !it.operation.is_read())?;
-        Some(LoggedWrite { index, client: request.client?, request })
-    };
-    let writes: Vec<_> = (last.saturating_sub(SEARCHED) + 1..=last).map(Index).filter_map(write).collect();
-    let copies_of = |LoggedWrite { client, request, .. }: &LoggedWrite| {
-        // The first copy can be in a snapshot by now.
-        let first = world.checker().first_applied(*client, request.serial);
-        let same =
-            writes.iter().filter(|other| other.request == *request && first.is_none_or(|first| first < other.index));
-        first.into_iter().chain(same.map(|write| write.index)).collect::<Vec<_>>()
-    };
-    let is_current = |LoggedWrite { client, request, .. }: &&LoggedWrite| {
-        world.client(*client).and_then(Client::last_call).is_some_and(|call| call.serial == request.serial)
-    };
-    let found = writes.last().filter(|write| is_subject || (is_current(write) && copies_of(write).len() > 1))?;
-    let client = found.client;
-    let request = &found.request;
-    let (copies, serial) = (copies_of(found), request.serial);
-    let name =
-        if world.settings().all().sessions { request_name(client, serial) } else { text!("{client}'s write", client) };
-    let mut retry =
-        Retry { client, serial, name, holder: holder.id, copies, effects: Vec::new(), sessions: Vec::new() };
-    for server in world.servers() {
-        let session = server.store().and_then(|store| store.sessions().find(|(id, ..)| *id == client));
-        retry.sessions.extend(session.map(|(_, serial, _)| (server.id, serial)));
-        for (n, &index) in retry.copies.iter().enumerate().rev().filter(|_| retry.copies.len() > 1) {
-            let is_reached = index <= server.applied()
-                && server.log().entry(index).is_some_and(|entry| Request::is_in(entry, client, serial));
-            let effect = if n == 0 { Some(Effect::Applied) } else { effect_of_copy(world, server, request, index) };
-            let Some(effect) = effect.filter(|_| is_reached) else { continue };
-            retry.effects.push((server.id, index, effect));
-            if n > 0 && (is_subject || server.id == holder.id) {
-                remarks.push(Remark::new(server.id, Topic::Retry, effect.word(), text!("entry {index}", index)));
-            }
+    let writes = latest_writes(holder);
+    let write = writes.last()?;
+    let client = write.client;
+    let serial = write.request.serial;
+    let copies = copies_of(world, write, &writes);
+    let is_current = world.client(client).and_then(Client::last_call).is_some_and(|call| call.serial == serial);
+    let is_doubled = is_current && copies.len() > 1;
+    if !is_subject && !is_doubled {
+        return None;
+    }
+    let effects = effects_of_copies(world, write, &copies);
+    for &(server, index, effect) in &effects {
+        if effect != Effect::Applied && (is_subject || server == holder.id) {
+            remarks.push(Remark::new(server, Topic::Retry, effect.word(), text!("entry {index}", index)));
         }
     }
-    Some(retry)
+    let session = |server: &Server| {
+        let (_, last_serial, _) = server.store()?.sessions().find(|(id, ..)| *id == client)?;
+        Some((server.id, last_serial))
+    };
+    let sessions = world.servers().iter().filter_map(session).collect();
+    let name =
+        if world.settings().all().sessions { request_name(client, serial) } else { text!("{client}'s write", client) };
+    Some(Retry { client, serial, name, holder: holder.id, copies, effects, sessions })
+}
+
+fn has_retried(client: &Client) -> bool {
+    client.waits_for().is_some_and(|attempt| attempt.tries > 1) || client.latest(4).any(|call| call.tries > 1)
+}
+
+fn latest_writes(server: &Server) -> Vec<LoggedWrite> {
+    let last = server.log().last_index().0;
+    let write = |index| {
+        let request = Request::of_entry(server.log().entry(index)?).filter(|it| !it.operation.is_read())?;
+        Some(LoggedWrite { index, client: request.client?, request })
+    };
+    (last.saturating_sub(SEARCHED) + 1..=last).map(Index).filter_map(write).collect()
+}
+
+/// Returns the indexes of a write's copies, in order.
+fn copies_of(world: &World, write: &LoggedWrite, writes: &[LoggedWrite]) -> Vec<Index> {
+    // The first copy can be in a snapshot by now.
+    let first = world.checker().first_applied(write.client, write.request.serial);
+    let copies = writes.iter().filter(|other| other.request == write.request).map(|copy| copy.index);
+    let later = copies.filter(|index| first.is_none_or(|first| first < *index));
+    first.into_iter().chain(later).collect()
+}
+
+/// Returns the copies that each server has reached, the latest one first. A single copy needs no words.
+fn effects_of_copies(world: &World, write: &LoggedWrite, copies: &[Index]) -> Vec<(ServerId, Index, Effect)> {
+    let mut effects = Vec::new();
+    let [first, _, ..] = *copies else { return effects };
+    let is_copy = |entry| Request::is_in(entry, write.client, write.request.serial);
+    for server in world.servers() {
+        for &index in copies.iter().rev() {
+            if index > server.applied() || !server.log().entry(index).is_some_and(is_copy) {
+                continue;
+            }
+            let effect = if index == first {
+                Some(Effect::Applied)
+            } else {
+                effect_of_copy(world, server, &write.request, index)
+            };
+            effects.extend(effect.map(|effect| (server.id, index, effect)));
+        }
+    }
+    effects
 }
 
 /// Returns the effect of a later copy; `None` if it is unknown. No server records it, and the checker names only the

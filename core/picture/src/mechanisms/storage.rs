@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{HardState, Index, Position, ServerId, State, Write};
+use raft_core::{HardState, Index, Position, Progress, ServerId, State, Write};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::Store;
 use raft_sim_engine::world::node_host::Server;
@@ -93,45 +93,59 @@ impl SnapshotContent {
 }
 
 pub fn snapshots(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Vec<SnapshotContent> {
-    for follower in world.leading().and_then(Server::view).map_or(&[][..], |leader| leader.followers) {
-        if let State::Snapshot { snapshot, offset, .. } = &follower.state
-            && world.leader().is_some_and(|leader| !world.is_cut(leader, follower.server))
-            && world.server(follower.server).is_some_and(|it| it.is_up() && it.commit() < snapshot.last.index)
-        {
-            let size = snapshot.image.len().max(1);
-            let arrived = text!("{percent}% confirmed", percent = offset * 100 / size);
-            let mut remark = Remark::new(follower.server, Topic::Snapshot, text!("gets a snapshot"), arrived);
-            remark.head.long = text!("gets snapshot 1–{last}", last = snapshot.last.index);
-            remarks.push(Remark { progress: Some(*offset as f64 / size as f64), ..remark });
+    if let Some(leader) = world.leading().and_then(Server::view) {
+        remarks.extend(leader.followers.iter().filter_map(|follower| transfer(world, leader.id, follower)));
+    }
+    let mut all = Vec::new();
+    for server in world.servers() {
+        let last = server.disk().snapshot.last.index;
+        if server.log().base().index > Index(0) {
+            all.push(content(world, set, server));
+        } else if last > Index(0) {
+            // This snapshot has no place in the row, because it has not replaced an entry yet.
+            let head = text!("snapshot 1–{last}", last);
+            remarks.push(Remark::new(server.id, Topic::Snapshot, head, text!("entries kept")));
         }
     }
-    // Such a snapshot has no place in the row, because it has not replaced an entry yet.
-    for server in world.servers().iter().filter(|server| server.log().base().index == Index(0)) {
-        if let last @ Index(1..) = server.disk().snapshot.last.index {
-            remarks.push(Remark::new(
-                server.id,
-                Topic::Snapshot,
-                text!("snapshot 1–{last}", last),
-                text!("entries kept"),
-            ));
+    all
+}
+
+/// Returns the progress of a snapshot that a follower needs and can receive.
+fn transfer(world: &World, leader: ServerId, follower: &Progress) -> Option<Remark> {
+    let State::Snapshot { snapshot, offset, .. } = &follower.state else { return None };
+    let receiver = world.server(follower.server)?;
+    if world.is_cut(leader, receiver.id) || !receiver.is_up() || receiver.commit() >= snapshot.last.index {
+        return None;
+    }
+    let size = snapshot.image.len().max(1);
+    let arrived = text!("{percent}% confirmed", percent = offset * 100 / size);
+    let mut remark = Remark::new(receiver.id, Topic::Snapshot, text!("gets a snapshot"), arrived);
+    remark.head.long = text!("gets snapshot 1–{last}", last = snapshot.last.index);
+    remark.progress = Some(*offset as f64 / size as f64);
+    Some(remark)
+}
+
+fn content(world: &World, set: MechanismSet, server: &Server) -> SnapshotContent {
+    let stored = &server.disk().snapshot;
+    let last = server.view().map_or(stored.last, |view| view.snapshot);
+    let mut content = SnapshotContent { server: server.id, last, values: Text::default(), sessions: Text::default() };
+    let is_readable = stored.last == last && stored.image.len() <= MAX_IMAGE && world.settings().all().load == 0;
+    if is_readable && let Ok(store) = Store::from_image(&stored.image) {
+        content.values = values(&store);
+        if set.is_about(Mechanism::Sessions) {
+            content.sessions = sessions(world, &store, last.index);
         }
     }
-    let content = |server: &Server| {
-        let stored = &server.disk().snapshot;
-        let last = server.view().map_or(stored.last, |view| view.snapshot);
-        let is_readable = stored.last == last && stored.image.len() <= MAX_IMAGE && world.settings().all().load == 0;
-        let store = is_readable.then(|| Store::from_image(&stored.image).ok()).flatten();
-        let sessions = store.as_ref().filter(|_| set.is_about(Mechanism::Sessions)).map(|store| {
-            let all = store.sessions().map(|(client, serial, _)| request_name(client, serial));
-            let mut first_writes =
-                world.clients().iter().filter_map(|client| world.checker().first_applied(client.id, 1));
-            let are_missing = first_writes.any(|index| index <= last.index);
-            all.reduce(joined).or(are_missing.then(|| text!("no sessions"))).unwrap_or_default()
-        });
-        let values = store.as_ref().map(values).unwrap_or_default();
-        SnapshotContent { server: server.id, last, values, sessions: sessions.unwrap_or_default() }
-    };
-    world.servers().iter().filter(|server| server.log().base().index > Index(0)).map(content).collect()
+    content
+}
+
+/// Returns the sessions in a snapshot that ends at an index, or says that it lacks those of its writes.
+fn sessions(world: &World, store: &Store, last: Index) -> Text {
+    if let Some(names) = store.sessions().map(|(client, serial, _)| request_name(client, serial)).reduce(joined) {
+        return names;
+    }
+    let mut first_writes = world.clients().iter().filter_map(|client| world.checker().first_applied(client.id, 1));
+    if first_writes.any(|index| index <= last) { text!("no sessions") } else { Text::default() }
 }
 
 fn values(store: &Store) -> Text {

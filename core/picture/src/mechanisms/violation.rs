@@ -39,7 +39,8 @@ pub fn read(world: &World, remarks: &mut Vec<Remark>) -> Option<Clash> {
         let (culprit, witness) = facts(world, violation)?;
         let mut facts = Vec::new();
         for (remark, index) in [Some(culprit), witness].into_iter().flatten() {
-            facts.push((remark.server, index.filter(|_| !world.hides_log(remark.server))));
+            let visible_index = if world.hides_log(remark.server) { None } else { index };
+            facts.push((remark.server, visible_index));
             remarks.push(remark);
         }
         Some(Clash { property: violation.property(), facts })
@@ -69,14 +70,17 @@ fn facts(world: &World, violation: &Violation) -> Option<(Fact, Option<Fact>)> {
         }
         Conflict::LeaderLacks { leader, term, entry, committed_in } => {
             let index = entry.index;
-            world
-                .server(leader)
-                .filter(|it| it.term() == term && it.log().base().index < index && !keeps(it, index))?;
+            let server = world.server(leader)?;
+            if server.term() != term || server.log().base().index >= index || keeps(server, index) {
+                return None;
+            }
             let lacks = fact(leader, Some(index), text!("elected"), text!("without {entry}", entry = name(index)));
             Some((lacks, witness(leader, index, in_term(committed_in))))
         }
         Conflict::AppliedDifferently { index, server, second, .. } => {
-            world.server(server).filter(|it| world.hides_log(server) || it.log().term(index) == Some(second))?;
+            if world.server(server)?.log().term(index) != Some(second) && !world.hides_log(server) {
+                return None;
+            }
             let applied = fact(server, Some(index), text!("applied"), text!("another entry"));
             Some((applied, witness(server, index, name(index))))
         }
@@ -99,12 +103,13 @@ fn facts(world: &World, violation: &Violation) -> Option<(Fact, Option<Fact>)> {
             Some((differs(server), Some(differs(other))))
         }
         Conflict::LeaderRewrites { leader, from } => {
-            world.server(leader).filter(|it| it.leads())?;
-            Some((fact(leader, Some(from), text!("changed its log"), text!("as the leader")), None))
+            let rewritten = fact(leader, Some(from), text!("changed its log"), text!("as the leader"));
+            world.server(leader)?.leads().then_some((rewritten, None))
         }
         Conflict::StatesDiffer { index, server } => {
-            world.server(server).filter(|it| it.disk().snapshot.last.index <= index)?;
-            Some((fact(server, None, text!("another state"), text!("at index {index}", index)), None))
+            let is_replaced = world.server(server)?.disk().snapshot.last.index > index;
+            let differs = fact(server, None, text!("another state"), text!("at index {index}", index));
+            (!is_replaced).then_some((differs, None))
         }
         Conflict::DoneTwice { server, first, second, .. } => {
             let log = world.server(server)?.log();
@@ -115,7 +120,10 @@ fn facts(world: &World, violation: &Violation) -> Option<(Fact, Option<Fact>)> {
             Some((applied(second)?, applied(first)))
         }
         Conflict::StaleRead { server, client, missed, .. } => {
-            world.client(client)?.last_call().filter(|call| call.invoked <= violation.at)?;
+            let has_asked_again = world.client(client)?.last_call()?.invoked > violation.at;
+            if has_asked_again {
+                return None;
+            }
             let answered = text!("answered {client}", client = Text::verbatim(client));
             let stale = fact(server, None, answered, text!("without {entry}", entry = name(missed)));
             Some((stale, witness(server, missed, text!("before the read"))))

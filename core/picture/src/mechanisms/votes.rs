@@ -89,9 +89,16 @@ fn answered_candidate(note: &Note) -> Option<ServerId> {
 pub fn electoral_view<'w>(world: &World, server: &'w Server) -> Option<View<'w>> {
     let view = server.view()?;
     let has_own = |index| server.log().term(index) == Some(view.term);
-    let is_settled = view.role == RoleName::Follower
-        || view.role == RoleName::Leader && (has_own(view.commit) || has_own(view.members_index));
-    let Some(node) = server.process()?.node.raft().filter(|_| !is_settled) else { return Some(view) };
+    let is_settled = match view.role {
+        RoleName::Follower => true,
+        RoleName::Leader => has_own(view.commit) || has_own(view.members_index),
+        RoleName::Candidate | RoleName::PreCandidate => false,
+    };
+    let node = server.process()?.node.raft();
+    if is_settled {
+        return Some(view);
+    }
+    let Some(node) = node else { return Some(view) };
     let rules = &world.in_force().rules;
     let members_index = rules.electorate(view.members_index, view.commit).min(view.members_index);
     Some(View { members: node.electorate(rules), members_index, ..view })
@@ -100,10 +107,11 @@ pub fn electoral_view<'w>(world: &World, server: &'w Server) -> Option<View<'w>>
 /// Returns true if a term has had an election, and no commit has settled it.
 fn is_open(world: &World, term: Term) -> bool {
     let history = world.checker();
+    let has_commit = history.committed_term(history.committed()).is_some_and(|committed| committed >= term);
+    let has_votes = world.servers().iter().any(|server| server.term() == term && server.voted_for().is_some());
     let mut clashes = history.violations().iter().map(|violation| &violation.clash);
-    history.committed_term(history.committed()).is_none_or(|committed| committed < term)
-        && world.servers().iter().any(|server| server.term() == term && server.voted_for().is_some())
-        || clashes.any(|clash| matches!(clash, Conflict::TwoLeaders { term: shared, .. } if *shared == term))
+    let has_two_leaders = clashes.any(|clash| matches!(clash, Conflict::TwoLeaders { term: its, .. } if *its == term));
+    (has_votes && !has_commit) || has_two_leaders
 }
 
 pub fn read(world: &World, records: &[Record], remarks: &mut Vec<Remark>) -> Election {
@@ -125,28 +133,36 @@ pub fn read(world: &World, records: &[Record], remarks: &mut Vec<Remark>) -> Ele
         }
     }
     for voter in world.servers().iter().filter_map(Server::view) {
-        let own = || answers.iter().filter(|answer| answer.voter == voter.id);
-        let is_of_past_term = |answer: &Answer<'_>| {
-            !is_about_term(answer.note) && world.server(answer.candidate).is_some_and(|it| it.term() < voter.term)
-        };
-        // Beside a follower of the candidate, a refusal would look like a rejected AppendEntries.
-        let current = || own().filter(|answer| voter.leader != Some(answer.candidate) && !is_of_past_term(answer));
-        let Some(detail) = current().find_map(|answer| reason(&voter, answer.note)) else {
-            remarks.extend(own().find_map(|answer| false_claim(world, answer)));
-            continue;
-        };
-        let alike = current().filter(|answer| reason(&voter, answer.note).as_ref() == Some(&detail));
-        let refused: Vec<_> = alike.map(|answer| answer.candidate).collect();
-        let mut head = Wording::same(text!(
-            "refused {servers}",
-            servers = refused.iter().map(Text::from).fold(Text::default(), joined)
-        ));
-        if refused.len() > 1 {
-            head.short = text!("{n} refusals", n = refused.len());
-        }
-        remarks.push(Remark { server: voter.id, topic: Topic::Refusal, head, detail, progress: None });
+        let own: Vec<_> = answers.iter().filter(|answer| answer.voter == voter.id).collect();
+        let remark = refusal(world, &voter, &own).or_else(|| own.iter().find_map(|answer| false_claim(world, answer)));
+        remarks.extend(remark);
     }
     election
+}
+
+/// Returns a voter's first reason to refuse, with all candidates that it has refused for this reason.
+fn refusal(world: &World, voter: &View<'_>, answers: &[&Answer<'_>]) -> Option<Remark> {
+    let mut detail = None;
+    let mut refused = Vec::new();
+    for answer in answers {
+        let is_of_past_term =
+            !is_about_term(answer.note) && world.server(answer.candidate).is_some_and(|it| it.term() < voter.term);
+        // Beside a follower of the candidate, a refusal would look like a rejected AppendEntries.
+        if is_of_past_term || voter.leader == Some(answer.candidate) {
+            continue;
+        }
+        let Some(reason) = reason(voter, answer.note) else { continue };
+        if *detail.get_or_insert_with(|| reason.clone()) == reason {
+            refused.push(answer.candidate);
+        }
+    }
+    let detail = detail?;
+    let servers = refused.iter().map(Text::from).fold(Text::default(), joined);
+    let mut head = Wording::same(text!("refused {servers}", servers));
+    if refused.len() > 1 {
+        head.short = text!("{n} refusals", n = refused.len());
+    }
+    Some(Remark { server: voter.id, topic: Topic::Refusal, head, detail, progress: None })
 }
 
 /// The latest answer of a voter to a candidate.

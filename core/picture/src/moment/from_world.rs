@@ -3,25 +3,28 @@
 use alloc::string::ToString;
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Membership, Message, Note, Payload, RoleName, ServerId, State, Time, View};
-use raft_sim_engine::checks::safety::Conflict;
+use raft_core::{Entry, Index, Membership, Message, Note, Payload, RoleName, ServerId, State, Tally, Time, View};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::client::{Client, Verdict};
+use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
+use raft_sim_engine::world::kv_store::{Outcome, Request};
 use raft_sim_engine::world::network::{Flight, Parcel, Place, Reply};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::operation::FILLER;
 
-use super::{ClientState, Load, MessageState, Moment, Replaced, ServerState, is_slow_link};
+use super::clients::client_state;
+use super::{Load, MessageState, Moment, Replaced, ServerState, is_slow_link};
 use crate::mechanisms::replication::link_speed;
 use crate::mechanisms::votes::electoral_view;
 use crate::mechanisms::{Mechanism, MechanismSet, Mechanisms};
 
 /// The number of latest records in which a client's last request is looked for.
 const RECENT: usize = 4_000;
+
+/// The number of latest entries in which a key is looked for.
+const SEARCHED_FOR_KEY: usize = 8;
 
 /// The time of a disk write below which no disk is slow.
 const SLOW_WRITE: Time = Time::millis(10);
@@ -74,13 +77,16 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn show_mechanisms(&mut self, world: &World, records: &[Record], set: MechanismSet) {
         self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(RECENT)..], set);
-        let leader = world.leader().filter(|_| set.has(Mechanism::Windows) || !self.sites.is_empty());
+        let shows_link_speeds = set.has(Mechanism::Windows) || !self.sites.is_empty();
         for server in &mut self.servers {
             let vote = self.mechanisms.election.votes.iter().find(|(id, _)| *id == server.id);
             server.vote = server.vote.or(vote.map(|(_, vote)| *vote));
-            let mut links = leader.into_iter().flat_map(|leader| [(leader, server.id), (server.id, leader)]);
-            server.link_speed =
-                links.find(|link| self.slow_links.contains(link)).map(|(from, to)| link_speed(world, from, to));
+            server.link_speed = None;
+            if shows_link_speeds && let Some(leader) = world.leader() {
+                let links = [(leader, server.id), (server.id, leader)];
+                let slow_link = links.into_iter().find(|link| self.slow_links.contains(link));
+                server.link_speed = slow_link.map(|(from, to)| link_speed(world, from, to));
+            }
         }
         for (server, disk) in self.servers.iter_mut().zip(&self.mechanisms.disks) {
             server.durable = disk.last;
@@ -110,12 +116,15 @@ impl<'a> Moment<'a> {
     }
 
     fn add_replaced(&mut self, world: &'a World, records: &[Record]) {
-        let (now, settings) = (world.now(), world.settings().all());
+        let now = world.now();
+        let settings = world.settings().all();
         let stays = Time(settings.heartbeat.0 * REPLACED_STAYS);
-        // In a story without time, it stays until the next move.
-        let last_move = records.iter().rfind(|record| !record.what.is_text()).filter(|_| now == Time::ZERO);
-        let is_recent = |it: &&Record| now.since(it.at) < stays && last_move.is_none_or(|last| it.event >= last.event);
-        for record in records.iter().rev().take_while(is_recent) {
+        // In a story without time, a replaced entry stays until the next move.
+        let last_move = if now == Time::ZERO { records.iter().rfind(|record| !record.what.is_text()) } else { None };
+        for record in records.iter().rev() {
+            if now.since(record.at) >= stays || last_move.is_some_and(|last| record.event < last.event) {
+                break;
+            }
             // A script can hold several elections within one heartbeat.
             if matches!(record.what, What::Decided(_, Note::Campaigns { .. })) {
                 break;
@@ -142,59 +151,70 @@ pub(super) fn share(part: Time, whole: Time) -> f64 {
 
 /// Returns the configuration of the leader. Without a leader, it is that of the running server with the latest log.
 pub fn members(world: &World) -> Option<&Membership> {
-    let ahead = || world.servers().iter().filter_map(Server::view).max_by_key(|view| view.last);
-    Some(world.leader().and_then(|id| world.server(id)).and_then(Server::view).or_else(ahead)?.members)
+    let leader = world.leader().and_then(|id| world.server(id)).and_then(Server::view);
+    let view = leader.or_else(|| world.servers().iter().filter_map(Server::view).max_by_key(|view| view.last))?;
+    Some(view.members)
 }
 
 /// Returns the key of the latest request. Before the first one, it is that of the latest entry.
 fn key(world: &World) -> &str {
-    let latest = world
-        .clients()
-        .iter()
-        .filter_map(Client::last_call)
-        .filter(|call| &**call.operation.key() != FILLER)
-        .max_by_key(|call| call.invoked);
-    latest.map(|call| &**call.operation.key()).or_else(|| logged_key(world)).filter(|key| *key != FILLER).unwrap_or("x")
+    let calls = world.clients().iter().filter_map(Client::last_call);
+    let latest = calls.filter(|call| &**call.operation.key() != FILLER).max_by_key(|call| call.invoked);
+    if let Some(call) = latest {
+        return call.operation.key();
+    }
+    logged_key(world).filter(|key| *key != FILLER).unwrap_or("x")
 }
 
 /// Returns the key of one of the last entries of the latest log, or else any key that a server has.
 fn logged_key(world: &World) -> Option<&str> {
     let log = world.servers().iter().map(Server::log).max_by_key(|log| log.last())?;
-    let logged = (0..=log.last_index().0).rev().take(8).find_map(|index| {
-        let Payload::Command(command) = &log.entry(Index(index))?.payload else { return None };
-        let request = Request::decode(command)?;
-        // The moment borrows from the world, so it takes the key from the bytes of the command.
-        let key = request.operation.key().as_bytes();
-        core::str::from_utf8(command.bytes().windows(key.len().max(1)).find(|bytes| *bytes == key)?).ok()
-    });
+    let mut last_indexes = (0..=log.last_index().0).rev().take(SEARCHED_FOR_KEY);
+    let logged = last_indexes.find_map(|index| key_of(log.entry(Index(index))?));
     logged.or_else(|| world.servers().iter().find_map(|server| Some(server.store()?.iter().next()?.0)))
+}
+
+fn key_of(entry: &Entry) -> Option<&str> {
+    let Payload::Command(command) = &entry.payload else { return None };
+    let request = Request::decode(command)?;
+    // The moment borrows from the world, so it takes the key from the bytes of the command.
+    let key = request.operation.key().as_bytes();
+    let borrowed = command.bytes().windows(key.len().max(1)).find(|bytes| *bytes == key)?;
+    core::str::from_utf8(borrowed).ok()
 }
 
 fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'_>>) -> ServerState<'a> {
     let view = server.view();
     let longest = world.settings().all().election_timeout.end;
-    let campaigns = |view: &&View<'_>| matches!(view.role, RoleName::Candidate | RoleName::PreCandidate);
     let progress = leader.and_then(|leader| leader.followers.iter().find(|progress| progress.server == server.id));
+    let reports_log = server.log().last_index() > Index(0) || !world.hides_log(server.id);
     ServerState {
         role: view.as_ref().map_or(RoleName::Follower, |view| view.role),
         condition: server.condition(),
         term: server.term(),
         store: server.store(),
         timer: server.election_timer().map(|(_, due)| share(due.since(world.now()), longest)),
-        votes: view.as_ref().filter(campaigns).and_then(|_| electoral_view(world, server)).map(|view| {
-            let has_voted: &dyn Fn(ServerId) -> bool = &|id| view.votes.contains(&id);
-            view.members.tally(&world.in_force().rules, has_voted)
-        }),
+        votes: view.as_ref().and_then(|view| counted_votes(world, server, view.role)),
         members: view.as_ref().map(|view| view.members),
         pace: (server.pace() != Pace::TRUE).then(|| server.pace().to_string()),
         has_slow_disk: has_slow_disk(world, server.id),
-        log: Some(server.log()).filter(|log| log.last_index() > Index(0) || !world.hides_log(server.id)),
+        log: reports_log.then(|| server.log()),
         has_snapshot: true,
         commit: server.commit(),
         durable: view.as_ref().map_or(Index(u64::MAX), |view| view.durable),
         progress: progress.map(|progress| (progress.next, progress.matched)),
         ..ServerState::new(server.id)
     }
+}
+
+/// Returns the votes of a server that campaigns.
+fn counted_votes(world: &World, server: &Server, role: RoleName) -> Option<Tally> {
+    if !matches!(role, RoleName::Candidate | RoleName::PreCandidate) {
+        return None;
+    }
+    let view = electoral_view(world, server)?;
+    let has_voted: &dyn Fn(ServerId) -> bool = &|id| view.votes.contains(&id);
+    Some(view.members.tally(&world.in_force().rules, has_voted))
 }
 
 fn has_sent_snapshot(world: &World) -> bool {
@@ -225,58 +245,15 @@ fn is_blocked(world: &World, (from, to): (ServerId, ServerId)) -> bool {
         || held.any(|flight| flight.kind() == MessageKind::Stream)
 }
 
-fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record]) -> ClientState<'a> {
-    let call = client.last_call();
-    let result = call.and_then(|call| call.result.as_ref());
-    let asked_earlier = || {
-        records.iter().rev().find_map(|record| match record.what {
-            What::Asks { client: asker, server, .. } if asker == client.id => Some(server),
-            _ => None,
-        })
-    };
-    let asked = client.waits_for().map(|attempt| attempt.asked).or_else(|| call.and_then(|_| asked_earlier()));
-    let is_wronged = call.zip(result).is_some_and(|(call, (ended, verdict))| match verdict {
-        Verdict::Ok(Outcome::Value(_)) => moment.history.iter().flat_map(|it| it.violations()).any(|violation| {
-            // The stale answer of another server has not arrived.
-            (call.invoked..=*ended).contains(&violation.at)
-                && matches!(violation.clash, Conflict::StaleRead { client: reader, server, .. }
-                    if reader == client.id && asked.is_none_or(|asked| asked == server))
-        }),
-        Verdict::Ok(Outcome::Done | Outcome::Token(_)) => {
-            moment.lost().next().is_some() && is_write_lost(moment, client.id, call.serial)
-        }
-        _ => false,
-    });
-    ClientState {
-        id: client.id,
-        operation: call.map(|call| &call.operation),
-        verdict: result.map(|(_, verdict)| verdict),
-        asked,
-        is_paused: client.is_paused(),
-        is_wronged,
-        follows_doubled_write: !is_wronged
-            && moment
-                .history
-                .iter()
-                .flat_map(|it| it.violations())
-                .any(|it| matches!(it.clash, Conflict::DoneTwice { .. })),
-    }
-}
-
-/// Returns true if a committed write is lost, and no retry has put it into a log again.
-fn is_write_lost(moment: &Moment<'_>, client: ClientId, serial: u64) -> bool {
-    let is_its = |entry: &Entry| Request::is_in(entry, client, serial);
-    moment.lost().any(|(_, entry)| is_its(entry))
-        && !moment.servers.iter().filter_map(|server| server.log).any(|log| log.iter().any(is_its))
-}
-
 pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageState<'a> {
     let mut state = MessageState::new(flight.id, flight.kind(), flight.from, flight.to);
-    let (passed, whole) = (flight.held.unwrap_or(world.now()).since(flight.sent), flight.ends().since(flight.sent));
+    let passed = flight.held.unwrap_or(world.now()).since(flight.sent);
+    let whole = flight.ends().since(flight.sent);
     if whole > Time::ZERO {
         state.share = share(passed, whole);
     }
-    (state.is_held, state.is_lost) = (flight.held.is_some(), flight.lost.is_some());
+    state.is_held = flight.held.is_some();
+    state.is_lost = flight.lost.is_some();
     match &flight.parcel {
         Parcel::Raft(envelope) => {
             state.term = envelope.term;

@@ -4,6 +4,7 @@
 //! and fills in what it knows.
 
 mod from_world;
+mod clients;
 mod message;
 mod exchanges;
 mod shown;
@@ -266,30 +267,40 @@ impl<'a> Moment<'a> {
         if self.has_sent_snapshot && captions_name(scenario, Mechanism::Snapshots) {
             self.is_heavy_load = false;
         }
-        let is_filler = |operation: &Operation| &**operation.key() == FILLER;
-        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
-        let has_requests = self.clients.iter().any(|client| client.operation.is_some_and(|it| !is_filler(it)))
-            || actions.any(|action| matches!(action, Action::Request { operation, .. } if !is_filler(operation)));
-        if !has_requests {
+        if !self.has_requests(scenario) {
             self.clients.clear();
             self.hide_values();
         }
         if labels.is_drawn(scenario) {
-            // Without time, no timer runs and a lost message never disappears.
-            self.messages.retain(|message| !message.is_lost);
-            self.servers.iter_mut().for_each(|server| server.timer = None);
-            // A later write must not change the earlier stops.
-            self.clients.retain(|client| client.operation.is_some_and(|it| !is_filler(it)));
-            if self.clients.is_empty() && self.servers.iter().all(|server| server.store.is_none_or(has_no_keys)) {
-                self.hide_values();
-            }
+            self.show_as_drawn();
         }
         self.clients.retain(|client| !client.operation.is_some_and(is_filler));
     }
 
+    /// Returns true if a client has asked for something, or will. Fillers only make a log longer.
+    fn has_requests(&self, scenario: &Scenario) -> bool {
+        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
+        self.clients.iter().any(has_request)
+            || actions.any(|action| matches!(action, Action::Request { operation, .. } if !is_filler(operation)))
+    }
+
+    /// Leaves out what a story of the whiteboard does not have.
+    fn show_as_drawn(&mut self) {
+        // Without time, no timer runs and a lost message never disappears.
+        self.messages.retain(|message| !message.is_lost);
+        self.servers.iter_mut().for_each(|server| server.timer = None);
+        // A later write must not change the earlier stops.
+        self.clients.retain(has_request);
+        if self.clients.is_empty() && self.servers.iter().all(|server| server.store.is_none_or(has_no_keys)) {
+            self.hide_values();
+        }
+    }
+
     /// Leaves out the values of the servers, so that none says "no x" in a run without keys.
     pub fn hide_values(&mut self) {
-        self.servers.iter_mut().filter(|it| it.store.is_some_and(has_no_keys)).for_each(|server| server.store = None);
+        for server in &mut self.servers {
+            server.store.take_if(|store| has_no_keys(store));
+        }
     }
 
     /// Returns true if the author has given only the term of an entry.
@@ -325,6 +336,14 @@ impl<'a> Moment<'a> {
     pub(crate) fn last_index(&self) -> u64 {
         self.servers.iter().map(|server| server.last().index.0).max().unwrap_or(0)
     }
+}
+
+fn is_filler(operation: &Operation) -> bool {
+    &**operation.key() == FILLER
+}
+
+fn has_request(client: &ClientState<'_>) -> bool {
+    client.operation.is_some_and(|operation| !is_filler(operation))
 }
 
 fn has_no_keys(store: &Store) -> bool {

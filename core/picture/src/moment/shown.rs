@@ -112,9 +112,13 @@ impl Moment<'_> {
         self.tucked_away.retain(|message| parts.has_message(message));
         self.other_messages = self.tucked_away.len();
         for server in &mut self.servers {
-            server.timer = server.timer.filter(|_| parts.has(RaftPart::Timers));
-            if !parts.has(if server.role == RoleName::Leader { RaftPart::Roles } else { RaftPart::Terms }) {
-                (server.role, server.votes) = (RoleName::Follower, None);
+            if !parts.has(RaftPart::Timers) {
+                server.timer = None;
+            }
+            let part_of_role = if server.role == RoleName::Leader { RaftPart::Roles } else { RaftPart::Terms };
+            if !parts.has(part_of_role) {
+                server.role = RoleName::Follower;
+                server.votes = None;
             }
         }
         if !parts.has(RaftPart::Terms) {

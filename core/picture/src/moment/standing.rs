@@ -54,8 +54,9 @@ const SEARCHED: u64 = 64;
 impl Moment<'_> {
     /// Returns true if two entries at one index are the same. In Multi-Paxos, an entry gets a new term from each leader.
     fn is_same(&self, one: &Entry, other: &Entry) -> bool {
-        one.payload == other.payload
-            && (one.term == other.term || self.protocol == Protocol::MultiPaxos && one.term.min(other.term) > Term(0))
+        let is_hole = one.term == Term(0) || other.term == Term(0);
+        let terms_may_differ = self.protocol == Protocol::MultiPaxos && !is_hole;
+        one.payload == other.payload && (one.term == other.term || terms_may_differ)
     }
 
     /// Returns true if a server has committed this entry.
@@ -76,9 +77,8 @@ impl Moment<'_> {
     pub(crate) fn standing(&self, members: &Membership, index: Index, entry: &Entry) -> (Counted, Standing) {
         let is_committed = self.is_committed(index, entry);
         // Multi-Paxos, too, commits only with a majority of copies that have one term.
-        let has = |server: &ServerState<'_>| match is_committed {
-            true => self.has(server, index, entry),
-            false => server.entry(index.0) == Some(entry),
+        let has = |server: &ServerState<'_>| {
+            if is_committed { self.has(server, index, entry) } else { server.entry(index.0) == Some(entry) }
         };
         let stores = |id| self.server(id).is_some_and(|server| server.durable >= index && has(server));
         let is_majority = |agrees: &dyn Fn(ServerId) -> bool| Counted::of(members, &RuleTable::PAPER, agrees).agreed;
@@ -87,15 +87,17 @@ impl Moment<'_> {
             members.votes(rival.id) && !has(rival) && is_majority(&votes)
         };
         let copies = Counted::of(members, self.rules.unwrap_or(&RuleTable::PAPER), &stores);
-        let standing = match () {
-            () if is_committed => Standing::Committed,
-            () if !copies.agreed && self.parts.has(RaftPart::Commits) && self.is_over(entry.term) => {
-                Standing::FewOfOldTerm
-            }
-            () if !copies.agreed => Standing::Few,
-            () if !is_majority(&stores) => Standing::Enough,
-            () if self.protocol == Protocol::Raft && self.servers.iter().any(can_win) => Standing::Replaceable,
-            () => Standing::OnMajority,
+        let standing = if is_committed {
+            Standing::Committed
+        } else if !copies.agreed {
+            let is_of_old_term = self.parts.has(RaftPart::Commits) && self.is_over(entry.term);
+            if is_of_old_term { Standing::FewOfOldTerm } else { Standing::Few }
+        } else if !is_majority(&stores) {
+            Standing::Enough
+        } else if self.protocol == Protocol::Raft && self.servers.iter().any(can_win) {
+            Standing::Replaceable
+        } else {
+            Standing::OnMajority
         };
         (copies, standing)
     }

@@ -1,0 +1,68 @@
+//! The state of a simulated client, and whether the cluster has broken a promise to it.
+
+use raft_core::{Entry, ServerId, Time};
+use raft_sim_engine::checks::safety::{Conflict, Violation};
+use raft_sim_engine::world::client::{Client, Verdict};
+use raft_sim_engine::world::event_log::{Record, What};
+use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
+
+use super::{ClientState, Moment};
+
+pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record]) -> ClientState<'a> {
+    let call = client.last_call();
+    let asked = asked_server(client, records);
+    let is_wronged = is_wronged(moment, client, asked);
+    let has_doubled_write = violations(moment).iter().any(|it| matches!(it.clash, Conflict::DoneTwice { .. }));
+    ClientState {
+        id: client.id,
+        operation: call.map(|call| &call.operation),
+        verdict: call.and_then(|call| call.result.as_ref()).map(|(_, verdict)| verdict),
+        asked,
+        is_paused: client.is_paused(),
+        is_wronged,
+        follows_doubled_write: has_doubled_write && !is_wronged,
+    }
+}
+
+fn violations<'a>(moment: &Moment<'a>) -> &'a [Violation] {
+    moment.history.map_or(&[], |history| history.violations())
+}
+
+/// Returns the server that a client waits for, or has asked last.
+fn asked_server(client: &Client, records: &[Record]) -> Option<ServerId> {
+    if let Some(attempt) = client.waits_for() {
+        return Some(attempt.asked);
+    }
+    // An idle client would have all records searched in vain.
+    client.last_call()?;
+    records.iter().rev().find_map(|record| match record.what {
+        What::Asks { client: asker, server, .. } if asker == client.id => Some(server),
+        _ => None,
+    })
+}
+
+/// Returns true if a client has read a stale value, or if its saved write is lost.
+fn is_wronged(moment: &Moment<'_>, client: &Client, asked: Option<ServerId>) -> bool {
+    let Some(call) = client.last_call() else { return false };
+    match &call.result {
+        Some((ended, Verdict::Ok(Outcome::Value(_)))) => {
+            let is_during_call = |at: Time| (call.invoked..=*ended).contains(&at);
+            violations(moment).iter().any(|it| is_during_call(it.at) && is_stale_answer(it, client.id, asked))
+        }
+        Some((_, Verdict::Ok(Outcome::Done | Outcome::Token(_)))) => is_write_lost(moment, client.id, call.serial),
+        _ => false,
+    }
+}
+
+/// Returns true for a stale read that has reached a client. The stale answer of another server has not arrived.
+fn is_stale_answer(violation: &Violation, reader: ClientId, asked: Option<ServerId>) -> bool {
+    let Conflict::StaleRead { client, server, .. } = violation.clash else { return false };
+    client == reader && asked.is_none_or(|asked| asked == server)
+}
+
+/// Returns true if a committed write is lost, and no retry has put it into a log again.
+fn is_write_lost(moment: &Moment<'_>, client: ClientId, serial: u64) -> bool {
+    let is_its = |entry: &Entry| Request::is_in(entry, client, serial);
+    moment.lost().any(|(_, entry)| is_its(entry))
+        && !moment.servers.iter().filter_map(|server| server.log).any(|log| log.iter().any(is_its))
+}
