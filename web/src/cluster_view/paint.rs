@@ -69,9 +69,9 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     }
     page.state::<OtherMessages>().count.set_if_new(moment.other_messages);
     let targets = if playback.playing { Vec::new() } else { targets(&moment, &cluster_screen.picture) };
-    let clip_shape =
-        if targets.is_empty() { String::new() } else { server_middles::clip_shape(&cluster_screen.picture.seating) };
-    model.painter.write(server_middles::CLIP_SHAPE, "d", clip_shape);
+    if !targets.is_empty() {
+        server_middles::follow(page);
+    }
     page.targets.set_if_new(targets);
     if cluster_screen.is_visible() && (anew || pass.has_servers) {
         names::name_controls(&mut model.painter, &moment, &cluster_screen.picture);

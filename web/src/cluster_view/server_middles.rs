@@ -3,16 +3,46 @@
 //! Assistive software clicks the middle of a control. A server's control reaches from its disc to its words, so its
 //! middle can be inside the ring, where messages pass.
 
+use std::cell::Cell;
+
 use raft_sim_picture::Seating;
 use raft_sim_picture::geometry::path;
 
-use crate::dom::{browser, js};
+use crate::dom::{browser, js, scheduler};
+use crate::state::app_state::Page;
 
 /// The id of the path that clips the controls of the messages.
 pub const CLIP_SHAPE: &str = "message-targets-shape";
 
-/// Returns a path that covers the whole picture, with a small hole at each middle. It forces a layout of the page.
-pub fn clip_shape(seating: &Seating) -> String {
+/// The path before the first measurement, which covers any picture.
+pub const WITHOUT_HOLES: &str = "M0 0H9999V9999H0z";
+
+/// The milliseconds between a drawing and its measurement. By then the browser has laid out the page.
+const DELAY: u64 = 100;
+
+/// The state of the next measurement.
+#[derive(Default)]
+struct Measurement {
+    is_scheduled: Cell<bool>,
+}
+
+/// Moves the holes to the servers a little later. Measuring them at once would force a layout in each seek.
+pub fn follow(page: Page) {
+    let Measurement { is_scheduled } = page.state();
+    if is_scheduled.replace(true) {
+        return;
+    }
+    scheduler::later(DELAY, move || {
+        is_scheduled.set(false);
+        page.try_update(|model| {
+            let shape = clip_shape(&model.cluster_screen.picture.seating);
+            model.painter.write(CLIP_SHAPE, "d", shape);
+        });
+    });
+}
+
+/// Returns a path that covers the whole picture, with a small hole at each middle.
+fn clip_shape(seating: &Seating) -> String {
     let mut shape = path(&[("M0 0H", seating.width), ("V", seating.height)], "H0z");
     for seat in &seating.servers {
         let Some(control) = browser::find(&format!("#server-{}", seat.id.0)) else { continue };

@@ -203,7 +203,7 @@ fn MessageTargets() -> impl IntoView {
     };
     view! {
         <clipPath id="message-targets">
-            <path id=server_middles::CLIP_SHAPE clip-rule="evenodd" />
+            <path id=server_middles::CLIP_SHAPE d=server_middles::WITHOUT_HOLES clip-rule="evenodd" />
         </clipPath>
         <g class="targets" clip-path="url(#message-targets)" on:click=open on:contextmenu=open on:keydown=key>
             {targets}
