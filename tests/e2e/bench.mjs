@@ -1,6 +1,6 @@
 // Measures the page in Chromium and prints the figures beside what is promised; see docs/benchmarks.md. The part
 // `browsers` also measures Firefox and WebKit.
-// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [search] [rules] [logs]
+// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [search] [rules] [logs]
 
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
@@ -59,6 +59,15 @@ set load 15000/s
 at 0ms timeout S1
 `;
 
+const IDLE = "raft 1\nservers 5\n";
+
+/** Sandboxes as people leave them playing. */
+const SANDBOXES = [
+  { name: "heartbeats", text: IDLE, pace: 0.05, stored: ["tools", "panel"] },
+  { name: "heartbeats, with the space-time diagram", text: IDLE, pace: 0.05 },
+  { name: "3,000 writes per second", text: BUSY.replace("15000/s", "3000/s"), pace: 1, stored: ["tools", "panel"] },
+];
+
 /** The speeds at which frames are measured. */
 const PACES = [0.05, 1, 10];
 
@@ -106,7 +115,7 @@ const FIRST = { name: "first visit", text: null, stored: [] };
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, loads, frames: frameCost, browsers, tasks: longTasks, seeks, heap, writes, sliders, search, rules, logs };
+const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, search, rules, logs };
 if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
@@ -235,6 +244,39 @@ async function frameRatio() {
     }
   }
   await other.close();
+}
+
+/** The CPU time of all the browser's processes while a sandbox plays, which includes rasterising and compositing. */
+async function sandbox() {
+  const pages = against ? [await servePage({ root: resolve(against) }), server] : [server];
+  console.log("\nCPU time of the browser for one second of a playing sandbox, in milliseconds");
+  row("sandbox", against ? `median of ${against}, of this page, and their ratio` : "median");
+  for (const place of SANDBOXES) {
+    const times = pages.map(() => []);
+    const inTurns = async (opened) => {
+      for (let turn = 0; turn < seconds; turn += 1) {
+        for (const side of against ? sides(turn) : [0]) times[side].push(await cpuPerSecond(opened[side]));
+      }
+    };
+    const openAt = (from, act) => opened(place, { at: 2, pace: place.pace, from }, act);
+    await openAt(pages[0], (first) => (against ? openAt(server, (second) => inTurns([first, second])) : inTurns([first])));
+    row(place.name, against ? compared(times, 0.5) : percentile(times[0], 0.5).toFixed(0));
+  }
+  if (against) await pages[0].close();
+}
+
+/** Plays for a second, and returns the CPU time of the browser's processes in milliseconds. */
+async function cpuPerSecond(page) {
+  const browser = await page.context().browser().newBrowserCDPSession();
+  const cpuSeconds = async () => (await browser.send("SystemInfo.getProcessInfo")).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
+  await command(page, "play");
+  await page.waitForTimeout(300);
+  const before = await cpuSeconds();
+  await page.waitForTimeout(1_000);
+  const after = await cpuSeconds();
+  await command(page, "pause");
+  await browser.detach();
+  return 1_000 * (after - before);
 }
 
 /** The order of the two pages in a turn. Each is the first one equally often. */
