@@ -82,8 +82,9 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
         return;
     }
     updates.shown.set(Some(inputs));
-    // During a drag along the bar only the visible lines are updated, and the others after it.
-    let is_brief = !page.playing.get_untracked() && real < updates.due.get() + UPDATE_INTERVAL / 2;
+    // A drag along the bar and a heavy load replace all lines each time. Only the visible ones are built meanwhile.
+    let is_fleeting = !page.playing.get_untracked() || playback.world().is_under_heavy_load();
+    let is_brief = is_fleeting && real < updates.due.get() + UPDATE_INTERVAL / 2;
     updates.is_brief.set(is_brief);
     updates.due.set(real + UPDATE_INTERVAL);
     if playback.playing {
@@ -96,7 +97,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
 }
 
 /// Returns the lines around the present moment. `pages` is the number of additional pages; `brief` is true while the
-/// reader drags through time.
+/// lines change too fast to be read.
 fn visible_part(page: Page, playback: &Playback, shows_routine: bool, pages: usize, brief: bool) -> EventList {
     let times = 2 * pages + 1;
     let (width, height) = page.state::<EventListRoom>().0.get();

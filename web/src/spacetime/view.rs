@@ -40,6 +40,8 @@ pub(super) struct DiagramState {
     first: Cell<usize>,
     /// A bit for each path with the colour of a term that is not empty.
     drawn: Cell<u64>,
+    /// The moment of the last drawing.
+    drawn_at: Cell<Time>,
     /// The visible part of the run.
     pub zoom: Cell<Zoom>,
 }
@@ -256,10 +258,17 @@ pub fn is_shown(page: Page) -> bool {
     page.state::<DiagramState>().size.get().0 > 0.0
 }
 
-/// Draws the current moment; `aloud` also updates the description for screen readers.
+/// Draws the current moment if it has moved by a pixel. `aloud` draws in any case, and also updates the description for
+/// screen readers.
 pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, aloud: bool) {
     let Some(frame) = shown_frame(page, playback) else { return };
-    let DiagramState { size, drawn, .. } = page.state();
+    let DiagramState { size, drawn, drawn_at, .. } = page.state();
+    // All arrows of a colour are one path, so the browser paints them all again if one grows by a part of a pixel.
+    let has_moved = (frame.x(playback.now()) - frame.x(drawn_at.get())).abs() >= 1.0;
+    if !has_moved && !aloud {
+        return;
+    }
+    drawn_at.set(playback.now());
     let seen = playback.records();
     let history = &playback.history;
     let all = Drawing::of(&frame, playback.world(), seen, &history.lanes, &history.leaders);

@@ -59,7 +59,8 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, span: Time,
         return;
     }
     let x_of = axis(page, span, width.get());
-    let (now, end) = (x_of(playback.now()), x_of(playback.end()));
+    // The knob needs several frames for a pixel. In whole pixels, these frames paint nothing here.
+    let (now, end) = (x_of(playback.now()).round(), x_of(playback.end()).round());
     painter.place("scrub-hand", Point { x: now, y: 0.0 });
     painter.write("scrub-later", "x", tenths(now));
     painter.write("scrub-later", "width", tenths((end - now).max(0.0)));
