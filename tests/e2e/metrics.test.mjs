@@ -138,7 +138,7 @@ test("the page simulates fifteen thousand writes a second", async (t) => {
 });
 
 test("the charts of a load lead to its changes, and have the figures of the command line", async (t) => {
-  const text = "raft 1\nset load 200/s\nat 0ms timeout S1\nat 2s set load 500/s\nat 3s set batch 32\nset window 8\nset network auto\nat 4s crash S1\n";
+  const text = "raft 1\nset load 200/s\nat 0ms timeout S1\nat 1500ms set load 500/s\nat 3s set batch 32\nset window 8\nset network auto\nat 4800ms crash S1\n";
   const hash = `#text=${encodeURIComponent(text)}`;
   const page = await openPage(t, { stored: ["panel"], hash: `${hash}&at=6s` });
   const charts = page.getByRole("region", { name: "Time" }).getByRole("group", { name: "Writes over time" });
@@ -148,12 +148,12 @@ test("the charts of a load lead to its changes, and have the figures of the comm
   await charts.getByText(`${committed} committed`).waitFor();
   await axe(page);
 
-  await charts.getByRole("button", { name: "window 8: go to 3.0 s" }).waitFor();
-  await charts.getByRole("button", { name: "500 writes/s: go to 2.0 s" }).press("Enter");
-  await charts.getByText("200 offered").waitFor();
+  await charts.getByRole("button", { name: /^Messages in flight 8: go to 3.0 s/ }).waitFor();
+  await charts.getByRole("button", { name: "500 writes/s: go to 1.5 s" }).press("Enter");
+  await charts.getByText(/^(19|20)\d committed/).waitFor();
   const mark = await charts.getByRole("button", { name: /^S1 crashes/ }).boundingBox();
   await page.mouse.click(mark.x - 3, mark.y + 60);
-  await until(page, "the crash", (now) => now.t === 4_000_000);
+  await until(page, "the crash", (now) => now.t === 4_800_000);
   const knob = await page.locator("#scrub .knob").boundingBox();
   assert.ok(Math.abs(knob.x + knob.width / 2 - mark.x) < 2, "the charts and the scrub bar have one axis");
 });
@@ -164,8 +164,8 @@ test("with the diagram and many faults, the charts keep their names and the pict
   const page = await openPage(t, { stored: ["panel", "diagram"], hash: `#text=${encodeURIComponent(text)}&at=9s` });
   const marks = page.getByRole("group", { name: "Writes over time" }).getByRole("button");
   await marks.nth(3).waitFor();
-  const cut = await marks.evaluateAll((all) => all.slice(0, -1).filter((mark) => mark.scrollWidth > mark.clientWidth).length);
-  assert.equal(cut, 0);
+  const boxes = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect().toJSON()));
+  assert.ok(boxes.slice(1).every((box, before) => box.left >= boxes[before].right), JSON.stringify(boxes));
   await page.locator(".space-time").waitFor();
   await page.waitForFunction(() => {
     const bottom = (selector) => document.querySelector(selector).getBoundingClientRect().bottom;

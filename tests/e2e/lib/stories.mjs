@@ -17,7 +17,7 @@ const backUp = (log) => ({
     await author.type("Term: S1", "5\n");
     await author.type("Term: S2", "7\n");
     await author.choose("Role: S2", "leader");
-    await author.protocol("After a rejection, go back by one", "term");
+    await author.protocol("Log repair by", "term");
     await author.press("Heartbeat: S2");
     await author.keep("S2 sends prevLogTerm 6.");
     await author.pile(2, 1, "Deliver");

@@ -9,6 +9,7 @@ use raft_core::Time;
 use raft_sim_engine::metrics::{WriteFigures, Writes};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
+use raft_sim_picture::lettering::Font;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -16,19 +17,25 @@ use raft_sim_scenario::text::Text;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::resize::watch_size;
 use crate::drawing::geometry::{draw, tenths};
-use crate::drawing::load_charts::{Label, Plot, columns, percent};
-use crate::drawing::load_marks::{LoadMark, MarkKind, marks};
+use crate::drawing::load_charts::{Label, Plot, Readings, columns, percent};
+use crate::drawing::load_marks::{LoadMark, MarkKind, marks, place_names};
 use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::Control;
 use crate::state::playback::Playback;
 use crate::text::common::length;
 use crate::text::language::{t, verbatim};
 
-/// The least width of a mark's button, in pixels. A mark with less room shares a tooltip.
-const MIN_BUTTON_WIDTH: f64 = 24.0;
+/// The type of a mark's name, as in `load-charts.css`.
+const NAME_FONT: Font = Font::regular(12.0);
 
-/// The width of a typical name, such as "S1 restarts", in pixels.
-const NAME_WIDTH: f64 = 88.0;
+/// The pixels that a mark's button adds to the width of its name.
+const NAME_PADDING: f64 = 10.0;
+
+/// The pixels by which a name may pass the end of the charts.
+const NAME_OVERHANG: f64 = 24.0;
+
+/// The mean distance between marks, in pixels, below which their lines would hide the charts.
+const DENSE_DISTANCE: f64 = 48.0;
 
 /// The distance in pixels up to which a click means a mark's line.
 const SNAP_DISTANCE: f64 = 6.0;
@@ -45,12 +52,10 @@ struct KnownSeries {
 #[derive(PartialEq)]
 struct PlacedMark {
     mark: LoadMark,
-    /// The marks that follow too closely for a button of their own.
-    crowded: Vec<LoadMark>,
-    /// Its position, in percent of the width.
+    /// The marks before it that have no room for their names.
+    unnamed: Vec<LoadMark>,
+    /// The start of its name, in pixels.
     left: f64,
-    /// Its room, as a CSS length.
-    max_width: String,
 }
 
 /// The charts and the limits of the model; nothing for a run without load.
@@ -82,10 +87,8 @@ fn Charts() -> impl IntoView {
     let page = use_page();
     let span = Memo::new(move |_| page.scrub_bar.get().1);
     let series = Memo::new(move |known| page.watch(|playback| longest_series(playback, known)));
-    let recent = Memo::new(move |_| {
-        page.watch(|playback| playback.world().metrics().writes().map(Writes::recent).unwrap_or_default())
-    });
-    view! { <ChartGrid series span recent is_live=true /> }
+    let readings = Memo::new(move |_| page.watch(|playback| Readings::of(playback.world())));
+    view! { <ChartGrid series span readings is_live=true /> }
 }
 
 /// The charts of another run than the open one, up to its last moment.
@@ -94,17 +97,17 @@ pub fn StillCharts(writes: Option<Writes>) -> impl IntoView {
     let Some(writes) = writes else {
         return view! { <p class="no-charts">{t("The charts appear once the cluster is under load.")}</p> }.into_any();
     };
-    let recent = writes.recent();
-    let end = recent.to;
+    let end = writes.recent().to;
+    let readings = Readings::of_last_second(&writes);
     let series = Memo::new(move |_| KnownSeries { version: 0, end, columns: columns(&writes) });
     let span = Memo::new(move |_| end);
-    let recent = Memo::new(move |_| recent);
-    view! { <ChartGrid series span recent is_live=false /> }.into_any()
+    let readings = Memo::new(move |_| readings);
+    view! { <ChartGrid series span readings is_live=false /> }.into_any()
 }
 
 /// Both charts with their figures. Only live ones have marks.
 #[component]
-fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, recent: Memo<WriteFigures>, is_live: bool) -> impl IntoView {
+fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, readings: Memo<Readings>, is_live: bool) -> impl IntoView {
     let rates = Memo::new(move |_| series.with(|series| Plot::of_rates(&series.columns, span.get())));
     let latencies = Memo::new(move |_| series.with(|series| Plot::of_latencies(&series.columns, span.get())));
     let latency = |time: Option<Time>| time.map_or_else(|| "–".to_owned(), length);
@@ -114,23 +117,23 @@ fn ChartGrid(series: Memo<KnownSeries>, span: Memo<Time>, recent: Memo<WriteFigu
                 <p class="load-figure">
                     <span>{t("Writes per second")}</span>
                     <span class="load-value">
-                        <b>{move || grouped(recent.get().committed_per_second())}</b>
+                        <b>{move || grouped(readings.get().committed)}</b>
                         " "
                         <span class="load-key">{t("committed")}</span>
                     </span>
                     <span class="load-key dashed">
-                        {move || t(text!("{rate} offered", rate = grouped(recent.get().offered_per_second())))}
+                        {move || t(text!("{rate} offered", rate = grouped(readings.get().offered)))}
                     </span>
                 </p>
                 <PlotView plot=rates />
                 <p class="load-figure">
-                    <span>{t("Commit latency, last 1 s")}</span>
+                    <span>{t("Write latency, last 1 s")}</span>
                     <span class="load-value">
-                        <b>{move || latency(recent.get().median)}</b>
+                        <b>{move || latency(readings.get().median)}</b>
                         " "
                         <span class="load-key">{t("median")}</span>
                     </span>
-                    <span class="load-key dashed">{verbatim("p99")} " " {move || latency(recent.get().p99)}</span>
+                    <span class="load-key dashed">{verbatim("p99")} " " {move || latency(readings.get().p99)}</span>
                 </p>
                 <PlotView plot=latencies />
                 {is_live.then(|| view! { <Marks span /> })}
@@ -154,7 +157,7 @@ fn longest_series(playback: &Playback, known: Option<&KnownSeries>) -> KnownSeri
     }
 }
 
-/// One chart. Screen readers get the figures beside it, and the table of the Metrics panel.
+/// One chart. Screen readers get the figures beside it.
 #[component]
 fn PlotView(plot: Memo<Plot>) -> impl IntoView {
     let path = move |class: &'static str, of: fn(&Plot) -> &String| {
@@ -190,12 +193,8 @@ fn Marks(span: Memo<Time>) -> impl IntoView {
     layer.on_load(move |layer| watch_size(&layer, move |wide, _| _ = width.try_set(wide)));
     let marks = Memo::new(move |_| page.watch(|playback| marks(&playback.history)));
     let time_of = move |pixels: f64| (span.get().0 as f64 * pixels / width.get().max(1.0)) as u64;
-    // Many marks would hide the charts, and cut each other's names to one letter. So most of them get only a tick.
-    let is_dense = Memo::new(move |_| marks.read().len() as f64 * NAME_WIDTH > 1.5 * width.get());
-    let named = Memo::new(move |_| {
-        let min_width = if is_dense.get() { NAME_WIDTH } else { MIN_BUTTON_WIDTH };
-        place_marks(&marks.read(), span.get(), Time(time_of(min_width)))
-    });
+    let is_dense = Memo::new(move |_| marks.read().len() as f64 * DENSE_DISTANCE > width.get());
+    let named = Memo::new(move |_| place_marks(&marks.read(), span.get(), width.get()));
     let lines = move |of_faults: bool| {
         let mut path = String::new();
         for mark in marks.read().iter().filter(|mark| (mark.kind == MarkKind::Fault) == of_faults) {
@@ -239,8 +238,7 @@ fn MarkButton(named: Memo<Vec<PlacedMark>>, place: usize) -> impl IntoView {
     view! {
         <button
             class=of(|placed| if placed.mark.kind == MarkKind::Fault { "failed".into() } else { String::new() })
-            style:left=of(|placed| share(placed.left))
-            style:max-width=of(|placed| placed.max_width.clone())
+            style:left=of(|placed| tenths(placed.left) + "px")
             title=of(tooltip)
             aria-label=of(button_name)
             on:click=click
@@ -254,29 +252,24 @@ fn button_name(PlacedMark { mark, .. }: &PlacedMark) -> String {
     t(text!("{change}: go to {time}", change = &mark.name, time = length(mark.at)))
 }
 
-/// Returns the whole text of each mark under a button.
+/// Lists a mark after those that have no button of their own.
 fn tooltip(placed: &PlacedMark) -> String {
-    let mut lines = vec![button_name(placed)];
-    for mark in &placed.crowded {
-        lines.push(format!("{} ({})", t(&mark.name), length(mark.at)));
-    }
-    lines.join("\n")
+    let line = |mark: &LoadMark| format!("{} ({})", t(&mark.name), length(mark.at));
+    placed.unnamed.iter().chain([&placed.mark]).map(line).collect::<Vec<_>>().join("\n")
 }
 
-/// Gives each mark the room up to the next one that is far enough away.
-fn place_marks(marks: &[LoadMark], span: Time, min_distance: Time) -> Vec<PlacedMark> {
-    let mut placed: Vec<PlacedMark> = Vec::new();
-    for mark in marks {
-        let left = percent(mark.at, span);
-        if let Some(previous) = placed.last_mut() {
-            if mark.at.since(previous.mark.at) < min_distance {
-                previous.crowded.push(mark.clone());
-                continue;
-            }
-            previous.max_width = share(left - previous.left);
+/// Returns the marks whose names fit above charts of this width.
+fn place_marks(marks: &[LoadMark], span: Time, width: f64) -> Vec<PlacedMark> {
+    let measure =
+        |mark: &LoadMark| (percent(mark.at, span) * width / 100.0, NAME_FONT.width(&t(&mark.name)) + NAME_PADDING);
+    let rooms = place_names(&marks.iter().map(measure).collect::<Vec<_>>(), width + NAME_OVERHANG);
+    let mut placed = Vec::new();
+    let mut unnamed = Vec::new();
+    for (mark, room) in marks.iter().cloned().zip(rooms) {
+        match room {
+            Some(room) => placed.push(PlacedMark { mark, unnamed: std::mem::take(&mut unnamed), left: room.start }),
+            None => unnamed.push(mark),
         }
-        let max_width = format!("calc({} + var(--after))", share(100.0 - left));
-        placed.push(PlacedMark { mark: mark.clone(), crowded: Vec::new(), left, max_width });
     }
     placed
 }

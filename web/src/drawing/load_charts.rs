@@ -1,9 +1,10 @@
-//! The data of the two charts of a load: writes per second, and commit latency.
+//! The data of the two charts of a load: writes per second, and write latency.
 //!
 //! Positions are percentages of a chart's width and height, so the stylesheet alone decides the size.
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{WriteFigures, Writes};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::HEAVY_RATE;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
@@ -46,6 +47,39 @@ pub struct Label {
     pub text: Text,
 }
 
+/// The numbers beside the charts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Readings {
+    /// The writes per second that are offered.
+    pub offered: u64,
+    /// The writes per second that commit.
+    pub committed: u64,
+    /// The median time from offer to commit.
+    pub median: Option<Time>,
+    /// Its 99th percentile.
+    pub p99: Option<Time>,
+}
+
+impl Readings {
+    /// Returns the figures of the last second of a series.
+    pub fn of_last_second(writes: &Writes) -> Readings {
+        let recent = writes.recent();
+        let WriteFigures { median, p99, .. } = recent;
+        Readings { offered: recent.offered_per_second(), committed: recent.committed_per_second(), median, p99 }
+    }
+
+    /// Returns the figures of the present moment. Without load, a run plays so slowly that its last second would linger.
+    pub fn of(world: &World) -> Readings {
+        let offered = world.settings().all().load.into();
+        match world.metrics().writes() {
+            Some(writes) if offered > 0 || writes.waiting() > 0 => {
+                Readings { offered, ..Readings::of_last_second(writes) }
+            }
+            _ => Readings::default(),
+        }
+    }
+}
+
 /// Returns the columns to draw: few enough for a line, and wide enough that single batches do not make it jump.
 pub fn columns(writes: &Writes) -> Vec<WriteFigures> {
     let end = writes.recent().to;
@@ -57,7 +91,27 @@ pub fn columns(writes: &Writes) -> Vec<WriteFigures> {
     };
     let narrow = at_least(Time::millis(200));
     let is_heavy = narrow.iter().any(|column| column.offered_per_second() >= HEAVY_RATE.into());
-    if is_heavy { narrow } else { at_least(Time::seconds(1)) }
+    let mut columns = if is_heavy { narrow } else { at_least(Time::seconds(1)) };
+    // Every cluster refuses writes until it has elected its first leader. That is no fault, so it gets no red bar.
+    let mut harmless = refused_at_start(writes);
+    for column in &mut columns {
+        let hidden = harmless.min(column.refused);
+        column.refused -= hidden;
+        harmless -= hidden;
+    }
+    columns
+}
+
+/// Returns the number of refused writes up to the first accepted one.
+fn refused_at_start(writes: &Writes) -> u64 {
+    let mut refused = 0;
+    for column in writes.columns(Time::ZERO) {
+        refused += column.refused - column.over_limit;
+        if column.refused < column.offered {
+            break;
+        }
+    }
+    refused
 }
 
 /// Returns the horizontal position of a time.
@@ -108,7 +162,7 @@ impl Plot {
         plot
     }
 
-    /// Returns the chart of the commit latency, on a logarithmic axis. A time without commits is a gap.
+    /// Returns the chart of the time from offer to commit, on a logarithmic axis. A time without commits is a gap.
     pub fn of_latencies(columns: &[WriteFigures], span: Time) -> Plot {
         let shortest = columns.iter().filter_map(|column| column.median).min();
         let longest = columns.iter().filter_map(|column| column.p99).max();
@@ -163,18 +217,38 @@ mod tests {
 
     use super::*;
 
-    fn plots(steps: &str) -> (Plot, Plot) {
-        let text = format!("raft 1\nservers 3\nset load 200/s\nat 0ms timeout S1\n{steps}");
+    const SPAN: Time = Time::seconds(4);
+
+    fn world(steps: &str) -> World {
+        let text = format!("raft 1\nservers 3\nset load 200/s\n{steps}");
         let mut timeline = Timeline::new(parse(&text).expect("a scenario").scenario);
-        let span = Time::seconds(4);
-        timeline.seek(span);
-        let columns = columns(timeline.run().world().metrics().writes().expect("a load"));
-        (Plot::of_rates(&columns, span), Plot::of_latencies(&columns, span))
+        timeline.seek(SPAN);
+        timeline.run().world().clone()
+    }
+
+    fn plots(steps: &str) -> (Plot, Plot) {
+        let columns = columns(world(steps).metrics().writes().expect("a load"));
+        (Plot::of_rates(&columns, SPAN), Plot::of_latencies(&columns, SPAN))
+    }
+
+    #[test]
+    fn the_first_election_has_no_bar() {
+        let slow_election = "set election-timeout 1s..2s";
+        assert!(world(slow_election).metrics().writes().expect("a load").total().refused > 200);
+        assert_eq!(plots(slow_election).0.bars, "");
+    }
+
+    #[test]
+    fn the_readings_follow_a_change_of_the_load_at_once() {
+        assert_eq!(Readings::of(&world("at 3900ms set load 500/s")).offered, 500);
+        assert_eq!(Readings::of(&world("at 3800ms set load off")), Readings::default());
+        let draining = Readings::of(&world("set batch 1\nat 3800ms set load off"));
+        assert!(draining.offered == 0 && draining.committed > 0, "{draining:?}");
     }
 
     #[test]
     fn a_spike_is_cut_off_and_named_and_leaves_the_axis_alone() {
-        let (rates, _) = plots("set batch 1\nat 2s set batch 64");
+        let (rates, _) = plots("set batch 1\nat 0ms timeout S1\nat 2s set batch 64");
         assert_eq!(rates.labels[1].text, "200");
         assert!(rates.labels[2].text.starts_with("▲ 1,"), "{:?}", rates.labels);
         assert!(!rates.line.contains('-'), "{}", rates.line);
@@ -195,7 +269,7 @@ mod tests {
 
     #[test]
     fn an_outage_is_a_gap_in_the_latency_and_has_bars() {
-        let (rates, latencies) = plots("at 1s crash S1\ncrash S2\nat 2s restart S2");
+        let (rates, latencies) = plots("at 0ms timeout S1\nat 1s crash S1\ncrash S2\nat 2s restart S2");
         assert_eq!(latencies.line.matches('M').count(), 2);
         assert!(rates.bars.matches('M').count() > 5, "{}", rates.bars);
     }

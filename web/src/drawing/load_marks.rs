@@ -1,15 +1,22 @@
 //! The changes and faults that the charts of a load mark.
 
+use std::ops::Range;
+
 use raft_core::{Note, Time};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_picture::text::grouped;
-use raft_sim_scenario::text;
+use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, text};
 
 use super::history::{History, ListedRecord};
+use crate::text::setting_text;
 
 /// The number of marks: the latest ones.
 const MAX_MARKS: usize = 200;
+
+/// The number of links that a mark names. It counts any more.
+const MAX_NAMED_LINKS: usize = 2;
 
 /// Everything that was done to the cluster at one moment.
 #[derive(Clone, PartialEq, Debug)]
@@ -41,6 +48,24 @@ pub fn marks(history: &History) -> Vec<LoadMark> {
     marks
 }
 
+/// Returns the room of each name in a row of this width, given the position of its mark and its own width.
+///
+/// A name is whole or left out, and later marks come first, because the user watches the latest change. A name follows
+/// its mark, except at the end of the row, where it precedes it.
+pub fn place_names(names: &[(f64, f64)], row_width: f64) -> Vec<Option<Range<f64>>> {
+    let mut rooms = vec![None; names.len()];
+    let mut free_until = row_width;
+    for (room, &(mark, width)) in rooms.iter_mut().zip(names).rev() {
+        let is_last_name = free_until == row_width;
+        let start = if is_last_name && mark + width > row_width { (mark - width).max(0.0) } else { mark };
+        if start + width <= free_until {
+            *room = Some(start..start + width);
+            free_until = start;
+        }
+    }
+    rooms
+}
+
 /// Returns the mark of one moment, which names the last of its most important changes. A user who pauses the run makes
 /// all changes at one moment.
 fn mark(moment: &[ListedRecord]) -> Option<LoadMark> {
@@ -63,7 +88,11 @@ fn describe_links(what: &What, moment: &[ListedRecord]) -> Option<Text> {
             links.push(format!("{from}–{to}"));
         }
     }
-    Some(Text::verbatim(format!("{setting} on {}", links.join(", "))))
+    let links = match links.len() {
+        ..=MAX_NAMED_LINKS => Text::verbatim(links.join(", ")),
+        count => text!("{count} links", count),
+    };
+    Some(change_in(links, describe_setting(setting)?.1))
 }
 
 /// Splits `set latency 40ms on S1->S2` into the setting and the two ends of the link.
@@ -79,7 +108,10 @@ fn describe(what: &What) -> Option<(MarkKind, Text)> {
     Some(match what {
         // *By hand* takes no time, so it explains nothing in a chart.
         What::Changed(action) if action.starts_with("set network ") => return None,
-        What::Changed(action) => describe_setting(action.strip_prefix("set ").unwrap_or(action)),
+        What::Changed(action) => {
+            let setting = action.strip_prefix("set ").unwrap_or(action);
+            describe_setting(setting).unwrap_or_else(|| (Other, Text::verbatim(setting)))
+        }
         What::Crashed(server, _) => (Fault, text!("{server} crashes", server)),
         What::Paused(server) => (Fault, text!("{server} pauses", server)),
         What::Cut(_) | What::Partitioned(_) => (Fault, text!("links cut")),
@@ -93,11 +125,58 @@ fn describe(what: &What) -> Option<(MarkKind, Text)> {
     })
 }
 
-/// Shortens a setting in the words of a scenario, which is all that its record has.
-fn describe_setting(setting: &str) -> (MarkKind, Text) {
-    if let Some(load) = setting.strip_prefix("load ") {
-        let rate: u64 = load.strip_suffix("/s").and_then(|rate| rate.parse().ok()).unwrap_or(0);
-        return (MarkKind::Load, text!("{rate} writes/s", rate = grouped(rate)));
+/// Names a setting as its control does. Its record has only the words of a scenario, such as `fsync 2ms on S1`.
+fn describe_setting(words: &str) -> Option<(MarkKind, Text)> {
+    let (name, rest) = words.split_once(' ')?;
+    let (value, scope) = rest.split_once(" on ").map_or((rest, None), |(value, scope)| (value, Some(scope)));
+    let change = Setting::find(name)?.read(value).ok()?;
+    if let Change::Load(rate) = change {
+        return Some((MarkKind::Load, text!("{rate} writes/s", rate = grouped(rate.into()))));
     }
-    (MarkKind::Other, Text::verbatim(setting.strip_prefix("replication ").unwrap_or(setting)))
+    let change = setting_text::change(&change);
+    Some(match scope {
+        Some(scope) => (MarkKind::Other, change_in(Text::verbatim(scope), change)),
+        None => (MarkKind::Other, change),
+    })
+}
+
+fn change_in(scope: Text, change: Text) -> Text {
+    text!("{scope}: {change}", scope, change)
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim_scenario::parse;
+
+    use super::*;
+    use crate::state::playback::Playback;
+
+    #[test]
+    fn a_mark_names_a_setting_as_its_control_does() {
+        for (actions, name) in [
+            ("set fsync 2ms", "Disk write 2 ms"),
+            ("set fsync 20ms on S2", "S2: Disk write 20 ms"),
+            ("set disk-blocks on", "Group commit on"),
+            ("set disk-blocks off on S1", "S1: Group commit off"),
+            ("set batch 32", "Entries per message 32"),
+            ("set replication pipelined", "Pipelined"),
+            ("set backtrack term", "Log repair by term"),
+            ("set load off", "0 writes/s"),
+            ("set load 3000/s\nset ordered-links on", "3,000 writes/s"),
+            ("set latency 50ms on S1->S2\nset latency 50ms on S2->S1", "S1–S2: Network latency 50 ms"),
+            ("set loss 5% on S1->S2\nset loss 5% on S1->S3\nset loss 5% on S2->S3", "3 links: Lost messages 5 %"),
+        ] {
+            let text = format!("raft 1\nservers 3\nat 10ms {actions}");
+            let mut playback = Playback::plain(parse(&text).expect("a scenario").scenario);
+            playback.seek(Time::millis(20));
+            assert_eq!(marks(&playback.history)[0].name, name);
+        }
+    }
+
+    #[test]
+    fn a_name_is_whole_or_left_out_and_the_latest_is_always_there() {
+        let names = [(10.0, 80.0), (100.0, 80.0), (150.0, 80.0), (200.0, 50.0)];
+        assert_eq!(place_names(&names, 300.0), [Some(10.0..90.0), Some(100.0..180.0), None, Some(200.0..250.0)]);
+        assert_eq!(place_names(&names, 220.0), [Some(10.0..90.0), None, None, Some(150.0..200.0)]);
+    }
 }

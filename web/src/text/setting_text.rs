@@ -20,7 +20,6 @@ pub fn label(setting: &Setting) -> &'static str {
         "bandwidth" => "Bandwidth per link",
         "load" => "Writes per second",
         "entry-size" => "Entry size",
-        "fsync" => "Disk write",
         "fsync-jitter" => "Disk jitter",
         "fsync-slow" => "Slow disk write",
         "latency-slow" => "Latency of a slow message",
@@ -43,6 +42,20 @@ pub fn label(setting: &Setting) -> &'static str {
         "speed" => "Playback speed",
         name if setting.title.is_empty() => name,
         _ => setting.title,
+    }
+}
+
+/// Returns a change in the words of its control: `Disk write 2 ms`, `Group commit on`, `Pipelined`.
+pub fn change(change: &Change) -> Text {
+    let setting = change.setting();
+    let name = label(setting);
+    let word = (0..setting.words.len()).find(|word| setting.choice(*word).as_ref() == Some(change));
+    match (setting.takes, word) {
+        (Takes::Switch(_), _) if setting.choice(1).as_ref() == Some(change) => text!("{name} on", name),
+        (Takes::Switch(_), _) => text!("{name} off", name),
+        (_, Some(word)) if setting.name == "replication" => REPLICATION_MODES[word].into(),
+        (_, Some(word)) => text!("{name} {value}", name, value = setting.label(word)),
+        (_, None) => text!("{name} {value}", name, value = value(change)),
     }
 }
 

@@ -17,7 +17,7 @@ pub const OPTIONS: &[Row] = &[
         "visible controls",
         "those of the viewer, or `step,play,clock,scrub`",
     ],
-    &["charts", "`1`, `0`", "live charts of the writes per second and the commit latency", "only in a trial with load"],
+    &["charts", "`1`, `0`", "live charts of the writes per second and the write latency", "only in a trial with load"],
     &["settings", "names of settings, with commas", "a slider or switch for each, in this order", "none"],
     &[
         "theme",
