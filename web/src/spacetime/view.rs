@@ -42,8 +42,15 @@ pub(super) struct DiagramState {
     drawn: Cell<u64>,
     /// The moment of the last drawing.
     drawn_at: Cell<Time>,
-    /// The visible part of the run.
-    pub zoom: Cell<Zoom>,
+    /// The visible part of the run, once the reader has zoomed or scrolled.
+    pub chosen_zoom: Cell<Option<Zoom>>,
+}
+
+impl DiagramState {
+    /// Returns the visible part of the run.
+    pub fn zoom(&self, playback: &Playback) -> Zoom {
+        self.chosen_zoom.get().unwrap_or_else(|| Zoom::initial(playback.world(), self.size.get().0))
+    }
 }
 
 /// The number of time labels below the window.
@@ -90,8 +97,8 @@ pub fn toggle(page: Page) {
 pub fn ShowDiagramButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="small show-diagram" on:click=move |_| toggle(page)>
-            {t("Show the space-time diagram")}
+        <button class="small show-diagram" aria-label=t("Show the space-time diagram") on:click=move |_| toggle(page)>
+            {t("Space-time diagram")}
         </button>
     }
 }
@@ -238,12 +245,12 @@ const BELOW: f64 = 16.0;
 
 /// Returns the frame around the current moment.
 pub fn now_in(page: Page, playback: &Playback) -> Frame {
-    let DiagramState { size, first, zoom, .. } = page.state();
+    let state @ DiagramState { size, first, .. } = page.state();
     let world = playback.world();
     let (width, height) = size.get();
     let servers: Vec<_> = world.ids().collect();
     let clients: Vec<_> = world.clients().iter().map(|client| client.id).collect();
-    let shown = zoom.get().window(playback.now(), scrub::span(playback.end()));
+    let shown = state.zoom(playback).window(playback.now(), scrub::span(playback.end()));
     let clients = clients.get(first.get()..).unwrap_or_default();
     Frame::new(shown, &servers, clients, width, (height - BELOW).max(1.0))
 }

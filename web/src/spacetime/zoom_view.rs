@@ -8,6 +8,7 @@ use leptos::web_sys::{Element, Event, PointerEvent, WheelEvent};
 use raft_core::Time;
 
 use super::view::{DiagramState, now_in};
+use super::zoom::Zoom;
 use crate::drawing::geometry::scrub;
 use crate::drawing::painter::point_in;
 use crate::state::app_state::Page;
@@ -106,16 +107,18 @@ fn zoom_by(page: Page, pixels: f64, x: f64) {
 
 /// Zooms around a time, or around the current moment.
 pub fn zoom(page: Page, steps: i64, at: Option<Time>) {
-    let (now, span) = page.read(|playback| (playback.now(), scrub::span(playback.end())));
-    let DiagramState { zoom, .. } = page.state();
-    zoom.set(zoom.get().by(steps, at.unwrap_or(now), now, span));
-    page.refresh();
+    change_zoom(page, &|zoom, now, span| zoom.by(steps, at.unwrap_or(now), now, span));
 }
 
 /// Scrolls by a share of the window in thousandths.
 pub fn turn(page: Page, thousandths: i64) {
-    let (now, span) = page.read(|playback| (playback.now(), scrub::span(playback.end())));
-    let DiagramState { zoom, .. } = page.state();
-    zoom.set(zoom.get().turn(thousandths, now, span));
+    change_zoom(page, &|zoom, now, span| zoom.turn(thousandths, now, span));
+}
+
+/// Replaces the zoom. `change` also gets the present time and the length of the run.
+fn change_zoom(page: Page, change: &dyn Fn(Zoom, Time, Time) -> Zoom) {
+    let state = page.state::<DiagramState>();
+    let zoom = page.read(|playback| change(state.zoom(playback), playback.now(), scrub::span(playback.end())));
+    state.chosen_zoom.set(Some(zoom));
     page.refresh();
 }
