@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, openSettings, leader, skipElection, speed, until } from "./lib/play.mjs";
+import { button, leader, openAction, skipElection, speed, until } from "./lib/play.mjs";
 import { serveHost } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
@@ -54,7 +54,7 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   const page = await openPage(t, { url: host.url, wait: null });
   const frame = page.frameLocator("iframe");
   await frame.getByRole("button", { name: /^Tools$/ }).click();
-  await openSettings(frame, "Clients and reads", "Write or read …");
+  await openAction(frame, "Write or read …");
   const card = frame.getByRole("dialog", { name: "Write" });
   const field = card.getByRole("textbox", { name: "Key and value" });
   await field.fill("nothing");

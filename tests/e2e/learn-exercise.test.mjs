@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, openSettings, goTo, pause, scenario, state, until } from "./lib/play.mjs";
+import { button, goTo, openAction, pause, scenario, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -101,7 +101,7 @@ test("more than an exercise allows is said at once", async (t) => {
   await button(page, "Crash leader").click();
   await page.getByRole("main").getByText(/is not allowed\. This exercise allows only: 0 crashes/).waitFor();
   await page.keyboard.press("Home");
-  await openSettings(page, "Clients and reads", "Write or read …");
+  await openAction(page, "Write or read …");
   await button(page.getByRole("dialog", { name: "Write" }), "Write").click();
   await page.getByRole("main").getByText(/^This run does not count/).waitFor();
 });

@@ -48,7 +48,7 @@ async function newSeed(page) {
   const tab = await page.locator(".tale [aria-selected=true]").evaluateAll((tabs) => tabs[0]?.id);
   await button(page, /^Settings$/).click();
   await button(page, "New cluster").click();
-  await button(page, "Run again with another random seed").click();
+  await button(page, "Repeat this run with another seed").click();
   await page.locator(".dropdown-sheet").waitFor({ state: "detached" });
   await page.locator(`#${tab ?? "open-settings"}`).click();
 }

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { arrangement } from "./lib/picture.mjs";
-import { button, command, openSettings, until } from "./lib/play.mjs";
+import { button, command, newCluster, openAction, openSettings, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -55,14 +55,14 @@ for (const [width, height] of [
     await command(page, "seek", { t: 300_000 });
     await button(page, "Cut all its links").click();
     await check("with a way back, another branch and a cut");
-    await openSettings(page, "Leader, voters and regions");
+    await openSettings(page, "Slow down one server");
     await page.evaluate(() => scrollTo(0, 0));
     const picture = await page.locator(".stage > .picture-box").boundingBox();
     const panel = await page.locator(".side").boundingBox();
     assert.ok(picture.x + picture.width <= panel.x || picture.y + picture.height <= panel.y, "the picture is covered");
     for (const part of [".bar", ".settings-panel"]) await check("the settings", part);
     await axe(page);
-    await button(page, "Change voters …").click();
+    await openAction(page, "Change voters …");
     await check("the voters", ".pop");
     await axe(page);
     await page.keyboard.press("Escape");
@@ -107,19 +107,24 @@ test("a phone shows each server once, under a header of one line", async (t) => 
   assert.ok(title.height < 20 && title.width > 90, JSON.stringify(title));
 });
 
-test("a phone shows the figures of a load between the picture and the sliders", async (t) => {
+test("a phone shows the charts of a load between the picture and the sliders, and keeps its actions", async (t) => {
   const script = "raft 1\nset load 200/s\nat 0ms timeout S1\n";
   const hash = `#text=${encodeURIComponent(script)}&at=2s`;
-  const page = await openPage(t, { viewport: { width: 390, height: 844 }, hash });
+  const page = await openPage(t, { stored: ["diagram"], viewport: { width: 390, height: 844 }, hash });
   await (await openSettings(page)).waitFor();
-  const figures = page.locator(".time .load-figure");
-  await figures.last().waitFor();
-  await page.evaluate(() => scrollTo(0, 0));
-  const picture = await page.locator(".stage > .picture-box").boundingBox();
-  const panel = await page.locator(".side").boundingBox();
-  for (const figure of await figures.all()) {
-    const { y, height } = await figure.boundingBox();
-    assert.ok(y >= picture.y + picture.height && y + height <= panel.y, await figure.textContent());
+  const parts = page.locator(".time :is(.load-figure, .load-plot)");
+  await parts.last().waitFor();
+  for (const height of [844, 664]) {
+    await page.setViewportSize({ width: 390, height });
+    await page.evaluate(() => scrollTo(0, 0));
+    const picture = await page.locator(".stage > .picture-box").boundingBox();
+    const panel = await page.locator(".side").boundingBox();
+    for (const part of await parts.all()) {
+      const box = await part.boundingBox();
+      assert.ok(box.y >= picture.y + picture.height && box.y + box.height <= panel.y, await part.textContent());
+    }
+    const { all, faulty } = await controls(page, ".bar");
+    assert.deepEqual([all.includes("Crash leader"), faulty], [true, []]);
   }
 });
 
@@ -134,7 +139,7 @@ test("an exam and `caption=0` have no caption", async (t) => {
 
 test("with reduced motion, neither a new cluster nor the replication modes play by themselves", async (t) => {
   const page = await openPage(t, { reducedMotion: "reduce", hash: "#tools" });
-  await openSettings(page, "New cluster", "3 servers");
+  await newCluster(page, { Servers: "3" });
   assert.equal((await until(page, "three servers", (now) => now.servers.length === 3)).playing, false);
   await openSettings(page, "Replication and snapshots", "Compare replication modes");
   await button(page, "Play all").waitFor();

@@ -7,7 +7,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { glimpse } from "./lib/frames.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { eventually, fragment, place } from "./lib/place.mjs";
-import { button, command, leader, speed, state, until } from "./lib/play.mjs";
+import { button, command, leader, newCluster, speed, state, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -18,19 +18,19 @@ const caption = (page, text) => glimpse(page, ".says", text);
 
 /** Each task starts with five paused servers, of which S3 leads. `press` clicks buttons by their names. */
 const TASKS = {
-  async "three servers"(page, press) {
-    await press("Settings", "New cluster", "3 servers");
+  async "three servers"(page) {
+    await newCluster(page, { Servers: "3" });
     await until(page, "a leader of three", (now) => now.servers.length === 3 && leader(now));
   },
   async "grow to four"(page, press) {
-    // On a phone, the open settings take the room of the other actions.
-    await press("Settings", "New cluster", "3 servers", "Settings", "Add server");
+    await newCluster(page, { Servers: "3" });
+    await press("Add server");
     await speed(page, "1/20");
     await glimpse(page, "#server-4 .seat", "learner");
     await caption(page, "The new configuration with 4 voters is committed.");
   },
   async "replace two servers at once"(page, press) {
-    await press("Settings", "Leader, voters and regions", "Change voters …");
+    await press("More …", "Change voters …");
     const card = page.getByRole("dialog");
     for (const name of ["S4", "S5", "S6", "S7"]) await button(card, new RegExp(`^${name}( ?new)?$`)).click();
     await press("Change voters");

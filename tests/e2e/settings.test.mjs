@@ -5,7 +5,19 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, command, leader, openSettings, pause, playUntil, scenario, speed, state, until } from "./lib/play.mjs";
+import {
+  button,
+  command,
+  leader,
+  newCluster,
+  openSettings,
+  pause,
+  playUntil,
+  scenario,
+  speed,
+  state,
+  until,
+} from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -74,6 +86,7 @@ async function openShared(t, page) {
 test("the mouse alone overloads a cluster, pipelines it and crashes its leader, and the link repeats it", async (t) => {
   const page = await openPage(t, SANDBOX);
   const panel = await openSettings(page);
+  for (const name of ["Go to …", "Captions …", "Show the space-time diagram"]) await button(page, name).waitFor();
   await drag(page, "Writes per second", "500");
   await panel.getByText(/^Also switched on for the load: group commit/).waitFor();
   assert.ok((await commitRate(page, 1)) > 450);
@@ -139,7 +152,7 @@ test("a drag or a burst of keys adds one step, and a value out of range adds non
 
   await openSettings(page, "Elections", "Replication and snapshots", "Network and disks", "Clients and reads");
   const names = await panel.locator("[data-setting]").evaluateAll((all) => all.map((one) => one.dataset.setting));
-  assert.equal(new Set(names).size, 37);
+  assert.equal(new Set(names).size, 36);
   await axe(page);
   await page.getByRole("tab", { name: "Details" }).click();
   await page
@@ -164,13 +177,16 @@ test("a new cluster in three regions moves its leader, and Back returns to a run
 
   await openSettings(page, "New cluster");
   await panel.getByRole("combobox", { name: "Place" }).selectOption("Three regions");
-  await panel.getByRole("combobox", { name: "Preset" }).selectOption("etcd-3.6");
-  await button(panel, /^3 servers$/).click();
+  await panel.getByRole("combobox", { name: "Servers" }).selectOption({ label: "2" });
+  await panel.getByText("Three regions need at least 3 servers.").waitFor();
+  assert.ok(await button(panel, /^Start$/).isDisabled());
+  await newCluster(page, { Servers: "3", Preset: "etcd-3.6" });
   await speed(page, "5×");
   const elected = await until(page, "a leader of three", (now) => now.servers.length === 3 && leader(now));
   assert.equal(await field(page, "Latency east–asia").inputValue(), "100 ms");
   const next = elected.servers.findIndex((server) => server.role !== "leader");
-  await panel.getByRole("group", { name: "Move the leader" }).getByRole("button").nth(next).click();
+  await button(page, "More …").click();
+  await page.getByRole("group", { name: "Move the leader" }).getByRole("button").nth(next).click();
   await until(page, "the transfer", (now) => now.servers[next].role === "leader");
 
   await page.goBack();

@@ -71,7 +71,7 @@ test("the controls for another seed drop the captions of a story", async (t) => 
   });
   await button(page, /^Settings$/).click();
   await button(page, "New cluster").click();
-  await button(page, "Run again with another random seed").click();
+  await button(page, "Repeat this run with another seed").click();
   await isPlain(0x07070707);
   await axe(page);
 

@@ -51,6 +51,19 @@ export async function openSettings(page, ...names) {
   return page.locator(".settings-panel");
 }
 
+/** Starts a new cluster. `choices` has the option of each list by its name, such as `{ Servers: "3" }`. */
+export async function newCluster(page, choices) {
+  const panel = await openSettings(page, "New cluster");
+  for (const [name, label] of Object.entries(choices)) await panel.getByRole("combobox", { name }).selectOption({ label });
+  await button(panel, /^Start$/).click();
+}
+
+/** Opens the card with more actions, and then the card of the button with this name. */
+export async function openAction(page, name) {
+  await button(page, /^More …$/).click();
+  await button(page, name).click();
+}
+
 /** A link by its name. */
 export const link = (page, name) => page.getByRole("link", { name }).first();
 

@@ -133,8 +133,8 @@ fn MainAreaNotes() -> impl IntoView {
             // The task comes before the texts of its run.
             <ExerciseCard />
             {(!page.is_embed).then(|| view! { <NextNote /> })}
-            {(!page.is_embed).then(|| view! { <ScriptEndCard /> })}
             <ViolationCard />
+            {(!page.is_embed).then(|| view! { <ScriptEndCard /> })}
             <StallCard />
             <UnstableCard />
             <When holds=has_own_start>{DETAILS.view(|details| (details.impossible_start)())}</When>

@@ -62,7 +62,7 @@ pub fn WriteCard() -> impl IntoView {
     let sessions = page.setting(|settings| settings.all().sessions);
     let choice = |id: ServerId| view! { <Choice value=id.to_string() name=id is_chosen=false /> };
     view! {
-        <PopoverCard popover=Popover::Write title="Write">
+        <PopoverCard popover=Popover::Write title="Write or read">
             <p>
                 {t(
                     "An idle client sends the request. The entry is committed once it is stored on a majority in the leader's own term.",

@@ -11,13 +11,11 @@ pub const ON_TOP: [&[&str]; 3] =
 pub enum Group {
     /// The settings of one server and its links.
     OneServer,
-    /// The leader, the voters, and the latency between sites.
-    Placement,
     /// Elections, and their histogram.
     Elections,
     /// Replication and snapshots.
     Replication,
-    /// The network and the disks.
+    /// The network, with the latency between sites, and the disks.
     Network,
     /// Clients and reads.
     Clients,
@@ -25,13 +23,13 @@ pub enum Group {
 
 impl Group {
     /// All groups in their order.
-    pub const ALL: [Group; 6] =
-        [Group::OneServer, Group::Placement, Group::Elections, Group::Replication, Group::Network, Group::Clients];
+    pub const ALL: [Group; 5] =
+        [Group::OneServer, Group::Elections, Group::Replication, Group::Network, Group::Clients];
 
-    /// Returns its rows of the table. Each row that is not on top is in exactly one group.
+    /// Returns its rows of the table. Each row is in exactly one group, unless it is on top or in the control bar.
     pub fn settings(self) -> impl Iterator<Item = &'static Setting> {
-        let is_on_top = |name| ON_TOP.iter().any(|block| block.contains(&name));
-        TABLE.iter().filter(move |setting| !is_on_top(setting.name) && Group::of(setting) == self)
+        let is_elsewhere = |name| name == "speed" || ON_TOP.iter().any(|block| block.contains(&name));
+        TABLE.iter().filter(move |setting| !is_elsewhere(setting.name) && Group::of(setting) == self)
     }
 
     fn of(setting: &Setting) -> Group {

@@ -1,10 +1,10 @@
 //! The menu that starts another run: a new cluster, or the same one with another seed.
 
 use leptos::prelude::*;
-use raft_sim_scenario::MAX_SERVERS;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::presets::PRESETS;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{MAX_SERVERS, text};
 
 use super::groups::Group;
 use super::new_cluster::{self, Location};
@@ -15,15 +15,23 @@ use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
 use crate::state::app_state::{Page, use_page};
 use crate::state::first_run;
-use crate::text::common;
 use crate::text::language::t;
 
 /// The positions in the menu's lists, which stay for the next cluster.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 struct Chosen {
+    /// 0 is one server.
+    size: RwSignal<usize>,
     location: RwSignal<usize>,
     /// 0 is no preset.
     preset: RwSignal<usize>,
+}
+
+impl Default for Chosen {
+    fn default() -> Chosen {
+        const FIVE_SERVERS: usize = 4;
+        Chosen { size: RwSignal::new(FIVE_SERVERS), location: RwSignal::new(0), preset: RwSignal::new(0) }
+    }
 }
 
 /// The button *New cluster* with its menu.
@@ -44,42 +52,45 @@ fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
     let location = move || Location::ALL[chosen.location.get()];
     let preset = move || PRESETS.get(chosen.preset.get().checked_sub(1)?);
     let load = page.setting(|settings| settings.all().load);
-    let size = |count: usize| {
-        let start = move |_| {
-            let scenario = new_cluster::scenario(count, location(), preset(), load.get());
-            let at = first_run::opening_time(&scenario);
-            if location() == Location::Regions {
-                unfold(page, Group::Placement);
-            }
-            open.set(false);
-            page.load(Labelled::plain(scenario), at, true);
-        };
-        view! {
-            <button aria-label=t(common::servers(count)) disabled=move || !location().takes(count) on:click=start>
-                {count}
-            </button>
+    let servers = move || chosen.size.get() + 1;
+    let is_possible = move || location().takes(servers());
+    let start = move |_| {
+        let scenario = new_cluster::scenario(servers(), location(), preset(), load.get());
+        let at = first_run::opening_time(&scenario);
+        if location() == Location::Regions {
+            unfold(page, Group::Network);
         }
+        open.set(false);
+        page.load(Labelled::plain(scenario), at, true);
+    };
+    let summary = move || {
+        if !is_possible() {
+            return texts::TOO_FEW_FOR_REGIONS.into();
+        }
+        let location = texts::about_location(location(), preset().is_some());
+        let load = (load.get() > 0).then(|| text!("The new cluster gets the same load."));
+        Text::sentences([location].into_iter().chain(load))
     };
     let reseed = move |_| {
         open.set(false);
         run_with_new_seed(page);
     };
+    let sizes = (1..=MAX_SERVERS).map(Text::verbatim).collect();
     let locations = Location::ALL.map(|location| texts::location(location).into()).to_vec();
     let mut presets = vec![Text::from(texts::NO_PRESET)];
     presets.extend(PRESETS.iter().map(|preset| Text::verbatim(preset.name)));
     view! {
+        <ListField name="Servers" options=sizes chosen=chosen.size />
         <ListField name="Place" options=locations chosen=chosen.location />
-        <p class="setting-meaning">{move || t(texts::about_location(location(), preset().is_some()))}</p>
         <ListField name="Preset" options=presets chosen=chosen.preset />
-        <fieldset class="setting">
-            <legend class="setting-head">{t("Start with this many servers")}</legend>
-            <div class="sizes">{(1..=MAX_SERVERS).map(size).collect_view()}</div>
-        </fieldset>
-        <p class="setting-meaning" hidden=move || load.get() == 0>
-            {t("The new cluster gets the same load.")}
+        <button class="primary" disabled=move || !is_possible() on:click=start>
+            {t("Start")}
+        </button>
+        <p class="setting-meaning" role="status">
+            {move || t(summary())}
         </p>
-        <button class="new-seed" on:click=reseed>
-            {t("Run again with another random seed")}
+        <button class="new-seed small quiet" on:click=reseed>
+            {t("Repeat this run with another seed")}
         </button>
     }
 }

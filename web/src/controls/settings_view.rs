@@ -11,8 +11,6 @@ use super::random_faults_view::RandomFaultsSwitch;
 use super::servers_view::{OneServerSettings, SiteLatencies};
 use super::text as texts;
 use super::timing_view::ElectionTiming;
-use crate::components::move_leader::MoveLeader;
-use crate::components::popover::PopoverButton;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::When;
 use crate::dom::widgets::Expander;
@@ -20,7 +18,6 @@ use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::popover::Popover;
 use crate::state::side_panel::{Panel, SETTINGS, scroll_to_top};
 use crate::state::tasks::Task;
 use crate::text::language::t;
@@ -131,14 +128,6 @@ fn GroupTools(group: Group) -> impl IntoView {
     };
     match group {
         Group::OneServer => view! { <OneServerSettings /> }.into_any(),
-        Group::Placement => view! {
-            <MoveLeader />
-            <SiteLatencies />
-            <div class="settings-tools">
-                <PopoverButton popover=Popover::Voters>{t("Change voters …")}</PopoverButton>
-            </div>
-        }
-        .into_any(),
         Group::Elections => view! { <ElectionTiming /> }.into_any(),
         Group::Replication => view! {
             <div class="settings-tools">
@@ -148,13 +137,8 @@ fn GroupTools(group: Group) -> impl IntoView {
             </div>
         }
         .into_any(),
-        Group::Network => ().into_any(),
-        Group::Clients => view! {
-            <div class="settings-tools">
-                <PopoverButton popover=Popover::Write>{t("Write or read …")}</PopoverButton>
-            </div>
-        }
-        .into_any(),
+        Group::Network => view! { <SiteLatencies /> }.into_any(),
+        Group::Clients => ().into_any(),
     }
 }
 
@@ -164,7 +148,7 @@ pub(super) fn row(name: &str) -> &'static Setting {
 
 /// Returns false for the settings that need a running clock, on the whiteboard.
 fn is_offered(page: Page, setting: &Setting) -> bool {
-    !is_whiteboard(page) || !matches!(setting.name, "load" | "network" | "speed")
+    !is_whiteboard(page) || !matches!(setting.name, "load" | "network")
 }
 
 fn is_whiteboard(page: Page) -> bool {

@@ -29,6 +29,8 @@ pub const FAULTS_VIOLATED: &str = "Stopped, because a safety property is violate
 pub const FAULTS_STOPPED: &str = "Random faults have stopped.";
 /// The remark about a full link.
 pub const FAULTS_FULL: &str = "More steps would not fit into a share link. Start a new cluster to go on.";
+/// The reason why a cluster of one or two servers cannot start in three regions.
+pub const TOO_FEW_FOR_REGIONS: &str = "Three regions need at least 3 servers.";
 /// The choice of the default settings.
 pub const NO_PRESET: &str = "None";
 
@@ -36,7 +38,6 @@ pub const NO_PRESET: &str = "None";
 pub fn group(group: Group) -> &'static str {
     match group {
         Group::OneServer => "Slow down one server",
-        Group::Placement => "Leader, voters and regions",
         Group::Elections => "Elections",
         Group::Replication => "Replication and snapshots",
         Group::Network => "Network and disks",

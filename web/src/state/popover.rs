@@ -8,7 +8,7 @@ use crate::dom::browser;
 /// The cards of the control bar.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Popover {
-    /// The whiteboard's menu of other cards.
+    /// The actions without a button of their own.
     More,
     /// The voters.
     Voters,
