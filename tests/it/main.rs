@@ -1,6 +1,7 @@
 //! The tests of the whole project: random schedules, time travel, sentences of the paper, golden scripts, links.
 #![allow(clippy::unwrap_used, missing_docs)]
 
+mod bottleneck;
 mod bugs;
 mod changes;
 mod chaos;

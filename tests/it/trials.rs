@@ -174,6 +174,18 @@ fn a_reason_applies_only_after_a_change_with_one_of_its_controls() {
 }
 
 #[test]
+fn an_election_that_a_reason_ignores_is_stated_instead() {
+    let elections = |name, action| {
+        let [before, after] = change(&mut open(name), action);
+        Trial::find(name).unwrap().unexpected_elections(&before, &after)
+    };
+    let deposed = elections("slow-followers", "set latency 500ms on S1-S2").expect("S2 times out");
+    assert!(deposed.contains("started since the change. S") && deposed.contains("leads now"), "{deposed}");
+    assert_eq!(elections("slow-followers", "set latency 50ms on S1-S2"), None);
+    assert_eq!(elections("far-leader", "transfer to S2"), None);
+}
+
+#[test]
 fn quick_changes_count_as_one_and_the_figures_before_them_stay() {
     let mut timeline = open("large-entries");
     let opening = Periods::of(timeline.run());

@@ -9,6 +9,7 @@
 //! - `recognition`: the story from which a scenario comes.
 //! - `variant`: the plain run that a story becomes with another seed or size.
 //! - `trials`: the questions about performance of *Try this*, and their measurements.
+//! - `bottleneck`: the answer to "Why are writes slow?", by experiment.
 //! - `random_faults`: faults and their repairs for a live run.
 //! - [`symptoms`]: the words with which people look for a scenario.
 //! - [`answers`]: the answers to frequent questions, each with the moment of a run that shows it.
@@ -30,6 +31,8 @@ pub mod recognition;
 pub mod variant;
 #[doc(hidden)]
 pub mod trials;
+#[doc(hidden)]
+pub mod bottleneck;
 #[doc(hidden)]
 pub mod random_faults;
 pub mod symptoms;

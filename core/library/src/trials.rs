@@ -191,6 +191,26 @@ impl Trial {
         latest.is_some_and(|action| self.controls.iter().any(|control| control.covers(action)))
     }
 
+    /// Describes the elections between two measurements, if the trial is not about any. Its reason then does not apply.
+    pub fn unexpected_elections(&self, before: &Measurement, after: &Measurement) -> Option<Text> {
+        let expects_elections =
+            self.figures.contains(&Figure::Elections) || self.controls.contains(&Control::MoveLeader);
+        let count = after.elections_so_far.saturating_sub(before.elections_so_far);
+        if expects_elections || count == 0 {
+            return None;
+        }
+        let elections = match count {
+            1 => text!("An election has started since the change."),
+            _ => text!("{count} elections have started since the change.", count),
+        };
+        let leader = match (before.leader, after.leader) {
+            (_, None) => text!("No server leads now."),
+            (Some(old), Some(new)) if old != new => text!("{new} leads now instead of {old}.", new, old),
+            (_, Some(leader)) => text!("{leader} leads now.", leader),
+        };
+        Some(Text::sentences([elections, leader]))
+    }
+
     /// Returns true if its cluster is under load, which the charts need.
     pub fn has_load(&self) -> bool {
         self.figures.contains(&Figure::Throughput)

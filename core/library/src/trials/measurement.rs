@@ -3,9 +3,10 @@
 
 use std::ops::Range;
 
-use raft_core::Time;
+use raft_core::{ServerId, Time};
 use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::{Action, Trigger};
 
@@ -65,6 +66,10 @@ pub struct Measurement {
     pub writes: Option<WriteFigures>,
     /// The elections started per second, in tenths, so that a single one does not round to zero.
     pub election_tenths: u64,
+    /// The elections from the start of the run to the end of the period.
+    pub elections_so_far: u64,
+    /// The leader at the end of the period.
+    pub leader: Option<ServerId>,
 }
 
 impl Measurement {
@@ -72,17 +77,25 @@ impl Measurement {
     pub fn of(timeline: &Timeline, period: &Range<Time>) -> Option<Measurement> {
         // The present series may have merged this period with the time after the change.
         let at_end = timeline.glance(period.end, MAX_EVENTS)?;
-        let metrics = at_end.world().metrics();
-        if let Some(series) = metrics.writes() {
-            let writes = series.between(period.start, period.end);
-            return Some(Measurement {
-                writes: Some(writes),
-                election_tenths: writes.per_second(writes.elections * 10),
-            });
+        let world = at_end.world();
+        if let Some(measurement) = Measurement::of_load(world, period) {
+            return Some(measurement);
         }
         let at_start = timeline.glance(period.start, MAX_EVENTS)?;
-        let elections = metrics.campaigns() - at_start.world().metrics().campaigns();
+        let elections_so_far = world.metrics().campaigns();
+        let elections = elections_so_far - at_start.world().metrics().campaigns();
         let election_tenths = (elections * Time::seconds(10).0).checked_div(period.end.since(period.start).0)?;
-        Some(Measurement { writes: None, election_tenths })
+        Some(Measurement { writes: None, election_tenths, elections_so_far, leader: world.leader() })
+    }
+
+    /// Measures a period that has just ended. Returns `None` in a run without load.
+    pub(crate) fn of_load(world: &World, period: &Range<Time>) -> Option<Measurement> {
+        let writes = world.metrics().writes()?.between(period.start, period.end);
+        Some(Measurement {
+            writes: Some(writes),
+            election_tenths: writes.per_second(writes.elections * 10),
+            elections_so_far: world.metrics().campaigns(),
+            leader: world.leader(),
+        })
     }
 }

@@ -1,0 +1,136 @@
+//! The throughput and the latency of one experiment, and their comparison.
+
+use std::ops::Range;
+
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_picture::text::grouped;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::units::length;
+
+use crate::trials::Measurement;
+
+/// The difference in percent up to which two figures are a tie.
+const TIE_PERCENT: u64 = 5;
+
+/// The share in percent by which a change must lower the latency if it adds no throughput.
+const LATENCY_GAIN_PERCENT: u64 = 10;
+
+/// The performance of a cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Figures {
+    /// The committed writes per second, in tenths, so that a light load has a rate too.
+    pub tenths_per_second: u64,
+    /// The commit latency.
+    pub latency: Latency,
+}
+
+/// The commit latency of a cluster. The order is from the best to the worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Latency {
+    /// The median of a steady run.
+    Median(Time),
+    /// The backlog grows, so any figure would only tell how long the run was.
+    KeepsGrowing,
+    /// No write was committed.
+    NoCommits,
+}
+
+impl Figures {
+    /// Measures a period that has just ended. Returns `None` if it is too short to have two halves.
+    pub(super) fn measure(world: &World, period: &Range<Time>) -> Option<Figures> {
+        let writes = |period| Measurement::of_load(world, &period)?.writes.filter(|writes| writes.offered > 0);
+        let middle = Time(period.start.0.midpoint(period.end.0));
+        let whole = writes(period.clone())?;
+        let early = writes(period.start..middle)?;
+        let late = writes(early.to..period.end)?;
+
+        let has_slowed = early.median.zip(late.median).is_none_or(|(early, late)| late.0 > early.0 + early.0 / 8);
+        let gains_backlog = |offered: u64, ended: u64| offered > ended + offered / 100;
+        let is_piling_up =
+            [early, late].iter().all(|it| gains_backlog(it.offered, it.committed + it.refused + it.lost));
+        let latency = match whole.median {
+            None => Latency::NoCommits,
+            // Only the simulator's limit stops this backlog.
+            Some(_) if late.over_limit > 0 => Latency::KeepsGrowing,
+            Some(_) if is_piling_up && has_slowed => Latency::KeepsGrowing,
+            Some(median) => Latency::Median(median),
+        };
+
+        // A period can end just before or after a batch, and a backlog that drains is no lasting throughput.
+        let load = u64::from(world.settings().all().load) * 10;
+        let measured = whole.per_second(whole.committed * 10).min(load);
+        let takes_all = whole.refused + whole.lost == 0 && matches!(latency, Latency::Median(_));
+        let tenths_per_second = if takes_all && !exceeds(load, measured) { load } else { measured };
+        Some(Figures { tenths_per_second, latency })
+    }
+
+    /// Returns the mean of runs with different seeds. One run without a steady latency spoils that of all.
+    pub(super) fn mean(runs: &[Figures]) -> Figures {
+        let count = runs.len().max(1) as u64;
+        let tenths_per_second = runs.iter().map(|run| run.tenths_per_second).sum::<u64>() / count;
+        let medians: Vec<u64> = runs.iter().filter_map(|run| run.latency.median()).map(|median| median.0).collect();
+        let latency = if runs.iter().any(|run| run.latency == Latency::KeepsGrowing) {
+            Latency::KeepsGrowing
+        } else {
+            let mean = medians.iter().sum::<u64>().checked_div(medians.len() as u64);
+            mean.map_or(Latency::NoCommits, |mean| Latency::Median(Time(mean)))
+        };
+        Figures { tenths_per_second, latency }
+    }
+
+    /// Returns true if the throughput is higher by more than a tie.
+    pub(super) fn commits_more_than(self, other: Figures) -> bool {
+        exceeds(self.tenths_per_second, other.tenths_per_second)
+    }
+
+    /// Returns true if the latency is higher by more than a tie.
+    pub(super) fn is_slower_than(self, other: Figures) -> bool {
+        match (self.latency, other.latency) {
+            (Latency::Median(own), Latency::Median(other)) => exceeds(own.0, other.0),
+            (own, other) => own > other,
+        }
+    }
+
+    /// Returns true for more throughput, or for the same with a clearly lower latency.
+    pub(super) fn improves_on(self, unchanged: Figures) -> bool {
+        if self.commits_more_than(unchanged) || unchanged.commits_more_than(self) {
+            return self.commits_more_than(unchanged);
+        }
+        match (self.latency, unchanged.latency) {
+            (Latency::Median(new), Latency::Median(old)) => new.0 * 100 < old.0 * (100 - LATENCY_GAIN_PERCENT),
+            (Latency::Median(_), Latency::KeepsGrowing) => self.tenths_per_second > unchanged.tenths_per_second,
+            _ => false,
+        }
+    }
+
+    /// Returns the writes per second: `2,112`, or `1.5` below 10.
+    pub fn throughput(self) -> Text {
+        Text::verbatim(match self.tenths_per_second {
+            tenths @ ..100 if !tenths.is_multiple_of(10) => format!("{}.{}", tenths / 10, tenths % 10),
+            tenths => grouped((tenths + 5) / 10),
+        })
+    }
+}
+
+impl Latency {
+    /// Returns the median of a steady run.
+    pub fn median(self) -> Option<Time> {
+        if let Latency::Median(median) = self { Some(median) } else { None }
+    }
+
+    /// Returns its text in a table.
+    pub fn text(self) -> Text {
+        match self {
+            Latency::Median(median) => Text::verbatim(length(median)),
+            Latency::KeepsGrowing => text!("keeps growing"),
+            Latency::NoCommits => Text::verbatim("–"),
+        }
+    }
+}
+
+fn exceeds(one: u64, other: u64) -> bool {
+    one * (100 - TIE_PERCENT) > other * 100
+}
