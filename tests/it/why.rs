@@ -147,6 +147,72 @@ fn told(timeline: &Timeline, question: &str) -> Vec<String> {
 
 const MANUAL: &str = "raft 1\nservers 3\nset network manual\nat 0ms\n  timeout S1\n  settle\n  write x=1\n  deliver S1->S2 append\n  deliver S2->S1 append-reply\n";
 
+/// Returns the lines of an answer as a reader sees them.
+fn shown(steps: &str, time: u64, question: &str) -> Vec<String> {
+    let timeline = at(&format!("raft 1\nset latency 10ms\nat 0ms timeout S1\n{steps}\n"), time);
+    let world = timeline.run().world();
+    let answer = Answer::to(ask(question, world).unwrap(), world, timeline.records());
+    narration::answer::lines(&answer).iter().map(|line| line.text.to_string()).collect()
+}
+
+#[test]
+fn the_decisive_reason_comes_first() {
+    let write = "at 100ms write x=1 to S1";
+    let three_down = "at 100ms crash S1\nat 100ms crash S2\nat 100ms crash S3";
+    let apart = "at 100ms crash S1\nat 100ms partition S2 S3 | S4 S5";
+    for (steps, time, question, first) in [
+        ("", 5, "why is S1 not leader", "S1 has too few votes."),
+        ("", 5, "why is nobody leader", "No server has won an election yet."),
+        ("", 50, "why is S2 not leader", "S1 is the leader of term 1."),
+        ("", 50, "why is S1 not leader", "S1 becomes the leader of term 1"),
+        (three_down, 110, "why is nobody leader", "Too few voters are running."),
+        (three_down, 110, "why is S2 not leader", "S2 is down."),
+        (apart, 110, "why is nobody leader", "No server is connected to a majority."),
+        (write, 105, "why does C1 wait", "C1's request to S1 arrives in 5 ms."),
+        (write, 115, "why does C1 wait", "Too few voters are known to store entry 2."),
+        (write, 135, "why does S2 not know that entry 2 is committed", "S1 sends S2 the commit index"),
+        (write, 300, "why is entry 2 not committed", "Entry 2 is committed."),
+    ] {
+        let lines = shown(steps, time, question);
+        assert!(lines[0].starts_with(first), "{question} at {time} ms: {lines:?}");
+    }
+}
+
+#[test]
+fn similar_facts_share_a_line() {
+    let under_load = "at 100ms set replication pipelined\nat 100ms set window 64\nat 100ms set load 1000/s";
+    assert_eq!(
+        shown(under_load, 200, "why is entry 90 not committed"),
+        [
+            "Too few voters are known to store entry 90.",
+            "Voters that are known to store entry 90: 1 of 5 (S1). A majority is 3.",
+            "S1 knows that the logs of S2, S3, S4 and S5 match up to entry 81.",
+            "40 AppendEntries replies from S2, S3, S4 and S5 to S1 arrive within 10 ms.",
+            "40 AppendEntries requests from S1 to S2, S3, S4 and S5 arrive within 10 ms.",
+        ]
+    );
+    let cut_off = shown("at 50ms isolate S2\nat 100ms write x=1 to S1", 150, "why is S2 not leader");
+    assert_eq!(cut_off[0], "Too few voters would accept S2's log.");
+    assert!(cut_off.contains(&"S2 is cut off from S1, S3, S4 and S5.".into()), "{cut_off:?}");
+    let refusals = "S1, S3, S4 and S5 would reject S2's vote request: their logs are more up-to-date.";
+    assert!(cut_off.contains(&refusals.into()), "{cut_off:?}");
+}
+
+#[test]
+fn joining_leaves_out_no_server() {
+    moments(effort::runs(200), 5, |seed, timeline| {
+        let world = timeline.run().world();
+        for question in questions(world) {
+            let answer = Answer::to(question, world, timeline.records());
+            let lines = Text::sentences(narration::answer::lines(&answer).into_iter().map(|line| line.text));
+            let facts = Text::sentences(answer.reasons.iter().map(|reason| narration::why::fact(&reason.fact).0));
+            for name in world.ids().map(|id| id.to_string()).filter(|name| facts.contains(name)) {
+                assert!(lines.contains(&name), "seed {seed}: {name} in {facts}, but not in {lines}");
+            }
+        }
+    });
+}
+
 #[test]
 fn a_refusal_is_told_with_the_two_values_and_the_section() {
     let story = [MANUAL, "at 10ms\n  crash S1\n  timeout S3\n  deliver S3->S2 vote\n"].concat();

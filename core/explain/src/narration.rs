@@ -6,6 +6,8 @@
 //! `brief.rs` has the shorter sentences of lessons, the game and the whiteboard, and `headlines.rs` chooses among them.
 //! `tests/it/judge.rs` compares each sentence with random runs. The Chinese sentences are in `www/lang/zh-Hans.po`.
 
+#[doc(hidden)]
+pub mod answer;
 mod brief;
 mod decisions;
 mod events;
