@@ -29,6 +29,8 @@ pub struct Caption {
     pub text: Text,
     /// Its subject.
     pub situation: Situation,
+    /// True if it says that the cluster does not keep up with its load.
+    pub is_overloaded: bool,
 }
 
 /// The subject of a caption.
@@ -60,7 +62,7 @@ impl Caption {
 
 impl Situation {
     fn says(self, text: impl Into<Text>) -> Caption {
-        Caption { text: text.into(), situation: self }
+        Caption { text: text.into(), situation: self, is_overloaded: false }
     }
 }
 

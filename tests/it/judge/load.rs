@@ -2,7 +2,6 @@
 //! checks the other figures of the series from which they quote.
 
 use raft_core::Time;
-use raft_sim::scenario::units::length;
 use raft_sim::world::World;
 
 use super::observed::Observed;
@@ -18,7 +17,7 @@ pub const RUNS: [(&str, &str); 10] = [
     ("set load 20000/s\nat 0ms timeout S1\nat 300ms", "beyond 4,096 uncommitted"),
     ("set load 100/s\nat 0ms timeout S1\nat 100ms set fsync 50ms on S1\nat 300ms", "A disk needs"),
     ("set load 2/s\nset bandwidth 1MB/s\nset entry-size 400KB\nat 0ms timeout S1\nat 510ms", "A link needs"),
-    ("set load 5/s\nset latency 200ms\nat 3s", "start at 150 ms; round-trip latency is up to 400 ms"),
+    ("set load 5/s\nset latency 200ms\nat 3s", "seconds. The cluster commits 0 of 5 writes"),
     ("set latency 200ms\nat 1s set load 5/s\nat 4100ms", "in the last 3 seconds"),
 ];
 
@@ -52,15 +51,6 @@ pub fn holds(s: &Sentence, world: &World, observed: &Observed) -> Option<bool> {
         "A disk needs {time} for its queued writes." => s.lasts(world.longest_disk_queue())?,
         "Elections repeat: {count} in the last 3 seconds." => {
             number("count")? == observed.elections(last(3)) && number("count")? >= 2
-        }
-        "Timeouts start at {timeout}; round-trip latency is up to {trip}, and a disk write up to {disk}." => {
-            let pairs = world.ids().flat_map(|a| world.ids().filter(move |b| a < *b).map(move |b| (a, b)));
-            let trips = pairs.map(|(a, b)| settings.of_link(a, b).latency.end + settings.of_link(b, a).latency.end);
-            let servers = world.ids().map(|id| settings.of_server(id));
-            let disks = servers.flat_map(|own| [own.fsync + own.fsync_jitter, own.fsync_slow]);
-            s.says("timeout", length(world.ids().map(|id| settings.election_timeout(id).start).min()?))
-                && s.says("trip", length(trips.max().unwrap_or_default()))
-                && s.says("disk", length(disks.max()?))
         }
         _ => return None,
     })

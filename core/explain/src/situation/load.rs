@@ -1,6 +1,5 @@
-//! The captions of a cluster under load. They state measurements and name no bottleneck, because there can be several.
-
-use alloc::vec::Vec;
+//! The captions of a cluster under load. They state measurements and name no bottleneck, which only an experiment
+//! can find.
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{WriteFigures, Writes};
@@ -29,15 +28,46 @@ impl Cluster<'_> {
         let recent = self.world.metrics().writes().map(Writes::recent).unwrap_or_default();
         // Figures from before a change of the load would contradict the setting.
         let is_measured = recent.to >= self.world.load_since() + Time::seconds(1);
-        let throughput = if is_measured {
-            // The picture shows the present backlog, and `recent` has that of the last tick.
-            let waiting = self.world.metrics().writes().map_or(0, Writes::waiting);
-            throughput(&recent, rate, waiting, self.is_backlog_growing(&recent))
+        let caption = if is_measured {
+            self.throughput(&recent)
         } else {
-            text!("{leader} receives {rate} writes per second.", leader = leader.id, rate = grouped(rate))
+            Measured.says(text!(
+                "{leader} receives {rate} writes per second.",
+                leader = leader.id,
+                rate = grouped(rate)
+            ))
         };
         let remark = self.longest_queue().or_else(|| self.fault(leader));
-        Measured.says(Text::sentences([throughput].into_iter().chain(limit(&recent)).chain(remark)))
+        Caption { text: Text::sentences([caption.text].into_iter().chain(limit(&recent)).chain(remark)), ..caption }
+    }
+
+    /// Compares the commits of the last second with the load.
+    fn throughput(&self, recent: &WriteFigures) -> Caption {
+        let rate = u64::from(self.world.settings().all().load);
+        // The picture shows the present backlog, and `recent` has that of the last tick.
+        let waiting = self.world.metrics().writes().map_or(0, Writes::waiting);
+        // Commits come in batches, so a second has a few more or fewer than were offered.
+        let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= rate / 20 + 1;
+        let has_backlog = self.is_backlog_growing(recent) || recent.waiting > rate / 4 + 1;
+        let committed = grouped(recent.committed);
+        let is_catching_up = recent.committed > rate;
+        let rate = grouped(rate);
+        if is_steady && !has_backlog && recent.refused + recent.lost == 0 {
+            return Measured.says(text!("The cluster keeps up with {rate} writes per second.", rate));
+        }
+        let text = if is_catching_up {
+            text!("The cluster commits {committed} writes per second, while {rate} are offered.", committed, rate)
+        } else if has_backlog && waiting > 1 {
+            text!(
+                "The cluster commits {committed} of {rate} writes per second, and {waiting} are waiting.",
+                committed,
+                rate,
+                waiting = grouped(waiting)
+            )
+        } else {
+            text!("The cluster commits {committed} of {rate} writes per second.", committed, rate)
+        };
+        Caption { is_overloaded: !is_catching_up, ..Measured.says(text) }
     }
 
     /// Returns true if a load is slightly too high, which the figures of one second do not show.
@@ -70,29 +100,9 @@ impl Cluster<'_> {
             return None;
         }
         let elections = text!("Elections repeat: {count} in the last 3 seconds.", count);
-        Some(Measured.says(Text::sentences([elections, self.timing()?].into_iter().chain(self.longest_queue()))))
-    }
-
-    /// Compares the shortest election timeout with the slowest link and disk.
-    fn timing(&self) -> Option<Text> {
-        let settings = self.world.settings();
-        let ids: Vec<_> = self.world.ids().collect();
-        let timeout = ids.iter().map(|id| settings.election_timeout(*id).start).min()?;
-        let mut trip = Time::ZERO;
-        let mut disk = Time::ZERO;
-        for &id in &ids {
-            let own = settings.of_server(id);
-            disk = disk.max(own.fsync + own.fsync_jitter).max(own.fsync_slow);
-            for &other in ids.iter().filter(|other| **other != id) {
-                trip = trip.max(settings.of_link(id, other).latency.end + settings.of_link(other, id).latency.end);
-            }
-        }
-        Some(text!(
-            "Timeouts start at {timeout}; round-trip latency is up to {trip}, and a disk write up to {disk}.",
-            timeout = length(timeout),
-            trip = length(trip),
-            disk = length(disk)
-        ))
+        let caption = self.throughput(&recent);
+        let text = Text::sentences([elections, caption.text].into_iter().chain(self.longest_queue()));
+        Some(Caption { text, ..caption })
     }
 
     /// Describes the work that is already queued. It keeps its due time, so a better setting does not help at once.
@@ -106,29 +116,6 @@ impl Cluster<'_> {
         } else {
             Some(text!("A disk needs {time} for its queued writes.", time = length(disk)))
         }
-    }
-}
-
-fn throughput(recent: &WriteFigures, rate: u64, waiting: u64, is_backlog_growing: bool) -> Text {
-    // Commits come in batches, so a second has a few more or fewer than were offered.
-    let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= rate / 20 + 1;
-    let has_backlog = is_backlog_growing || recent.waiting > rate / 4 + 1;
-    let committed = grouped(recent.committed);
-    let is_catching_up = recent.committed > rate;
-    let rate = grouped(rate);
-    if is_steady && !has_backlog && recent.refused + recent.lost == 0 {
-        text!("The cluster keeps up with {rate} writes per second.", rate)
-    } else if is_catching_up {
-        text!("The cluster commits {committed} writes per second, while {rate} are offered.", committed, rate)
-    } else if has_backlog && waiting > 1 {
-        text!(
-            "The cluster commits {committed} of {rate} writes per second, and {waiting} are waiting.",
-            committed,
-            rate,
-            waiting = grouped(waiting)
-        )
-    } else {
-        text!("The cluster commits {committed} of {rate} writes per second.", committed, rate)
     }
 }
 
