@@ -1,14 +1,18 @@
 //! `raftlab why`: explains why a condition does not hold, and finds the steps that would achieve it.
 
+mod slow_writes;
+
 use std::io::Write;
 use std::process::ExitCode;
 
 use clap::Args;
 use raft_core::Time;
+use raft_library::bottleneck;
 use raft_sim_engine::world::World;
 use raft_sim_explain::export::millis;
+use raft_sim_explain::narration::answer::{AnswerLine, lines};
 use raft_sim_explain::narration::why as text;
-use raft_sim_explain::why::{Answer, Found, Goal, Search, Step, ask};
+use raft_sim_explain::why::{Answer, AskError, Found, Goal, Search, Step, ask};
 use raft_sim_scenario::format_action;
 use serde_json::{Value, json};
 
@@ -17,7 +21,7 @@ use crate::input::Input;
 use crate::outcome::Outcome;
 use crate::output::Output;
 
-/// Explain why a condition does not hold, and find steps that achieve it
+/// Explain why a condition does not hold or why writes are slow, and find what helps
 #[derive(Args)]
 #[command(after_help = QUESTIONS)]
 pub struct Why {
@@ -40,14 +44,23 @@ Questions:
   why is nobody leader?
   why is entry 4 not committed?
   why does S3 not know that entry 4 is committed?
-  why does C1 #2 wait?";
+  why does C1 #2 wait?
+  why are writes slow?";
 
 impl Why {
     /// Answers the question.
     pub fn run(self, out: &mut Output) -> Outcome {
         let timeline = self.input.load()?.timeline(self.at);
         let world = timeline.run().world();
-        let question = ask(&self.question.join(" "), world).map_err(|error| error.to_string())?;
+        let asked = self.question.join(" ");
+        let question = match ask(&asked, world) {
+            Ok(question) => question,
+            Err(AskError::NotUnderstood(_)) if bottleneck::is_asked(&asked) => {
+                return slow_writes::answer(timeline.run(), self.json, out);
+            }
+            Err(error @ AskError::NotUnderstood(_)) => return Err(format!("{error}\n  why are writes slow?").into()),
+            Err(error) => return Err(error.to_string().into()),
+        };
         let answer = Answer::to(question, world, timeline.records());
         let found = Search::new(Goal::of(question, world), world).finish();
         if self.json {
@@ -61,13 +74,9 @@ impl Why {
 
 fn as_text(answer: &Answer, found: &Found, world: &World) -> String {
     let mut text = format!("{} (at {})\n", answer.question, millis(world.now()));
-    if let Some(premise) = text::premise(answer.question, answer.so) {
-        text.push_str(&format!("  {premise}\n"));
-    }
-    for reason in &answer.reasons {
-        let (sentence, section) = text::fact(&reason.fact);
+    for AnswerLine { text: sentence, section, since } in lines(answer) {
         let section = section.map(|section| format!(" · {section}")).unwrap_or_default();
-        let since = reason.since.map(|since| format!("  (event {}, {})", since.event, millis(since.at)));
+        let since = since.map(|since| format!("  (event {}, {})", since.event, millis(since.at)));
         text.push_str(&format!("  {sentence}{section}{}\n", since.unwrap_or_default()));
     }
     if answer.so {

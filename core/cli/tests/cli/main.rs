@@ -498,6 +498,7 @@ fn why_gives_facts_with_their_events_and_what_it_would_take() {
 
 const NOBODY_LEADS: &str = "\
 Why is there no leader? (at 10.000 ms)
+  No server has won an election yet.
   S1 is down.  (event 2, 10.000 ms)
   S1 was the leader of term 1 until it crashed. · §5.2  (event 2, 10.000 ms)
   Voters that are up: 2 of 3 (S2 and S3). A majority is 2. · §5.2
@@ -522,11 +523,43 @@ fn why_answers_in_json_at_a_moment() {
     assert_eq!(told["reasons"][0]["section"], "§5.3");
 }
 
+const OVERLOADED: &str = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset load 100/s\n";
+
+const SLOW_WRITES: &str = "\
+Why are writes slow? (at 0.000 ms)
+  The cluster commits 50 of 100 writes/s.
+  The same cluster, started again with one change:
+    Change                    writes/s        latency
+    No change                       50  keeps growing
+    Pipelined                      100          20 ms  [set replication pipelined]
+    8 entries per message          100          20 ms  [set batch 8]
+    Half the network latency       100          10 ms  [set latency 5ms]
+  No improvement: heartbeat interval and another leader.
+";
+
+#[test]
+fn why_tries_changes_on_a_slow_cluster() {
+    let ask = ["why", "-", "why", "are", "writes", "slow?", "--json"];
+    assert_eq!(raftlab(&ask[..6], OVERLOADED).out, SLOW_WRITES);
+    let told: serde_json::Value = serde_json::from_str(&raftlab(&ask, OVERLOADED).out).expect("JSON");
+    assert_eq!((&told["keeps_up"], &told["figures"]["writes_per_second"]), (&false.into(), &50.0.into()));
+    assert_eq!(told["changes"][0]["script"][0], "set replication pipelined");
+    let cured = told["changes"][0]["scenario"].as_str().expect("a scenario");
+    assert!(raftlab(&ask[..6], cured).out.contains("keeps up with 100 writes/s"), "{cured}");
+    let idle = raftlab(&ask, MEASURED);
+    assert!(
+        idle.code == 2 && idle.err.contains("no load at 1000.000 ms") && idle.err.contains("set load"),
+        "{}",
+        idle.err
+    );
+}
+
 #[test]
 fn why_says_what_can_be_asked() {
     let answer = raftlab(&["why", "-", "why is it so"], CRASHED);
     assert_eq!(answer.code, 2);
     assert!(answer.err.contains("why is entry 4 not committed?"), "{}", answer.err);
+    assert!(answer.err.contains("why are writes slow?"), "{}", answer.err);
     assert!(raftlab(&["why", "-", "why is S7 not leader"], CRASHED).err.contains("there is no server S7"));
 }
 
