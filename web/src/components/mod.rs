@@ -15,5 +15,6 @@ pub(crate) mod range_fields;
 pub(crate) mod sentence;
 pub(crate) mod setting_control;
 mod setting_slider;
+pub(crate) mod slow_writes_link;
 pub(crate) mod stop_view;
 pub(crate) mod term_view;

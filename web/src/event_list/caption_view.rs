@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use raft_sim_explain::situation::{Caption, Situation};
 
 use crate::components::sentence::{PointingSentence, Sentence};
+use crate::components::slow_writes_link::SlowWritesLink;
 use crate::dom::flow::When;
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Playback;
@@ -35,6 +36,9 @@ pub fn CaptionLine() -> impl IntoView {
             <p class=move || if is_note() { "says by-author" } else { "says" }>
                 <PointingSentence text=move || caption.get().text leads is_modest=true />
             </p>
+            <When holds=move || caption.with(|caption| caption.is_overloaded)>
+                <SlowWritesLink />
+            </When>
         </div>
     }
 }

@@ -2,9 +2,11 @@
 //! `question_view` shows it.
 
 use raft_library::answers::Answer;
+use raft_library::bottleneck::{self, Obstacle};
 use raft_library::search::Library;
 use raft_library::trials::{self, Trial};
 use raft_sim_engine::share_link::route::Route;
+use raft_sim_engine::world::World;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::problems::Advice;
@@ -63,6 +65,8 @@ pub enum Opens {
     Legend,
     /// The editor for the reader's own Raft.
     Program,
+    /// The answer to "Why are writes slow?" for the open run.
+    SlowWrites,
 }
 
 /// Returns the part of the page that an answer is about, if it is not about its run.
@@ -131,6 +135,17 @@ pub fn offers(library: &Library, text: &str, translate: fn(Text) -> String) -> V
         offers.push(of_reader(texts::CHECK_LOG, Opens::Log(text.into())));
     }
     offers
+}
+
+/// Returns the row for a text that asks what limits the open run, if that has a load.
+pub fn speed_offer(text: &str, world: &World) -> Option<Offer> {
+    (Obstacle::of(world).is_none() && bottleneck::is_asked(text)).then(|| Offer {
+        title: bottleneck::QUESTION.into(),
+        text: scenario::text!("Starts your cluster again with one change at a time, and shows which changes help."),
+        line: None,
+        advice: None,
+        opens: Opens::SlowWrites,
+    })
 }
 
 fn term_offer(definition: &glossary::Definition) -> Offer {

@@ -10,12 +10,13 @@ use raft_library::search::Library;
 use raft_sim_engine::share_link::route::Place;
 
 use super::chunks::TOOLS;
-use super::search::{Offer, Opens, offers};
+use super::search::{Offer, Opens, offers, speed_offer};
 use super::search_text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::dom::log_advice::LogAdvice;
 use crate::dom::signal::react;
 use crate::dom::{browser, js};
+use crate::state::activity::Layout;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::side_panel::PROGRAM;
 use crate::state::tasks::Task;
@@ -95,7 +96,13 @@ fn ask(page: Page, asked: RwSignal<Inquiry>, text: String) {
 }
 
 pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
-    if text.trim().is_empty() { Vec::new() } else { offers(page.state::<Library>(), text, in_language) }
+    if text.trim().is_empty() {
+        return Vec::new();
+    }
+    // The library keeps the run of the sandbox behind it.
+    let is_in_sandbox = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Library);
+    let about_run = page.world(|world| speed_offer(text, world)).filter(|_| is_in_sandbox);
+    about_run.into_iter().chain(offers(page.state::<Library>(), text, in_language)).collect()
 }
 
 /// Takes a text with several lines: the field itself would join them.
@@ -200,6 +207,7 @@ pub(super) fn open(page: Page, asked: RwSignal<Inquiry>, opens: Opens) {
         Opens::Program => {
             page.show_panel(PROGRAM);
         }
+        Opens::SlowWrites => _ = page.dispatch(Task::ExplainSlowWrites),
         Opens::Exercises => page.dialog.set(Some(Dialog::Teach)),
         Opens::Legend => page.dialog.set(Some(Dialog::Help)),
         Opens::PossibleLogs => _ = page.dispatch(Task::OpenLink(crate::text::common::SAMPLE_LOGS.into())),

@@ -37,6 +37,8 @@ pub enum Task {
     OpenText(String, View),
     /// Answers a question about the current moment. The position is that of the selected entry.
     AnswerWhy(Question, Option<Position>),
+    /// Answers "Why are writes slow?".
+    ExplainSlowWrites,
     /// Compares the run with another branch, or lets the user choose.
     CompareBranch(Option<usize>),
     /// Compares two given runs. The open run waits, and goes on unchanged when the dialog closes.

@@ -7,11 +7,13 @@ use raft_core::Time;
 use raft_library::trials::{Control, Figure, Measurement, Periods, TRIALS, Trial};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario::settings::Setting;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scope, text};
 
 use super::text as texts;
 use crate::components::move_leader::MoveLeader;
 use crate::components::setting_control::SettingControl;
+use crate::components::slow_writes_link::SlowWritesLink;
 use crate::dom::dropdown::Dropdown;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::CloseButton;
@@ -139,6 +141,7 @@ fn Results(trial: &'static Trial) -> impl IntoView {
     let periods = Memo::new(move |_| page.watch(|playback| Periods::of(playback.run())));
     let before = measure(page, Memo::new(move |_| periods.get().before));
     let after = measure(page, Memo::new(move |_| periods.get().after));
+    let elections = Memo::new(move |_| trial.unexpected_elections(&before.get()?, &after.get()?));
     let row = move |&figure: &Figure| {
         view! {
             <tr>
@@ -148,18 +151,17 @@ fn Results(trial: &'static Trial) -> impl IntoView {
             </tr>
         }
     };
+    // `None` after a change that the trial's reason does not cover.
     let status = Memo::new(move |_| {
         let periods = periods.get();
         if !periods.has_change {
-            texts::MAKE_CHANGE
-        } else if periods.after.is_some() {
-            let has_reason = page.watch(|playback| trial.explains_latest_change(playback.run()));
-            if has_reason && !page.embed_options.exam { trial.why } else { "" }
-        } else if page.playing.get() {
-            texts::MEASURING
-        } else {
-            texts::PLAY_TO_MEASURE
+            return Some(texts::MAKE_CHANGE);
         }
+        if periods.after.is_none() {
+            return Some(if page.playing.get() { texts::MEASURING } else { texts::PLAY_TO_MEASURE });
+        }
+        let has_reason = page.watch(|playback| trial.explains_latest_change(playback.run()));
+        (has_reason && elections.with(Option::is_none) && !page.embed_options.exam).then_some(trial.why)
     });
     view! {
         <div class="trial-results">
@@ -174,7 +176,12 @@ fn Results(trial: &'static Trial) -> impl IntoView {
                 <tbody>{trial.figures.iter().map(row).collect_view()}</tbody>
             </table>
             <small>{t(texts::PERIODS)}</small>
-            <p role="status">{move || t(status.get())}</p>
+            <p role="status">
+                {move || t(status.get().map(Text::from).or_else(|| elections.get()).unwrap_or_default())}
+            </p>
+            <When holds=move || trial.has_load() && status.get().is_none()>
+                <SlowWritesLink />
+            </When>
         </div>
     }
 }

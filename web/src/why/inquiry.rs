@@ -5,6 +5,7 @@ use std::cell::RefCell;
 
 use leptos::prelude::*;
 use raft_core::Position;
+use raft_library::bottleneck::Obstacle;
 use raft_sim_explain::narration::why::found as found_words;
 use raft_sim_explain::why::{Found, Goal, Question, Search, Step};
 use raft_sim_scenario::Action;
@@ -53,6 +54,8 @@ pub enum Solution {
 #[derive(Default)]
 struct Inquiry {
     why: RwSignal<Option<Why>>,
+    /// Set while the question is why writes are slow. Each new value asks it again.
+    speed: RwSignal<Option<u32>>,
     /// The steps that the search has found.
     found: RefCell<Vec<Step>>,
 }
@@ -63,6 +66,11 @@ static SEARCH: Job = Job::idle();
 /// Returns the current question and its answer.
 pub(super) fn asked(page: Page) -> RwSignal<Option<Why>> {
     page.state::<Inquiry>().why
+}
+
+/// Returns the signal that is set while the question is why writes are slow.
+pub(super) fn asked_about_speed(page: Page) -> RwSignal<Option<u32>> {
+    page.state::<Inquiry>().speed
 }
 
 fn found_steps(page: Page) -> &'static RefCell<Vec<Step>> {
@@ -84,6 +92,10 @@ pub fn toggle(page: Page) {
 pub(super) fn ask_about_it(page: Page) {
     let emphasis = page.focus.get_untracked().shown();
     let chosen = page.selection.get_untracked().and_then(Selection::server);
+    // Under load, single entries and messages are gone before anyone has read about them.
+    if emphasis.is_none() && chosen.is_none() && page.world(|world| Obstacle::of(world).is_none()) {
+        return show_speed(page);
+    }
     let entry = page.focus.get_untracked().entry();
     let question = page.world(|world| about(emphasis, chosen, world));
     answer(page, question, entry);
@@ -95,10 +107,26 @@ pub fn ask(page: Page, question: Question, entry: Option<Position>) {
     browser::focus_soon("pane");
 }
 
+/// Asks why writes are slow, from another part of the page or from a button that the answer replaces.
+pub fn ask_about_speed(page: Page) {
+    show_speed(page);
+    browser::focus_soon("pane");
+}
+
+/// Shows why writes are slow. That is about the cluster and not about a moment, so the run goes on.
+pub(super) fn show_speed(page: Page) {
+    page.is_menu_open.set(false);
+    asked_about_speed(page).update(|turn| _ = turn.get_or_insert(0));
+    forget(page);
+    page.show_panel(WHY);
+    scroll_to_top();
+}
+
 /// Pauses, and answers a question about the current moment.
 pub(super) fn answer(page: Page, question: Question, entry: Option<Position>) {
     page.pause();
     page.is_menu_open.set(false);
+    asked_about_speed(page).set(None);
     forget(page);
     let reply = page.read(|playback| Reply::to(question, entry, playback));
     let said = first_line(&reply);
@@ -118,8 +146,9 @@ pub fn close(page: Page) {
     page.show_event_list();
 }
 
-/// Removes the question and ends the search.
+/// Removes the answer and ends the search. The question why writes are slow fits any run, so it is asked again.
 pub fn forget(page: Page) {
+    asked_about_speed(page).update(|turn| *turn = turn.map(|turn| turn + 1));
     asked(page).set(None);
     SEARCH.end();
     found_steps(page).take();

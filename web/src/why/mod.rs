@@ -4,15 +4,16 @@
 pub(crate) mod inquiry;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
+#[cfg(target_arch = "wasm32")]
+mod slow_writes_view;
 pub mod text;
 
 use raft_core::{Index, Position, ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
-use raft_sim_explain::narration::why as said;
+use raft_sim_explain::narration::answer::{self, AnswerLine};
 use raft_sim_explain::narration::why::Said;
-use raft_sim_explain::why::{Answer, Goal, Question, Since};
-use raft_sim_scenario::text::Text;
+use raft_sim_explain::why::{Answer, Goal, Question};
 
 use self::text as texts;
 use crate::drawing::emphasis::Fact;
@@ -20,17 +21,6 @@ use crate::state::playback::Playback;
 
 /// The maximum number of entries with a question.
 const ENTRIES: u64 = 6;
-
-/// A fact of an answer, in words.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Line {
-    /// The sentence.
-    pub text: Text,
-    /// The section of the paper.
-    pub section: Option<&'static str>,
-    /// The event that caused it.
-    pub since: Option<Since>,
-}
 
 /// An answer, and the moment that it is about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -45,8 +35,8 @@ pub struct Reply {
     pub version: u64,
     /// True if the statement in the question holds.
     pub so: bool,
-    /// The facts; the most direct one is first.
-    pub lines: Vec<Line>,
+    /// The answer, and then the other facts.
+    pub lines: Vec<AnswerLine>,
     /// Other questions about this moment.
     pub others: Vec<Question>,
 }
@@ -57,13 +47,10 @@ impl Reply {
     pub fn to(question: Question, entry: Option<Position>, playback: &Playback) -> Reply {
         let world = playback.world();
         let answer = Answer::to(question, world, playback.records());
-        let line = |(text, section): Said, since| Line { text, section, since };
-        // The page asks a leader why it is the leader, and "S3 is the leader" is no reason for that.
-        let premise = said::premise(question, answer.so).filter(|_| !matches!(question, Question::NotLeader(_)));
-        let premise = premise.map(|text| line((text, None), None));
-        let other = entry.and_then(|entry| other_entry(question, entry, world)).map(|said| line(said, None));
-        let facts = answer.reasons.iter().map(|reason| line(said::fact(&reason.fact), reason.since));
-        let lines = other.into_iter().chain(premise).chain(facts).collect();
+        let mut lines = answer::lines(&answer);
+        if let Some((text, section)) = entry.and_then(|entry| other_entry(question, entry, world)) {
+            lines.insert(0, AnswerLine { text, section, since: None });
+        }
         let mut others = questions(world);
         if !others.contains(&question) {
             others.insert(0, question);

@@ -55,7 +55,7 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
 #[test]
 fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
     let reply = Reply::to(Question::NotLeader(ServerId(1)), None, &at_time(SCENARIO, 400));
-    assert!(!reply.so && reply.lines[0].text.starts_with("S1 starts an election"), "{:?}", reply.lines);
+    assert!(!reply.so && reply.lines[0].text.starts_with("S1 becomes the leader"), "{:?}", reply.lines);
 }
 
 #[test]

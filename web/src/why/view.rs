@@ -2,10 +2,13 @@
 //! change the answer.
 
 use leptos::prelude::*;
+use raft_library::bottleneck::{Obstacle, QUESTION};
+use raft_sim_explain::narration::answer::AnswerLine;
 use raft_sim_explain::why::{Goal, Question};
 use raft_sim_scenario::text::Text;
 
-use super::inquiry::{self, Solution, Why, asked};
+use super::inquiry::{self, Solution, Why, asked, asked_about_speed};
+use super::slow_writes_view::SlowWrites;
 use super::text as texts;
 use crate::components::sentence::{Sentence, lead_while};
 use crate::dom::browser;
@@ -19,7 +22,7 @@ use crate::state::side_panel::Panel;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
-use crate::why::{Line, Reply, about_entry};
+use crate::why::{Reply, about_entry, questions};
 
 /// The panel, as `app/side_panel.rs` lists it.
 pub const PANEL: Panel = Panel {
@@ -40,13 +43,14 @@ fn WhyPanel() -> impl IntoView {
     let both = |reply: &Reply| format!("{} {}", common::question(reply.question, reply.so), inquiry::first_line(reply));
     lead_while(page, Memo::new(move |_| !page.playing.get()), Memo::new(move |_| reply.with_some(both)));
     let facts = move || {
-        let facts = lines.get().into_iter().map(|line| view! { <AnswerLine line /> });
-        view! { <ol class="facts-of">{facts.collect_view()}</ol> }
+        let facts = lines.get().into_iter().map(|line| view! { <FactLine line /> });
+        (facts.len() > 0).then(|| view! { <ol class="facts-of">{facts.collect_view()}</ol> })
     };
     view! {
         <div class="answer">
             <QuestionChoice reply />
             <div class="why-body">
+                <Anew view=move || asked_about_speed(page).get().map(|_| view! { <SlowWrites /> }) />
                 <Anew view=facts />
                 <OtherMomentRow />
                 <SolutionSearch />
@@ -59,20 +63,35 @@ fn WhyPanel() -> impl IntoView {
 #[component]
 fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
     let page = use_page();
-    let asked = Memo::new(move |_| {
-        reply.with(|reply| reply.as_ref().map(|reply| (reply.others.clone(), reply.question, reply.so)))
+    // `None` stands for the question why writes are slow.
+    let choices = Memo::new(move |_| {
+        let (others, current) = match reply.get() {
+            Some(reply) => (reply.others, Some((reply.question, reply.so))),
+            None => asked_about_speed(page).get().map(|_| (page.world(questions), None))?,
+        };
+        let mut all: Vec<Option<Question>> = others.into_iter().map(Some).collect();
+        match page.world(Obstacle::of) {
+            None => all.insert(0, None),
+            Some(Obstacle::NoLoad) => all.push(None),
+            Some(Obstacle::Programs) => {}
+        }
+        Some((all, current))
     });
     let choose = move |n: u64| {
-        if let Some(question) = asked.with_untracked(|asked| asked.as_ref()?.0.get(n as usize).copied()) {
-            inquiry::answer(page, question, None);
-            browser::focus_soon("why-question");
+        match choices.with_untracked(|choices| choices.as_ref()?.0.get(n as usize).copied()) {
+            Some(Some(question)) => inquiry::answer(page, question, None),
+            Some(None) => inquiry::show_speed(page),
+            None => return,
         }
+        browser::focus_soon("why-question");
     };
     let select = move || {
-        let (all, now, so) = asked.get()?;
-        let choice = |(n, question): (usize, Question)| {
-            let name = common::question(question, so || question != now);
-            view! { <Choice value=n.to_string() name is_chosen=question == now /> }
+        let (all, current) = choices.get()?;
+        let choice = |(n, question): (usize, Option<Question>)| {
+            let is_chosen = question == current.map(|(question, _)| question);
+            let is_so = !is_chosen || current.is_some_and(|(_, so)| so);
+            let name = question.map_or(QUESTION.into(), |question| common::question(question, is_so));
+            view! { <Choice value=n.to_string() name is_chosen /> }
         };
         Some(view! {
             <select id="why-question" aria-label=t(texts::QUESTION) on:change=on_number(choose)>
@@ -89,8 +108,9 @@ fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
 
 /// A fact of the answer. If an event caused it, it is a button that goes there.
 #[component]
-fn AnswerLine(line: Line) -> impl IntoView {
-    let (page, Line { text, section, since }) = (use_page(), line);
+fn FactLine(line: AnswerLine) -> impl IntoView {
+    let page = use_page();
+    let AnswerLine { text, section, since } = line;
     let words = view! {
         <span class=since.is_none().then_some("plain")>
             <Sentence text=move || text.clone() />

@@ -1,0 +1,185 @@
+//! The answer to "Why are writes slow?": the changes that help, each with *Apply* and *Compare*.
+//! `raft_library::bottleneck` runs the experiments and has the sentences.
+
+use leptos::prelude::*;
+use raft_library::bottleneck::{Analysis, Figures, Obstacle, Report, Suggestion};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Change, Scope, Set, text};
+
+use super::inquiry::ask_about_speed;
+use super::text as texts;
+use crate::dom::flow::{Anew, When};
+use crate::dom::scheduler::{self, Job};
+use crate::state::app_state::use_page;
+use crate::state::comparison::GivenRuns;
+use crate::state::playback::Playback;
+use crate::state::tasks::Task;
+use crate::state::tuning::load;
+use crate::text::language::t;
+
+/// The microseconds of each frame for the experiments. The user waits for them, so they get as much as the run.
+const SLICE: u64 = 16_000;
+
+/// The number of events between two looks at the clock.
+const EVENTS_PER_LOOK: usize = 200;
+
+/// The writes per second that the panel offers to add.
+const OFFERED_LOAD: u32 = 3_000;
+
+static EXPERIMENTS: Job = Job::idle();
+
+/// The answer for the moment at which this view is built. The run goes on meanwhile.
+#[component]
+pub fn SlowWrites() -> impl IntoView {
+    let page = use_page();
+    let mut analysis = match page.read(|playback| Analysis::of(playback.run())) {
+        Ok(analysis) => analysis,
+        Err(Obstacle::NoLoad) => return view! { <NoLoad /> }.into_any(),
+        Err(Obstacle::Programs) => return ().into_any(),
+    };
+    let report = RwSignal::new(None::<Report>);
+    EXPERIMENTS.start(move || {
+        let mut has_time = scheduler::time(SLICE);
+        while has_time() && !report.is_disposed() {
+            if let Some(done) = analysis.advance(EVENTS_PER_LOOK) {
+                page.announcement.set(done.headline());
+                report.set(Some(done));
+                return true;
+            }
+        }
+        report.is_disposed()
+    });
+    let steps = |playback: &Playback| (playback.version(), playback.run().steps_done());
+    let asked = page.read(steps);
+    let content = move || match report.get() {
+        Some(report) => view! { <Results report /> }.into_any(),
+        None => {
+            view! { <p class="slow-note">{t("Starting the cluster again, with one change at a time …")}</p> }.into_any()
+        }
+    };
+    view! {
+        <div class="slow-writes" aria-busy=move || report.with(Option::is_none).to_string()>
+            <When holds=move || page.watch(steps) != asked>
+                <div class="why-row">
+                    <p>{t(texts::CHANGED)}</p>
+                    <button on:click=move |_| ask_about_speed(page)>{t(texts::AGAIN)}</button>
+                </div>
+            </When>
+            <Anew view=content />
+        </div>
+    }
+    .into_any()
+}
+
+/// The offer to add load, without which there is nothing to measure.
+#[component]
+fn NoLoad() -> impl IntoView {
+    let page = use_page();
+    let add = move |_| {
+        let mut sets = vec![Set { change: Change::Load(OFFERED_LOAD), on: Scope::All }];
+        sets.extend(page.read(|playback| load::companions(playback.run())));
+        if page.set_all(sets) {
+            ask_about_speed(page);
+        }
+    };
+    let label = text!("Add {rate} writes/s", rate = raft_sim_picture::text::grouped(OFFERED_LOAD.into()));
+    view! {
+        <div class="slow-writes">
+            <p class="slow-answer">{t("The cluster has no load, so there is nothing to measure.")}</p>
+            {(!page.embed_options.readonly)
+                .then(|| {
+                    view! {
+                        <button class="primary" on:click=add>
+                            {t(label)}
+                        </button>
+                    }
+                })}
+        </div>
+    }
+}
+
+#[component]
+fn Results(report: Report) -> impl IntoView {
+    let chosen = RwSignal::new(0);
+    let row = |(place, suggestion): (usize, &Suggestion)| {
+        let runs = GivenRuns {
+            names: [Report::no_change(), suggestion.name.clone()],
+            scenarios: [report.scenario.clone(), suggestion.scenario.clone()],
+            start: suggestion.period.start,
+            end: suggestion.period.end,
+        };
+        view! { <SuggestionRow suggestion=suggestion.clone() load=report.load runs place chosen /> }
+    };
+    let table = report.unchanged.filter(|_| !report.suggestions.is_empty()).map(|figures| {
+        view! {
+            <div class="slow-cells slow-note" aria-hidden="true">
+                {Report::columns().map(|name| view! { <span>{t(name)}</span> }).collect_view()}
+            </div>
+            <ul class="slow-changes" role="list">
+                <li class="unchanged">
+                    <Cells name=Report::no_change() figures load=report.load />
+                </li>
+                {report.suggestions.iter().enumerate().map(row).collect_view()}
+            </ul>
+        }
+    });
+    view! {
+        <p class="slow-answer">{t(report.headline())}</p>
+        {report.lag.clone().map(|lag| view! { <p>{t(lag)}</p> })}
+        <p class="slow-note">{t(report.introduction())}</p>
+        {table}
+        <p class="slow-note">{t(report.footnote())}</p>
+    }
+}
+
+/// A change with its figures. The chosen one has the buttons.
+#[component]
+fn SuggestionRow(
+    suggestion: Suggestion,
+    load: u64,
+    runs: GivenRuns,
+    place: usize,
+    chosen: RwSignal<usize>,
+) -> impl IntoView {
+    let page = use_page();
+    let Suggestion { name, actions, figures, warning, .. } = suggestion;
+    let apply = move |_| {
+        if page.act_all(actions.clone()) {
+            ask_about_speed(page);
+        }
+    };
+    let compare = move |_| _ = page.dispatch(Task::CompareRuns(Box::new(runs.clone())));
+    view! {
+        <li>
+            <button aria-expanded=move || (chosen.get() == place).to_string() on:click=move |_| chosen.set(place)>
+                <Cells name figures load />
+            </button>
+            <div class="why-row" hidden=move || chosen.get() != place>
+                {warning.map(|warning| view! { <p class="slow-warning">{t(warning)}</p> })}
+                <button class="primary" hidden=page.embed_options.readonly on:click=apply>
+                    {t("Apply")}
+                </button>
+                <button aria-haspopup="dialog" on:click=compare>
+                    {t("Compare")}
+                </button>
+            </div>
+        </li>
+    }
+}
+
+/// A name, its figures, and a bar for the share of the load that is committed.
+#[component]
+fn Cells(name: Text, figures: Figures, load: u64) -> impl IntoView {
+    let [_, rate_unit, latency_unit] = Report::columns();
+    let percent = figures.tenths_per_second * 10 / load;
+    view! {
+        <span class="slow-cells">
+            <span>{t(name)}</span>
+            <span>
+                " " {t(figures.throughput())} <span class="unseen">" " {t(rate_unit)} ", " {t(latency_unit)} " "</span>
+            </span>
+            <span>{t(figures.latency.text())}</span>
+            <span class="slow-bar" style:width=format!("{percent}%") />
+        </span>
+    }
+}
