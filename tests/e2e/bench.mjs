@@ -1,6 +1,6 @@
 // Measures the page in Chromium and prints the figures beside what is promised; see docs/benchmarks.md. The part
 // `browsers` also measures Firefox and WebKit.
-// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [search] [rules] [logs]
+// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [why] [search] [rules] [logs]
 
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
@@ -115,7 +115,7 @@ const FIRST = { name: "first visit", text: null, stored: [] };
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, search, rules, logs };
+const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, why, search, rules, logs };
 if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
@@ -277,6 +277,24 @@ async function cpuPerSecond(page) {
   await command(page, "pause");
   await browser.detach();
   return 1_000 * (after - before);
+}
+
+/** The wait for the answer to "Why are writes slow?" while an overloaded cluster keeps playing. */
+async function why() {
+  console.log("\nThe answer to “Why are writes slow?” at 3,000 writes per second, in milliseconds");
+  row("latency", "wait and aim", "simulated meanwhile");
+  for (const latency of ["15ms", "10ms..20ms"]) {
+    const text = `raft 1\nset latency ${latency}\nset ordered-links on\nset load 3000/s\nat 0ms timeout S1\n`;
+    await opened({ text, stored: ["tools", "panel"] }, { at: 3 }, async (page) => {
+      await command(page, "play");
+      await page.locator(".load-limits .why-slow").click();
+      const before = await state(page);
+      const began = performance.now();
+      await page.waitForFunction(() => document.querySelector(".slow-changes"));
+      const wait = Math.round(performance.now() - began);
+      row(latency, verdict(wait, 2_000), Math.round(((await state(page)).t - before.t) / 1_000));
+    });
+  }
 }
 
 /** The order of the two pages in a turn. Each is the first one equally often. */

@@ -14,6 +14,7 @@ use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
+use super::slow_writes_link::SlowWritesLink;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::resize::watch_size;
 use crate::drawing::geometry::{draw, tenths};
@@ -65,7 +66,10 @@ pub fn LoadCharts() -> impl IntoView {
     view! {
         <When holds=move || page.watch(Playback::has_load_series)>
             <Charts />
-            <p class="load-limits">{move || t(page.watch(|playback| limit(playback.world())))}</p>
+            <p class="load-limits">
+                <SlowWritesLink />
+                {move || t(page.watch(|playback| limit(playback.world())))}
+            </p>
         </When>
     }
 }

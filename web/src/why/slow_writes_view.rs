@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use raft_library::bottleneck::{Analysis, Figures, Obstacle, Report, Suggestion};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, Scope, Set, text};
+use raft_sim_scenario::{Change, Scope, text};
 
 use super::inquiry::ask_about_speed;
 use super::text as texts;
@@ -76,7 +76,7 @@ pub fn SlowWrites() -> impl IntoView {
 fn NoLoad() -> impl IntoView {
     let page = use_page();
     let add = move |_| {
-        let mut sets = vec![Set { change: Change::Load(OFFERED_LOAD), on: Scope::All }];
+        let mut sets = vec![raft_sim_scenario::Set { change: Change::Load(OFFERED_LOAD), on: Scope::All }];
         sets.extend(page.read(|playback| load::companions(playback.run())));
         if page.set_all(sets) {
             ask_about_speed(page);

@@ -1,0 +1,66 @@
+// "Why are writes slow?". `tests/it/bottleneck.rs` checks the answers themselves.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { button, openSettings, play, scenario, state } from "./lib/play.mjs";
+
+const openPage = pages({ before, after });
+
+const QUESTION = "Why are writes slow?";
+const WAIT = { timeout: 60_000 };
+
+/** @param {import("playwright-core").Page} page */
+const panel = (page) => page.getByRole("tabpanel", { name: "Why?" });
+
+test("with the mouse alone: overload the cluster, ask why, compare, apply and undo", async (t) => {
+  const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nat 0ms timeout S1\n";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&in=tools` });
+  const settings = await openSettings(page);
+  await play(page);
+  // The middle of the slider is a few hundred writes per second, and this cluster commits 50.
+  await settings.getByRole("slider", { name: "Writes per second" }).click();
+  await page.locator(".hint").getByRole("button", { name: QUESTION }).click(WAIT);
+  await panel(page).getByText(/^The cluster commits 50 of \d+ writes\/s\.$/).waitFor(WAIT);
+  assert.equal((await state(page)).playing, true);
+  await axe(page);
+
+  const batch = panel(page).getByRole("button", { name: /^\d+ entries per message/ });
+  await batch.click();
+  const [name, entries] = /** @type {string[]} */ (/^(\d+) entries per message/.exec((await batch.textContent()) ?? ""));
+  await button(panel(page), "Compare").click();
+  const comparison = page.getByRole("dialog");
+  await comparison.getByText("No change").first().waitFor(WAIT);
+  await comparison.getByText(name).first().waitFor();
+  await button(comparison, /^Close/).click();
+
+  await button(panel(page), "Apply").click();
+  await panel(page).getByText(/^The cluster keeps up with \d+ writes\/s/).waitFor(WAIT);
+  assert.ok((await scenario(page)).includes(`set batch ${entries}\n`));
+
+  await button(page, /^Undo/).click();
+  await button(panel(page), "Ask again now").click();
+  await panel(page).getByText(/^The cluster commits 50 of/).waitFor(WAIT);
+  const undone = await scenario(page);
+  assert.ok(undone.includes("set load") && !undone.includes(`set batch ${entries}\n`), undone);
+});
+
+test("without load the answer offers some, and then Ask and the charts lead to it", async (t) => {
+  const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset window 1\nat 0ms timeout S1\n";
+  const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=100ms&in=tools` });
+  const answer = panel(page).getByText("The cluster commits 50 of 3,000 writes/s.");
+  await page.getByRole("tab", { name: "Why?" }).click();
+  await panel(page).getByRole("combobox", { name: "Question", exact: true }).selectOption({ label: QUESTION });
+  await button(panel(page), "Add 3,000 writes/s").click();
+  await answer.waitFor(WAIT);
+
+  await page.getByRole("tab", { name: "Events" }).click();
+  await page.locator("#question").fill("why is it so slow");
+  await page.getByRole("option").first().getByText(QUESTION).click();
+  await answer.waitFor(WAIT);
+
+  await page.getByRole("tab", { name: "Events" }).click();
+  await page.locator(".load-limits").getByRole("button", { name: QUESTION }).click();
+  await answer.waitFor(WAIT);
+});
