@@ -22,13 +22,17 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   // The middle of the slider is a few hundred writes per second, and this cluster commits 50.
   await settings.getByRole("slider", { name: "Writes per second" }).click();
   await page.locator(".hint").getByRole("button", { name: QUESTION }).click(WAIT);
-  await panel(page).getByText(/^The cluster commits 50 of \d+ writes\/s\.$/).waitFor(WAIT);
+  await panel(page)
+    .getByText(/^The cluster commits 50 of \d+ writes\/s\.$/)
+    .waitFor(WAIT);
   assert.equal((await state(page)).playing, true);
   await axe(page);
 
   const batch = panel(page).getByRole("button", { name: /^\d+ entries per message/ });
   await batch.click();
-  const [name, entries] = /** @type {string[]} */ (/^(\d+) entries per message/.exec((await batch.textContent()) ?? ""));
+  const [name, entries] = /** @type {string[]} */ (
+    /^(\d+) entries per message/.exec((await batch.textContent()) ?? "")
+  );
   await button(panel(page), "Compare").click();
   const comparison = page.getByRole("dialog");
   await comparison.getByText("No change").first().waitFor(WAIT);
@@ -36,12 +40,16 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   await button(comparison, /^Close/).click();
 
   await button(panel(page), "Apply").click();
-  await panel(page).getByText(/^The cluster keeps up with \d+ writes\/s/).waitFor(WAIT);
+  await panel(page)
+    .getByText(/^The cluster keeps up with \d+ writes\/s/)
+    .waitFor(WAIT);
   assert.ok((await scenario(page)).includes(`set batch ${entries}\n`));
 
   await button(page, /^Undo/).click();
   await button(panel(page), "Ask again now").click();
-  await panel(page).getByText(/^The cluster commits 50 of/).waitFor(WAIT);
+  await panel(page)
+    .getByText(/^The cluster commits 50 of/)
+    .waitFor(WAIT);
   const undone = await scenario(page);
   assert.ok(undone.includes("set load") && !undone.includes(`set batch ${entries}\n`), undone);
 });

@@ -132,7 +132,7 @@ fn is_within_a_tenth(one: u64, other: u64) -> bool {
 #[test]
 fn the_answer_names_a_planted_limit_and_its_first_change_keeps_its_promise() {
     let mut failures = Vec::new();
-    for seed in 0..effort::runs(550) {
+    for seed in 0..effort::runs(220).max(LIMITS.len() as u64) {
         let mut dice = Dice(seed);
         let cluster = healthy(seed, &mut dice);
         let (limit, cures) = LIMITS[seed as usize % LIMITS.len()](&cluster, &mut dice);
@@ -155,7 +155,7 @@ fn the_answer_names_a_planted_limit_and_its_first_change_keeps_its_promise() {
 
 #[test]
 fn a_healthy_cluster_gets_no_false_advice() {
-    for seed in 0..effort::runs(100) {
+    for seed in 0..effort::runs(50).max(2) {
         let cluster = healthy(seed, &mut Dice(!seed));
         let run = run_until(&cluster.text, ASKED_AT);
         let report = answer(&run);

@@ -17,7 +17,7 @@ use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::dom::signal::WithSome as _;
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::side_panel::Panel;
 use crate::state::tasks::Task;
 use crate::text::common;
@@ -67,7 +67,7 @@ fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
     let choices = Memo::new(move |_| {
         let (others, current) = match reply.get() {
             Some(reply) => (reply.others, Some((reply.question, reply.so))),
-            None => asked_about_speed(page).get().map(|_| (page.world(questions), None))?,
+            None => asked_about_speed(page).get().map(|_| (lasting_questions(page), None))?,
         };
         let mut all: Vec<Option<Question>> = others.into_iter().map(Some).collect();
         match page.world(Obstacle::of) {
@@ -104,6 +104,16 @@ fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
             <Anew view=select />
         </div>
     }
+}
+
+/// Returns the questions of the present moment. While the run plays, an entry is committed before anyone can choose it.
+fn lasting_questions(page: Page) -> Vec<Question> {
+    if !page.playing.get() {
+        return page.watch(|playback| questions(playback.world()));
+    }
+    let mut all = page.world(questions);
+    all.retain(|question| !matches!(question, Question::NotCommitted(_) | Question::NotKnown(..)));
+    all
 }
 
 /// A fact of the answer. If an event caused it, it is a button that goes there.

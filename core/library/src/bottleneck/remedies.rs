@@ -63,7 +63,7 @@ impl Subject {
             Subject::GroupCommit => text!("group commit"),
             Subject::LinkOrder => text!("ordered links"),
             Subject::Heartbeat => text!("heartbeat interval"),
-            Subject::ElectionTimeout => text!("election timeout"),
+            Subject::ElectionTimeout => text!("a longer election timeout"),
             Subject::Leader => text!("another leader"),
             Subject::Latency => text!("half the network latency"),
             Subject::Disk => text!("half the disk time"),
