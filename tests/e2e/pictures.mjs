@@ -50,7 +50,7 @@ const NUMBERED = [
   [".capsule", 8, -20],
   ["#log-1 .cell:last-of-type", 58, 12],
   [".wall", 160, 14],
-  [".pips", 192, -6],
+  [".pips", 180, -6],
 ];
 
 /** Puts a number beside each part. */

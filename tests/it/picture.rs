@@ -9,6 +9,7 @@ mod truth;
 mod mechanisms;
 mod exchanges;
 mod entries;
+mod said_once;
 mod crowd;
 mod clutter;
 mod stories;

@@ -17,8 +17,6 @@ pub struct Caption<'a> {
 
 enum Source<'a> {
     Entry(&'a Entry),
-    /// A configuration, with the words for its difference from the previous one.
-    Change(&'a Entry, Vec<Text>),
     Operation(&'a Operation),
     LoggedValue,
     Plain,
@@ -36,10 +34,8 @@ impl<'a> Caption<'a> {
         if text.is_empty() || text::only_announces_change(entry, moment.rules) {
             return Caption::plain(text);
         }
-        if let Payload::Membership(new) = &entry.payload
-            && let Some(old) = moment.members_before(new)
-        {
-            return Caption { text, source: Source::Change(entry, text::single_change(old, new)) };
+        if let Payload::Membership(new) = &entry.payload {
+            return Caption::plain(text::configuration(moment.members_before(new), new));
         }
         Caption { text, source: Source::Entry(entry) }
     }
@@ -65,7 +61,6 @@ impl<'a> Caption<'a> {
     pub fn short_forms(&self) -> Vec<Text> {
         match &self.source {
             Source::Entry(entry) => text::short_entry(entry),
-            Source::Change(entry, change) => [change.clone(), text::short_entry(entry)].concat(),
             Source::Operation(operation) => text::short_operation(operation).into_iter().collect(),
             Source::LoggedValue => text::short_logged_value(&self.text),
             Source::Plain => Vec::new(),

@@ -30,8 +30,9 @@
 //!   position.
 //! - **An exchange has its name once**, in the heading. A token says only what differs. Requests are filled, and
 //!   replies hollow.
-//! - **A colour is a term**, and whatever has this colour also prints the term. Red is a fault or its harm, always with
-//!   a sign or a word.
+//! - **Each thing is said once**, and one subject is loud. A term stands above the columns in which all logs agree.
+//! - **A colour is a term**, and whatever has this colour also prints the term, or stands under it. Red is a fault or
+//!   its harm, always with a sign or a word.
 //! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to
 //!   be committed. Facts of the cluster stand under the logs. "Committed" never follows from a count of copies.
 //! - **A mechanism has its room for the whole run**, and is left out whole where there is none. A row has one remark.

@@ -346,9 +346,13 @@ pub enum Colour {
     Tint(u8),
 }
 
-/// Returns the number of a term's colour: six colours repeat, and term 0 is grey.
+/// The number of colours for terms, which is enough for the eight terms of Figure 7.
+#[doc(hidden)]
+pub const TERM_COLOURS: u8 = 8;
+
+/// Returns the number of a term's colour: eight colours repeat, and term 0 is grey.
 pub fn hue(term: Term) -> u8 {
-    if term.0 == 0 { 0 } else { ((term.0 - 1) % 6 + 1) as u8 }
+    if term.0 == 0 { 0 } else { ((term.0 - 1) % u64::from(TERM_COLOURS) + 1) as u8 }
 }
 
 impl Colour {

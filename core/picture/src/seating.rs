@@ -70,6 +70,8 @@ pub struct Seating {
     pub(crate) word_size: f64,
     /// The left and right edge of the logs.
     pub(crate) logs: (f64, f64),
+    /// True if the terms have a line above the indexes.
+    pub(crate) has_term_line: bool,
     /// The room for mechanisms beside the logs.
     pub(crate) reserved: Reserved,
     /// The height of the line that explains the signs, if there is one.
@@ -196,7 +198,8 @@ impl Seating {
 
     /// Returns the right edge of the room for the heading. In a low picture, it shares its line with the indexes.
     pub(crate) fn heading_end(&self) -> f64 {
-        let has_own_line = self.arrangement == Arrangement::Ring || self.rows_top() - self.heading.y >= 32.0;
+        let terms = if self.has_term_line { heights::TERM_LINE } else { 0.0 };
+        let has_own_line = self.arrangement == Arrangement::Ring || self.rows_top() - terms - self.heading.y >= 32.0;
         if has_own_line { self.width - 8.0 } else { self.logs.0 - self.reserved.before_logs() - 4.0 }
     }
 

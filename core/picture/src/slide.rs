@@ -99,6 +99,9 @@ pub struct SlideStyle {
     pub is_whiteboard: bool,
     /// True if the picture also gets the room of the paragraphs.
     pub has_no_text: bool,
+    /// True if the texts of the slide name a violated property, so that the picture does not.
+    #[doc(hidden)]
+    pub has_warning: bool,
     /// The message that has just arrived.
     pub card: Option<MessageFacts>,
 }
@@ -143,6 +146,7 @@ impl SlidePicture {
             (view.has_idle_clients, view.is_slide) = (!style.is_whiteboard, true);
             (view.is_whiteboard, view.has_progress) = (style.is_whiteboard, style.is_whiteboard || card.is_some());
             (view.mentions, view.translate, view.labels) = (&mentions, translate, &style.labels);
+            view.names_violation = !style.has_warning;
             view.deciding = card.and_then(|card| card.deciding);
             view
         };

@@ -5,7 +5,7 @@ mod animation;
 mod flights;
 
 use crate::geometry::{Point, draw, path, tenths, translate};
-use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Shape};
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Shape, TERM_COLOURS};
 
 pub use animation::Animation;
 #[doc(hidden)]
@@ -154,7 +154,7 @@ pub const fn light(colour: Colour) -> &'static str {
 /// Returns the values of all colours in the light theme.
 pub fn all_light() -> impl Iterator<Item = &'static str> {
     use Colour::{Card, Edge, Faint, Fault, FaultTint, Ink, Line, Term, Tint};
-    let terms = (0..=6).flat_map(|hue| [Term(hue), Tint(hue)]);
+    let terms = (0..=TERM_COLOURS).flat_map(|hue| [Term(hue), Tint(hue)]);
     [Card, Faint, Line, Edge, Ink, Fault, FaultTint].into_iter().chain(terms).map(light)
 }
 
@@ -178,6 +178,8 @@ const fn values(colour: Colour) -> (&'static str, &'static str) {
         Colour::Term(4) => ("var(--term4)", "#6a2fb8"),
         Colour::Term(5) => ("var(--term5)", "#006b78"),
         Colour::Term(6) => ("var(--term6)", "#8f5600"),
+        Colour::Term(7) => ("var(--term7)", "#232f6e"),
+        Colour::Term(8) => ("var(--term8)", "#5e6600"),
         Colour::Term(_) => ("var(--term0)", "#585d68"),
         Colour::Tint(1) => ("var(--t1)", "#e2ecfb"),
         Colour::Tint(2) => ("var(--t2)", "#f9e4f1"),
@@ -185,6 +187,8 @@ const fn values(colour: Colour) -> (&'static str, &'static str) {
         Colour::Tint(4) => ("var(--t4)", "#ece5fa"),
         Colour::Tint(5) => ("var(--t5)", "#d9f0f3"),
         Colour::Tint(6) => ("var(--t6)", "#faedd2"),
+        Colour::Tint(7) => ("var(--t7)", "#e0e3f1"),
+        Colour::Tint(8) => ("var(--t8)", "#eef1c4"),
         Colour::Tint(_) => ("var(--t0)", "#ecebe7"),
     }
 }

@@ -157,30 +157,32 @@ pub(crate) fn short_entry(entry: &Entry) -> Vec<Text> {
     match &entry.payload {
         Payload::Noop if entry.term == Term(0) => Vec::new(),
         Payload::Noop => [Text::verbatim("noop")].into(),
-        Payload::Membership(members) if members.is_joint() => [text!("joint")].into(),
-        Payload::Membership(_) => any_configuration(),
+        Payload::Membership(_) => Vec::new(),
         Payload::Command(command) => {
             Request::decode(command).and_then(|request| short_operation(&request.operation)).into_iter().collect()
         }
     }
 }
 
-fn any_configuration() -> Vec<Text> {
-    [text!("config"), NEW.into()].into()
+/// Returns the name of a configuration in a log or on a message. It is short, so that it is the same at each width.
+pub(crate) fn configuration(old: Option<&Membership>, new: &Membership) -> Text {
+    if new.is_joint() {
+        return text!("joint");
+    }
+    old.filter(|old| !old.is_joint()).and_then(|old| single_change(old, new)).unwrap_or_else(|| text!("config"))
 }
 
-/// Returns the short forms of a configuration that adds, promotes or removes a single server.
-pub(crate) fn single_change(old: &Membership, new: &Membership) -> Vec<Text> {
+/// Returns the name of a configuration that adds, promotes or removes a single server.
+fn single_change(old: &Membership, new: &Membership) -> Option<Text> {
     let mut changed = [old.all(), new.all()].concat();
     changed.retain(|id| seat(*id, old) != seat(*id, new));
     changed.dedup();
     match changed[..] {
-        _ if old.is_joint() || new.is_joint() => Vec::new(),
-        [server] if !new.contains(server) => [text!("−{server}", server)].into(),
-        [server] if !old.contains(server) => [text!("+{server}", server)].into(),
+        [server] if !new.contains(server) => Some(text!("−{server}", server)),
+        [server] if !old.contains(server) => Some(text!("+{server}", server)),
         // The entry that added the learner says "+S4" already.
-        [server] if new.votes(server) => [text!("voter"), text!("+{server}", server)].into(),
-        _ => Vec::new(),
+        [server] if new.votes(server) => Some(text!("voter")),
+        _ => None,
     }
 }
 
@@ -207,7 +209,7 @@ pub(crate) fn short_logged_value(logged: &str) -> Vec<Text> {
         ("append", _) => Text::verbatim([key, "+", value].concat()),
         ("read", _) => Text::verbatim(["get ", key].concat()),
         ("cas" | "delete" | "expire", _) => Text::verbatim([&first[..3], " ", key].concat()),
-        (_, "voter" | "voters") if first.parse::<usize>().is_ok() => return any_configuration(),
+        (_, "voter" | "voters") if first.parse::<usize>().is_ok() => text!("config"),
         _ => return Vec::new(),
     };
     [short].into()
@@ -243,7 +245,7 @@ pub fn ends_at(last: u64) -> Text {
     text!("ends at {last}", last)
 }
 
-/// Returns the words under the first of some removed entries. They name their unit, because the entry can be "5 voters".
+/// Returns the words under the first of some removed entries. They name their unit, because the entry can be "+S4".
 pub(crate) fn replaced(count: u64) -> Text {
     match count {
         ..=1 => REPLACED.into(),

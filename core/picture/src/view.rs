@@ -12,7 +12,7 @@ use crate::card::DecidingEntry;
 use crate::extent::Extent;
 use crate::lettering::Font;
 use crate::mentions::Mention;
-use crate::moment::ServerState;
+use crate::moment::{Moment, RaftPart, ServerState};
 
 /// An arrangement of the servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -45,6 +45,9 @@ pub struct View<'a> {
     /// True if the picture counts the copies of an entry and says what is committed in the cluster. A question about
     /// these facts hides them.
     pub has_facts: bool,
+    /// True if the picture names a violated property. A page that announces it elsewhere turns this off.
+    #[doc(hidden)]
+    pub names_violation: bool,
     /// True if the logs show the leader's `nextIndex` and `matchIndex`.
     pub has_progress: bool,
     /// True if clients are visible before their first request.
@@ -104,6 +107,7 @@ impl View<'_> {
             is_phone: false,
             has_key: true,
             has_facts: true,
+            names_violation: true,
             has_progress: false,
             has_idle_clients: false,
             is_board: false,
@@ -129,6 +133,13 @@ impl View<'_> {
     /// Returns the size of the smallest text.
     pub fn smallest(&self) -> f64 {
         if self.is_phone { 12.0 } else { 13.0 }
+    }
+
+    /// Returns true if a term may stand once above the columns in which all logs agree. Each entry keeps its term where
+    /// the reader compares terms: in the game, on the whiteboard, and in the chapters that introduce them.
+    pub(crate) fn shares_terms(&self, moment: &Moment<'_>) -> bool {
+        let knows_terms = moment.parts.has(RaftPart::EntryTerms) && moment.parts.has(RaftPart::Names);
+        knows_terms && self.arrangement != Arrangement::Ring && !self.is_board && !self.is_whiteboard
     }
 
     /// Returns the whole name of a server.

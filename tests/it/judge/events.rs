@@ -158,15 +158,15 @@ pub fn holds(s: &Sentence, m: &Moment, history: &History) -> Option<bool> {
             let led = |name| Some(history.leaders.contains(&(s.term("term")?, s.server(name)?)));
             led("first")? && led("second")? && s.server("first") != s.server("second")
         }
-        "{server} has entry {entry}, but its log up to there differs from the leader's." => {
+        "{server} has entry {index} of term {term}, but its log up to there differs from the leader's." => {
             let log = both()?.1.log();
-            log.last_index() >= s.position("entry")?.index || m.carried_at(s.position("entry")?.index).is_some()
+            log.last_index() >= s.index("index")? || m.carried_at(s.index("index")?).is_some()
         }
-        "{leader} is the leader of term {term} without entry {entry}, which was committed in term {committed}." => {
-            let at = s.position("entry")?;
+        "{leader} is the leader of term {term} without entry {index} of term {old}, which was committed in term {committed}." =>
+        {
+            let (index, old) = (s.index("index")?, s.term("old")?);
             let led = history.leaders.contains(&(s.term("term")?, s.subject()?));
-            led && s.term("committed")? < s.term("term")?
-                && history.has_applied(None, at.index, |it| it.term == at.term)
+            led && s.term("committed")? < s.term("term")? && history.has_applied(None, index, |it| it.term == old)
         }
         "{server}'s snapshot at index {index} does not match the committed entries." => {
             let is_it =

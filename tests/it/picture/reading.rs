@@ -1,8 +1,8 @@
 //! The marks of a picture, as a reader sees them.
 
-use raft_sim_picture::Picture;
 use raft_sim_picture::geometry::{Point, Rect, point};
-use raft_sim_picture::marks::{Colour, Group, Mark, Outline, Shape};
+use raft_sim_picture::marks::{Colour, Group, Mark, Outline, Shape, Subject};
+use raft_sim_picture::{Layer, Picture};
 
 /// Returns all groups, each with the origin of its marks.
 pub fn groups(picture: &Picture) -> Vec<(&Group, Point)> {
@@ -27,6 +27,25 @@ pub fn texts<'p>(group: &'p Group, name: &str) -> Vec<&'p str> {
 /// Returns the words of the first text of a kind in a group.
 pub fn text<'p>(group: &'p Group, name: &str) -> Option<&'p str> {
     texts(group, name).first().copied()
+}
+
+/// Returns the words above the line that stands for the term of the entries at a position.
+pub fn term_above(picture: &Picture, x: f64) -> Option<&str> {
+    let Mark::Group(facts) = &picture.marks[Layer::Facts as usize] else { panic!("a layer is a group") };
+    let terms = facts.marks.iter().find_map(|mark| match mark {
+        Mark::Group(group) if group.subject == Subject::Part("terms") => Some(group),
+        _ => None,
+    })?;
+    let spans_x = |line: &Shape| {
+        let (start, end) = path(line).split_once('H').unwrap();
+        (number(&start[1..])..number(end)).contains(&x)
+    };
+    shapes(terms).zip(texts(terms, "run-term")).find(|(line, _)| spans_x(line)).map(|(_, words)| words)
+}
+
+/// Returns the term of an entry as a reader without colours finds it: in the entry, or else above its column.
+pub fn term_of_entry<'p>(picture: &'p Picture, entry: &'p Group) -> Option<&'p str> {
+    text(entry, "num").or_else(|| term_above(picture, entry.at.x))
 }
 
 pub fn shapes(group: &Group) -> impl Iterator<Item = &Shape> {
@@ -92,8 +111,8 @@ pub fn abbreviates(shown: &str, whole: &str) -> bool {
         ["old", "+", "new"] => "joint".into(),
         // The tests of entries compare the server in "+S4" with the change.
         [_, "voter" | "voters", ..] if shown.starts_with("+S") || shown.starts_with("−S") => return true,
-        [_, "voter" | "voters", ..] if ["voter", "config"].contains(&shown) => return true,
-        [_, "voter" | "voters", ..] => "new".into(),
+        [_, "voter" | "voters", ..] if shown == "voter" => return true,
+        [_, "voter" | "voters", ..] => "config".into(),
         ["append", key, value] => format!("{key}+{value}"),
         ["read", key] => format!("get {key}"),
         ["cas", key, _, _] => format!("cas {key}"),

@@ -56,7 +56,7 @@ fn each_value_entry_count_and_commit_agrees_with_the_world_also_with_each_bug() 
         "a committed entry", "a stored entry", "an unsaved entry", "a hole", "a snapshot", "a stripe", "a replaced entry",
         "a grey stripe before the latest term", "the end of a folded log", "matchIndex", "nextIndex",
         "committed", "not committed", "on a majority", "enough copies", "needs copies", "copies in two sets",
-        "copies in Multi-Paxos", "a bracket", "a bracket under different logs", "a lost entry",
+        "copies in Multi-Paxos", "a bracket", "a lost entry",
         "a majority", "no majority", "an island in joint consensus",
         "waiting", "saved", "saved, but lost", "hears", "stale", "refused", "failed", "no answer",
         "RequestVote", "AppendEntries", "InstallSnapshot", "vote", "no vote", "has", "rejected", "answer",
@@ -175,5 +175,5 @@ fn is_term(words: &str, term: Term) -> bool {
 
 /// Returns the number of a term's colour.
 fn hue(term: Term) -> u8 {
-    if term == Term(0) { 0 } else { [6, 1, 2, 3, 4, 5][term.0 as usize % 6] }
+    if term == Term(0) { 0 } else { [8, 1, 2, 3, 4, 5, 6, 7][term.0 as usize % 8] }
 }

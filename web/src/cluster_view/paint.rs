@@ -103,6 +103,8 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     if has_tools && !page.is_embed && !playback.is_by_hand() {
         view.extent.expect_requests(playback.world());
     }
+    // These layouts have a card or a banner for it.
+    view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
     view.has_wide_lane = !playback.is_staged();
     view.is_moving = playback.playing;
     view.first_column = page.logs_from.get_untracked();

@@ -35,7 +35,7 @@ pub(crate) fn translated(text: raft_sim_scenario::text::Text) -> String {
     crate::text::language::in_language(text)
 }
 
-/// Returns the number of the style for a term's colour. There are six colours, and the number of the term
+/// Returns the number of the style for a term's colour. The colours repeat, and the number of the term
 /// distinguishes terms of the same colour.
 pub fn tint(term: Term) -> u64 {
     raft_sim_picture::marks::hue(term).into()

@@ -182,8 +182,8 @@ type Counts = [usize; Stroke::ALL.len()];
 /// A path for each colour of a term; see [`tint`].
 pub type ByTint = [String; TINTS];
 
-/// The number of colours: grey, and six for terms.
-const TINTS: usize = 7;
+/// The number of colours: grey, and those of terms.
+const TINTS: usize = 1 + raft_sim_picture::marks::TERM_COLOURS as usize;
 
 /// Up to this number, every arrow is drawn.
 const FEW: usize = 600;

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use raft_core::Term;
 use raft_sim_classroom::possible_logs::exam::{AnswerField, SheetQuestion, ShownLog};
 
-use crate::drawing::tint;
 use crate::text::language::verbatim;
 
 /// The words before the field for an index.
@@ -44,6 +43,11 @@ pub fn ExamQuestion(
             {children.map(|children| children())}
         </fieldset>
     }
+}
+
+/// Returns the number of a term's colour. A released question must look the same on each sheet, so it keeps six colours.
+fn tint(term: Term) -> u64 {
+    term.0.checked_sub(1).map_or(0, |earlier| earlier % 6 + 1)
 }
 
 /// The logs of a question, and what it says about each server.

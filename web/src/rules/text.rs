@@ -109,11 +109,16 @@ pub fn conflict(conflict: &Conflict) -> [Text; 2] {
             text!("{leader} changes its own entry {index}.", leader, index = from),
         ],
         Conflict::LogsDisagree { at, server } => [
-            text!("A leader created entry {position}.", position = at),
+            text!("A leader created entry {index} in term {term}.", index = at.index, term = at.term),
             text!("{server} stores a different entry there, or a different entry before it.", server),
         ],
         Conflict::LeaderLacks { leader, term, entry, committed_in } => [
-            text!("Entry {position} was committed in term {term}.", position = entry, term = committed_in),
+            text!(
+                "Entry {index} of term {old} was committed in term {term}.",
+                index = entry.index,
+                old = entry.term,
+                term = committed_in
+            ),
             text!("{leader} is the leader of term {term}, and its log does not contain the entry.", leader, term),
         ],
         Conflict::StatesDiffer { index, server } => [

@@ -110,11 +110,11 @@ fn OpenGuess() -> impl IntoView {
     Some(view! { <p class="story-outcome">{t(texts::open_guess(answer))}</p> })
 }
 
-/// A violation, and the reason for an early end.
+/// A violation, and the reason for an early end. While the picture names the violation, only screen readers get it here.
 #[component]
 fn Warnings() -> impl IntoView {
     let page = use_page();
-    let warning = move |find: fn(Page) -> Option<Text>| {
+    let warning = move |find: fn(Page) -> Option<Text>, is_unseen: fn(Page) -> bool| {
         let found = Memo::new(move |_| {
             page.bookmark.track();
             page.halt.track();
@@ -122,13 +122,16 @@ fn Warnings() -> impl IntoView {
         });
         view! {
             <When holds=move || found.with(Option::is_some)>
-                <p class="story-warning">"✕ " {move || t(found.get().unwrap_or_default())}</p>
+                <p class="story-warning" class:unseen=move || found.with(|_| is_unseen(page))>
+                    "✕ "
+                    {move || t(found.get().unwrap_or_default())}
+                </p>
             </When>
         }
     };
     view! {
-        {warning(violation)}
-        {warning(early_end)}
+        {warning(violation, |page| read_story(page, |reader| reader.walk().moment().shows_violation()))}
+        {warning(early_end, |_| false)}
     }
 }
 

@@ -166,6 +166,7 @@ impl RunSlides<'_> {
 
         let mut style = self.walk.style();
         style.is_ring = self.deck.is_ring && !style.is_whiteboard;
+        style.has_warning = true;
         style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
         slide.picture = Some(self.walk.picture(&said, is_asked, self.deck.translate, &style));
         self.deck.slides.push(slide);
@@ -198,9 +199,11 @@ impl RunSlides<'_> {
         }
         // A violation can give the answer away, too.
         let violation = self.walk.world().checker().violations().first().filter(|_| !is_asked);
-        let violated = violation.map(|first| text!("{property} is violated.", property = first.property().title()));
-        slide.warning = self.deck.say(Text::sentences(violated.into_iter().chain(rules)));
         let facts = self.violation.take_if(|_| !is_asked).map(|facts| self.deck.say(facts));
+        // The sentence with the facts names the property, too.
+        let unnamed = violation.filter(|_| facts.is_none());
+        let violated = unnamed.map(|first| text!("{property} is violated.", property = first.property().title()));
+        slide.warning = self.deck.say(Text::sentences(violated.into_iter().chain(rules)));
         slide.add(facts.filter(|facts| !said.contains(facts)).unwrap_or_default(), true);
     }
 

@@ -53,13 +53,19 @@ pub fn conflict(conflict: &Conflict) -> Text {
             text!("Leader {leader} changes entry {index} of its own log.", leader, index = from)
         }
         Conflict::LogsDisagree { at, server } => {
-            text!("{server} has entry {entry}, but its log up to there differs from the leader's.", server, entry = at)
+            text!(
+                "{server} has entry {index} of term {term}, but its log up to there differs from the leader's.",
+                server,
+                index = at.index,
+                term = at.term
+            )
         }
         Conflict::LeaderLacks { leader, term, entry, committed_in } => text!(
-            "{leader} is the leader of term {term} without entry {entry}, which was committed in term {committed}.",
+            "{leader} is the leader of term {term} without entry {index} of term {old}, which was committed in term {committed}.",
             leader,
             term,
-            entry,
+            index = entry.index,
+            old = entry.term,
             committed = committed_in
         ),
         Conflict::StatesDiffer { index, server } => {

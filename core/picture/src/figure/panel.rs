@@ -13,16 +13,16 @@ use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape, hue};
 use crate::mentions::{Mention, stressed};
-use crate::moment::{MessageState, Moment, Pointed, ServerState, sides};
+use crate::moment::{MessageState, Moment, Pointed, ServerState, TermRun, sides};
 use crate::parts::glyphs::PAUSE;
-use crate::parts::{STRIP, conflict_frame, plate, ring, struck_out};
+use crate::parts::{STRIP, add_term_heading, conflict_frame, plate, ring, struck_out};
 use crate::{View, text};
 
 /// The size of a server's circle and of an entry, and the distance between two rows.
 const CELL: f64 = 30.0;
 const PITCH: f64 = 38.0;
 
-/// The height of the headings.
+/// The height of the indexes, and of the terms above them.
 const HEAD: f64 = 18.0;
 
 /// The width of the logs from which a panel shows only their ends.
@@ -75,6 +75,11 @@ impl<'a> Panel<'a> {
         self.moment.servers.iter().filter_map(move |server| server.entry(index))
     }
 
+    /// Returns true if an entry has its full colour: the caption names its index, or no entry at all.
+    fn is_loud(&self, index: u64, mut shown: Range<u64>) -> bool {
+        self.mentions_index(index) || !shown.any(|other| self.mentions_index(other))
+    }
+
     /// Returns true if the caption names an entry with this index.
     fn mentions_index(&self, index: u64) -> bool {
         self.mentions.iter().any(|mention| match mention {
@@ -89,6 +94,7 @@ impl<'a> Panel<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Sign {
     Entry,
+    TermAbove,
     Committed,
     Unsaved,
     Removed,
@@ -106,6 +112,7 @@ impl Sign {
     pub(super) fn meaning(self) -> Text {
         match self {
             Sign::Entry => text!("A box shows an entry's term."),
+            Sign::TermAbove => text!("Where all logs agree, the term stands above the boxes."),
             Sign::Committed => text!("Filled box: the server knows that it is committed."),
             Sign::Unsaved => text!("Dotted box: not on disk yet."),
             Sign::Removed => text!("Struck-out box: just removed."),
@@ -179,7 +186,25 @@ impl<'v> Grid<'v> {
     }
 
     pub(super) fn height(&self) -> f64 {
-        HEAD + self.strips.iter().map(|strip| self.pitch + strip).sum::<f64>()
+        self.head() + self.strips.iter().map(|strip| self.pitch + strip).sum::<f64>()
+    }
+
+    /// Returns the height above the rows. Boxes with content leave their term to a heading, where all logs agree.
+    fn head(&self) -> f64 {
+        if self.has_content { 2.0 * HEAD } else { HEAD }
+    }
+
+    /// Returns the terms above the columns, each with its words.
+    fn term_headings(&self, panel: &Panel<'_>, indexes: Range<u64>) -> Vec<(TermRun, String)> {
+        if !self.has_content {
+            return Vec::new();
+        }
+        let with_words = |run: TermRun| {
+            let room = (run.last + 1 - run.first) as f64 * self.step - 3.0;
+            let choices = [text::term(run.term), text::short_term(run.term)].map(|words| self.view.say(words));
+            Some((run, choices.into_iter().find(|words| SMALL.width(words) <= room)?))
+        };
+        panel.moment.term_runs(indexes).into_iter().filter_map(with_words).collect()
     }
 
     fn left_of(&self, column: u64) -> f64 {
@@ -197,12 +222,13 @@ impl<'v> Grid<'v> {
     /// Returns the marks of a panel, and adds its signs.
     pub(super) fn draw(&self, panel: &Panel<'_>, signs: &mut BTreeSet<Sign>) -> Vec<Mark> {
         let indexes = panel.indexes(self.view, self.columns);
-        let mut sheet = PanelSheet { grid: self, panel, indexes, marks: Vec::new(), signs };
+        let terms = self.term_headings(panel, indexes.clone());
+        let mut sheet = PanelSheet { grid: self, panel, indexes, terms, marks: Vec::new(), signs };
         sheet.headings();
-        let mut top = HEAD;
+        let mut top = self.head();
         let mut rows = Vec::new();
         for side in panel.sides() {
-            if top > HEAD {
+            if top > self.head() {
                 let line = Shape::path(path(&[("M0 ", top), ("h", self.width())], ""));
                 sheet.shape(line.lined(Pen::new(Colour::Fault, 1.5)), Some(Sign::Partition));
             }
@@ -239,6 +265,7 @@ struct PanelSheet<'s> {
     grid: &'s Grid<'s>,
     panel: &'s Panel<'s>,
     indexes: Range<u64>,
+    terms: Vec<(TermRun, String)>,
     marks: Vec<Mark>,
     signs: &'s mut BTreeSet<Sign>,
 }
@@ -264,14 +291,21 @@ impl PanelSheet<'_> {
     /// Draws the headings, and a band behind each column that the caption names.
     fn headings(&mut self) {
         let grid = self.grid;
-        self.label("", point(self.middle_of_terms(), HEAD / 2.0), grid.view.say(text!("term")), SMALL, Colour::Soft);
+        let top = grid.head() - HEAD;
+        let y = top + HEAD / 2.0;
+        self.label("", point(self.middle_of_terms(), y), grid.view.say(text!("term")), SMALL, Colour::Soft);
         for index in self.indexes.clone() {
             let x = self.middle_of(index);
             if self.panel.mentions_index(index) {
-                let band = Rect::around(point(x, grid.height() / 2.0), grid.step + 2.0, grid.height());
+                let band = Rect::new(x - grid.step / 2.0 - 1.0, top, x + grid.step / 2.0 + 1.0, grid.height());
                 self.shape(Shape::plate(band, 6.0).named("band").filled(Colour::Tint(0)), None);
             }
-            self.label("index", point(x, HEAD / 2.0), index.to_string(), SMALL, Colour::Soft);
+            self.label("index", point(x, y), index.to_string(), SMALL, Colour::Soft);
+        }
+        for (run, words) in self.terms.clone() {
+            let line = Rect::new(self.cell(run.first, 0.0).left, top - 1.0, self.cell(run.last, 0.0).right, top - 1.0);
+            add_term_heading(&mut self.marks, run, words, SMALL, line);
+            self.signs.insert(Sign::TermAbove);
         }
     }
 
@@ -363,20 +397,28 @@ impl PanelSheet<'_> {
                 self.shape(plate(area, 0, EntryState::InSnapshot, true), Some(Sign::Snapshot));
                 continue;
             };
-            let (state, ink, sign) = match () {
-                () if index <= server.commit.0 => (EntryState::Committed, Colour::On, Some(Sign::Committed)),
-                () if index > server.durable.0 => (EntryState::Unsaved, Colour::of(entry.term), Some(Sign::Unsaved)),
-                () => (EntryState::Stored, Colour::of(entry.term), None),
+            let (state, sign) = if index <= server.commit.0 {
+                (EntryState::Committed, Some(Sign::Committed))
+            } else if index > server.durable.0 {
+                (EntryState::Unsaved, Some(Sign::Unsaved))
+            } else {
+                (EntryState::Stored, None)
             };
-            self.signs.insert(Sign::Entry);
-            self.shape(plate(area, hue(entry.term), state, true), sign);
+            let is_loud = self.panel.is_loud(index, self.indexes.clone());
+            let ink = if is_loud && state == EntryState::Committed { Colour::On } else { Colour::of(entry.term) };
+            self.shape(plate(area, hue(entry.term), state, is_loud), sign);
             let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
             if pointed.is_some_and(|at| at.index.0 == index && at.term == entry.term) {
                 self.shape(ring(area.grown(1.5), 6.0), None);
             }
             let content = if grid.has_content { self.panel.moment.caption_of(entry) } else { Text::default() };
-            let lift = if content.is_empty() { 0.0 } else { 8.0 };
-            self.label("num", centre.plus(0.0, -lift), entry.term.0.to_string(), TERM, ink);
+            let states_term = content.is_empty() || !self.terms.iter().any(|(run, _)| run.contains(index));
+            let lift = if states_term && !content.is_empty() { 8.0 } else { 0.0 };
+            if states_term {
+                let font = Font { is_bold: is_loud, ..TERM };
+                self.label("num", centre.plus(0.0, -lift), entry.term.0.to_string(), font, ink);
+                self.signs.insert(Sign::Entry);
+            }
             let content = SMALL.fit_pair(grid.view.say(content), area.width() - 4.0);
             self.label("cmd", centre.plus(0.0, lift), content, SMALL, ink);
         }

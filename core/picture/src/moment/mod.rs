@@ -12,6 +12,7 @@ mod pointed;
 mod standing;
 mod lag;
 mod past_entries;
+mod term_runs;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -42,6 +43,7 @@ pub(crate) use message::{request_of, returns_to_asker};
 pub use pointed::Pointed;
 pub use shown::{RaftPart, ShownParts};
 pub(crate) use standing::{Counted, Standing};
+pub(crate) use term_runs::TermRun;
 
 /// A moment of a cluster.
 #[derive(Clone, Debug, Default)]
@@ -325,6 +327,12 @@ impl<'a> Moment<'a> {
     /// Returns true if an entry was committed, and no server has it any more.
     pub fn has_lost_entry(&self) -> bool {
         self.lost().next().is_some()
+    }
+
+    /// Returns true if its servers still show the facts of a violation, which the picture then frames and names.
+    #[doc(hidden)]
+    pub fn shows_violation(&self) -> bool {
+        self.mechanisms.violation.is_some()
     }
 
     /// Returns the leader with the highest term.

@@ -152,7 +152,7 @@ fn bar(scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
         if end.0 > 0 && distance >= -REACH {
             let area = Rect { right: scale.x(distance), ..scale.bar }.grown(0.75);
             let mut plate = entries::plate(area, hue(last.term), state, false).named(name);
-            plate.pen = plate.pen.map(|pen| pen.pale(false));
+            plate.pen = plate.pen.map(|pen| Pen { width: 1.3, ..pen.pale(false) });
             marks.push(plate.into());
         }
     }

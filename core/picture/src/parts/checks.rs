@@ -1,9 +1,11 @@
 //! The consistency check of AppendEntries: a frame around the receiver's entry at `prevLogIndex`, with a tick or a cross.
+//!
+//! A passed check is routine, so it is thin and hollow beside the entry that arrives. A failed one is solid.
 
 use alloc::vec::Vec;
 
 use super::columns::Grid;
-use super::glyphs::{NO, YES};
+use super::glyphs::{NO, SMALL_YES};
 use super::{Layer, Sheet};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::marks::{Colour, Group, Mark, Pen, Shape, visit};
@@ -35,7 +37,8 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         // A remark can stand where the missing entry would be.
         if !is_missing || !letters.iter().any(|area| area.overlaps(cell)) {
             let frame = Shape::plate(cell.grown(1.0), (cell.width() / 5.0).min(9.0)).named("checked");
-            marks.push(frame.lined(Pen::new(Colour::Ink, 1.5)).into());
+            let pen = if check.passes { Pen::new(Colour::Edge, 1.0) } else { Pen::new(Colour::Ink, 2.0) };
+            marks.push(frame.lined(pen).into());
         }
         add_sign(&mut marks, at, check.passes);
     }
@@ -44,10 +47,15 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
 
 /// Adds the tick or the cross. A refusal is no fault, so it is not red.
 pub fn add_sign(marks: &mut Vec<Mark>, at: Point, passes: bool) {
-    let (name, glyph) = if passes { ("check-passes", YES) } else { ("check-fails", NO) };
-    let disc = Shape::plate(Rect::around(at, 2.0 * RADIUS, 2.0 * RADIUS), RADIUS).named(name);
-    marks.push(disc.filled(Colour::Ink).into());
-    marks.push(glyph.lined(at, Colour::On, 1.7));
+    let disc = |radius: f64| Shape::plate(Rect::around(at, 2.0 * radius, 2.0 * radius), radius);
+    if passes {
+        let pen = Pen::new(Colour::Edge, 1.0);
+        marks.push(disc(RADIUS - 0.5).named("check-passes").filled(Colour::Card).lined(pen).into());
+        marks.push(SMALL_YES.lined(at, Colour::Soft, 1.3));
+    } else {
+        marks.push(disc(RADIUS).named("check-fails").filled(Colour::Ink).into());
+        marks.push(NO.lined(at, Colour::On, 1.7));
+    }
 }
 
 /// Returns the areas of the letters that are drawn so far.

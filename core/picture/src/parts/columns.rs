@@ -2,10 +2,12 @@
 //! content, the earlier ones fold into a bar on the left.
 
 use alloc::string::ToString;
+use alloc::vec::Vec;
 
 use raft_core::{Payload, Term};
 
 use super::entries::PADDING;
+use super::terms::{self, TermHeading};
 use super::{Sheet, removed, retries};
 use crate::caption::Caption;
 use crate::geometry::{Rect, bounded, point};
@@ -56,6 +58,10 @@ pub struct Grid {
     pub width: f64,
     /// The height of an entry.
     pub height: f64,
+    /// The terms above the columns.
+    pub terms: Vec<TermHeading>,
+    /// True if the logs consist mainly of entries that have only a term, as in Figure 7.
+    pub has_bare_terms: bool,
     /// The width from which a column shows content.
     readable: f64,
 }
@@ -74,7 +80,7 @@ impl Grid {
             fold = 0.0;
             count = count.max((space.room / step) as u64);
         }
-        Grid {
+        let mut grid = Grid {
             columns: Columns { first, count, last: sheet.moment.last_index() },
             left,
             right,
@@ -82,8 +88,17 @@ impl Grid {
             step,
             width: entry_width(step),
             height: if step < 20.0 { space.height.min(24.0) } else { space.height },
+            terms: Vec::new(),
+            has_bare_terms: space.has_bare_terms,
             readable: space.readable,
-        }
+        };
+        grid.terms = terms::headings(sheet, &grid);
+        grid
+    }
+
+    /// Returns true if the term of the entries at an index stands above them.
+    pub fn has_term_above(&self, index: u64) -> bool {
+        self.terms.iter().any(|heading| heading.run.contains(index))
     }
 
     /// Returns the last index that has a column.
@@ -140,6 +155,7 @@ struct Space<'s> {
     readable: f64,
     /// True if it is better to show only terms than to fold.
     prefers_terms: bool,
+    has_bare_terms: bool,
 }
 
 impl<'s> Space<'s> {
@@ -162,9 +178,9 @@ impl<'s> Space<'s> {
         let digits = Font::regular(view.smallest()).width(&highest_term(moment).0.to_string());
         let readable = readable_step(sheet, height, digits);
         let has_no_room = room < readable + narrowest_fold(room);
-        let prefers_terms =
-            view.is_whiteboard || view.is_board || room >= POSTER || has_no_room || has_bare_terms(moment);
-        Space { sheet, room, start, hidden, end, height, digits, readable, prefers_terms }
+        let has_bare_terms = has_bare_terms(moment);
+        let prefers_terms = view.is_whiteboard || view.is_board || room >= POSTER || has_no_room || has_bare_terms;
+        Space { sheet, room, start, hidden, end, height, digits, readable, prefers_terms, has_bare_terms }
     }
 
     /// Returns the widest step at which nothing more has to fold.
@@ -281,7 +297,7 @@ fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
 }
 
 /// Returns true if a log consists mainly of entries that have only a term, as in Figure 7.
-pub fn has_bare_terms(moment: &Moment<'_>) -> bool {
+fn has_bare_terms(moment: &Moment<'_>) -> bool {
     let middle = moment.last_index() / 2 + 1;
     let mut entries = moment.servers.iter().filter_map(|server| server.entry(middle));
     entries.any(|entry| Caption::in_log(moment, entry).text.is_empty())

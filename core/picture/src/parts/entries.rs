@@ -17,6 +17,12 @@ use crate::text;
 /// The width of an entry that its text leaves free: the border and a gap, on both sides together.
 pub const PADDING: f64 = 6.5;
 
+/// The size of an entry's content, which is that of the words beside a server.
+const CONTENT: f64 = 15.0;
+
+/// The height from which an entry has three lines.
+const THREE_LINES: f64 = 50.0;
+
 /// Returns the shape of an entry. A pale entry keeps its kind of line, so it is no third state.
 pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
     let (strong, tint) = (Colour::Term(colour), Colour::Tint(colour));
@@ -26,6 +32,9 @@ pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
     let is_narrow = area.width() < 14.0 && area.height() > 14.0;
     let width = if is_narrow {
         0.9
+    } else if !is_lit && state == EntryState::Committed {
+        // Its tint is its shape, and the hairline is for printers and forced colours.
+        0.5
     } else if is_lit && is_large {
         2.0
     } else {
@@ -71,9 +80,52 @@ impl Cell<'_> {
             return [if view.is_whiteboard { self.large_term() } else { self.small_term() }].into();
         }
         if caption.text.is_empty() {
-            return [if moment.caption.is_none() { self.large_term() } else { self.small_term() }].into();
+            return [self.term_alone()].into();
         }
-        if self.area.height() >= TWO_LINES { self.two_lines(caption) } else { self.one_line(caption) }
+        if self.grid.has_term_above(self.at.index.0) {
+            return self.content_alone(caption);
+        }
+        if self.area.height() >= TWO_LINES { self.content_above_term(caption) } else { self.one_line(caption) }
+    }
+
+    /// Returns the term of an entry without a value. It is a bare number under its heading or among its like.
+    fn term_alone(&self) -> Label {
+        let Sheet { moment, view, .. } = self.sheet;
+        if moment.caption.is_some() {
+            return self.small_term();
+        }
+        if view.is_whiteboard {
+            return self.large_term();
+        }
+        if !self.grid.has_bare_terms && !self.grid.has_term_above(self.at.index.0) {
+            return self.small_term();
+        }
+        let font = self.fitted(Font { size: self.content_size(), is_bold: self.is_lit }, &self.number());
+        Label::new("num", Point::default(), self.number(), font, self.ink())
+    }
+
+    fn content_alone(&self, caption: Caption<'_>) -> Vec<Label> {
+        if self.area.height() >= TWO_LINES
+            && let Some(lines) = self.key_above_value(&caption, 0.0)
+        {
+            return lines.into();
+        }
+        [self.content(caption, Point::default(), self.content_size(), self.room())].into()
+    }
+
+    /// Returns a `key=value` that is too long for one line in two lines around a height.
+    fn key_above_value(&self, caption: &Caption<'_>, y: f64) -> Option<[Label; 2]> {
+        let small = self.small();
+        let (key, value) = caption.text.split_at(caption.text.find('=')?);
+        if small.width(&caption.text) <= self.room() || small.width(value) > self.room() {
+            return None;
+        }
+        let key = small.fit(key.into(), self.room());
+        let half = small.height() / 2.0;
+        Some([
+            Label::new("cmd-key", point(0.0, y - half), key, small, self.ink()),
+            Label::new("cmd", point(0.0, y + half), value.into(), small, self.ink()),
+        ])
     }
 
     fn large_term(&self) -> Label {
@@ -82,7 +134,7 @@ impl Cell<'_> {
         let size = bounded(self.area.height().min(self.grid.width * 1.3) * 0.52, small.size, 28.0);
         let large = Font { size, is_bold: size > small.size && self.grid.width > 20.0 };
         let font = self.fitted(large, &digits);
-        Label::new("num", Point::default(), font.fit(digits, self.grid.width), font, self.term_ink())
+        Label::new("num", Point::default(), font.fit(digits, self.grid.width), font, self.ink())
     }
 
     fn small_term(&self) -> Label {
@@ -96,15 +148,26 @@ impl Cell<'_> {
         Label::new("num", Point::default(), words, self.small(), self.ink())
     }
 
-    fn two_lines(&self, caption: Caption<'_>) -> Vec<Label> {
+    fn content_above_term(&self, caption: Caption<'_>) -> Vec<Label> {
         let height = self.area.height();
-        let size = if caption.text == text::NO_OP { 15.0 } else { bounded(height * 0.37, 14.0, 19.0) };
-        let apart = bounded(height * 0.2, 8.2, 10.5);
-        let content = self.content(caption, point(0.0, -apart), size, self.room());
+        let line = self.small().height();
         let term = term_words(self.sheet, self.at.term, self.room()).unwrap_or_else(|| self.short_term(self.room()));
+        if height >= THREE_LINES
+            && let Some([key, value]) = self.key_above_value(&caption, -line / 2.0)
+        {
+            return [key, value, Label::new("num", point(0.0, line), term, self.small(), self.ink())].into();
+        }
+        let apart = bounded(height * 0.2, 8.2, 10.5);
+        let content = self.content(caption, point(0.0, -apart), self.content_size(), self.room());
         let is_large = self.sheet.view.is_slide && height >= 42.0;
         let font = if is_large { self.fitted(Font::bold(16.0), &term) } else { self.small() };
-        [content, Label::new("num", point(0.0, apart + 0.5), term, font, self.term_ink())].into()
+        [content, Label::new("num", point(0.0, apart + 0.5), term, font, self.ink())].into()
+    }
+
+    fn content_size(&self) -> f64 {
+        let view = self.sheet.view;
+        let largest = if view.is_slide || view.is_whiteboard { 18.0 } else { CONTENT };
+        bounded(self.area.height() * 0.37, 14.0, largest)
     }
 
     fn one_line(&self, caption: Caption<'_>) -> Vec<Label> {
@@ -152,18 +215,7 @@ impl Cell<'_> {
     }
 
     fn ink(&self) -> Colour {
-        if self.is_lit && self.state == EntryState::Committed {
-            Colour::On
-        } else if self.is_lit || !self.sheet.subjects.has_sentence() {
-            Colour::of(self.shown_term())
-        } else {
-            Colour::Soft
-        }
-    }
-
-    /// Returns the colour of the term, which never turns pale on a slide.
-    fn term_ink(&self) -> Colour {
-        if self.sheet.view.is_slide && !self.is_lit { Colour::of(self.shown_term()) } else { self.ink() }
+        if self.is_lit && self.state == EntryState::Committed { Colour::On } else { Colour::of(self.shown_term()) }
     }
 }
 

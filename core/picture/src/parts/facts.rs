@@ -12,13 +12,21 @@ use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::{Counted, Load, RaftPart, ServerState, Standing};
+use crate::moment::{Load, Moment, RaftPart, ServerState, Standing};
 use crate::seating::Island;
 use crate::subjects::Held;
 use crate::text;
 
 /// The width of a pip.
 const PIP: f64 = 13.0;
+
+/// A count under an island. The other facts leave out what it says.
+pub struct DrawnCount {
+    /// A server of the island.
+    pub holder: ServerId,
+    pub has_enough: bool,
+    is_committed: bool,
+}
 
 /// Names a committed entry that no server has any more.
 pub fn draw_loss(sheet: &mut Sheet<'_>, grid: &Grid) {
@@ -49,30 +57,26 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
         seating.islands.iter().filter(move |it| guide(moment, it).is_some_and(ServerState::leads) == has_leader)
     };
     for island in led(true).chain(led(false)).filter(|island| island.has_foot()) {
-        let mut uncounted = named.iter().filter(|held| grid.shows(held.at.index.0) && !counted.contains(&held.at));
-        let mut chosen = uncounted.find_map(|held| copy_in(moment, island, held.at));
+        let uncounted = named.iter().filter(|held| grid.shows(held.at.index.0) && !counted.contains(&held.at));
+        let mut chosen = sheet.subjects.most_important(uncounted.filter_map(|held| copy_in(moment, island, held.at)));
         if chosen.is_none() && !sheet.subjects.limits_counts() {
             chosen = next_to_commit(sheet, grid, island).filter(|held| !counted.contains(&held.at));
         }
-        let Some(Held { holder, at, entry }) = chosen else { continue };
-        let Some(members) = holder.members.or(moment.members) else { continue };
-        counted.push(at);
-        let (copies, standing) = moment.standing(members, at.index, entry);
-        let caption = Caption::of_entry_or_index(moment, at.index, entry);
-        draw_count(sheet, grid, island, at, Count { caption, copies, standing });
+        if let Some(held) = chosen {
+            counted.push(held.at);
+            draw_count(sheet, grid, island, held);
+        }
     }
 }
 
 /// Returns the server of an island whose log matters most: its leader, or the one with the latest log.
-fn guide<'m>(moment: &'m crate::Moment<'m>, island: &Island) -> Option<&'m ServerState<'m>> {
-    let servers = island.servers.iter().filter_map(|id| moment.server(*id));
-    servers.max_by_key(|server| (server.leads().then_some(server.term), server.last()))
+fn guide<'m>(moment: &'m Moment<'m>, island: &Island) -> Option<&'m ServerState<'m>> {
+    servers_in(moment, island).max_by_key(|server| (server.leads().then_some(server.term), server.last()))
 }
 
 /// Returns the copy of an entry in an island, if possible that of its [`guide`].
-fn copy_in<'m>(moment: &'m crate::Moment<'m>, island: &Island, at: Position) -> Option<Held<'m>> {
-    let others = island.servers.iter().filter_map(|id| moment.server(*id));
-    let servers = guide(moment, island).into_iter().chain(others);
+fn copy_in<'m>(moment: &'m Moment<'m>, island: &Island, at: Position) -> Option<Held<'m>> {
+    let servers = guide(moment, island).into_iter().chain(servers_in(moment, island));
     servers.filter_map(|server| Held::of(server, at.index.0)).find(|held| held.at == at)
 }
 
@@ -101,13 +105,6 @@ fn next_to_commit<'s>(sheet: &Sheet<'s>, grid: &Grid, island: &Island) -> Option
     fallback
 }
 
-/// The copies of an entry.
-struct Count<'a> {
-    caption: Caption<'a>,
-    copies: Counted,
-    standing: Standing,
-}
-
 /// Adds the copies in one set of voters to a line: as pips, or in words if they are many.
 fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tally, colour: Colour) {
     let font = Font::regular(sheet.view.smallest());
@@ -126,62 +123,66 @@ fn add_copies(line: &mut Line, sheet: &Sheet<'_>, set: &'static str, copies: Tal
     }
 }
 
-fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, at: Position, count: Count<'_>) {
-    let (view, x, font) = (sheet.view, grid.middle(at.index.0), Font::bold(sheet.view.smallest()));
-    let (mut line, colour) = (Line::default(), Colour::of(sheet.moment.parts.term_of_entry(at.term)));
-    // The band under the column also names the entry.
-    if count.copies.old.is_none() || sheet.seating.width >= 600.0 {
-        line.add_text(
-            0.0,
-            Label::new(
-                "cmd",
-                Point::default(),
-                font.fit_pair(view.say_within(count.caption, font, 76.0), 76.0),
-                font,
-                colour,
-            ),
-        );
+/// Draws the copies of an entry under its column, and a band that ties them to it.
+fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, Held { holder, at, entry }: Held<'_>) {
+    let Sheet { moment, view, seating, .. } = *sheet;
+    let Some(members) = holder.members.or(moment.members) else { return };
+    let (copies, standing) = moment.standing(members, at.index, entry);
+    let font = Font::bold(view.smallest());
+    let colour = Colour::of(moment.parts.term_of_entry(at.term));
+    let mut line = Line::default();
+    // The band names the entry, unless its column has several or hides their content.
+    let has_rival = servers_in(moment, island).any(|it| it.entry(at.index.0).is_some_and(|other| other != entry));
+    let has_room = copies.old.is_none() || seating.width >= 600.0;
+    if (has_rival || !grid.shows_content()) && has_room {
+        let name = view.say_within(Caption::of_entry_or_index(moment, at.index, entry), font, 76.0);
+        line.add_text(0.0, Label::new("cmd", Point::default(), font.fit_pair(name, 76.0), font, colour));
     }
-    if let Some(old) = count.copies.old {
+    let before_copies = line.width;
+    if let Some(old) = copies.old {
         add_copies(&mut line, sheet, text::OLD, old, colour);
     }
-    add_copies(&mut line, sheet, count.copies.old.map_or("", |_| text::NEW), count.copies.voters, colour);
-    let standing = view.say(text::standing(count.standing, count.copies, sheet.moment.parts));
-    let standing = Label::new("standing", Point::default(), standing, font, Colour::Ink);
-    // The count of a committed entry stands below the bracket, which reaches its column.
-    let is_in_column = count.standing != Standing::Committed
-        && grid.step >= 120.0
-        && island.foot > 40.0
-        && line.width.max(font.width(&standing.words)) <= grid.step;
-    let (left, y) = if is_in_column {
-        line.marks.push(Label { at: point(line.width / 2.0, 21.0), ..standing }.into());
-        (x - line.width / 2.0, island.rows_bottom + 10.0)
-    } else {
-        line.add_text(7.0, standing);
-        let left = bounded(x - line.width / 2.0, 6.0, sheet.seating.width - 8.0 - line.width);
-        (left, island.rows_bottom + island.foot - 13.0)
-    };
-    let area = match is_in_column {
-        true => Rect::around(point(x, y + 11.0), grid.step - 6.0, 38.0),
-        false => Rect::new(left, y - 8.0, left + line.width, y + 8.0),
-    };
-    if !sheet.claim(area) {
+    add_copies(&mut line, sheet, copies.old.map_or("", |_| text::NEW), copies.voters, colour);
+    let middle_of_copies = (before_copies + line.width) / 2.0 + 2.0;
+    let words = view.say(text::standing(standing, copies, moment.parts));
+    line.add_text(7.0, Label::new("standing", Point::default(), words, font, Colour::Ink));
+
+    let x = grid.middle(at.index.0);
+    let left = bounded(x - middle_of_copies, 6.0, seating.width - 8.0 - line.width);
+    let heights = [13.0, island.foot - 13.0].map(|down| island.rows_bottom + down);
+    let Some(y) = heights.into_iter().find(|y| sheet.claim(Rect::new(left, y - 8.0, left + line.width, y + 8.0)))
+    else {
         return;
-    }
-    let top = if island.top == 0.0 { island.rows_top - 23.0 } else { island.rows_top };
-    let bottom = if is_in_column { area.bottom + 3.0 } else { y - 9.0 };
-    let band =
-        Shape::plate(Rect::new(x - grid.step / 2.0, top, x + grid.step / 2.0, bottom), grid.step.min(60.0) / 5.0);
-    sheet.add(Layer::Ground, band.named("counted").filled(Colour::Faint).into());
+    };
+    let top = if island.top == 0.0 { island.rows_top - 21.0 } else { island.rows_top };
+    let band = Rect::new(x - grid.step / 2.0, top, x + grid.step / 2.0, y - 9.0);
+    let band = Shape::plate(band, grid.step.min(60.0) / 5.0).named("counted");
+    sheet.add(Layer::Ground, band.filled(Colour::Tint(0)).into());
     sheet.add(Layer::Facts, Group::new(Subject::Count(at), point(left, y), line.marks).into());
+    let is_committed = standing == Standing::Committed;
+    sheet.counts.push(DrawnCount { holder: holder.id, has_enough: copies.agreed, is_committed });
 }
 
-/// Draws the bracket under the entries that are committed in the cluster.
+fn servers_in<'m>(moment: &'m Moment<'m>, island: &Island) -> impl Iterator<Item = &'m ServerState<'m>> {
+    island.servers.iter().filter_map(|id| moment.server(*id))
+}
+
+/// Returns true if a row has an entry up to an index that is not the committed one.
+fn has_uncommitted_up_to(moment: &Moment<'_>, grid: &Grid, server: &ServerState<'_>, last: Index) -> bool {
+    let end = last.min(server.last().index).0;
+    let mut indexes = (grid.columns.first..=end.min(grid.last_shown())).chain([end]);
+    indexes.any(|index| server.entry(index).is_some_and(|entry| !moment.is_committed(Index(index), entry)))
+}
+
+/// Draws the bracket under the entries that are committed in the cluster, where neither the rows nor a count say it.
 pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
     let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
     let Some(history) = moment.history.filter(|_| view.has_facts && moment.parts.has(RaftPart::Commits)) else {
         return;
     };
+    if sheet.counts.iter().any(|count| count.is_committed) {
+        return;
+    }
     let last = moment.lost().next().map_or(history.committed(), |(lost, _)| lost.index.previous());
     let Some(entry) = history.committed_entry(last) else { return };
     // Under two entries that conflict, the bracket would not tell which one is committed.
@@ -193,23 +194,26 @@ pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
         return;
     }
     // Of the islands that have these entries, it stands under the one with the most copies.
-    let copies = |island: &&Island| {
-        island.servers.iter().filter_map(|id| moment.server(*id)).filter(|it| moment.has(it, last, entry)).count()
-    };
-    let Some(island) = seating.islands.iter().max_by_key(copies).filter(|island| copies(island) > 0) else { return };
+    let holders = |island| servers_in(moment, island).filter(|it| moment.has(it, last, entry));
+    let Some(island) = seating.islands.iter().max_by_key(|island| holders(island).count()) else { return };
+    let is_news = holders(island).any(|holder| holder.commit < last);
+    if !is_news || servers_in(moment, island).any(|server| has_uncommitted_up_to(moment, grid, server, last)) {
+        return;
+    }
     let y = island.rows_bottom + 5.0;
     let is_folded = last.0 < grid.columns.first;
     let margin = if is_folded { 1.0 } else { (grid.step - grid.width) / 2.0 };
     let left = grid.left + margin;
     let right = grid.edge(last.0) - margin;
-    if right <= left || !sheet.is_free(Rect::new(left, y - 1.0, right - 8.0, y)) {
+    if right <= left || !sheet.is_free(Rect::new(left, y - 1.0, right, y - 0.5)) {
         return;
     }
-    let (font, middle) = (Font::regular(view.smallest()), (left + right) / 2.0);
-    let places = [text::IN_CLUSTER, text::COMMITTED].into_iter().flat_map(|words| {
-        let words = view.say(words);
+    let font = Font::regular(view.smallest());
+    let long = sheet.fitting(&[text::IN_CLUSTER.into()], font, right - left);
+    // The words never reach under a later column.
+    let places = long.into_iter().chain([view.say(text::COMMITTED)]).flat_map(|words| {
         let half = font.width(&words) / 2.0;
-        let places = [middle.min(seating.width - 6.0 - half), right - 4.0 - half, left + half];
+        let places = [(left + right) / 2.0, left + half].map(|x| x.min(right - half));
         places.map(|x| Label::new("", point(x, y + 11.0), words.clone(), font, Colour::Soft))
     });
     // Right before the count of an open entry, the words would read as "committed x=2".

@@ -7,7 +7,7 @@ use raft_core::{Index, RoleName, ServerId, Tally, Term};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
-use super::columns::{Grid, has_bare_terms};
+use super::columns::Grid;
 use super::glyphs::{self, CROWN, NEXT, NO, YES};
 use super::messages::{Dots, held_sign};
 use super::{Layer, Line, Sheet, checks, entries, logs, network, servers};
@@ -200,12 +200,8 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
     items.push(item(Sign::Entry(EntryState::Stored), text::STORED));
     items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
     // The signs that come and go stand last, so that they move little.
-    if (grid.step < 52.0 || grid.height < 34.0) && moment.parts.has(RaftPart::EntryTerms) {
-        if grid.shows_content() && !has_bare_terms(moment) {
-            items.push(item(Sign::Nothing, text!("t1 means term 1")));
-        } else {
-            items.push((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }));
-        }
+    if moment.parts.has(RaftPart::EntryTerms) {
+        items.extend(term_item(sheet, grid));
     }
     if let Some(leader) = moment.leader()
         && sheet.view.has_progress
@@ -223,6 +219,19 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));
     }
     items
+}
+
+/// Returns the meaning of the short form in which some entries state their terms.
+fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
+    let is_small = grid.step < 52.0 || grid.height < 34.0;
+    let mut indexes = grid.columns.first..=grid.last_shown().min(grid.columns.last);
+    if indexes.all(|index| grid.has_term_above(index)) {
+        None
+    } else if !grid.shows_content() || (grid.has_bare_terms && (is_small || !sheet.view.is_whiteboard)) {
+        Some((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }))
+    } else {
+        is_small.then(|| item(Sign::Nothing, text!("t1 means term 1")))
+    }
 }
 
 impl Sign {

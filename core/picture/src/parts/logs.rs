@@ -9,12 +9,13 @@ use raft_sim_scenario::text::Text;
 
 use super::columns::Grid;
 use super::glyphs::{MORE, NEXT, NO, YES};
-use super::{Layer, Sheet, entries, removed, snapshots};
+use super::{Layer, Sheet, entries, removed, snapshots, terms};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{Moment, ServerState};
+use crate::subjects::LoudEntries;
 use crate::text;
 
 /// The greatest number of stripes in the folded part of a log.
@@ -29,9 +30,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     for island in &seating.islands {
         sheet.taken.push(Rect::new(left, island.rows_top + 1.0, grid.right, island.rows_bottom - 1.0));
     }
+    terms::draw(sheet, grid);
     draw_headings(sheet, grid);
+    let loud = sheet.subjects.loud_entries();
     for (server, seat) in moment.servers.iter().zip(&seating.servers) {
-        let row = Group::new(Subject::Log(server.id), point(0.0, seat.at.y), row(sheet, grid, server));
+        let row = Group::new(Subject::Log(server.id), point(0.0, seat.at.y), row(sheet, grid, server, &loud));
         sheet.add(Layer::Logs, row.into());
     }
 }
@@ -83,7 +86,7 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
 }
 
 /// Returns the marks of a log, whose middle line is at the height 0.
-fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
+fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEntries<'_>) -> Vec<Mark> {
     let (last, font) = (server.last().index.0, Font::regular(sheet.view.smallest()));
     let half = sheet.seating.pitch / 2.0 - 1.0;
     let hit = Shape::plate(Rect::new(grid.left - 2.0, -half, grid.right + 2.0, half), 8.0).named("hit");
@@ -101,7 +104,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     }
     if last > grid.last_shown() {
         signs.push(MORE.lined(point((end + 5.0).min(sheet.seating.width - 4.0), 0.0), Colour::Soft, 1.8));
-    } else if server.replaced.is_none() && sheet.row_ends.iter().all(|(id, _)| *id != server.id) {
+    } else if needs_guide(sheet, server) {
         let guide = Shape::path(path(&[("M", (end + 6.0).min(grid.right)), (" 0H", grid.right)], ""));
         signs.push(guide.lined(Pen::new(Colour::Line, 1.5).dashed(0.1, 6.0)).into());
     }
@@ -116,9 +119,15 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
     Vec::from([
         hit.into(),
         Group::part("", folded.map(|log| fold(sheet, grid, server, log)).unwrap_or_default()).into(),
-        Group::part("cells", cells(sheet, grid, server)).into(),
+        Group::part("cells", cells(sheet, grid, server, loud)).into(),
         Group::part("signs-of-log", signs).into(),
     ])
+}
+
+/// Returns true if nothing else leads the eye along a row: no band, and no mark after the log.
+fn needs_guide(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
+    let has_mark = server.replaced.is_some() || sheet.row_ends.iter().any(|(id, _)| *id == server.id);
+    !has_mark && !sheet.seating.has_ring_beside_logs()
 }
 
 fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
@@ -135,7 +144,7 @@ fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
     }
 }
 
-fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> {
+fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEntries<'_>) -> Vec<Mark> {
     let needs_caption = grid.shows_content() || sheet.subjects.has_sentence();
     let removed = removed::in_columns(sheet, server);
     let mut marks = Vec::new();
@@ -146,7 +155,7 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Mark> 
             if needs_caption { Caption::in_log(sheet.moment, entry) } else { Caption::plain(Text::default()) };
         let is_successor = removed.iter().any(|(other, _)| *other == at.index);
         let area = if is_successor { removed::split_cell(sheet, grid, index).0 } else { grid.cell(index, 0.0) };
-        let is_lit = sheet.subjects.stresses_entry(server, at, &caption.text);
+        let is_lit = loud.contains(server, at, &caption.text);
         let cell = entries::Cell { sheet, grid, area, at, state: state_at(server, index), is_lit };
         marks.push(cell.draw(caption).into());
     }
@@ -183,7 +192,9 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
     for (last, term) in stripes(sheet.moment, server, log, log.last_index().0.min(grid.columns.first - 1)) {
         let (area, colour) = (area(after, last), term.map_or(0, hue));
         marks.push(entries::plate(area, colour, state_at(server, last), false).into());
-        if let Some(term) = term {
+        if let Some(term) = term
+            && !grid.has_term_above(last)
+        {
             let words = entries::term_words(sheet, term, area.width() - entries::PADDING);
             let words = words.unwrap_or_else(|| (view.translate)(text::short_term(term)));
             terms.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));

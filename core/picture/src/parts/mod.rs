@@ -6,6 +6,7 @@ mod names;
 mod rows;
 mod clients;
 mod columns;
+mod terms;
 mod logs;
 mod bars;
 mod removed;
@@ -50,6 +51,7 @@ pub use key::samples;
 pub(crate) use messages::{Flight, Pose, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::{STRIP, struck_out};
+pub(crate) use terms::add_heading as add_term_heading;
 pub(crate) use violation::frame as conflict_frame;
 
 /// A layer of the picture. The order is that of [`Picture::marks`].
@@ -116,8 +118,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     if view.arrangement == Arrangement::Rows {
         rails::draw_reads(&mut sheet);
     }
-    if seating.crossing == 0.0 {
-        network::draw_majorities(&mut sheet);
+    // Beside entries, the size of a side depends on the counts, so it shares their layer.
+    if seating.crossing == 0.0 && (has_logs || entry_grid.is_none()) {
+        network::draw_majorities(&mut sheet, if entry_grid.is_some() { Layer::Facts } else { Layer::Ground });
     }
     if has_logs
         && rails::shown(&sheet).is_none()
@@ -199,6 +202,8 @@ struct Sheet<'s> {
     row_ends: Vec<(ServerId, f64)>,
     /// The servers whose copies of a request have their effect under them, and need no remark.
     labelled_copies: Vec<ServerId>,
+    /// The counts under the logs so far.
+    counts: Vec<facts::DrawnCount>,
     /// In straight rows, the servers that have a trunk, from the left.
     askers: Vec<ServerId>,
     layers: [Vec<Mark>; Layer::ALL.len()],
@@ -239,6 +244,7 @@ impl<'s> Sheet<'s> {
             taken: Vec::new(),
             row_ends: Vec::new(),
             labelled_copies: Vec::new(),
+            counts: Vec::new(),
             askers: if seating.is_spread { Vec::new() } else { tracks::askers(moment, view.is_moving) },
             layers: Default::default(),
         }

@@ -98,8 +98,8 @@ fn draw_sites(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Writes under each island how many of the voters run in it.
-pub fn draw_majorities(sheet: &mut Sheet<'_>) {
+/// Writes under each island how many of the voters run in it, unless a count of copies says it.
+pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
     let (moment, seating, view) = (sheet.moment, sheet.seating, sheet.view);
     // Two majorities are a harm, which would answer an open question.
     let has_majority = |island: &&Island| running_voters(moment, island).is_some_and(|count| count.agreed);
@@ -110,10 +110,12 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
     {
         let Some(first) = island.servers.first().and_then(|id| seating.seat(*id)) else { continue };
         let Some(count) = running_voters(moment, island).filter(|_| island.has_foot()) else { continue };
-        let is_large = island.foot > 40.0 && seating.word_size >= 15.0 && !seating.is_spread;
-        let font = Font::bold(if is_large { 17.0 } else { view.smallest() });
+        if is_told_by_count(sheet, island, count.agreed) {
+            continue;
+        }
+        let font = Font { size: view.smallest(), is_bold: count.agreed };
         let under = if seating.ring > 0.5 { 18.0 } else { seating.message_area().right + 2.0 };
-        let y = island.rows_bottom + if is_large { 22.0 } else { (island.foot - 10.0).min(13.0) };
+        let y = island.rows_bottom + (island.foot - 10.0).min(13.0);
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
         let wording = text::majority(count);
         let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
@@ -133,9 +135,17 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>) {
         };
         if let Some(label) = places.into_iter().map(label).find(|label| sheet.claim(label.area())) {
             let group = Group::new(Subject::Majority(first.id), Point::default(), Vec::from([label.into()]));
-            sheet.add(Layer::Ground, group.into());
+            sheet.add(layer, group.into());
         }
     }
+}
+
+/// Returns true if the copies under an island show whether it is a majority. The chapters before terms teach this word.
+fn is_told_by_count(sheet: &Sheet<'_>, island: &Island, is_majority: bool) -> bool {
+    let Some(count) = sheet.counts.iter().find(|count| island.servers.contains(&count.holder)) else { return false };
+    // In motion, a majority gets its copies in a moment, and the words would blink with each write.
+    let is_due = is_majority && sheet.view.is_moving;
+    (count.has_enough == is_majority || is_due) && sheet.moment.parts.has(RaftPart::Terms)
 }
 
 /// Counts the running voters of an island. Only a server with its latest log can win there, so the configuration of

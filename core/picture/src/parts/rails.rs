@@ -84,9 +84,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     }
     let Some(index) = counted.and_then(|quorum| quorum.column).filter(|index| grid.shows(index.0)) else { return };
     for island in &seating.islands {
-        let top = if island.top == 0.0 { island.rows_top - 23.0 } else { island.rows_top };
+        let top = if island.top == 0.0 { island.rows_top - 21.0 } else { island.rows_top };
         let band = Rect::new(grid.edge(index.0) - grid.step, top, grid.edge(index.0), island.rows_bottom + 2.0);
-        sheet.add(Layer::Ground, Shape::plate(band, grid.step.min(60.0) / 5.0).filled(Colour::Faint).into());
+        sheet.add(Layer::Ground, Shape::plate(band, grid.step.min(60.0) / 5.0).filled(Colour::Tint(0)).into());
     }
 }
 

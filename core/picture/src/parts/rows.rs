@@ -1,4 +1,4 @@
-//! The band and the name that tie a server to its log.
+//! The band that ties a server to its log, and a name that is too long for its server.
 
 use alloc::vec::Vec;
 
@@ -19,8 +19,8 @@ pub fn draw_bands(sheet: &mut Sheet<'_>) {
         let band = Rect::new(seat.at.x, seat.at.y - half_height, seating.width - 6.0, seat.at.y + half_height);
         bands.push(Shape::plate(band, 10.0).filled(Colour::Faint).into());
     }
-    // They are fainter than the gap between two islands, and fade in with the logs.
-    let opacity = 0.7 * (1.0 - seating.ring);
+    // They fade in with the logs.
+    let opacity = 1.0 - seating.ring;
     sheet.add(Layer::Ground, Group { opacity, ..Group::part("row-bands", bands) }.into());
 }
 

@@ -21,13 +21,20 @@ use crate::seating::{Seat, TERM_COLUMN};
 use crate::text;
 use crate::view::Arrangement;
 
+/// The width below which a pip cannot be told from its neighbours.
+const SMALLEST_PIP: f64 = 6.5;
+
 pub fn draw(sheet: &mut Sheet<'_>) {
     let (moment, seating) = (sheet.moment, sheet.seating);
     for (server, seat) in moment.servers.iter().zip(&seating.servers) {
         let is_lit = sheet.subjects.stresses_server(server);
         let place = moment.members_for(server).and_then(|members| text::seat(server.id, members));
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
-        add_name_and_value(&mut marks, sheet, server, is_lit);
+        let mut lines = words(sheet, server, place, is_lit);
+        let value_beside = value_beside(sheet, server, &lines);
+        let has_value_inside = value_beside.is_none() && shows_value(sheet, server);
+        lines.extend(value_beside);
+        add_name_and_value(&mut marks, sheet, server, is_lit, has_value_inside);
         // The corners of these texts reach beyond a small disc.
         for mark in &marks {
             if let Mark::Label(label) = mark {
@@ -36,7 +43,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         }
         sheet.solid.push(Solid { area: seating.body(seat), corner: seating.half.y });
         marks.splice(0..0, pointer_targets(sheet, seat));
-        add_words(&mut marks, sheet, seat, words(sheet, server, place, is_lit));
+        add_words(&mut marks, sheet, seat, lines);
         // The texts are in the order in which a screen reader says them.
         if let Some(value) = marks.iter().position(|it| matches!(it, Mark::Label(Label { name: "value", .. }))) {
             let value = marks.remove(value);
@@ -92,7 +99,13 @@ pub fn body(server: &ServerState<'_>, half: Point, is_voteless: bool, is_lit: bo
     marks
 }
 
-fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) {
+fn add_name_and_value(
+    marks: &mut Vec<Mark>,
+    sheet: &Sheet<'_>,
+    server: &ServerState<'_>,
+    is_lit: bool,
+    has_value: bool,
+) {
     let (half, smallest, is_round) = (sheet.seating.half, sheet.view.smallest(), sheet.seating.is_round);
     let is_down = server.condition == Condition::Down;
     let ink = match () {
@@ -107,7 +120,8 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         31.0.. => (14.0, 20.0),
         _ => (smallest, 16.0),
     };
-    let has_value = is_down || shows_value(sheet, server);
+    // A cross takes the place of the value.
+    let has_value = is_down || has_value;
     let name_size = if is_round && !has_value { f64::max(name_size, smallest + 3.0) } else { name_size };
     let name_room = match (is_round, has_value) {
         (true, true) => half.x * 1.5,
@@ -126,7 +140,7 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
         (_, false) => (Point::default(), Point::default(), 0.0),
         (true, true) => {
             let (below, apart) = (half.y * 0.24, (half.y * 0.62).max((name_size + value_size) * 0.6));
-            (point(0.0, below - apart), point(0.0, below), half.x * 1.72 - 3.0)
+            (point(0.0, below - apart), point(0.0, below), room_in_disc(half))
         }
         (false, true) => {
             let room = 2.0 * half.x - 18.0 - name_width;
@@ -149,11 +163,30 @@ fn add_name_and_value(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerS
     }
 }
 
+fn room_in_disc(half: Point) -> f64 {
+    half.x * 1.72 - 3.0
+}
+
+/// Returns the value of a server as one more line beside it, if its body would cut the value and its words need not.
+fn value_beside(sheet: &Sheet<'_>, server: &ServerState<'_>, lines: &[Words]) -> Option<Words> {
+    let (seating, key) = (sheet.seating, sheet.moment.key);
+    if server.condition == Condition::Down || seating.has_one_line() || lines.len() >= room_for_lines(sheet) {
+        return None;
+    }
+    let words = [key, "=", server.store?.value(key)?].concat();
+    let width = Font::regular(sheet.view.smallest()).width(&words);
+    let room_inside = if seating.is_round { room_in_disc(seating.half) } else { seating.half.x };
+    let is_beside = room_inside < width && width <= seating.words.x && shows_value(sheet, server);
+    is_beside.then_some(Words::Text { name: "value", words, colour: Colour::Ink, is_bold: false, sign: None })
+}
+
 /// Returns true if a running server shows its value. Beside a log with x=2, "no x" would read as a contradiction.
 fn shows_value(sheet: &Sheet<'_>, server: &ServerState<'_>) -> bool {
     let moment = sheet.moment;
     let Some(store) = server.store else { return false };
-    if moment.is_heavy_load {
+    // The values of a load only count its writes.
+    let has_requests = moment.clients.iter().any(|client| client.operation.is_some());
+    if moment.is_heavy_load || (moment.has_load && !has_requests) {
         return false;
     }
     let has_logs = sheet.view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
@@ -196,8 +229,13 @@ enum Words {
         is_bold: bool,
         sign: Option<Glyph>,
     },
-    /// The votes, and the number of refusals.
-    Votes(Tally, usize, Colour),
+    Votes {
+        votes: Tally,
+        refusals: usize,
+        colour: Colour,
+        /// The term before the pips, if it has no line of its own.
+        term: Option<String>,
+    },
 }
 
 /// Returns the lines beside a server, from the top. Where the room is short, the least important ones go.
@@ -223,11 +261,11 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
     let note = view.server_notes.iter().find(|(id, _)| *id == server.id).map(|(_, note)| note.clone());
     let mechanisms = &sheet.moment.mechanisms;
     let refusals = mechanisms.election.refusals.iter().filter(|(candidate, _)| *candidate == server.id).count();
-    let room_for_lines = ((sheet.seating.words.y / line_height(sheet)) as usize).max(2);
+    let room_for_lines = room_for_lines(sheet);
     // The pips of a winner never take the place of its role.
     let won = mechanisms.election.winners.iter().find(|(id, _)| *id == server.id && room_for_lines > 2);
     let votes = server.votes.or(won.map(|(_, votes)| *votes)).map(|votes| match votes.of {
-        ..=MOST_PIPS => Words::Votes(votes, refusals, Colour::of(server.term)),
+        ..=MOST_PIPS => Words::Votes { votes, refusals, colour: Colour::of(server.term), term: None },
         _ => {
             let words =
                 Some(view.say(text::tally(votes))).filter(|it| Font::regular(view.smallest()).width(it) <= 60.0);
@@ -251,18 +289,18 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
         && (is_crowded || lines.len() > room_for_lines || !sheet.seating.is_round && sheet.seating.pitch < 44.0)
     {
         lines.remove(0);
-    } else if lines.len() > room_for_lines && server.role == RoleName::PreCandidate {
-        // Only the word tells a pre-vote from an election, and its point is that the term stays.
-        lines.retain(|line| !matches!(line, Words::Votes(..)));
-    } else if lines.len() > room_for_lines
-        && (server.leads() && place == Some("outside") || is_fault && place == Some("learner"))
-    {
-        lines.remove(1);
-    } else if lines.len() > room_for_lines
-        && matches!(lines[2], Words::Votes(..) | Words::Text { name: "note" | "pace", .. })
-    {
-        // Pips and the tint already say that it is a candidate.
-        lines.remove(if matches!(lines[2], Words::Votes(..)) && !is_fault { 0 } else { 1 });
+    } else if lines.len() > room_for_lines {
+        let has_odd_place = (server.leads() && place == Some("outside")) || (is_fault && place == Some("learner"));
+        if has_odd_place || matches!(lines[2], Words::Text { name: "note" | "pace", .. }) {
+            lines.remove(1);
+        } else if let Words::Votes { votes, term, .. } = &mut lines[2] {
+            // The role always keeps its line, so the votes share that of the term if they fit.
+            let short = view.say(text::short_term(server.term));
+            if pip_width(*votes, room - width_before_pips(sheet, &short)) >= SMALLEST_PIP {
+                *term = Some(short);
+                lines.remove(1);
+            }
+        }
     }
     lines.truncate(room_for_lines);
     lines
@@ -327,6 +365,18 @@ fn slowness(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Option<&'static str>
     reason.filter(|_| moment.parts.has(RaftPart::Names))
 }
 
+fn room_for_lines(sheet: &Sheet<'_>) -> usize {
+    ((sheet.seating.words.y / line_height(sheet)) as usize).max(2)
+}
+
+fn pip_width(votes: Tally, room: f64) -> f64 {
+    (room - 4.0) / votes.of as f64
+}
+
+fn width_before_pips(sheet: &Sheet<'_>, term: &str) -> f64 {
+    Font::regular(sheet.view.smallest()).width(term) + 2.0
+}
+
 fn line_height(sheet: &Sheet<'_>) -> f64 {
     sheet.seating.word_size * 1.23
 }
@@ -350,11 +400,16 @@ fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut line
             (false, _) => (near, (n as f64 - (count - 1.0) / 2.0) * step, seating.words.x),
         };
         let width = match line {
-            Words::Votes(votes, refusals, colour) => {
-                let pip = ((room - 4.0) / votes.of as f64).min(seating.word_size);
+            Words::Votes { votes, refusals, colour, term } => {
+                let before = term.as_ref().map_or(0.0, |term| width_before_pips(sheet, term));
+                if let Some(term) = term {
+                    let at = point(side * (start + before / 2.0 - 1.0), y);
+                    marks.push(Label::new("term", at, term, Font::regular(sheet.view.smallest()), colour).into());
+                }
+                let pip = pip_width(votes, room - before).min(seating.word_size);
                 let width = glyphs::pips_width(votes, pip);
-                glyphs::add_votes(marks, point(side * (start + width / 2.0), y), votes, refusals, pip, colour);
-                width
+                glyphs::add_votes(marks, point(side * (start + before + width / 2.0), y), votes, refusals, pip, colour);
+                before + width
             }
             Words::Text { name, words, colour, is_bold, sign } => {
                 let before = if sign.is_some() { 17.0 } else { 0.0 };

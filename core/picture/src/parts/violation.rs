@@ -16,10 +16,10 @@ pub fn frame(area: Rect) -> Mark {
     Shape::plate(area, (area.width() / 4.0).min(10.0)).named("conflict").lined(PEN).into()
 }
 
-/// Returns the area of a server with its words. Beside a ring, the name in the row stands for the server.
+/// Returns the area of a server with its words. Beside a ring, its words stand for it.
 fn around_server(sheet: &Sheet<'_>, seat: &Seat) -> Rect {
     let seating = sheet.seating;
-    let start = if seating.has_ring_beside_logs() { seat.to_words - seating.name_width } else { -seating.half.x } - 4.0;
+    let start = if seating.has_ring_beside_logs() { seat.to_words - seating.name_width } else { -seating.half.x } - 5.0;
     let end = seat.to_words + seating.words.x + 1.0;
     let lowest = if seating.has_ring_beside_logs() { 0.0 } else { 2.0 * seating.half.y };
     let high = (2.0 * seating.half.y + 9.0).max(seating.word_size * 4.6).min(seating.words.y.max(lowest));
@@ -108,6 +108,9 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
 /// Writes the name of the violated property under an island, or else into the upper right corner.
 pub fn draw_verdict(sheet: &mut Sheet<'_>, layer: Layer) {
     let Some(clash) = &sheet.moment.mechanisms.violation else { return };
+    if !sheet.view.names_violation {
+        return;
+    }
     let seating = sheet.seating;
     let (words, font) = (sheet.view.say(clash.verdict()), Font::bold(seating.word_size));
     let mut heights = Vec::new();

@@ -19,6 +19,9 @@ const HEAD: f64 = 30.0;
 /// The further height that puts the heading above the indexes, so that it can use the whole width.
 const OWN_HEADING: f64 = 22.0;
 
+/// The height of the terms above the indexes.
+pub(super) const TERM_LINE: f64 = 18.0;
+
 /// The height of the key.
 const KEY: f64 = 24.0;
 
@@ -43,6 +46,7 @@ struct Frame {
     islands: usize,
     /// True if only the largest of many islands gets a foot, because more would squeeze the rows of a whole story.
     saves_feet: bool,
+    has_term_line: bool,
 }
 
 impl Frame {
@@ -79,6 +83,7 @@ impl Seating {
         let frame = self.frame(moment, view, groups.len());
         // A low row has its words in one line, for which a tight picture has no room.
         let lowest_row = if self.width < TIGHT && self.arrangement != Arrangement::Ring { 36.0 } else { 24.0 };
+        self.has_term_line = frame.has_term_line;
         self.under = board::under_rows(view, view.height - frame.height(), rows);
         self.height = view.height.max(frame.height() + rows * (lowest_row + self.under));
         if view.has_key && (frame.key > 0.0 || self.has_key_in_foot(frame)) {
@@ -108,6 +113,7 @@ impl Seating {
             key: 0.0,
             islands,
             saves_feet: view.extent.islands > 2 && has_rows,
+            has_term_line: false,
         };
         let row_height = |frame: Frame| (view.height - frame.height()) / seat_count(moment, view) as f64;
         // A pill is wider than a disc, and would take its room from the messages of a phone. A few moments with many
@@ -115,6 +121,12 @@ impl Seating {
         let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view);
         let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height(frame) >= DISC_ROW;
         let lowest_row = if keeps_discs { DISC_ROW } else { 40.0 };
+        // Rows that are too low for two lines anyway gain the most if their entries need no term.
+        let with_terms = Frame { head: frame.head + TERM_LINE, has_term_line: true, ..frame };
+        let lowest_with_terms = if row_height(frame) < 39.0 && self.width >= TIGHT { 33.0 } else { lowest_row };
+        if view.shares_terms(moment) && row_height(with_terms) >= lowest_with_terms {
+            frame = with_terms;
+        }
         if row_height(Frame { foot: high_foot, ..frame }) >= lowest_row {
             frame.foot = high_foot;
         }

@@ -73,13 +73,13 @@ impl Seating {
         self.name_width = self.width_for_names(moment, view);
     }
 
-    /// A row starts with its server's name if the server is far away in the ring, or too small for the name.
+    /// A row starts with its server's name only if the server is too small for the name.
     fn width_for_names(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         let names = moment.servers.iter().map(|it| view.name_of(it));
         let longest = names.map(|name| Font::bold(self.word_size).width(&name)).fold(0.0, f64::max);
         let is_cut = longest > if self.is_round { 1.5 * self.half.x } else { 0.8 * self.half.x };
         let has_room = self.arrangement != Arrangement::Ring && self.width >= if view.is_board { 760.0 } else { 560.0 };
-        if self.has_ring_beside_logs() || is_cut && has_room { longest.min(self.width / 7.0) + 8.0 } else { 0.0 }
+        if is_cut && (has_room || self.has_ring_beside_logs()) { longest.min(self.width / 7.0) + 8.0 } else { 0.0 }
     }
 
     /// Returns the width from the name of a row to its rails or its log.

@@ -3,7 +3,6 @@
 use alloc::vec::Vec;
 
 use raft_core::{Entry, Index, Position, Term};
-use raft_sim_engine::world::node_host::Condition;
 
 use super::Subjects;
 use crate::mentions::Mention;
@@ -14,7 +13,7 @@ use crate::text;
 const SEARCHED: u64 = 32;
 
 /// The mention of a lesson's stop that names no single entry.
-const WHOLE_LOGS: Mention = Mention::Entries(1, u64::MAX, None);
+pub(super) const WHOLE_LOGS: Mention = Mention::Entries(1, u64::MAX, None);
 
 /// An entry in the log of a server.
 #[derive(Clone, Copy)]
@@ -32,25 +31,11 @@ impl<'s> Held<'s> {
     }
 }
 
-fn is_about_entries(mention: &Mention) -> bool {
+pub(super) fn is_about_entries(mention: &Mention) -> bool {
     matches!(mention, Mention::Value(_) | Mention::Entries(..)) && *mention != WHOLE_LOGS
 }
 
 impl<'s> Subjects<'s> {
-    /// Returns true if an entry of a server has its full colour. `caption` is its English text.
-    pub fn stresses_entry(self, server: &ServerState<'_>, at: Position, caption: &str) -> bool {
-        let clash = self.moment.mechanisms.violation.as_ref();
-        if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
-            return true;
-        }
-        if self.has_sentence() {
-            return self.stresses(&|mention| mention.names_entry(at, caption));
-        }
-        // Without a sentence, a log stresses the last entry that is known as committed, and what follows.
-        let first = if self.view.is_whiteboard { server.commit.next() } else { server.commit };
-        at.index >= first && server.condition != Condition::Down
-    }
-
     /// Returns true if only the entries that the caption names may be counted. Beside the tools, the sentence is a
     /// running commentary, and the counts stay.
     pub fn limits_counts(self) -> bool {
@@ -71,6 +56,16 @@ impl<'s> Subjects<'s> {
         }
         let clients = self.moment.clients.iter().filter(|client| mentions.iter().any(|it| it.names_client(client)));
         clients.filter_map(|client| self.resolve(&Mention::Value(alloc::format!("{}", client.operation?)))).collect()
+    }
+
+    /// Returns the first of some named entries. Among committed ones it is the latest, which has the last word.
+    pub fn most_important(self, mut named: impl Iterator<Item = Held<'s>>) -> Option<Held<'s>> {
+        let is_committed = |held: &Held<'_>| self.moment.is_committed(held.at.index, held.entry);
+        let first = named.next()?;
+        if !is_committed(&first) {
+            return Some(first);
+        }
+        named.filter(is_committed).chain([first]).max_by_key(|held| held.at.index)
     }
 
     /// Returns the entry that a mention means. Where logs differ, "entry 2" is that of a named server, or of the

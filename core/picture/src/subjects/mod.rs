@@ -5,6 +5,7 @@
 
 mod entries;
 mod keywords;
+mod loud_entries;
 
 use crate::mechanisms::Mechanism;
 use crate::mentions::{Look, Mention};
@@ -12,6 +13,7 @@ use crate::moment::{ClientState, Moment, ServerState};
 use crate::view::{Arrangement, View};
 pub use entries::Held;
 pub use keywords::{captions_name, mechanisms_named_in};
+pub use loud_entries::LoudEntries;
 
 /// The subjects of a moment in a view.
 #[derive(Clone, Copy)]

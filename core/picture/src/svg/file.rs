@@ -29,7 +29,7 @@ pub fn roomy_rows_from(moment: &Moment<'_>, has_messages: bool, first_index: u64
     let reserved = Reserved::of(moment, &plain, f64::MAX);
     let remarks = if moment.mechanisms.remarks.is_empty() { 0.0 } else { reserved.remarks };
     let logs = logs.max(columns * 64.0 + remarks) + reserved.before_logs();
-    let frame = 32.0 + islands * 70.0 + lease_height(moment, &plain);
+    let frame = 50.0 + islands * 70.0 + lease_height(moment, &plain);
     if !has_messages {
         return View::new((logs.min(2_600.0) + 230.0).max(624.0), frame + rows * 64.0, Arrangement::Logs);
     }

@@ -1,6 +1,6 @@
 //! The facts of the cluster: the majority of an island, the copies of an entry, and the word "committed".
 
-use raft_core::{Entry, Index, Membership, Position, ServerId};
+use raft_core::{Entry, Index, Log, Membership, Position, ServerId};
 use raft_sim::scenario::Protocol;
 use raft_sim::world::node_host::Server;
 use raft_sim_picture::marks::{Group, Mark, Subject};
@@ -158,9 +158,11 @@ fn check_bracket(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler, group:
         is_kept && label.words.starts_with("committed"),
         &last,
     );
-    if island.iter().any(|it| it.log().entry(Index(last)).is_some() && !case.keeps(it.log(), Index(last))) {
-        findings.see("a bracket under different logs");
-    }
+    let is_open = |log: &Log, n| log.entry(Index(n)).is_some() && !case.keeps(log, Index(n));
+    let under = columns.first..=last.min(columns.first + columns.count - 1);
+    let open = island.iter().find(|it| under.clone().any(|n| is_open(it.log(), n)));
+    findings.check("only committed entries stand above the bracket", open.is_none(), &open.map(|it| it.id));
+    findings.check("the words of the bracket end with it", label.area().right <= right + 0.1, &(label, right));
     let last = last.min(columns.first + columns.count - 1);
     let is_right = match last >= columns.first {
         true => ruler.index_at(right).is_none_or(|index| index.floor() == last as f64),

@@ -101,10 +101,14 @@ fn check_cells(findings: &mut Findings, case: &Case<'_>, server: &Server, cells:
         });
         let is_right = shown == (state(server, index), hue(entry.term));
         findings.check("the shape of an entry is its state and term", is_right, &(shown, about));
-        let (term, content) = (reading::text(cell, "num"), reading::text(cell, "cmd"));
+        let (term, content) = (reading::term_of_entry(case.drawn, cell), reading::text(cell, "cmd"));
         let is_right = term.is_some_and(|words| is_term(words, entry.term))
             && content.is_none_or(|words| abbreviates(words, &caption(entry)));
         findings.check("an entry says its term and content", is_right, &(term, content, about));
+        if let Some(key) = reading::text(cell, "cmd-key") {
+            let whole = [key, content.unwrap()].concat();
+            findings.check("two lines make up a value", abbreviates(&whole, &caption(entry)), &(whole, about));
+        }
         if let Some((sign @ ("+" | "−"), number)) = content.and_then(|words| words.split_once('S')) {
             check_change(findings, case, server, index, sign == "+", ServerId(number.parse().unwrap()));
         }
@@ -158,6 +162,9 @@ fn check_fold(findings: &mut Findings, case: &Case<'_>, server: &Server, fold: &
         if area.width() > 2.01 && is_right {
             let is_in_scale = ruler.fits_folded(last, area.right + 1.0);
             findings.check("all stripes have one scale", is_in_scale, &(server.id, after, last));
+        }
+        if let Some(words) = reading::term_above(case.drawn, area.centre().x) {
+            findings.check("the term above a stripe is its own", term.is_some_and(|it| is_term(words, it)), &words);
         }
         stripes.push((area, term));
         after = last;

@@ -25,10 +25,12 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) {
 
 fn check_value(findings: &mut Findings, case: &Case<'_>, server: &Server, shown: Option<&str>) {
     // Beside its log, a server does not say "no x".
-    let Moment { key, is_heavy_load, .. } = Moment::of(case.world, &[]);
+    let Moment { key, is_heavy_load, has_load, .. } = Moment::of(case.world, &[]);
     let is_ring = case.drawn.seating.arrangement == Arrangement::Ring;
+    let has_requests = case.world.clients().iter().any(|client| client.last_call().is_some());
+    let shows_only_load = is_heavy_load || (has_load && !has_requests);
     let has_value =
-        server.is_up() && !is_heavy_load && server.store().is_some_and(|store| is_ring || store.value(key).is_some());
+        server.is_up() && !shows_only_load && server.store().is_some_and(|store| is_ring || store.value(key).is_some());
     findings.check("a running server shows its value", shown.is_some() == has_value, &server.id);
     let Some((shown, store)) = shown.zip(server.store()) else { return };
     let (words, has_more) = shown.strip_suffix(" …").map_or((shown, false), |words| (words, true));
@@ -65,9 +67,8 @@ fn check_role(findings: &mut Findings, server: &Server, group: &Group) {
         (_, Some(RoleName::PreCandidate)) => "pre-vote",
         (_, Some(RoleName::Follower)) => "follower",
     };
-    let has_votes = !reading::pips(group).is_empty() || reading::text(group, "votes").is_some();
     let shown = reading::text(group, "role");
-    let is_right = shown.map_or(word == "follower" || has_votes && server.runs(), |shown| shown == word);
+    let is_right = shown.map_or(word == "follower", |shown| shown == word);
     findings.check("a server shows its role", is_right, &(server.id, shown, word));
     let is_right = match reading::face(group).fill.unwrap() {
         Colour::Term(colour) => role == Some(RoleName::Leader) && colour == hue(server.term()),

@@ -1,0 +1,73 @@
+//! The terms above the columns in which all logs agree. Elsewhere each entry states its term, so a conflict stands out.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use super::columns::Grid;
+use super::{Layer, Sheet};
+use crate::geometry::{Rect, path, point};
+use crate::lettering::Font;
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape};
+use crate::moment::TermRun;
+use crate::text;
+
+/// The distance from the middle of the indexes up to the line of a term.
+const ABOVE_INDEXES: f64 = 11.5;
+
+/// A term with the entries that it stands for.
+pub struct TermHeading {
+    pub run: TermRun,
+    words: String,
+    left: f64,
+    right: f64,
+}
+
+/// Returns the headings that have room. Narrow columns get none, because their entries show nothing but their terms.
+pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
+    if !sheet.seating.has_term_line || !grid.shows_content() {
+        return Vec::new();
+    }
+    let first = grid.columns.first;
+    let mut runs = sheet.moment.term_runs(first..grid.last_shown().min(grid.columns.last) + 1);
+    if first > 1
+        && let Some(term) = sheet.moment.only_term_up_to(first - 1)
+    {
+        match runs.first_mut() {
+            Some(run) if run.first == first && run.term == term => run.first = 1,
+            _ => runs.insert(0, TermRun { first: 1, last: first - 1, term }),
+        }
+    }
+    let heading = |run: TermRun| {
+        let left = if run.first < first { grid.left + 1.0 } else { grid.cell(run.first, 0.0).left };
+        let right = if run.last < first { grid.edge(run.last) - 1.0 } else { grid.cell(run.last, 0.0).right };
+        let words = sheet.fitting(&[text::term(run.term), text::short_term(run.term)], font(sheet), right - left)?;
+        Some(TermHeading { run, words, left, right })
+    };
+    runs.into_iter().filter_map(heading).collect()
+}
+
+pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
+    let y = sheet.heading_height() - ABOVE_INDEXES;
+    let mut marks = Vec::new();
+    for TermHeading { run, words, left, right } in &grid.terms {
+        let label = add_heading(&mut marks, *run, words.clone(), font(sheet), Rect::new(*left, y, *right, y));
+        sheet.taken.push(Rect::new(*left, label.top, *right, y + 1.0));
+    }
+    sheet.add(Layer::Facts, Group::part("terms", marks).into());
+}
+
+/// Adds the line of a run with its words above its left end, and returns the area of these words.
+pub fn add_heading(marks: &mut Vec<Mark>, run: TermRun, words: String, font: Font, line: Rect) -> Rect {
+    let colour = Colour::of(run.term);
+    let at = point(line.left, line.top - 1.5 - font.height() / 2.0);
+    let label = Label::new("run-term", at, words, font, colour).anchored(Anchor::Start);
+    let area = label.area();
+    let stroke = Shape::path(path(&[("M", line.left + 1.0), (" ", line.top), ("H", line.right - 1.0)], ""));
+    marks.extend([stroke.named("term-run").lined(Pen::new(colour, 1.6)).into(), label.into()]);
+    area
+}
+
+/// Returns the font of the terms, which the last row of a hall must be able to read on a slide.
+fn font(sheet: &Sheet<'_>) -> Font {
+    Font::regular(if sheet.view.is_slide { 16.0 } else { sheet.view.smallest() })
+}
