@@ -107,6 +107,26 @@ impl Frame {
         drawn_messages
     }
 
+    /// Keeps so few of each link's messages in flight that their arrows are apart.
+    fn thin_out(&self, messages: &mut Vec<DrawnMessage>) {
+        const ARROW_DISTANCE: f64 = 16.0;
+        let micros_per_pixel =
+            self.window.end.since(self.window.start).0 as f64 / (self.across.end - self.across.start);
+        let slot_micros = ((micros_per_pixel * ARROW_DISTANCE) as u64).max(1);
+        let mut taken = Vec::new();
+        messages.retain(|(trip, _, share)| {
+            if !matches!(share, Share::Part(_)) {
+                return true;
+            }
+            let slot = (trip.from, trip.to, trip.kind, trip.sent.0 / slot_micros);
+            let is_free = !taken.contains(&slot);
+            if is_free {
+                taken.push(slot);
+            }
+            is_free
+        });
+    }
+
     fn each_leg(&self, world: &World, records: &[Record], call: &mut dyn FnMut(DrawnMessage)) {
         let Range { start, end } = self.window;
         for record in records.iter().rev().take_while(|record| record.at >= start) {
@@ -377,7 +397,10 @@ impl Drawing {
     }
 
     fn messages(&mut self, frame: &Frame, world: &World, records: &[Record]) {
-        let (drawn_messages, all) = frame.drawn_messages(world, records);
+        let (mut drawn_messages, all) = frame.drawn_messages(world, records);
+        if world.is_under_heavy_load() {
+            frame.thin_out(&mut drawn_messages);
+        }
         // Under a load, the messages with entries leave no records.
         if all > FEW || world.settings().all().load > 0 {
             let middle = (frame.across.start + frame.across.end) / 2.0;
@@ -448,6 +471,19 @@ mod tests {
         let history = &playback.history;
         let drawing = Drawing::of(&frame, playback.world(), playback.records(), &history.lanes, &history.leaders);
         (frame, drawing)
+    }
+
+    #[test]
+    fn under_a_heavy_load_a_link_has_few_arrows_in_flight() {
+        let text = "raft 1\nservers 2\nset load 3000/s\nset replication pipelined\nset window 512\nset ordered-links on\nat 0ms timeout S1";
+        let mut playback = Playback::plain(parse(text).expect("a scenario").scenario);
+        while !playback.seek(Time::millis(500)) {}
+        let servers: Vec<_> = playback.world().ids().collect();
+        let frame = Frame::new(Time::millis(350)..Time::millis(550), &servers, &[], 600.0, 120.0);
+        let (mut messages, _) = frame.drawn_messages(playback.world(), &[]);
+        assert!(messages.len() > 80);
+        frame.thin_out(&mut messages);
+        assert!((6..=14).contains(&messages.len()), "{}", messages.len());
     }
 
     const SCENARIO: &str =

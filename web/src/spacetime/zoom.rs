@@ -4,15 +4,14 @@ use core::ops::Range;
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
-use raft_sim_scenario::Replication;
 
 use crate::drawing::spacetime::window;
 
 /// The widths of the window to choose from, in milliseconds.
-const WIDTHS: [u64; 14] = [2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
+const WIDTHS: [u64; 11] = [20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 
-/// The pixels between two messages to one follower at which their arrows can be told apart.
-const ARROW_DISTANCE: f64 = 20.0;
+/// The least pixels between two heartbeats under a heavy load, which leaves room for the messages in flight.
+const HEARTBEAT_DISTANCE: f64 = 100.0;
 
 /// The visible part. It follows the present moment until the reader scrolls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -28,18 +27,11 @@ impl Zoom {
     pub const WHOLE: Zoom = Zoom { width: None, from: None };
 
     /// Returns the zoom with which a diagram of this many pixels starts: the whole run, unless a heavy load would smear it.
-    ///
-    /// It follows from the settings, because a count of the messages would make the window jump.
     pub fn initial(world: &World, pixels: f64) -> Zoom {
-        let settings = world.settings().all();
         if !world.is_under_heavy_load() {
             return Zoom::WHOLE;
         }
-        let round_trip = settings.latency.start + settings.latency.end + settings.fsync;
-        let window = if settings.replication == Replication::StopAndWait { 1 } else { settings.window };
-        let between_writes = Time::seconds(1).0.checked_div(settings.load.into()).unwrap_or(0);
-        let between_messages = between_writes.max(round_trip.0 / u64::from(window));
-        let longest = Time(between_messages * (pixels / ARROW_DISTANCE) as u64);
+        let longest = Time((world.settings().all().heartbeat.0 as f64 * pixels / HEARTBEAT_DISTANCE) as u64);
         let widths = WIDTHS.map(Time::millis);
         let width = widths.into_iter().rfind(|width| *width <= longest).unwrap_or(widths[0]);
         Zoom { width: Some(width), from: None }
@@ -108,27 +100,15 @@ mod tests {
     }
 
     #[test]
-    fn a_heavy_load_starts_with_a_span_in_which_arrows_are_apart() {
-        const PIXELS: f64 = 600.0;
-        let timeline = |settings: &str| {
-            let text = format!("raft 1\nservers 3\nset ordered-links on\n{settings}\nat 0ms timeout S1");
-            Timeline::new(parse(&text).expect("a scenario").scenario)
+    fn a_heavy_load_starts_with_a_few_heartbeats() {
+        let width = |settings: &str, pixels| {
+            let timeline = Timeline::new(parse(&format!("raft 1\n{settings}")).expect("a scenario").scenario);
+            Zoom::initial(timeline.run().world(), pixels).width
         };
-        assert_eq!(Zoom::initial(timeline("set load 5/s").run().world(), PIXELS), Zoom::WHOLE);
-        for settings in
-            ["", "set replication pipelined", "set replication pipelined\nset window 512", "set latency 1ms"]
-        {
-            let mut timeline = timeline(&format!("set load 3000/s\n{settings}"));
-            let width = Zoom::initial(timeline.run().world(), PIXELS).width.expect("a part of the run");
-            let mut sent_until = |time| {
-                timeline.seek(time);
-                timeline.run().world().metrics().messages().map(|(_, counted)| counted.sent).sum::<u64>()
-            };
-            let before = sent_until(Time::millis(300));
-            // Each of two followers gets requests and sends replies.
-            let requests = (sent_until(Time::millis(300) + width) - before) / 4;
-            assert!((8..=45).contains(&requests), "{requests} requests in {width} with {settings}");
-        }
+        assert_eq!(width("set load 5/s", 600.0), None);
+        assert_eq!(width("set load 3000/s", 600.0), Some(Time::millis(200)));
+        assert_eq!(width("set load 3000/s", 300.0), Some(Time::millis(100)));
+        assert_eq!(width("set load 3000/s\nset heartbeat 100ms", 600.0), Some(Time::millis(500)));
     }
 
     #[test]
@@ -143,7 +123,7 @@ mod tests {
     fn zooming_stops_at_both_ends() {
         assert_eq!(ms(SECOND.turn(-90_000, NOW, SPAN).window(NOW, SPAN)), (0, 1_000));
         assert_eq!(ms(SECOND.turn(90_000, NOW, SPAN).window(NOW, SPAN)), (9_000, 10_000));
-        assert_eq!(SECOND.by(-99, NOW, NOW, SPAN).width, Some(Time::millis(2)));
+        assert_eq!(SECOND.by(-99, NOW, NOW, SPAN).width, Some(Time::millis(20)));
         assert_eq!(ms(SECOND.by(99, NOW, NOW, SPAN).window(NOW, SPAN)), (0, 10_000));
     }
 
