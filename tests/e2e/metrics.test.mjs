@@ -24,6 +24,9 @@ const length = (us) => {
   return `${Math.floor(us / 1_000_000)}.${Math.floor((us % 1_000_000) / 100_000)} s`;
 };
 
+/** The row of a metric, whose name begins with these words. */
+const row = (page, words) => page.getByRole("row", { name: new RegExp(`^${words}`) });
+
 /** The metrics panel of the scenario with the crash, one second after its start. */
 async function openCrash(t) {
   const hash = `#text=${encodeURIComponent(CRASH)}`;
@@ -61,7 +64,7 @@ test("many seeds: the values are those of the command line, and each opens its r
 
   const { seed, value } = total.metrics[0].max;
   await page.getByRole("button", { name: /^Time without a leader, Worst: / }).press("Enter");
-  await page.getByRole("img", { name: new RegExp(`^Time without a leader: total ${length(value)}, `) }).waitFor();
+  await row(page, `Time without a leader ${length(value)} total`).waitFor();
   assert.equal((await state(page)).t, 1_000_000);
   assert.match(await scenario(page), new RegExp(`^seed ${seed}$`, "m"));
   // The bar that was open continues with its next run.
@@ -83,7 +86,7 @@ test("many seeds stop when the reader wants it", async (t) => {
   assert.ok(Number.parseInt(end) < 1_000, end);
 });
 
-test("the metrics of one run are tables, and files like those of the command line", async (t) => {
+test("a row of the metrics opens its chart, and the files are like those of the command line", async (t) => {
   const { page, hash } = await openCrash(t);
   const file = async (name) => {
     const [download] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).first().click()]);
@@ -92,15 +95,12 @@ test("the metrics of one run are tables, and files like those of the command lin
   const json = raftlab("run", "--metrics", "--until", "1s", hash);
   assert.deepEqual(JSON.parse(await file("Save as JSON")), JSON.parse(json));
   assert.equal(await file("Save as CSV"), raftlab("run", "--metrics", "--csv", "--until", "1s", hash));
-  await page.getByRole("button", { name: "Show as tables" }).click();
-  const { commits, series } = JSON.parse(json);
-  const row = page.getByRole("table", { name: "Times" }).getByRole("row", { name: /^Commit latency / });
-  assert.deepEqual(await row.getByRole("cell").allTextContents(), [
-    String(commits.count),
-    ...[commits.min, commits.mean, commits.p50, commits.p90, commits.p99, commits.max].map(length),
-  ]);
-  const rows = page.getByRole("table", { name: "Changes over time" }).locator("tbody tr");
-  assert.equal(await rows.count(), series.length);
+  const { commits } = JSON.parse(json);
+  await row(page, `Commit latency ${length(commits.p50)} median ${length(commits.p99)} p99`).getByRole("button").click();
+  const chart = page.getByRole("figure");
+  await chart.getByText(`Minimum ${length(commits.min)}, mean ${length(commits.mean)}, maximum ${length(commits.max)}.`).waitFor();
+  assert.match(await chart.locator("path").getAttribute("d"), /^M\d+ 100v-/);
+  assert.equal(await row(page, "(Write latency|Messages waiting at paused)").count(), 0, "they have no data");
   await axe(page);
 });
 
@@ -108,27 +108,13 @@ test("the panel shows what the command line measures, and follows the moment", a
   const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=585ms" });
   await page.getByRole("tab", { name: "Metrics" }).click();
   await page.getByText("Until 585 ms of simulated time.").waitFor();
-  const elections = page.getByRole("img", { name: /^Election time: .* elections: 2$/ });
-  await elections.waitFor();
   const measured = JSON.parse(raftlab("run", "--metrics", "--until", "585ms", "core/library/scenarios/leader-crash.raft"));
-  assert.equal(measured.elections.count, 2);
-  await page.getByRole("img", { name: /^Time without a leader: .*number of times: 2$/ }).waitFor();
-  assert.equal(measured.leaderlessSpans.length, 2);
-  await page.getByRole("table", { name: "Messages received by each server" }).getByRole("rowheader", { name: "S5" }).waitFor();
+  await row(page, `Time without a leader ${length(measured.leaderless)} total`).waitFor();
+  await row(page, `Election time ${length(measured.elections.p50)} median`).getByRole("button").click();
+  await page.getByText(`in 2 of ${measured.campaigns} started elections`).waitFor();
+  assert.equal(await row(page, "S\\d \\d+ now").count(), 4, "each follower has its lag");
   await goTo(page, 300_000);
-  await page.getByRole("img", { name: /^Election time: .* elections: 1$/ }).waitFor();
-});
-
-test("its figures are those of the command line", async (t) => {
-  const page = await openPage(t, { stored: ["panel"], hash: "#demo=slow-follower&at=760ms" });
-  await page.getByRole("tab", { name: "Metrics" }).click();
-  const { commits, elections } = JSON.parse(raftlab("run", "--metrics", "--until", "760ms", "core/library/scenarios/slow-follower.raft"));
-  const told = ({ p50, p99, max, count }, what) =>
-    `p50 ${length(p50)}, p99 ${length(p99)}, maximum ${length(max)}, ${what}: ${count}`;
-  await page.getByRole("img", { name: `Commit latency: ${told(commits, "entries committed by their own leader, with no-ops")}`, exact: true }).waitFor();
-  await page.getByRole("img", { name: `Election time: ${told(elections, "elections")}`, exact: true }).waitFor();
-  assert.equal(await page.getByRole("img", { name: /^Messages waiting at paused/ }).count(), 0, "it has no data");
-  assert.equal(await page.getByRole("group", { name: "Writes over time" }).count(), 0, "the run has no load");
+  await page.getByText(/in 1 of \d+ started elections/).waitFor();
 });
 
 test("the page simulates fifteen thousand writes a second", async (t) => {

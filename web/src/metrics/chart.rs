@@ -1,51 +1,79 @@
-//! The geometry of small charts: columns of whole numbers, drawn in whole numbers.
+//! The bar chart that a row of the metrics opens.
 
 use core::fmt::Write;
+use core::ops::Range;
 
+use raft_core::Time;
 use raft_sim_engine::metrics::Shape;
+use raft_sim_picture::text::grouped;
 
-/// The height of a chart in its own units. Its width depends on the number of columns.
-pub const TALL: u64 = 40;
-/// The number of columns of a histogram.
-pub const BINS: usize = 48;
-/// The width of a column, with the gap to the next one.
-pub const STEP: u64 = 4;
-/// The smallest number of columns in a chart.
-const MIN_COLUMNS: usize = 16;
+use crate::text::common::length;
 
-/// Returns the width of a chart with this many columns.
-pub fn wide(columns: usize) -> u64 {
-    columns.max(MIN_COLUMNS) as u64 * STEP
+/// The height of a chart in its own units.
+const HEIGHT: u64 = 100;
+/// The least height of a bar that is not 0.
+const MIN_BAR_HEIGHT: u64 = 2;
+/// The width of a bar, with the gap to the next one.
+const STEP: usize = 6;
+/// The number of bars of a histogram.
+const BINS: usize = 48;
+
+/// Bars of equal width.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Chart {
+    /// The value of each bar.
+    pub bars: Vec<u64>,
+    /// The value of the highest bar, with its unit.
+    pub top: String,
+    /// The times at the ends of the horizontal axis.
+    pub axis: Range<Time>,
 }
 
-/// Returns the columns for values as path data. Every value above zero is visible.
-pub fn columns(values: &[u64]) -> String {
-    let most = values.iter().copied().max().unwrap_or_default().max(1);
-    let mut path = String::new();
-    for (place, value) in values.iter().enumerate().filter(|(_, value)| **value > 0) {
-        let tall = (u128::from(*value) * u128::from(TALL) / u128::from(most)).max(2);
-        let _ = write!(path, "M{} {TALL}v-{tall}h{}v{tall}z", place as u64 * STEP, STEP - 1);
+impl Chart {
+    /// Returns the chart of values at equal intervals.
+    pub fn over_time(bars: Vec<u64>, axis: Range<Time>, unit: fn(u64) -> String) -> Chart {
+        Chart { top: unit(bars.iter().copied().max().unwrap_or(0)), bars, axis }
     }
-    path
-}
 
-/// Returns the intervals as path data from 0 to `width`. Short intervals are visible.
-pub fn spans(spans: &[(u64, u64)], from: u64, to: u64, width: u64) -> String {
-    let at = |time: u64| time.saturating_sub(from) * width / (to - from).max(1);
-    let mut path = String::new();
-    for (start, end) in spans {
-        let (x, wide) = (at(*start), at(*end).saturating_sub(at(*start)).max(1));
-        let _ = write!(path, "M{x} 0h{wide}v{TALL}h-{wide}z");
+    /// Returns the chart of a distribution, from 0 to a round number above all its values.
+    pub fn histogram(shape: &Shape) -> Chart {
+        let end = round_above(shape.max);
+        let mut bars = vec![0; BINS];
+        for (from, to, count) in &shape.histogram {
+            let middle = (from + (to - from) / 2).min(shape.max);
+            bars[(u128::from(middle) * BINS as u128 / u128::from(end)) as usize] += u64::from(*count);
+        }
+        Chart::over_time(bars, Time::ZERO..Time(end), grouped)
     }
-    path
+
+    /// Returns the labels at the start, the middle and the end of the horizontal axis.
+    pub fn ticks(&self) -> [String; 3] {
+        let Range { start, end } = self.axis;
+        [start, Time(start.0.midpoint(end.0)), end].map(|at| if at == Time::ZERO { "0".into() } else { length(at) })
+    }
+
+    /// Returns the `viewBox` of its drawing.
+    pub fn view_box(&self) -> String {
+        format!("0 0 {} {HEIGHT}", self.bars.len().max(1) * STEP)
+    }
+
+    /// Returns the bars as path data.
+    pub fn path(&self) -> String {
+        let most = self.bars.iter().copied().max().unwrap_or(0);
+        let mut path = String::new();
+        for (place, value) in self.bars.iter().enumerate().filter(|(_, value)| **value > 0) {
+            let height = (value.saturating_mul(HEIGHT) / most).max(MIN_BAR_HEIGHT);
+            _ = write!(path, "M{} {HEIGHT}v-{height}h{}v{height}z", place * STEP, STEP - 1);
+        }
+        path
+    }
 }
 
-/// Returns the end of a histogram's axis: a round number above all values.
-pub fn reach(shape: &Shape) -> u64 {
+fn round_above(value: u64) -> u64 {
     let mut power = 10;
     loop {
         for factor in [1, 2, 3, 4, 5, 6, 8] {
-            if power * factor > shape.max {
+            if power * factor > value {
                 return power * factor;
             }
         }
@@ -53,52 +81,26 @@ pub fn reach(shape: &Shape) -> u64 {
     }
 }
 
-/// Returns a histogram in columns of equal width.
-pub fn bins(shape: &Shape) -> Vec<u64> {
-    let mut bins = vec![0; BINS];
-    for (from, to, count) in &shape.histogram {
-        let middle = (from + (to - from) / 2).min(shape.max);
-        bins[(u128::from(middle) * BINS as u128 / u128::from(reach(shape))) as usize] += u64::from(*count);
-    }
-    bins
-}
-
-/// Returns a vertical line at a value of a histogram.
-pub fn line(value: u64, reach: u64) -> String {
-    let x = u128::from(value) * BINS as u128 * u128::from(STEP) / u128::from(reach.max(1));
-    format!("M{x} 0V{TALL}")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::text::common::{bytes, short_number};
 
-    fn shape(histogram: Vec<(u64, u64, u32)>, max: u64) -> Shape {
-        Shape { count: 0, min: 0, mean: 0, p50: 0, p90: 0, p99: 0, max, histogram }
-    }
-
     #[test]
-    fn columns_are_proportional_and_always_visible() {
-        assert_eq!(columns(&[0, 1_000, 1]), "M4 40v-40h3v40zM8 40v-2h3v2z");
-        assert_eq!(columns(&[0, 0]), "");
-        assert_eq!(columns(&[]), "");
+    fn bars_are_proportional_and_always_visible() {
+        let path = |bars: &[u64]| Chart::over_time(bars.to_vec(), Time::ZERO..Time(1), grouped).path();
+        assert_eq!(path(&[0, 1_000, 1]), "M6 100v-100h5v100zM12 100v-2h5v2z");
+        assert_eq!(path(&[0, 0]), "");
+        assert_eq!(path(&[]), "");
     }
 
     #[test]
     fn a_histogram_keeps_every_count_below_a_round_end() {
-        let shape = shape(vec![(20_000, 20_500, 7), (39_000, 40_000, 2)], 39_999);
-        assert_eq!(reach(&shape), 40_000);
-        let bins = bins(&shape);
-        assert_eq!(bins.iter().sum::<u64>(), 9);
-        assert_eq!((bins[24], bins[47]), (7, 2));
-        assert_eq!(line(20_000, 40_000), "M96 0V40");
-    }
-
-    #[test]
-    fn a_span_has_its_place_in_time() {
-        assert_eq!(spans(&[(0, 25), (100, 100)], 0, 100, 200), "M0 0h50v40h-50zM200 0h1v40h-1z");
-        assert_eq!(spans(&[(0, 0)], 0, 0, 200), "M0 0h1v40h-1z");
+        let histogram = vec![(20_000, 20_500, 7), (39_000, 40_000, 2)];
+        let shape = Shape { count: 9, min: 0, mean: 0, p50: 0, p90: 0, p99: 0, max: 39_999, histogram };
+        let chart = Chart::histogram(&shape);
+        assert_eq!(chart.ticks(), ["0", "20 ms", "40 ms"]);
+        assert_eq!((chart.bars[24], chart.bars[47], chart.bars.iter().sum()), (7, 2, 9));
     }
 
     #[test]

@@ -2,11 +2,32 @@
 
 use raft_core::Time;
 use raft_library::variant::ignore_story_expectations;
-use raft_sim_engine::metrics::seeds::{Measure, Plan, Sample, Summary};
+use raft_sim_engine::metrics::WriteFigures;
+use raft_sim_engine::metrics::seeds::{MEASURES, Plan, Ranked, Sample, Samples, Spread, Summary, Unit};
 use raft_sim_scenario::Scenario;
+
+use super::text as texts;
 
 /// The number of bars.
 pub const BARS: usize = 12;
+
+/// One metric of all runs.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Metric {
+    /// Its name.
+    pub title: &'static str,
+    /// Its unit.
+    pub unit: Unit,
+    /// The value of each run that has one, by seed.
+    pub values: Vec<Ranked>,
+}
+
+impl Metric {
+    /// Returns the median, the 90th and the 99th percentile, and the worst value.
+    pub fn quantiles(&self) -> Option<[Ranked; 4]> {
+        Spread::of_values(self.title, self.values.clone()).map(|spread| spread.quantiles())
+    }
+}
 
 /// The runs so far.
 #[derive(Clone, Debug)]
@@ -21,6 +42,8 @@ pub struct Comparison {
     pub samples: Vec<Sample>,
     /// Their summary.
     pub summary: Summary,
+    /// The rows of the table.
+    pub metrics: Vec<Metric>,
     /// True while runs are added.
     pub is_running: bool,
 }
@@ -29,15 +52,17 @@ impl Comparison {
     /// Creates a comparison without finished runs.
     pub fn new(plan: Plan, until: Time, wanted: u64) -> Comparison {
         let summary = plan.summary(&[]);
-        Comparison { plan, until, wanted, samples: Vec::new(), summary, is_running: true }
+        Comparison { plan, until, wanted, samples: Vec::new(), summary, metrics: Vec::new(), is_running: true }
     }
 
     /// Adds the runs that are finished since the last call.
-    pub fn add(&mut self, found: &[Sample]) {
+    pub fn add(&mut self, runs: &Samples) {
+        let found = runs.found();
         if found.len() > self.samples.len() {
             self.samples.extend_from_slice(&found[self.samples.len()..]);
             ignore_story_expectations(self.plan.scenario(), &mut self.samples);
             self.summary = self.plan.summary(&self.samples);
+            self.metrics = metrics(runs);
         }
     }
 
@@ -50,6 +75,25 @@ impl Comparison {
     pub fn run(&self, seed: u64) -> Option<&Sample> {
         self.samples.iter().find(|run| run.seed == seed)
     }
+}
+
+/// Returns all metrics. Under load, the time from a write's offer comes first, because the commit latency starts only at
+/// the leader's append, and so misses a stalled leader.
+fn metrics(runs: &Samples) -> Vec<Metric> {
+    let mut metrics = Vec::new();
+    let write_latency = |title, of: fn(&WriteFigures) -> Option<Time>| {
+        let values = runs.loads().iter().filter_map(|(seed, load)| Some(Ranked { value: of(load)?.0, seed: *seed }));
+        Metric { title, unit: Unit::Time, values: values.collect() }
+    };
+    if !runs.loads().is_empty() {
+        metrics.push(write_latency(texts::WRITE_P50, |load| load.median));
+        metrics.push(write_latency(texts::WRITE_P99, |load| load.p99));
+    }
+    for measure in &MEASURES {
+        let values = runs.found().iter().filter_map(|run| Some(Ranked { value: (measure.of)(run)?, seed: run.seed }));
+        metrics.push(Metric { title: measure.title, unit: measure.unit, values: values.collect() });
+    }
+    metrics
 }
 
 /// The runs with values in one range.
@@ -72,10 +116,9 @@ impl Bar {
 }
 
 /// Returns the histogram of a metric. The ranges have the same width, and a round number as their start.
-pub fn bars(measure: &Measure, samples: &[Sample]) -> Vec<Bar> {
-    let values = || samples.iter().filter_map(|run| Some(((measure.of)(run)?, run.seed)));
-    let (Some(least), Some(most)) = (values().map(|(value, _)| value).min(), values().map(|(value, _)| value).max())
-    else {
+pub fn bars(runs: &[Ranked]) -> Vec<Bar> {
+    let values = || runs.iter().map(|run| run.value);
+    let (Some(least), Some(most)) = (values().min(), values().max()) else {
         return Vec::new();
     };
     let fits = |step: &u64| (most / step) - (least / step) < BARS as u64;
@@ -86,7 +129,7 @@ pub fn bars(measure: &Measure, samples: &[Sample]) -> Vec<Bar> {
         Bar { from, to: from.saturating_add(step - 1), seeds: Vec::new() }
     };
     let mut bars: Vec<Bar> = (0..BARS as u64).map(bar).collect();
-    for (value, seed) in values() {
+    for &Ranked { value, seed } in runs {
         bars[(value / step - first) as usize].seeds.push(seed);
     }
     bars
@@ -99,7 +142,6 @@ fn round_numbers() -> impl Iterator<Item = u64> {
 
 #[cfg(test)]
 mod tests {
-    use raft_sim_engine::metrics::seeds::MEASURES;
     use raft_sim_scenario::parse;
 
     use super::*;
@@ -107,11 +149,7 @@ mod tests {
     /// Checks the lowest value of the first two bars, and the number of runs in each bar up to the last one with runs.
     #[track_caller]
     fn check_bars(values: &[u64], starts: [u64; 2], runs: &[usize]) {
-        let parsed = parse("raft 1").expect("a scenario");
-        let sample = Plan::new(parsed, Time::ZERO, Some(Time::ZERO)).sample(0);
-        let run = |(leaderless, seed): (&u64, u64)| Sample { seed, leaderless: *leaderless, ..sample.clone() };
-        let samples: Vec<Sample> = values.iter().zip(0..).map(run).collect();
-        let bars = bars(&MEASURES[0], &samples);
+        let bars = bars(&values.iter().zip(0..).map(|(&value, seed)| Ranked { value, seed }).collect::<Vec<_>>());
         assert_eq!([bars[0].from, bars[1].from], starts);
         let found: Vec<usize> = bars.iter().map(|bar| bar.seeds.len()).collect();
         assert_eq!((found.len(), &found[..runs.len()]), (BARS, runs));
@@ -126,6 +164,19 @@ mod tests {
         check_bars(&[0, 12], [0, 2], &[1, 0, 0, 0, 0, 0, 1]);
         check_bars(&[212_000, 455_000, 219_999], [200_000, 250_000], &[2, 0, 0, 0, 0, 1]);
         check_bars(&[u64::MAX, 0], [0, 2_000_000_000_000_000_000], &[1, 0, 0, 0, 0, 0, 0, 0, 0, 1]);
+    }
+
+    #[test]
+    fn runs_with_load_have_their_write_latency_first() {
+        let first_metric = |text| {
+            let plan = Plan::new(parse(text).expect("a scenario"), Time::ZERO, Some(Time::seconds(1)));
+            let mut runs = Samples::new(plan, 0..3);
+            while !runs.go(usize::MAX) {}
+            let Metric { title, values, .. } = metrics(&runs).remove(0);
+            (title, values.len())
+        };
+        assert_eq!(first_metric("raft 1\nset load 50/s"), ("Write latency (p50)", 3));
+        assert_eq!(first_metric("raft 1"), ("Time without a leader", 3));
     }
 
     #[test]

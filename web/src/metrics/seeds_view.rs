@@ -3,19 +3,19 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{MEASURES, Measure, Plan, Samples, csv};
+use raft_sim_engine::metrics::seeds::{Plan, Samples, csv};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::text::Text;
 
-use super::seeds::{BARS, Bar, Comparison, bars};
+use super::seeds::{BARS, Bar, Comparison, Metric, bars};
 use super::text as texts;
 use crate::components::link_notice::LinkNotice;
 use crate::dom::charts::{GridTable, Histogram};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
-use crate::dom::flow::When;
+use crate::dom::flow::{Repeat, When};
 use crate::dom::scheduler;
 use crate::dom::scheduler::Job;
 use crate::dom::signal::WithSome as _;
@@ -40,6 +40,15 @@ static RUNS: Job = Job::idle();
 
 fn known(page: Page) -> RwSignal<Option<Comparison>> {
     page.state::<KnownRuns>().0
+}
+
+/// Returns a row of the table.
+fn metric(page: Page, row: usize) -> Option<Metric> {
+    known(page).with(|known| known.as_ref()?.metrics.get(row).cloned())
+}
+
+fn metric_count(page: Page) -> usize {
+    known(page).with_some(|known| known.metrics.len())
 }
 
 // ---- The runs ----------------------------------------------------------------------------------------
@@ -69,7 +78,7 @@ fn advance(page: Page, runs: &mut Samples) -> bool {
     let is_over = scheduler::work(|| runs.go(EVENTS), |is_over| !is_over);
     known(page).update(|known| {
         if let Some(known) = known {
-            known.add(runs.found());
+            known.add(runs);
             known.is_running = !is_over;
         }
     });
@@ -173,19 +182,19 @@ fn SeedResults() -> impl IntoView {
         save_file(&page.file_name("-seeds.csv"), &text.unwrap_or_default());
         was_saved.set(true);
     };
-    let row = |n: usize| {
-        let measure = &MEASURES[n];
+    let row = move |row: usize| {
+        let metric = Memo::new(move |_| metric(page, row));
         view! {
             <tr>
-                <th scope="row">{t(measure.title)}</th>
-                {(0..4).map(|column| view! { <QuantileCell measure column /> }).collect_view()}
+                <th scope="row">{move || metric.with_some(|metric| t(metric.title))}</th>
+                {(0..4).map(|column| view! { <QuantileCell metric column /> }).collect_view()}
             </tr>
         }
     };
     view! {
         <div>
             <div class="wide">
-                <GridTable name=texts::DISTRIBUTION heads=texts::HEADS rows=|| MEASURES.len() children=row />
+                <GridTable name=texts::DISTRIBUTION heads=texts::HEADS rows=move || metric_count(page) children=row />
             </div>
             <SeedHistogram />
             <div class="row">
@@ -202,15 +211,11 @@ fn SeedResults() -> impl IntoView {
 
 /// A value of the table. It is a button that opens its run.
 #[component]
-fn QuantileCell(measure: &'static Measure, column: usize) -> impl IntoView {
+fn QuantileCell(metric: Memo<Option<Metric>>, column: usize) -> impl IntoView {
     let page = use_page();
-    let ranked = Memo::new(move |_| {
-        known(page).with_some(|known| {
-            let spread = known.summary.metrics.iter().find(|spread| spread.metric == measure.name);
-            spread.map(|spread| spread.quantiles()[column])
-        })
-    });
-    let name = move || ranked.get().map(|ranked| t(texts::cell(measure, texts::HEADS[column + 1], ranked)));
+    let ranked = Memo::new(move |_| metric.with(|metric| Some(metric.as_ref()?.quantiles()?[column])));
+    let name = move || Some(t(texts::cell(metric.read().as_ref()?, texts::HEADS[column + 1], ranked.get()?)));
+    let value = move || Some(verbatim(texts::value(metric.read().as_ref()?, ranked.get()?.value)));
     let press = move |_| {
         if let Some(ranked) = ranked.get_untracked() {
             open(page, ranked.seed);
@@ -219,7 +224,7 @@ fn QuantileCell(measure: &'static Measure, column: usize) -> impl IntoView {
     view! {
         <td>
             <button hidden=move || ranked.get().is_none() aria-label=name title=name on:click=press>
-                {move || verbatim(ranked.with_some(|ranked| texts::value(measure, ranked.value)))}
+                {value}
             </button>
         </td>
     }
@@ -230,31 +235,30 @@ fn QuantileCell(measure: &'static Measure, column: usize) -> impl IntoView {
 fn SeedHistogram() -> impl IntoView {
     let page = use_page();
     let chosen = RwSignal::new(0_usize);
-    let measure = move || -> &'static Measure { &MEASURES[chosen.get()] };
-    let all = Memo::new(move |_| known(page).with_some(|known| bars(measure(), &known.samples)));
+    let shown = Memo::new(move |_| metric(page, chosen.get()));
+    let all = Memo::new(move |_| shown.with_some(|metric| bars(&metric.values)));
     let seed = Memo::new(move |_| page.watch(|playback| playback.scenario().seed));
     let runs = move |place| all.with(|bars| bars.get(place).map_or(0, |bar: &Bar| bar.seeds.len()));
+    let bar = move |place: usize| all.with(|bars| bars.get(place).cloned());
     let name = move |place| {
-        all.with(|bars| bars.get(place).map(|bar| texts::bar(measure(), bar, seed.get()))).unwrap_or_default()
+        shown.with_some(|metric| bar(place).map(|bar| texts::bar(metric, &bar, seed.get()))).unwrap_or_default()
     };
-    let from = move |place| {
-        all.with(|bars| bars.get(place).map(|bar: &Bar| texts::value(measure(), bar.from))).unwrap_or_default()
-    };
+    let from =
+        move |place| shown.with_some(|metric| bar(place).map(|bar| texts::value(metric, bar.from))).unwrap_or_default();
     let press = move |place: usize| {
         if let Some(seed) = all.with_untracked(|bars| bars.get(place)?.next(seed.get_untracked())) {
             open(page, seed);
         }
     };
-    let choice =
-        |(n, measure): (usize, &Measure)| view! { <Choice value=n.to_string() name=measure.title is_chosen=false /> };
+    let choice = move |row: usize| view! { <option value=row>{move || metric(page, row).map(|metric| t(metric.title))}</option> };
     view! {
         <div>
             <Labelled name=texts::METRIC>
-                <select on:change=on_number(move |n| {
-                    chosen.set(n as usize)
-                })>{MEASURES.iter().enumerate().map(choice).collect_view()}</select>
+                <select on:change=on_number(move |n| { chosen.set(n as usize) })>
+                    <Repeat count=move || metric_count(page) children=choice />
+                </select>
             </Labelled>
-            <Histogram bars=BARS label=move || texts::histogram(measure()) runs name from open=press />
+            <Histogram bars=BARS label=move || shown.with_some(texts::histogram) runs name from open=press />
         </div>
     }
 }

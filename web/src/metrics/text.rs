@@ -1,23 +1,19 @@
 //! The sentences of the metrics panel.
 
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{Measure, Ranked, Unit};
+use raft_sim_engine::metrics::Report;
+use raft_sim_engine::metrics::seeds::{Ranked, Unit};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::seeds::{Bar, Comparison};
+use super::seeds::{Bar, Comparison, Metric};
+use super::table::Section;
 use crate::text::common::length;
 
-/// Shows the numbers as tables.
-pub const AS_TABLE: &str = "Show as tables";
 /// Saves the metrics.
 pub const SAVE_JSON: &str = "Save as JSON";
 /// The same for spreadsheets.
 pub const SAVE_CSV: &str = "Save as CSV";
-/// The table of distributions.
-pub const DISTRIBUTIONS: &str = "Times";
-/// The table over time.
-pub const SERIES: &str = "Changes over time";
 
 /// The heading of the runs with other seeds.
 pub const SEEDS: &str = "Many seeds";
@@ -40,6 +36,25 @@ pub const OUTDATED: &str = "The scenario has changed since these runs.";
 pub const HEADS: [&str; 5] = ["", "Median", "p90", "p99", "Worst"];
 /// No property is violated.
 pub const SAFE: &str = "No safety property is violated.";
+/// The row of the median time from offer to commit.
+pub const WRITE_P50: &str = "Write latency (p50)";
+/// The row of its 99th percentile.
+pub const WRITE_P99: &str = "Write latency (p99)";
+
+/// Returns the caption of the table.
+pub fn until(report: &Report) -> Text {
+    text!("Until {time} of simulated time.", time = length(Time(report.to)))
+}
+
+/// Returns the heading of a section of the table.
+pub fn section(section: Section) -> &'static str {
+    match section {
+        Section::Elections => "Elections",
+        Section::Writes => "Writes",
+        Section::Network => "Network",
+        Section::Lag => "Lag of each follower, in entries",
+    }
+}
 
 /// Returns the text of the button that starts this many runs.
 pub fn run(n: u64) -> Text {
@@ -57,19 +72,19 @@ pub fn progress(comparison: &Comparison) -> Text {
 }
 
 /// Returns a value with its unit.
-pub fn value(measure: &Measure, value: u64) -> String {
-    match measure.unit {
+pub fn value(metric: &Metric, value: u64) -> String {
+    match metric.unit {
         Unit::Time => length(Time(value)),
         Unit::Count => value.to_string(),
     }
 }
 
 /// Returns the name of a cell for screen readers: `Leader changes, p90: 2. Opens the run with seed 17`.
-pub fn cell(measure: &Measure, head: &'static str, ranked: Ranked) -> Text {
-    let value = value(measure, ranked.value);
+pub fn cell(metric: &Metric, head: &'static str, ranked: Ranked) -> Text {
+    let value = value(metric, ranked.value);
     text!(
         "{metric}, {head}: {value}. Opens the run with seed {seed}",
-        metric = measure.title,
+        metric = metric.title,
         head,
         value = Text::verbatim(value),
         seed = ranked.seed
@@ -77,13 +92,13 @@ pub fn cell(measure: &Measure, head: &'static str, ranked: Ranked) -> Text {
 }
 
 /// Returns the name of the histogram.
-pub fn histogram(measure: &Measure) -> Text {
-    text!("Runs by metric: {metric}", metric = measure.title)
+pub fn histogram(metric: &Metric) -> Text {
+    text!("Runs by metric: {metric}", metric = metric.title)
 }
 
 /// Returns the name of a bar.
-pub fn bar(measure: &Measure, bar: &Bar, open: u64) -> Text {
-    let span = match measure.unit {
+pub fn bar(metric: &Metric, bar: &Bar, open: u64) -> Text {
+    let span = match metric.unit {
         Unit::Count if bar.from == bar.to => Text::verbatim(bar.from),
         Unit::Count => text!("{from} to {to}", from = bar.from, to = bar.to),
         Unit::Time => {

@@ -29,7 +29,7 @@ pub use measure::NEXT_COMMIT;
 pub use measure::{MEASURES, Measure, OF_PROTOCOLS, Unit};
 pub use summary::{Ranked, Spread, Summary, SummedProblem, SummedViolation};
 
-use super::ElectionCost;
+use super::{ElectionCost, WriteFigures, Writes};
 use crate::checks::linearizability::{Check, MOST_WORK, Verdict};
 use crate::checks::safety::SafetyProperty;
 use crate::timeline::LONGEST;
@@ -187,12 +187,14 @@ pub struct Samples {
     found: Vec<Sample>,
     /// The longest time until the next commit in each of these runs.
     waits: Vec<Ranked>,
+    /// The seed and the figures of each of these runs that has a load.
+    loads: Vec<(u64, WriteFigures)>,
 }
 
 impl Samples {
     /// Creates the runs. None of them has started.
     pub fn new(plan: Plan, seeds: Range<u64>) -> Samples {
-        Samples { plan, seeds, present: None, found: Vec::new(), waits: Vec::new() }
+        Samples { plan, seeds, present: None, found: Vec::new(), waits: Vec::new(), loads: Vec::new() }
     }
 
     /// Returns the plan.
@@ -211,6 +213,12 @@ impl Samples {
         Spread::of_values(NEXT_COMMIT.0, self.waits.clone())
     }
 
+    /// Returns the seed of each finished run with a load, and the figures of that load from the start of the run.
+    #[doc(hidden)]
+    pub fn loads(&self) -> &[(u64, WriteFigures)] {
+        &self.loads
+    }
+
     /// Continues for about this many events, at most to the end of the present run. Returns true after the last run.
     pub fn go(&mut self, events: usize) -> bool {
         let Some(seed) = self.seeds.clone().next() else { return true };
@@ -218,6 +226,7 @@ impl Samples {
         if let Some(sample) = run.go(&self.plan, events) {
             self.found.push(sample);
             self.waits.push(Ranked { value: run.longest_until_commit().0, seed });
+            self.loads.extend(run.run.world().metrics().writes().map(Writes::total).map(|load| (seed, load)));
             self.present = None;
             self.seeds.next();
         }
