@@ -110,7 +110,7 @@ describe("a deploy", { skip: DRAFT }, () => {
     await other.keyboard.press("!");
     await button(other, "Search for a violation").click();
     await button(other, "Open it").waitFor();
-    await button(other, "Switch all rules on").click();
+    await button(other, "All rules on").click();
     await write(other, RAFT);
     await run(other);
     assert.equal(await versionOf(other), first);

@@ -71,7 +71,7 @@ for (const [where, prepare] of [
     const files = ["search/search.js", "simulator/simulator.js", "simulator/simulator_bg.wasm"];
     const { page, bring } = await without(t, files, { stored: ["tools", "panel"], prepare });
     await page.getByRole("tab", { name: "Rules" }).click();
-    await button(page, "Start search").click();
+    await button(page, "Search for a violation").click();
     for (const file of files) await bring(file);
     await page.getByText(/^No violation (yet )?in [1-9]/).waitFor({ timeout: 60_000 });
   });

@@ -561,7 +561,7 @@ async function sliders() {
       await page.getByRole("button", { name: "Settings", exact: true }).click();
       const all = page.locator(".side").getByRole("slider");
       await all.first().waitFor();
-      for (const group of await page.locator(".side .settings-fold").all()) await group.click();
+      for (const group of await page.locator(".settings-panel > .fold-button").all()) await group.click();
       await act(page, all);
     });
   let names = [];

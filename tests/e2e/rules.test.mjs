@@ -32,16 +32,19 @@ deliver S2->S3 vote-reply
 test("rules by topic, all in force, found by words", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   await page.keyboard.press("!");
-  assert.equal(await rules(page).count(), 46);
-  assert.equal(await rules(page).filter({ checked: false }).count(), 46);
-  for (const one of await rules(page).all()) assert.ok(await one.isChecked());
   await panel(page).getByText("All rules are on.").waitFor();
-  await panel(page).getByRole("region", { name: "Snapshots" }).waitFor();
+  assert.equal(await rules(page).count(), 13);
+  const topics = panel(page).getByRole("region").getByRole("button", { expanded: false, name: /^(?!About|Options|Write)/ });
+  while ((await topics.count()) > 0) await topics.first().click();
+  assert.equal(await panel(page).getByRole("switch", { checked: true }).count(), 46);
+  const heights = await rules(page).evaluateAll((all) => all.map((rule) => rule.closest("li").offsetHeight));
+  assert.ok(Math.max(...heights) < 30, `one line each: ${heights}`);
   await search(page, "own term of nobody");
   assert.equal(await rules(page).count(), 0);
   await panel(page).getByText("No rule matches.").waitFor();
   await search(page, "own term copies");
   assert.equal(await rules(page).count(), 1);
+  await button(panel(page), /^About this rule/).click();
   await panel(page).getByText("Seen in: logcabin#44, canonical/raft#220, PySyncObj#169").filter({ visible: true }).waitFor();
   await axe(page);
 });
@@ -58,7 +61,11 @@ test("a rule that is off: a banner, here, in its link and in a figure, until it 
   await rule.press("Space");
   await banner(page).getByText(ONE_VOTE).waitFor();
   assert.equal(await rule.isChecked(), false);
-  await panel(page).getByText("One rule is off.").waitFor();
+  await panel(page).getByText("One rule is off. This run has no violation yet.").waitFor();
+  await search(page, "");
+  await button(panel(page), /^Elections$/).click();
+  await rules(page).nth(1).waitFor({ state: "detached" });
+  assert.equal(await rule.isChecked(), false, "it stays in view in a folded topic");
   assert.equal((await state(page)).t, before.t, "at the same moment");
   await axe(page);
 
@@ -73,7 +80,7 @@ test("a rule that is off: a banner, here, in its link and in a figure, until it 
     assert.ok(box.y >= 0 && box.y + box.height <= 400, `in sight: ${JSON.stringify(box)}`);
   }
 
-  await panel(page).getByRole("button", { name: "Switch all rules on" }).click();
+  await panel(page).getByRole("button", { name: "All rules on" }).click();
   await banner(page).waitFor({ state: "detached" });
   assert.deepEqual(await state(page), before, "the very same run again");
 });
@@ -87,6 +94,7 @@ test("without a rule the same run stops where a promise falls, and says what cla
   await search(page, "at most one");
   await rules(page).filter({ visible: true }).click();
   await fall(page).getByText(/Election Safety is violated/).waitFor();
+  await panel(page).getByText("This run violates Election Safety.").waitFor();
   const { t: at, playing } = await state(page);
   assert.deepEqual([at, playing], [20_000, false], "it stands at that event");
   const facts = fall(page).getByRole("listitem").getByRole("button");
@@ -107,7 +115,8 @@ test("a shipped scenario of a rule opens from the list, and play stops where its
   const page = await openPage(t, { stored: ["tools"] });
   await page.keyboard.press("!");
   await search(page, "own term copies");
-  await panel(page).getByRole("button", { name: "Watch the violation" }).filter({ visible: true }).click();
+  await button(panel(page), /^About this rule/).click();
+  await panel(page).getByRole("button", { name: "Watch it fail" }).filter({ visible: true }).click();
   await banner(page).waitFor();
   for (let stops = 0; stops < 8 && !(await fall(page).count()); stops += 1) {
     await speed(page, "10×");
@@ -150,7 +159,8 @@ test("the list of rules has room, and its search hides nothing", async (t) => {
   const list = page.getByRole("tabpanel", { name: "Rules" });
   const { height } = await list.boundingBox();
   assert.ok(height > 340, `${height} px`);
-  await list.getByText(/^These rules make Raft safe/).waitFor();
+  const search = await button(list, "Search for a violation").boundingBox();
+  assert.ok(search.y < (await rules(page).first().boundingBox()).y, "the search for a violation comes first");
   assert.equal(await list.evaluate((pane) => pane.scrollTop), 0);
 });
 
@@ -176,6 +186,15 @@ test("a rule that the reader writes: the run starts again with it, and stops at 
   await button(panel(page), "Use the paper's rule").click();
   await fall(page).waitFor({ state: "detached" });
   assert.equal(await rule.inputValue(), "voted-for = none or voted-for = candidate");
+});
+
+test("under load in a low window, both facts of a violation are in view", async (t) => {
+  const hash = `#text=${encodeURIComponent(TWO_CANDIDATES.replace("servers 3", "servers 3\nbug double-vote\nset load 3000/s"))}&at=20ms`;
+  const page = await openPage(t, { stored: ["panel"], viewport: { width: 1366, height: 650 }, hash });
+  await page.locator(".load-charts").waitFor();
+  const second = await fall(page).getByRole("listitem").nth(1).boundingBox();
+  const notes = await page.locator(".stage > .notes").boundingBox();
+  assert.ok(second.y + second.height <= notes.y + notes.height, JSON.stringify([second, notes]));
 });
 
 test("beside a violation, the banner on a phone still says what the servers do instead", async (t) => {

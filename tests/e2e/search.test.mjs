@@ -21,7 +21,7 @@ test("the old-term commit is found and made short, and opens as a scenario", asy
   const page = await openPage(t, { stored: ["tools"], hash: OLD_TERM, paused: true });
   await page.keyboard.press("!");
   await axe(page);
-  await hunt(page).getByRole("button", { name: "Start search" }).click();
+  await hunt(page).getByRole("button", { name: "Search for a violation" }).click();
   const open = hunt(page).getByRole("button", { name: "Open it" });
   await open.waitFor({ timeout: 90_000 });
   const said = await says(page).innerText();
@@ -52,12 +52,11 @@ test("a search finds how a rule of the reader fails", async (t) => {
   await page.getByRole("note").getByText("This run has its own rule: may-vote-for = true").waitFor();
 });
 
-test("a search can be cancelled, and the picture goes on meanwhile", async (t) => {
+test("a search can be cancelled, the picture goes on meanwhile, and other rules get a new search", async (t) => {
   const page = await openPage(t, { stored: ["tools"] });
   await until(page, "a leader", ({ servers }) => servers.some(({ role }) => role === "leader"));
   await page.keyboard.press("!");
-  await hunt(page).getByRole("combobox", { name: "From" }).selectOption("any small cluster");
-  await hunt(page).getByRole("button", { name: "Start search" }).click();
+  await hunt(page).getByRole("button", { name: "Search for a violation" }).click();
   await says(page).getByText(/^No violation yet in \d+ runs/).waitFor();
   const { t: from } = await state(page);
   await until(page, "the run goes on", ({ t: now }) => now > from + 10_000);
@@ -65,18 +64,24 @@ test("a search can be cancelled, and the picture goes on meanwhile", async (t) =
   await hunt(page).getByRole("button", { name: "Cancel" }).click();
   await says(page).getByText(/^Cancelled\. No violation in \d+ runs/).waitFor();
   await staysTheSame(page, () => says(page).innerText(), "it has ended");
-  await hunt(page).getByRole("button", { name: "Start search" }).waitFor();
+  await hunt(page).getByRole("button", { name: "Search for a violation" }).waitFor();
+
+  await page.getByRole("switch", { name: "One vote per term" }).click();
+  await says(page).getByText(/^Cancelled/).waitFor({ state: "detached" });
+  await button(hunt(page), "Search for a violation").click();
+  await says(page).getByText(/^Election Safety is violated/).waitFor({ timeout: 90_000 });
 });
 
 test("from the moment that is shown: what was there stays, and the rest is found", async (t) => {
   const text = "raft 1\nservers 3\nseed 3\nbug no-uptodate-check\nat 400ms write x=1\n";
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1s` });
   await page.keyboard.press("!");
+  await button(hunt(page), "Options").click();
   await hunt(page).getByRole("combobox", { name: "From" }).selectOption("this run at this time");
   await hunt(page).getByRole("textbox", { name: "Faults per run" }).fill("2 cats");
   await hunt(page).getByRole("alert").getByText(/cats/).waitFor();
   await hunt(page).getByRole("textbox", { name: "Faults per run" }).fill("3 crashes, 6 drops, 3 partitions");
-  await hunt(page).getByRole("button", { name: "Start search" }).click();
+  await hunt(page).getByRole("button", { name: "Search for a violation" }).click();
   await hunt(page).getByRole("button", { name: "Open it" }).click({ timeout: 90_000 });
   await until(page, "where it parts", ({ t: at }) => at === 1_000_000);
   await button(page, /^Share/).click();
@@ -89,7 +94,7 @@ test("where there is no worker it works between frames", async (t) => {
     prepare: (fresh) => fresh.addInitScript(() => delete globalThis.Worker),
   });
   await page.keyboard.press("!");
-  await hunt(page).getByRole("button", { name: "Start search" }).click();
+  await hunt(page).getByRole("button", { name: "Search for a violation" }).click();
   await hunt(page).getByRole("button", { name: "Open it" }).waitFor({ timeout: 90_000 });
   assert.match(await says(page).innerText(), /^Election Safety is violated/);
 });
@@ -105,7 +110,7 @@ test("where a policy refuses workers, and in a sandboxed frame, too", async (t) 
   await outer.frameLocator("iframe").getByRole("button", { name: /^Tools$/ }).click();
   for (const place of [page, outer.frameLocator("iframe")]) {
     await place.getByRole("tab", { name: "Rules" }).click();
-    await hunt(place).getByRole("button", { name: "Start search" }).click();
+    await hunt(place).getByRole("button", { name: "Search for a violation" }).click();
     await hunt(place).getByRole("button", { name: "Open it" }).waitFor({ timeout: 90_000 });
   }
 });

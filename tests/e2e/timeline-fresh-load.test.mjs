@@ -120,7 +120,7 @@ const VIEWS = [
   { name: "a client", keys: ["0"] },
   { name: "the story and a server's knowledge", keys: ["2", "b"], clicks: ["#tab-story"] },
   { name: "a server and the safety of entries", keys: ["1", "g"] },
-  { name: "the protocol settings", clicks: ["#tab-settings", ".settings-fold:nth-of-type(3)"], move: "change a setting" },
+  { name: "the protocol settings", clicks: ["#tab-settings", ".settings-panel > .fold-button:nth-of-type(2)"], move: "change a setting" },
   // An answer is about the moment of its question, so the reader asks again.
   { name: "Why?", clicks: ["#tab-why"], last: "#tab-why" },
 ];
@@ -128,7 +128,7 @@ const VIEWS = [
 async function open(page, view) {
   await click(page, ".lens-head .icon");
   await keys(page, ...Array(5).fill("Escape"));
-  await click(page, ".settings-fold[aria-expanded=true]");
+  await click(page, ".settings-panel > .fold-button[aria-expanded=true]");
   await click(page, "#tab-story");
   await click(page, ".tale .panel-head > [aria-pressed=true]");
   await keys(page, ...(view.keys ?? []));

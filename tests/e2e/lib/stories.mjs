@@ -66,7 +66,7 @@ export const STORIES = {
       await author.servers("A", "B", "C");
       await author.type("First index", "8\n");
       await author.logs("A", "1 1c 1", "1 1c", "1 1c");
-      await author.breakRule(/^A message from the leader proves that the two logs match/);
+      await author.breakRule("Commitment", "Commit only as far as logs match");
       await author.protocol("Replication", "Pipelined");
       await author.keep("Only A has entry 10.");
       await author.press("Time out: B", QUIET);
@@ -148,7 +148,7 @@ export const STORIES = {
   // isno/theByteBook, section 6.4.3
   "from three to five": {
     async draw(author) {
-      await author.breakRule(/^A change of more than one voter/);
+      await author.breakRule("Membership changes", "Joint consensus for several voters");
       await author.press("Time out: S3", QUIET, "Write: S3", QUIET);
       await author.press("More …", "Change voters …", "S4 new", "S5 new", "Change voters");
       await author.press("More …", "Partition …");

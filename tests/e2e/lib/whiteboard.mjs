@@ -116,9 +116,9 @@ export class Author {
     await this.press("Close");
   }
 
-  async breakRule(words) {
-    await this.press("Correct Raft");
-    await this.#use(this.control("switch", words), "Space");
+  async breakRule(topic, title) {
+    await this.press("Correct Raft", topic);
+    await this.#use(this.control("switch", title), "Space");
     await this.press("Close");
   }
 

@@ -94,7 +94,7 @@ fn FoldedGroup(group: Group) -> impl IntoView {
         settings.map(|setting| view! { <SettingControl setting explains=true /> }).collect_view()
     };
     view! {
-        <Expander name=texts::group(group) open class="settings-fold" />
+        <Expander name=texts::group(group) open class="fold-button" />
         <When holds=move || open.get()>
             <div class="settings-block settings-group" role="group" aria-label=t(texts::group(group))>
                 <GroupTools group />
@@ -108,7 +108,7 @@ fn FoldedGroup(group: Group) -> impl IntoView {
 /// scrolls, so that the picture stays in view on a phone.
 fn reveal(group: Group) {
     const VISIBLE_PIXELS: f64 = 230.0;
-    let folds = browser::all(".settings-fold");
+    let folds = browser::all(".settings-panel > .fold-button");
     let Some(fold) = folds.get(group as usize) else { return };
     let Some(pane) = browser::closest(fold, ".scroll, .pop") else { return };
     let hidden = fold.get_bounding_client_rect().top() + VISIBLE_PIXELS - pane.get_bounding_client_rect().bottom();

@@ -4,7 +4,7 @@ use super::{Finding, Tally};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-/// The heading of the search.
+/// The name of the search, for screen readers.
 pub const FIND: &str = "Find a run that violates a safety property";
 /// The explanation of the search.
 pub const ABOUT: &str = "The explorer tries schedules in this browser. It continues from schedules that reach new states, and shortens the run that it finds.";
@@ -19,7 +19,9 @@ pub const FAULTS: &str = "Faults per run";
 /// The label of the time limit.
 pub const FOR: &str = "Time limit";
 /// The button that starts the search.
-pub const BEGIN: &str = "Start search";
+pub const BEGIN: &str = "Search for a violation";
+/// The button that shows the form of the search.
+pub const OPTIONS: &str = "Options";
 /// The button that cancels the search.
 pub const CANCEL: &str = "Cancel";
 /// The button that opens the result.

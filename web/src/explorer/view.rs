@@ -11,7 +11,9 @@ use leptos::wasm_bindgen::closure::Closure;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
+use raft_sim_engine::world::broken_rules::Bug;
 use raft_sim_scenario as scenario;
+use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text;
 
 use super::text as texts;
@@ -19,7 +21,8 @@ use super::{BUDGET, Finding, Search, Stage, Tally, Target, wrong_budget};
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
-use crate::dom::widgets::NotLoaded;
+use crate::dom::signal::react;
+use crate::dom::widgets::{Expander, NotLoaded};
 use crate::dom::{browser, js, lazy_script};
 use crate::state::app_state::{Page, use_page};
 use crate::state::side_panel::EVENT_LIST;
@@ -46,6 +49,8 @@ struct SearchState {
     order: RefCell<JsValue>,
     /// The labels of the run from which it began.
     labels: RefCell<Labels>,
+    /// The switched-off and the edited rules that its result is about.
+    rules: RefCell<(Vec<Bug>, Vec<EditedRule>)>,
     /// The function that ends it while it runs.
     end: RefCell<Option<Function>>,
     /// The receiver of its messages.
@@ -56,13 +61,15 @@ fn state(page: Page) -> &'static SearchState {
     page.state()
 }
 
-/// The card that starts a search.
+/// The button that starts a search, with its result and its folded options. The children are beside the button.
 #[component]
-pub fn ViolationSearch(is_hidden: Memo<bool>) -> impl IntoView {
+pub fn ViolationSearch(children: Children) -> impl IntoView {
     let page = use_page();
-    let here = page.cluster.with_untracked(|cluster| cluster.bugs.is_empty() && cluster.rules.is_empty());
-    let (anywhere, budget, seconds) =
-        (RwSignal::new(!here), RwSignal::new(String::from(BUDGET)), RwSignal::new(TIMES[1]));
+    forget_search_of_other_rules(page);
+    let anywhere = RwSignal::new(true);
+    let budget = RwSignal::new(String::from(BUDGET));
+    let seconds = RwSignal::new(TIMES[1]);
+    let shows_options = RwSignal::new(false);
     let wrong = Memo::new(move |_| budget.with(|text| wrong_budget(text)));
     let warning = |why: String| {
         view! {
@@ -77,17 +84,23 @@ pub fn ViolationSearch(is_hidden: Memo<bool>) -> impl IntoView {
         let budget = budget.get_untracked();
         if wrong_budget(&budget).is_none() {
             find(page, anywhere.get_untracked(), budget, seconds.get_untracked() * 1_000);
+        } else {
+            shows_options.set(true);
         }
     };
     view! {
-        <section class="hunt" aria-label=t(texts::FIND) hidden=move || is_hidden.get()>
-            <h2>{t(texts::FIND)}</h2>
-            <p>{t(texts::ABOUT)}</p>
-            <div class="hunt-form">
+        <section class="violation-search" aria-label=t(texts::FIND)>
+            <div class="row">
+                <SearchButton target=Target::Violation words=texts::BEGIN begin />
+                {children()}
+                <Expander name=texts::OPTIONS open=shows_options class="small quiet" />
+            </div>
+            <div class="hunt-form" hidden=move || !shows_options.get()>
+                <p>{t(texts::ABOUT)}</p>
                 <Labelled name=texts::FROM>
                     <select on:change=move |event| anywhere.set(event_target_value(&event) == "anywhere")>
-                        <Choice value="anywhere" name=texts::ANYWHERE is_chosen=!here />
-                        <Choice value="here" name=texts::HERE is_chosen=here />
+                        <Choice value="anywhere" name=texts::ANYWHERE is_chosen=true />
+                        <Choice value="here" name=texts::HERE is_chosen=false />
                     </select>
                 </Labelled>
                 <Labelled name=texts::FAULTS>
@@ -105,11 +118,22 @@ pub fn ViolationSearch(is_hidden: Memo<bool>) -> impl IntoView {
                 <Labelled name=texts::FOR>
                     <select on:change=on_number(move |n| seconds.set(n))>{TIMES.map(time).collect_view()}</select>
                 </Labelled>
-                <SearchButton target=Target::Violation words=texts::BEGIN begin />
             </div>
             <SearchOutcome target=Target::Violation />
         </section>
     }
+}
+
+/// Ends the search and removes its result when the rules change, because it says nothing about the new ones.
+fn forget_search_of_other_rules(page: Page) {
+    let SearchState { search, rules, .. } = state(page);
+    react(move || {
+        let now = page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone()));
+        if rules.replace(now.clone()) != now && search.with_untracked(|search| search.target == Target::Violation) {
+            end(page);
+            search.set(Search::default());
+        }
+    });
 }
 
 /// The button for random runs, with its result.
@@ -182,7 +206,7 @@ fn SearchOutcome(target: Target) -> impl IntoView {
         })
     };
     view! {
-        <div class="why-row">
+        <div class="why-row hunt-outcome">
             <p role="status" class="hunt-says">
                 {move || t(says())}
             </p>
@@ -200,12 +224,6 @@ fn open(page: Page, found: &Finding) {
     page.dispatch(Task::OpenText(text, view));
     page.panel.set(EVENT_LIST);
     browser::focus_soon("play");
-}
-
-/// Searches for a violation with the rules of this run, in any small cluster, and shows the card with the progress.
-pub fn with_rules(page: Page) {
-    find(page, true, String::from(BUDGET), TIMES[1] * 1_000);
-    browser::reveal("#hunt-faults");
 }
 
 fn find(page: Page, anywhere: bool, budget: String, milliseconds: u64) {

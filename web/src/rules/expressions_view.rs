@@ -34,20 +34,18 @@ pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + S
     let opened =
         RwSignal::new(page.library_scenario.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty));
     let is_open = move || opened.get() || !search.with(String::is_empty);
-    let look = move || {
-        // The search for a rule hides the card with the progress.
-        opened.set(true);
-        search.set(String::new());
-        page.dispatch(Task::SearchViolation);
-    };
     view! {
         <section aria-label=t(texts::EXPRESSIONS) hidden=is_hidden>
-            <button aria-expanded=move || is_open().to_string() on:click=move |_| opened.update(|open| *open = !*open)>
+            <button
+                class="fold-button"
+                aria-expanded=move || is_open().to_string()
+                on:click=move |_| opened.update(|open| *open = !*open)
+            >
                 {t(texts::EXPRESSIONS)}
             </button>
             <When holds=is_open>
                 <p>{t(texts::EXPRESSIONS_ABOUT)}</p>
-                <ul>{Rule::all().map(|rule| view! { <RuleExpression rule edited search look /> }).collect_view()}</ul>
+                <ul>{Rule::all().map(|rule| view! { <RuleExpression rule edited search /> }).collect_view()}</ul>
             </When>
         </section>
     }
@@ -55,13 +53,7 @@ pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + S
 
 /// A rule with the field for its expression.
 #[component]
-fn RuleExpression(
-    rule: Rule,
-    edited: Memo<Vec<EditedRule>>,
-    search: RwSignal<String>,
-    /// Starts the search for a violation.
-    look: impl Fn() + Copy + Send + Sync + 'static,
-) -> impl IntoView {
+fn RuleExpression(rule: Rule, edited: Memo<Vec<EditedRule>>, search: RwSignal<String>) -> impl IntoView {
     let (page, row) = (use_page(), rule.row());
     let id = move || format!("rule-{}", rule.row().name);
     let state = move || format!("{}-state", id());
@@ -105,7 +97,6 @@ fn RuleExpression(
         (!all.is_empty()).then(|| view! { <FittingWords all take /> })
     };
     let failure = RwSignal::new(Text::default());
-    let is_safe = move || edited.with_untracked(|edited| edited.iter().all(|edited| edited.compare().is_safe()));
     view! {
         <li data-off=move || is_edited.get().to_string() hidden=move || !found.get()>
             <label class="rule">
@@ -136,7 +127,6 @@ fn RuleExpression(
                         edited.get_untracked(),
                         failure,
                     )>{t(texts::SHOW_FAILURE)}</button>
-                    {(!is_safe()).then(|| view! { <button on:click=move |_| look()>{t(texts::FIND)}</button> })}
                     <button on:click=move |_| run_with(rule.paper())>{t(texts::USE_PAPER)}</button>
                     <p role="status">{move || t(failure.get())}</p>
                 </div>

@@ -11,6 +11,7 @@ pub(crate) mod violation_card;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 pub mod text;
+pub mod title_text;
 
 use raft_core::{Index, Note, ServerId, Term, Time};
 use raft_sim_engine::checks::lemmas::BrokenLemma;
@@ -39,7 +40,7 @@ pub fn effect(bug: Bug) -> Text {
 /// Returns true if a rule matches the search: all words occur in its texts, in English or in the reader's language.
 pub fn is_found(bug: Bug, topic: &'static str, search: &str, said: impl Fn(&Text) -> String) -> bool {
     let row = bug.row();
-    let shown = [row.rule.into(), row.instead.into(), effect(bug), topic.into()];
+    let shown = [title_text::title(bug).into(), row.rule.into(), row.instead.into(), effect(bug), topic.into()];
     let there = shown.iter().map(said).chain([row.name, row.section, row.seen].map(str::to_owned));
     let there = there.chain(shown.iter().map(Text::to_string)).collect::<Vec<_>>().join(" ").to_lowercase();
     search.to_lowercase().split_whitespace().all(|word| there.contains(word))

@@ -20,6 +20,22 @@ fn every_rule_has_one_topic() {
 }
 
 #[test]
+fn every_rule_has_a_short_title_of_its_own() {
+    let titles: BTreeSet<&str> = Bug::of_both_protocols().map(title_text::title).collect();
+    assert_eq!(titles.len(), Bug::of_both_protocols().count());
+    for title in titles {
+        assert!(title.len() <= 40 && !title.ends_with('.'), "{title}");
+    }
+}
+
+#[test]
+fn the_status_counts_the_changed_rules_and_names_the_violation() {
+    assert_eq!(text::status(0, 0, None), "All rules are on. Switch one off to test it.");
+    assert_eq!(text::status(1, 0, None), "One rule is off. This run has no violation yet.");
+    assert_eq!(text::status(0, 2, Some("Log Matching")), "2 rules are edited. This run violates Log Matching.");
+}
+
+#[test]
 fn rules_are_found_by_the_words_of_all_their_texts() {
     #[track_caller]
     fn check(search: &str, names: &[&str]) {

@@ -6,14 +6,12 @@ use raft_sim_scenario::text::Text;
 
 /// The button that opens the list.
 pub const RULES: &str = "Rules";
-/// The explanation of the list.
-pub const ABOUT: &str = "These rules make Raft safe. Switch one off: the same run starts again without the rule, and stops if a safety property is violated.";
 /// The label of the search field.
-pub const SEARCH: &str = "Search the rules";
+pub const SEARCH: &str = "Find a rule …";
 /// The message if no rule matches.
 pub const NOTHING: &str = "No rule matches.";
 /// The button that switches all rules on.
-pub const KEEP_ALL: &str = "Switch all rules on";
+pub const KEEP_ALL: &str = "All rules on";
 /// Shows the rules as expressions.
 pub const EXPRESSIONS: &str = "Write the rules yourself";
 /// The explanation of this list.
@@ -23,8 +21,6 @@ pub const EXPRESSIONS_ABOUT: &str =
 pub const RUN: &str = "Run with this rule";
 /// The button that removes the reader's rule.
 pub const USE_PAPER: &str = "Use the paper's rule";
-/// The button that searches for a violation of the reader's rule.
-pub const FIND: &str = "Search for a violation";
 /// The button that searches for a run in which the reader's rule fails.
 pub const SHOW_FAILURE: &str = "Show a run in which it fails";
 /// The message during this search.
@@ -47,15 +43,13 @@ pub const COMPARE_RUNS: &str = "Compare both runs";
 pub const WORDS: &str = "Words that fit here";
 
 /// The label of the behaviour without a rule.
-pub const WITHOUT: &str = "Without:";
+pub const WITHOUT: &str = "Without it:";
 /// The label of the software in which a bug occurred.
 pub const KNOWN: &str = "Seen in:";
-/// The label of the safety property that a missing rule violates.
-pub const VIOLATES: &str = "Violates:";
-/// The text for a rule that only progress needs.
-pub const STOPS: &str = "no safety property, but the cluster may stop making progress";
+/// The remark while only rules that no safety property needs are off.
+pub const ONLY_PROGRESS: &str = "Only progress depends on what is off, so expect no violation.";
 /// The button that opens the scenario of a rule.
-pub const WATCH: &str = "Watch the violation";
+pub const WATCH: &str = "Watch it fail";
 /// The name of the card about a violation.
 pub const VIOLATED: &str = "Violated safety property";
 /// The word between two conflicting facts.
@@ -79,13 +73,28 @@ pub fn violated(property: &str) -> Text {
     text!("✕ {property} is violated. These two facts conflict:", property = property.to_owned())
 }
 
-/// The number of rules that are off or edited.
-pub fn state(off: usize, edited: usize) -> Text {
-    match edited {
-        0 => self::off(off),
-        1 => Text::sentences([self::off(off), "One rule is edited.".into()]),
-        n => Text::sentences([self::off(off), text!("{n} rules are edited.", n)]),
+/// Returns the number of rules that are off or edited, and the first safety property that the run violates.
+pub fn status(off: usize, edited: usize, violated: Option<&'static str>) -> Text {
+    let mut sentences = Vec::new();
+    if off > 0 || edited == 0 {
+        sentences.push(self::off(off));
     }
+    match edited {
+        0 => {}
+        1 => sentences.push("One rule is edited.".into()),
+        n => sentences.push(text!("{n} rules are edited.", n)),
+    }
+    sentences.push(match violated {
+        Some(property) => text!("This run violates {property}.", property),
+        None if off + edited == 0 => "Switch one off to test it.".into(),
+        None => "This run has no violation yet.".into(),
+    });
+    Text::sentences(sentences)
+}
+
+/// Returns the name of the button that explains a rule.
+pub fn about(title: &'static str) -> Text {
+    text!("About this rule: {title}", title)
 }
 
 /// Returns the number of switched-off rules.
@@ -142,7 +151,6 @@ pub fn conflict(conflict: &Conflict) -> [Text; 2] {
 
 /// The remark on the rules of reads while none of them applies.
 pub const READS_USE_LOG: &str =
-    "In this run, reads go through the log. The rules about reads need another choice in the protocol settings.";
+    "In this run, reads go through the log. The rules about reads apply once you choose other reads in Settings.";
 /// The remark on the rule of the no-op while it does not apply.
-pub const NO_OP_IS_OFF: &str =
-    "In this run, new leaders append no empty entry. The protocol settings can switch this on.";
+pub const NO_OP_IS_OFF: &str = "In this run, new leaders do not append a no-op. You can switch this on in Settings.";

@@ -4,15 +4,20 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
 use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_explain::narration::title;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, Reads};
 
 use super::expressions_view::ExpressionList;
 use super::text as texts;
-use super::{expressions_view, is_found, rules_of, switched};
+use super::title_text::title;
+use super::{effect, expressions_view, is_found, rules_of, switched};
 use crate::dom::browser;
 use crate::dom::flow::When;
+use crate::dom::icons::DownIcon;
+use crate::dom::signal::react;
+use crate::dom::widgets::Expander;
+use crate::explorer::view::ViolationSearch;
+use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
@@ -40,157 +45,189 @@ pub fn open(page: Page) {
     browser::reveal("#tab-rules");
 }
 
-/// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`RulesPanel`].
-pub const fn panel(view: fn() -> AnyView) -> Panel {
-    Panel { id: ID, title: texts::RULES, view, open: |_| scroll_to_top(), needs: Some(Command::Rules) }
-}
+/// The panel, as `app/side_panel.rs` lists it.
+pub const PANEL: Panel = Panel {
+    id: ID,
+    title: texts::RULES,
+    view: || view! { <RulesPanel /> }.into_any(),
+    open: |_| scroll_to_top(),
+    needs: Some(Command::Rules),
+};
 
-/// The list of rules.
+/// The state of the rules, the search for a violation, and the list of rules.
 #[component]
-pub fn RulesPanel<V: IntoView + 'static>(
-    /// The card that starts a search for a violation. It gets the condition under which it is hidden.
-    children: impl FnOnce(Memo<bool>) -> V + 'static,
-) -> impl IntoView {
+pub fn RulesPanel() -> impl IntoView {
     let page = use_page();
     let off = Memo::new(move |_| page.cluster.with(|cluster| cluster.bugs.clone()));
     let is_paxos = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos));
-    let search = RwSignal::new(String::new());
-    let found = Memo::new(move |_| {
-        let search = search.get();
-        let is_raft = !is_paxos.get();
-        let found = |topic: usize| {
-            let said = |text: &Text| t(text);
-            rules_of(topic)
-                .filter(|bug| is_raft && is_found(*bug, TOPICS[topic].0, &search, said))
-                .collect::<Vec<Bug>>()
-        };
-        (0..TOPICS.len()).map(found).collect::<Vec<_>>()
+    let status = Memo::new(move |_| {
+        page.cluster
+            .with(|cluster| texts::status(cluster.bugs.len(), cluster.rules.len(), cluster.broken.first().copied()))
     });
-    // The results are directly below the search field.
-    let searched = Memo::new(move |_| !search.with(String::is_empty));
-    let has_expression = expressions_view::found(search);
-    let none = move || found.with(|found| found.iter().all(Vec::is_empty)) && !has_expression.get();
+    let is_about_progress = move || {
+        let has_edits = page.cluster.with(|cluster| !cluster.rules.is_empty());
+        !has_edits && off.with(|off| !off.is_empty() && off.iter().all(|bug| bug.row().breaks.is_none()))
+    };
+    // A found run would replace the story on the whiteboard.
+    let tools = match page.layout.get_untracked() {
+        Layout::Whiteboard => view! { <AllRulesOnButton /> }.into_any(),
+        _ => view! {
+            <ViolationSearch>
+                <AllRulesOnButton />
+            </ViolationSearch>
+            <p hidden=move || !is_about_progress()>{t(texts::ONLY_PROGRESS)}</p>
+        }
+        .into_any(),
+    };
     let of_paxos = move || {
         let rules = Bug::of_both_protocols().filter(|bug| bug.is_of_paxos());
-        rules.map(|bug| view! { <RuleSwitch bug off is_hidden=|| false /> }).collect_view()
+        rules.map(|bug| view! { <RuleSwitch bug off is_listed=|| true /> }).collect_view()
     };
     view! {
         <div class="rules">
-            <input
-                type="search"
-                id="rule-search"
-                aria-label=t(texts::SEARCH)
-                placeholder=t(texts::SEARCH)
-                hidden=move || is_paxos.get()
-                prop:value=move || search.get()
-                on:input=move |event| search.set(event_target_value(&event))
-            />
-            <p hidden=move || searched.get() || is_paxos.get()>{t(texts::ABOUT)}</p>
-            <RulesStatus off />
-            <ExpressionList search is_hidden=move || !has_expression.get() || is_paxos.get() />
-            <When holds=move || is_paxos.get()>
+            <p class="rules-status" role="status">
+                {move || t(status.get())}
+            </p>
+            {tools}
+            <When holds=move || is_paxos.get() fallback=move || view! { <RaftRules off /> }>
                 <ul>{of_paxos()}</ul>
             </When>
-            <When holds=move || none() && !is_paxos.get()>
-                <p class="empty" role="status">
-                    {t(texts::NOTHING)}
-                </p>
-            </When>
-            {(0..TOPICS.len()).map(|topic| view! { <RuleTopic topic off found /> }).collect_view()}
-            {children(searched)}
         </div>
     }
 }
 
-/// The number of switched-off rules, and the button that switches them on.
 #[component]
-fn RulesStatus(off: Memo<Vec<Bug>>) -> impl IntoView {
+fn AllRulesOnButton() -> impl IntoView {
     let page = use_page();
-    let edited = Memo::new(move |_| page.cluster.with(|cluster| cluster.rules.len()));
     let all_on = move |_| {
         page.edit_rules(Vec::new());
         switch(page, Vec::new());
     };
-    let is_changed = move || edited.get() > 0 || off.with(|off| !off.is_empty());
+    let has_all = move || page.cluster.with(|cluster| cluster.bugs.is_empty() && cluster.rules.is_empty());
     view! {
-        <div class="why-row">
-            <p role="status">{move || t(texts::state(off.with(Vec::len), edited.get()))}</p>
-            <When holds=is_changed>
-                <button on:click=all_on>{t(texts::KEEP_ALL)}</button>
-            </When>
+        <button disabled=has_all on:click=all_on>
+            {t(texts::KEEP_ALL)}
+        </button>
+    }
+}
+
+/// The rules of Raft by topic and as expressions, with the field that finds them.
+#[component]
+fn RaftRules(off: Memo<Vec<Bug>>) -> impl IntoView {
+    let search = RwSignal::new(String::new());
+    // The rules that the search finds; `None` without a search.
+    let found = Memo::new(move |_| {
+        let search = Some(search.get()).filter(|search| !search.trim().is_empty())?;
+        let all = (0..TOPICS.len()).flat_map(|topic| rules_of(topic).map(move |bug| (bug, TOPICS[topic].0)));
+        let found = all.filter(|(bug, topic)| is_found(*bug, topic, &search, |text| t(text)));
+        Some(found.map(|(bug, _)| bug).collect::<Vec<Bug>>())
+    });
+    let has_expression = expressions_view::found(search);
+    view! {
+        <input
+            type="search"
+            id="rule-search"
+            aria-label=t(texts::SEARCH)
+            placeholder=t(texts::SEARCH)
+            prop:value=move || search.get()
+            on:input=move |event| search.set(event_target_value(&event))
+        />
+        <When holds=move || found.with(|found| found.as_ref().is_some_and(Vec::is_empty)) && !has_expression.get()>
+            <p role="status">{t(texts::NOTHING)}</p>
+        </When>
+        <div>
+            {(0..TOPICS.len()).map(|topic| view! { <RuleTopic topic off found /> }).collect_view()}
+            <ExpressionList search is_hidden=move || !has_expression.get() />
         </div>
     }
 }
 
-/// The rules of a topic that the search finds.
+/// The rules of a topic, which fold away. A search unfolds what it finds.
 #[component]
-fn RuleTopic(topic: usize, off: Memo<Vec<Bug>>, found: Memo<Vec<Vec<Bug>>>) -> impl IntoView {
+fn RuleTopic(topic: usize, off: Memo<Vec<Bug>>, found: Memo<Option<Vec<Bug>>>) -> impl IntoView {
     let name = TOPICS[topic].0;
     let remark = use_page().setting(move |settings| match name {
         "Clients and reads" if settings.all().reads == Reads::Log => Some(texts::READS_USE_LOG),
         "Commitment" if !settings.no_op() => Some(texts::NO_OP_IS_OFF),
         _ => None,
     });
-    let item =
-        |bug| view! { <RuleSwitch bug off is_hidden=move || found.with(|found| !found[topic].contains(&bug)) /> };
+    let matches = move |bug| found.with(|found| found.as_ref().is_none_or(|found| found.contains(&bug)));
+    let open = RwSignal::new(false);
+    react(move || open.set(if found.with(Option::is_some) { rules_of(topic).any(matches) } else { topic == 0 }));
+    let is_hidden = move || !rules_of(topic).any(|bug| matches(bug) || off.read().contains(&bug));
+    let item = |bug| view! { <RuleSwitch bug off is_listed=move || open.get() && matches(bug) /> };
     view! {
-        <section aria-label=t(name) hidden=move || found.with(|found| found[topic].is_empty())>
-            <h2>{t(name)}</h2>
-            <p hidden=move || remark.get().is_none()>{move || remark.get().map(t)}</p>
+        <section aria-label=t(name) hidden=is_hidden>
+            <Expander name open class="fold-button" />
+            <p hidden=move || !open.get() || remark.get().is_none()>{move || remark.get().map(t)}</p>
             <ul>{rules_of(topic).map(item).collect_view()}</ul>
         </section>
     }
 }
 
-/// A rule with its switch, and the effect of its absence.
+/// The line of a rule, with its switch. A rule that is off is always in view, and explains itself.
 #[component]
-fn RuleSwitch(bug: Bug, off: Memo<Vec<Bug>>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
+fn RuleSwitch(bug: Bug, off: Memo<Vec<Bug>>, is_listed: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();
-    let is_off = move || off.with(|off| off.contains(&bug));
+    let is_off = Memo::new(move |_| off.with(|off| off.contains(&bug)));
     let change = move |_| switch(page, off.with_untracked(|off| switched(off, bug)));
+    let is_explained = RwSignal::new(false);
+    react(move || is_explained.set(is_off.get()));
     view! {
-        <li data-off=move || is_off().to_string() hidden=is_hidden>
-            <label>
-                <input type="checkbox" role="switch" prop:checked=move || !is_off() on:change=change />
-                <span>{t(bug.row().rule)}</span>
+        <li class="rule-line" data-off=move || is_off.get().to_string() hidden=move || !is_off.get() && !is_listed()>
+            <label title=t(bug.row().rule)>
+                <input type="checkbox" role="switch" prop:checked=move || !is_off.get() on:change=change />
+                {t(title(bug))}
             </label>
-            <small>
-                <b>{t(texts::WITHOUT)}</b>
-                " "
-                <span>{t(bug.row().instead)}</span>
-            </small>
-            {(!bug.is_of_paxos()).then(|| view! { <KnownFailure bug /> })}
+            <button
+                class="quiet icon"
+                aria-label=t(texts::about(title(bug)))
+                aria-expanded=move || is_explained.get().to_string()
+                on:click=move |_| is_explained.update(|is_explained| *is_explained = !*is_explained)
+            >
+                <DownIcon />
+            </button>
+            <When holds=move || is_explained.get()>
+                <RuleDetails bug />
+            </When>
         </li>
     }
 }
 
-/// The place where a rule was missing and the property that needs it, with the button that shows such a run.
+/// The whole rule and the effect of its absence, with the button that shows such a run.
 #[component]
-fn KnownFailure(bug: Bug) -> impl IntoView {
+fn RuleDetails(bug: Bug) -> impl IntoView {
     let (page, row) = (use_page(), bug.row());
-    let falls = match row.breaks {
-        Some(promise) => view! { <b>{t(title(promise))}</b> }.into_any(),
-        None => view! { <span>{t(texts::STOPS)}</span> }.into_any(),
-    };
-    let open = move |_| {
-        let text =
-            scenarios::BROKEN.iter().find(|shipped| shipped.name == bug.name()).map_or("", |shipped| shipped.text);
+    let failure = scenarios::BROKEN.iter().find(|shipped| shipped.name == bug.name());
+    let watch_button = failure.map(|shipped| {
         // The list of rules stays open beside the run.
-        page.go(Route { frame: Some(Frame::Tools), ..Place::Text(text.into()).into() });
-    };
-    view! {
-        <small hidden=row.seen.is_empty()>
-            <b>{t(texts::KNOWN)}</b>
-            " "
-            <span>{verbatim(row.seen)}</span>
-        </small>
-        <small class="why-row">
-            <span>{t(texts::VIOLATES)} " " {falls}</span>
-            <span class="ref">{t(common::section(row.section))}</span>
-            <button class="quiet" on:click=open>
+        let watch =
+            move |_| _ = page.go(Route { frame: Some(Frame::Tools), ..Place::Text(shipped.text.into()).into() });
+        view! {
+            <button class="small" on:click=watch>
                 {t(texts::WATCH)}
             </button>
-        </small>
+        }
+    });
+    view! {
+        <div class="rule-details">
+            <p>
+                {t(row.rule)} " " <span class="ref" hidden=row.section.is_empty()>
+                    {t(common::section(row.section))}
+                </span>
+            </p>
+            <p>
+                <b>{t(texts::WITHOUT)}</b>
+                " "
+                {t(Text::sentences([row.instead.into(), effect(bug)]))}
+            </p>
+            <p hidden=row.seen.is_empty()>
+                <b>{t(texts::KNOWN)}</b>
+                " "
+                {verbatim(row.seen)}
+            </p>
+            {watch_button}
+        </div>
     }
 }
 

@@ -61,8 +61,6 @@ pub enum Task {
     ShowRecording(String),
     /// Compares the run of a program with the Raft of this project.
     CompareWithRaft,
-    /// Searches for a violation with the rules of this run, in any small cluster.
-    SearchViolation,
     /// Shows the first difference from the run before a change of the rules.
     ShowRuleChange(Arc<Scenario>),
     /// Lets a finger draw a line that cuts links.
