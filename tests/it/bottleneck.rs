@@ -66,7 +66,10 @@ const LIMITS: [Plant; 11] = [
     |cluster, dice| (format!("set fsync {}us", dice.between(1_500_000, 3_000_000) / cluster.load), &["Group commit"]),
     |cluster, dice| {
         let bandwidth = cluster.load * 2 * dice.between(60, 80) / 100;
-        (format!("set entry-size 2KB; set window-bytes 16KB; set bandwidth {bandwidth}KB/s"), &["Twice the bandwidth"])
+        (
+            format!("set entry-size 2KB; set batch 4; set window-bytes 48KB; set bandwidth {bandwidth}KB/s"),
+            &["Twice the bandwidth"],
+        )
     },
     |cluster, dice| {
         let latency = dice.between(35, 50);
@@ -118,8 +121,9 @@ fn after_applying(run: &Run, suggestion: &Suggestion) -> WriteFigures {
     scenario.steps.push(Step { trigger: Trigger::At(run.world().now()), actions: suggestion.actions.clone() });
     let mut run = run.clone();
     run.rewrite(Arc::new(scenario));
-    let is_light = run.world().settings().all().load < 10;
-    let (drained, end) = if is_light { (30, 55) } else { (10, 13) };
+    let settings = run.world().settings().all();
+    // Few writes, and stalls by chance, need a long time to average out.
+    let (drained, end) = if settings.load < 10 || settings.loss_percent > 0 { (10, 50) } else { (10, 13) };
     run.advance(Time::seconds(end), usize::MAX, &mut Trace::silent());
     assert!(!run.is_halted() && run.world().checker().violations().is_empty());
     run.world().metrics().writes().unwrap().between(Time::seconds(drained), Time::seconds(end))
@@ -240,6 +244,19 @@ fn group_commit_over_a_long_disk_queue_has_a_warning() {
     };
     assert_eq!(warning(0), None);
     assert_eq!(warning(2_000).as_deref(), Some("Tried on the present run, this deposed the leader S1."));
+}
+
+#[test]
+fn a_change_after_which_the_present_elections_go_on_comes_last_and_has_a_warning() {
+    let text = format!(
+        "raft 1\nseed 26\nset latency 20ms..24ms\nset replication pipelined\nset window 64\nset load 228/s\n{FOR_LOAD}\
+         at 0ms timeout S1\nat 1s set entry-size 2KB; set window-bytes 16KB; set bandwidth 319KB/s\n"
+    );
+    let report = answer(&run_until(&text, ASKED_AT));
+    let [first, .., last] = &report.suggestions[..] else { panic!("{report:?}") };
+    assert!(last.name == "Twice the bandwidth", "{:?}", names(&report));
+    assert!(last.figures.tenths_per_second > first.figures.tenths_per_second);
+    assert!(last.warning.as_ref().is_some_and(|warning| warning.contains("gave only")), "{:?}", last.warning);
 }
 
 #[test]

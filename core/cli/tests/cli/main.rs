@@ -532,7 +532,7 @@ Why are writes slow? (at 0.000 ms)
     Change                    writes/s        latency
     No change                       50  keeps growing
     Pipelined                      100          20 ms  [set replication pipelined]
-    8 entries per message          100          20 ms  [set batch 8]
+    8 entries per message          100          30 ms  [set batch 8]
     Half the network latency       100          10 ms  [set latency 5ms]
   No improvement: heartbeat interval and another leader.
 ";

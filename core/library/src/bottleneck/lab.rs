@@ -27,6 +27,9 @@ const MAX_SUGGESTIONS: usize = 3;
 /// The number of seeds with which a change must win if runs vary.
 const SEEDS: u64 = 3;
 
+/// The share of the promised throughput below which the present run does not follow a change.
+const MIN_KEPT_PERCENT: u64 = 80;
+
 /// One run. `remedy` is a position in [`Lab::remedies`], or `None` for no change.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Experiment {
@@ -135,9 +138,13 @@ impl Lab {
             let mut winners = self.confirm(&mut candidates, baseline)?;
             let helps = |subject| winners.iter().chain(&candidates).any(|it| self.subject(it.remedy) == subject);
             tried.retain(|remedy| !helps(self.subject(*remedy)));
+            // A change that the present run does not follow comes last, whatever its restart promises.
+            let mut doubtful = Vec::new();
             while let Some(winner) = self.take_best(&mut winners) {
-                suggestions.push(self.suggest(winner)?);
+                let list = if self.shortfall(winner)?.is_some() { &mut doubtful } else { &mut suggestions };
+                list.push(self.suggest(winner)?);
             }
+            suggestions.append(&mut doubtful);
         }
 
         let mut useless: Vec<Subject> = tried.into_iter().map(|remedy| self.subject(remedy)).collect();
@@ -193,7 +200,8 @@ impl Lab {
         Ok(self.in_present(Some(remedy))?.has_failed && !self.in_present(None)?.has_failed)
     }
 
-    fn suggest(&self, Candidate { remedy: index, figures }: Candidate) -> Result<Suggestion, Experiment> {
+    fn suggest(&self, winner: Candidate) -> Result<Suggestion, Experiment> {
+        let Candidate { remedy: index, figures } = winner;
         let remedy = &self.remedies[index];
         let (start, end) = self.restarted(Some(index), 0)?.measured;
         Ok(Suggestion {
@@ -202,12 +210,17 @@ impl Lab {
             actions: remedy.actions.clone(),
             figures,
             scenario: self.restart.with(&remedy.actions),
-            warning: self.warning(index)?,
+            warning: self.warning(winner)?,
         })
     }
 
     /// Describes what a change does to the present run, if that differs from what the user expects.
-    fn warning(&self, remedy: usize) -> Result<Option<Text>, Experiment> {
+    fn warning(&self, winner: Candidate) -> Result<Option<Text>, Experiment> {
+        if let Some(figures) = self.shortfall(winner)? {
+            let rate = figures.throughput();
+            return Ok(Some(text!("Tried on the present run, this gave only {rate} writes/s.", rate)));
+        }
+        let remedy = winner.remedy;
         let after = self.in_present(Some(remedy))?.leader;
         if let Some(server) = self.remedies[remedy].new_leader {
             let has_moved = after.is_some_and(|(leader, _)| leader == server);
@@ -218,6 +231,18 @@ impl Lab {
         let Some(before @ (leader, _)) = leader_of(self.present.world()) else { return Ok(None) };
         let is_deposed = after != Some(before) && self.in_present(None)?.leader == Some(before);
         Ok(is_deposed.then(|| text!("Tried on the present run, this deposed the leader {leader}.", leader)))
+    }
+
+    /// Returns the figures of the present run with a change, if they stay far below those of its restart.
+    fn shortfall(&self, winner: Candidate) -> Result<Option<Figures>, Experiment> {
+        let present = self.in_present(Some(winner.remedy))?.figures.filter(|_| self.may_stay_unstable());
+        let promised = winner.figures.tenths_per_second;
+        Ok(present.filter(|figures| figures.tenths_per_second * 100 < promised * MIN_KEPT_PERCENT))
+    }
+
+    /// Returns true if elections disturb the unchanged cluster. Their backlog can cause new ones even after a change.
+    fn may_stay_unstable(&self) -> bool {
+        self.restarted(None, 0).is_ok_and(|unchanged| unchanged.has_elections)
     }
 
     fn subject(&self, remedy: usize) -> Subject {
@@ -285,7 +310,9 @@ impl Lab {
                 run.rewrite(Arc::new(scenario));
                 // Queued work keeps its due time, and a blocked follower times out only afterwards.
                 let queue = world.longest_disk_queue().max(world.longest_link_queue());
-                (run, now, now..now + queue + warm_up + self.timing.timeouts(&settings).end)
+                let settled = now + queue + warm_up + self.timing.timeouts(&settings).end;
+                let period = if self.may_stay_unstable() { self.timing.period(&settings) } else { Time::ZERO };
+                (run, now, settled..settled + period)
             }
         };
         let first_event = run.world().events();
