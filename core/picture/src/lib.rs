@@ -17,6 +17,7 @@
 //! - `mechanisms`: votes, quorums, disks and the rest of Raft, for the runs that use them.
 //! - `subjects`: the mechanisms, servers and entries that a picture is about.
 //! - [`seating`]: where the servers are. `parts`: one file for each kind of thing.
+//! - `motion`: the memory with which messages move from one picture to the next without a jump.
 //! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
 //! - [`mentions`]: the things that a sentence names; [`description`]: the picture in words.
 //! - [`card`]: a message with the checks of its receiver.
@@ -36,7 +37,8 @@
 //! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to
 //!   be committed. Facts of the cluster stand under the logs. "Committed" never follows from a count of copies.
 //! - **A mechanism has its room for the whole run**, and is left out whole where there is none. A row has one remark.
-//! - **Text does not shrink** below 13 px, or 12 px on a phone. A text without room is cut or left out, and rows
+//! - **Text does not shrink** below 13 px, or 12 px on a phone. Only a moving token is smaller for a moment, near a
+//!   server or another token. A text without room is cut or left out, and rows
 //!   without room make the picture higher than the view.
 //!
 //! Unlike the simulator, this crate computes with floating-point numbers. Programs should depend on `raft-sim`, whose
@@ -56,6 +58,8 @@ pub mod view;
 #[doc(hidden)]
 pub mod extent;
 mod subjects;
+#[doc(hidden)]
+pub mod motion;
 pub mod seating;
 mod parts;
 pub mod marks;

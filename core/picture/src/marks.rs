@@ -24,6 +24,8 @@ pub struct Picture {
     pub columns: Columns,
     /// The areas that its messages had to avoid.
     pub(crate) obstacles: crate::parts::Obstacles,
+    /// The places of its messages in flight, from which the next picture goes on.
+    pub(crate) spots: Vec<crate::motion::Spot>,
 }
 
 /// The part of the logs that has one column for each index.
@@ -114,6 +116,9 @@ pub struct Group {
     pub at: Point,
     /// Its rotation in degrees, clockwise.
     pub turn: f64,
+    /// The factor of its size, which is less than 1 only for a moving token.
+    #[doc(hidden)]
+    pub scale: f64,
     /// Its opacity, from 0 to 1.
     pub opacity: f64,
     /// Its marks, from the back to the front.
@@ -123,7 +128,7 @@ pub struct Group {
 impl Group {
     /// Creates a group at a position.
     pub(crate) fn new(subject: Subject, at: Point, marks: Vec<Mark>) -> Group {
-        Group { subject, at, turn: 0.0, opacity: 1.0, marks }
+        Group { subject, at, turn: 0.0, scale: 1.0, opacity: 1.0, marks }
     }
 
     /// Creates a group that only holds marks together.

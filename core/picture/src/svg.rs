@@ -58,10 +58,13 @@ macro_rules! differs {
 }
 
 fn of_group(group: &Group, before: Option<&Group>, set: &mut dyn FnMut(&'static str, &str)) {
-    if differs!(group, before, at, turn) {
+    if differs!(group, before, at, turn, scale) {
         let mut transform = translate(group.at);
         if group.turn != 0.0 {
             draw(&mut transform, &[("rotate(", group.turn)], ")");
+        }
+        if group.scale != 1.0 {
+            draw(&mut transform, &[("scale(", group.scale)], ")");
         }
         set("transform", if group.at == Point::default() { "" } else { &transform });
     }

@@ -13,6 +13,7 @@ use crate::extent::Extent;
 use crate::lettering::Font;
 use crate::mentions::Mention;
 use crate::moment::{Moment, RaftPart, ServerState};
+use crate::motion::{Motion, NO_MOTION};
 
 /// An arrangement of the servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -73,6 +74,9 @@ pub struct View<'a> {
     /// True while time runs. Each message then keeps one form for its whole flight, even where it passes another one.
     /// In a still, it takes the nearest place on its line where it covers nothing.
     pub is_moving: bool,
+    /// The places of the messages in the previous picture and at the coming stop.
+    #[doc(hidden)]
+    pub motion: &'a Motion,
     /// The first index that gets a column; `None` for the latest entries.
     pub first_column: Option<u64>,
     /// The things that a sentence names. They keep their colour, and the rest turns pale.
@@ -119,6 +123,7 @@ impl View<'_> {
             final_index: 0,
             extent: Extent::default(),
             is_moving: false,
+            motion: &NO_MOTION,
             first_column: None,
             mentions: &[],
             server_notes: &[],

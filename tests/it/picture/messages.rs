@@ -190,13 +190,14 @@ fn moving((width, height): (f64, f64), arrangement: Arrangement) -> View<'static
     view
 }
 
-/// Returns the tokens that have words, each with its message.
+/// Returns the tokens that have words and their full size, each with its message.
 fn readable<'m>(moment: &'m Moment<'m>, drawn: &Picture) -> Vec<(&'m MessageState<'m>, String, Rect)> {
     let mut all = Vec::new();
     for (group, origin) in reading::groups(drawn) {
         let words = ["kind", "cmd", "queued"].map(|name| reading::texts(group, name)).concat().join(" ");
         if let Some(message) = moment.messages.iter().find(|it| group.subject == Subject::Message(it.id))
             && !words.is_empty()
+            && group.scale == 1.0
         {
             all.push((message, words, reading::area(reading::face(group)).moved(origin)));
         }
@@ -267,7 +268,7 @@ fn a_token_grows_out_of_its_sender_and_moves_without_a_jump() {
                 for (message, (id, area)) in moment.messages.iter().zip(&drawn.messages) {
                     let is_smooth = match places.insert(*id, *area) {
                         Some(before) => before.centre().distance(area.centre()) <= 15.0,
-                        None => area.width() < 11.0 && nearest(&drawn.seating, area.centre()) == message.from,
+                        None => area.height() < 11.0 && nearest(&drawn.seating, area.centre()) == message.from,
                     };
                     assert!(is_smooth, "{servers} servers, {size:?}, {arrangement:?}: {message:?} at {area:?}");
                 }
@@ -275,6 +276,74 @@ fn a_token_grows_out_of_its_sender_and_moves_without_a_jump() {
             assert!(places.len() > 6 * (servers - 1));
         }
     }
+}
+
+#[test]
+fn a_token_has_its_words_at_every_size() {
+    for size in [DESKTOP, PHONE] {
+        let mut scales = BTreeSet::new();
+        film(
+            "set latency 10ms\nat 0ms timeout S2",
+            Time::millis(20),
+            moving(size, Arrangement::Rows),
+            |moment, drawn| {
+                let tokens =
+                    reading::groups(drawn).into_iter().filter(|(it, _)| matches!(it.subject, Subject::Message(_)));
+                let worded: Vec<_> = tokens.filter(|(group, _)| reading::text(group, "kind").is_some()).collect();
+                assert_eq!(worded.len(), moment.messages.len());
+                scales.extend(worded.iter().map(|(group, _)| (group.scale * 10.0).round() as u32));
+            },
+        );
+        assert_eq!((scales.first(), scales.last()), (Some(&4), Some(&10)), "{size:?}");
+    }
+}
+
+#[test]
+fn a_reply_travels_evenly_over_a_trunk() {
+    let mut heights = Vec::new();
+    film("set latency 10ms\nat 0ms timeout S1", Time::millis(20), moving(PHONE, Arrangement::Rows), |moment, drawn| {
+        let is_watched = |it: &&MessageState<'_>| it.from.to_string() == "S5" && (0.35..0.65).contains(&it.share);
+        if let Some(reply) = moment.messages.iter().find(is_watched) {
+            heights.push(drawn.messages.iter().find(|(id, _)| *id == reply.id).unwrap().1.centre().y);
+        }
+    });
+    let steps: Vec<f64> = heights.windows(2).map(|pair| pair[0] - pair[1]).collect();
+    assert!(steps.len() > 10 && steps.iter().all(|step| *step > 1.0 && (step - steps[0]).abs() < 0.1), "{steps:?}");
+}
+
+#[test]
+fn rival_candidates_have_a_line_each_and_their_requests_name_them() {
+    let run = "servers 4\nset latency 10ms\nat 0ms timeout S1\ntimeout S2";
+    let mut words = BTreeSet::new();
+    film(run, Time::millis(10), moving(DESKTOP, Arrangement::Ring), |moment, drawn| {
+        words.extend(readable(moment, drawn).into_iter().map(|(it, words, _)| format!("{}: {words}", it.from)));
+        let line = |ends: &str| {
+            let ends_of = |line: &Vec<Point>| [line[0], line[1]].map(|end| nearest(&drawn.seating, end).to_string());
+            lines(drawn, "trail").into_iter().find(|line| ends_of(line).join(">") == ends).unwrap()
+        };
+        let (there, back) = (line("S1>S2"), line("S2>S1"));
+        assert!(there[0].off(back[0], back[1]) > 13.0);
+    });
+    assert_eq!(words, ["S1: vote S1?", "S2: vote S2?"].map(String::from).into());
+}
+
+#[test]
+fn a_token_or_cross_between_two_servers_is_not_beside_the_role_of_a_third() {
+    let mut seen = 0;
+    visit_stops(&|name| ["demo=raft-or-paxos", "lesson=returning-server"].contains(&name), &mut |stop| {
+        let drawn = picture(&stop.moment, &stop.view(DESKTOP));
+        let [first, second, _] = drawn.seating.servers[..] else { panic!("three servers") };
+        // A wall changes the order of the rows.
+        if !drawn.seating.has_ring_beside_logs() || second.at.x > first.at.x {
+            return;
+        }
+        let crosses = shapes(&drawn, Layer::Links, "fault").map(reading::area);
+        for area in tokens(&drawn).into_iter().chain(crosses).filter(|it| (it.centre().x - first.at.x).abs() < 30.0) {
+            seen += 1;
+            assert!((area.centre().y - second.at.y).abs() > 20.0, "{} at stop {}", stop.name, stop.number);
+        }
+    });
+    assert!(seen > 4, "{seen}");
 }
 
 #[test]

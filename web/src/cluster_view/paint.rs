@@ -18,6 +18,7 @@ use crate::state::app_state::{Model, Page, Selection, Target};
 use crate::state::embed_options::Part;
 use crate::state::highlight::{Highlight, HighlightNotes};
 use crate::state::playback::Playback;
+use crate::state::playback::destination::steer;
 use crate::state::shown_moment::OtherMessages;
 use crate::text::common;
 use crate::text::language::t;
@@ -27,7 +28,7 @@ const TARGETS: usize = 60;
 
 /// Draws the present moment. `anew` also updates the names for screen readers.
 pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, anew: bool) {
-    let Model { playback, cluster_screen, emphasis, pointed_link, .. } = model;
+    let Model { playback, cluster_screen, motion, emphasis, pointed_link, .. } = model;
     let moment = page.shown_moment(playback);
     let (chosen, focus) = (page.selection.get_untracked(), page.focus.get_untracked().shown());
     // In the viewer, the caption of a stop and its question lead together.
@@ -54,7 +55,11 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         if playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
             cluster_screen.shrink_to_fit(&moment, &mut view);
         }
-        cluster_screen.show(&moment, &view, pass);
+        steer(motion, playback, &view, &|stop| page.adjust_moment(playback, stop));
+        let mut continued = view;
+        continued.motion = motion;
+        cluster_screen.show(&moment, &continued, pass);
+        motion.remember(&moment, &cluster_screen.picture);
     }
     let columns = cluster_screen.picture.columns;
     page.columns.set_if_new(columns);
@@ -118,7 +123,8 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
         // Clients are visible from the beginning, so that no request moves the rows.
         view.has_idle_clients = true;
         view.is_whiteboard = reader.walk().story().is_drawn();
-        view.is_moving &= !reader.has_arrived();
+        // A pause on the way freezes the frame, because a still would put the messages elsewhere.
+        view.is_moving = !reader.has_arrived();
         view.final_index = reader.longest_log();
         view.extent = reader.extent();
     }

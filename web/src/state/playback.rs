@@ -19,6 +19,7 @@ mod changes;
 
 // The input of the picture.
 mod moment;
+pub mod destination;
 
 // Waiting for the user.
 mod halts;

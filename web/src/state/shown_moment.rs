@@ -34,6 +34,12 @@ impl Page {
     /// Returns the present moment with the mechanisms that this place shows.
     pub(crate) fn shown_moment(self, playback: &Playback) -> Moment<'_> {
         let mut moment = playback.moment();
+        self.adjust_moment(playback, &mut moment);
+        moment
+    }
+
+    /// Adds to a moment of the run what this place shows, and hides the rest.
+    pub(crate) fn adjust_moment(self, playback: &Playback, moment: &mut Moment<'_>) {
         if self.layout.get_untracked() == Layout::Start || self.embed_options.exam {
             moment.hide_mechanisms();
         } else if let Some(question) = self.answer.with_untracked(|answer| answer.as_ref().map(|it| it.question)) {
@@ -49,6 +55,5 @@ impl Page {
         if self.has_open_question(playback) {
             moment.hide_verdicts();
         }
-        moment
     }
 }

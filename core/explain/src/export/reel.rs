@@ -4,6 +4,7 @@ use alloc::string::String;
 use alloc::sync::Arc;
 
 use raft_core::Time;
+use raft_sim_picture::motion::Motion;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 
@@ -22,6 +23,7 @@ pub const FRAME: Time = Time::millis(80);
 #[derive(Debug)]
 pub struct Reel {
     film: Film,
+    motion: Motion,
     /// True if the pictures have room for a caption.
     has_captions: bool,
     /// The number of pictures.
@@ -47,7 +49,14 @@ impl Reel {
 
     fn of_film(film: Film, slower: u64, budget: usize) -> Reel {
         let frames = film.span.end.since(film.span.start).0.saturating_mul(slower.max(1)) / FRAME.0 + 1;
-        Reel { film, has_captions: false, frames: frames.clamp(2, MOST_FRAMES), next: 0, budget }
+        Reel {
+            film,
+            motion: Motion::default(),
+            has_captions: false,
+            frames: frames.clamp(2, MOST_FRAMES),
+            next: 0,
+            budget,
+        }
     }
 
     /// Returns the time of picture `n`.
@@ -68,6 +77,6 @@ impl Reel {
         }
         let time = self.time_in_film(self.next);
         self.next += 1;
-        self.film.advance(time, self.budget).then(|| frame(&self.film, self.has_captions))
+        self.film.advance(time, self.budget).then(|| frame(&self.film, &mut self.motion, self.has_captions))
     }
 }

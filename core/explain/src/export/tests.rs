@@ -268,7 +268,13 @@ fn an_animation_shows_the_ring_at_each_of_its_moments() {
     assert_eq!(reel.frames, 11);
     let pictures: Vec<String> = core::iter::from_fn(|| reel.next_frame()).collect();
     assert_eq!(pictures.len(), 11);
-    let drawn = |text: &str| text.split("<rect").skip(1).map(String::from).collect::<Vec<_>>();
+    // The messages move in an animation, and rest in a still. A server has its words in a group of its own.
+    let drawn = |text: &str| {
+        let groups = text.split("<g ").filter(|group| group.contains(">S") && group.contains("class=\"face\""));
+        let servers: Vec<_> = groups.filter_map(|group| Some(String::from(group.split_once("</g>")?.0))).collect();
+        assert!(servers.len() >= 3, "{text}");
+        servers
+    };
     for (picture, ms) in [(&pictures[0], 100), (&pictures[5], 150), (&pictures[10], 200)] {
         assert_eq!(drawn(picture), drawn(&ring(&at(ms))), "at {ms} ms");
         let colours =

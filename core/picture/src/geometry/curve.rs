@@ -75,6 +75,12 @@ impl Curve {
         self.until(share).end()
     }
 
+    /// Returns the direction at a share of the curve, with the length 1.
+    pub(crate) fn heading_at(&self, share: f64) -> Point {
+        let part = if self.is_straight() { *self } else { self.until(share.max(0.01)) };
+        part.last_corner().heading(part.end())
+    }
+
     /// Returns the part before a share.
     pub(crate) fn until(&self, share: f64) -> Curve {
         let mut part = Curve::through(&self.points[..1]);

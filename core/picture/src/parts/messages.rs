@@ -6,6 +6,7 @@ mod words;
 mod token;
 mod placing;
 mod resting;
+mod moving;
 mod arrows;
 mod heading;
 mod crowd;
@@ -17,13 +18,13 @@ use alloc::vec::Vec;
 use super::key::MessageSigns;
 use super::{Layer, Sheet};
 use crate::geometry::{Rect, point};
-use crate::marks::{Group, Subject};
+use crate::marks::{Group, Mark, Subject};
 use crate::moment::{MessageState, RaftPart};
 use arrows::Arrows;
 pub use flight::{Flight, Pose};
 use placing::Placed;
-use token::{DOT, Form};
-pub use token::{Dots, held_sign};
+use token::DOT;
+pub use token::{Dots, Form, held_sign};
 pub use way::place_of_cut;
 pub use words::name_of_message;
 
@@ -46,6 +47,7 @@ pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
         let own = all.iter().find(|placed| placed.queue.messages.iter().any(|it| it.id == message.id));
         areas.extend(own.map(|placed| (message.id, placed.area)));
     }
+    sheet.spots = all.iter().flat_map(|placed| placed.spots(sheet)).collect();
     draw_arrows(sheet, &all);
     signs.lost = all.iter().any(|placed| placed.way.ends_at_cross());
     all.retain(|placed| !placed.is_only_a_cross(sheet));
@@ -78,7 +80,7 @@ fn draw_arrows(sheet: &mut Sheet<'_>, all: &[Placed<'_>]) {
     let mut arrows = Arrows::default();
     // The arrow of a fading message would cross the wall behind it.
     for placed in all.iter().filter(|placed| !placed.way.fades) {
-        arrows.add(placed.queue.first(), &placed.way, placed.share, placed.queue.colour());
+        arrows.add(&placed.queue, &placed.way, placed.share);
     }
     sheet.add(Layer::Links, Group::part("arrows", arrows.into_marks()).into());
 }
@@ -87,7 +89,10 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
     let mut dots = Dots::new(DOT);
     let mut held = Vec::new();
     let mut tokens = Vec::new();
-    for Placed { queue, way, token, growth, area, .. } in all {
+    let mut new_tokens = Vec::new();
+    for placed in all {
+        let is_new = placed.is_new(sheet);
+        let Placed { queue, way, token, scale, area, .. } = placed;
         let message = queue.first();
         if message.is_held {
             held.push(held_sign(area, queue.colour()));
@@ -96,16 +101,18 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
             sheet.taken.push(area);
         }
         if token.form != Form::Dot || way.opacity < 1.0 {
-            let group =
-                Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.marks(growth));
-            // A token that is still growing passes behind those that can be read.
-            let depth = if growth < 1.0 { 0 } else { tokens.len() };
-            tokens.insert(depth, Group { opacity: way.opacity, ..group }.into());
+            let group = Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.into_marks());
+            let group = Group { scale, opacity: way.opacity, ..group }.into();
+            // Tokens keep their order, so that the page can keep their elements.
+            if is_new { new_tokens.push(group) } else { tokens.push(group) }
         } else if !sheet.is_behind_solid(area) {
             dots.add(area.centre(), queue.colour(), message.is_reply());
         }
     }
+    // The page fades this group in when it turns opaque, which is when the picture comes to rest.
+    let opacity = if sheet.view.is_moving && new_tokens.is_empty() { 0.0 } else { 1.0 };
+    let new_tokens = Group { opacity, ..Group::part("new-tokens", new_tokens) };
     // These groups come first and are always there, so that the page can reuse their elements.
-    let groups = [dots.into_marks(), held, tokens].map(|marks| Group::part("", marks).into());
-    sheet.layers[Layer::Messages as usize].splice(0..0, groups);
+    let [dots, held, tokens] = [dots.into_marks(), held, tokens].map(|marks| Group::part("", marks));
+    sheet.layers[Layer::Messages as usize].splice(0..0, [dots, held, tokens, new_tokens].map(Mark::from));
 }

@@ -41,6 +41,7 @@ use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Group, Label, Mark, Picture};
 use crate::moment::{Moment, RaftPart};
+use crate::motion::Spot;
 use crate::seating::Seating;
 use crate::subjects::Subjects;
 use crate::view::{Arrangement, View};
@@ -48,7 +49,7 @@ use crate::wording::Wording;
 
 pub(crate) use entries::plate;
 pub use key::samples;
-pub(crate) use messages::{Flight, Pose, name_of_message};
+pub(crate) use messages::{Flight, Form, Pose, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::{STRIP, struck_out};
 pub(crate) use terms::add_heading as add_term_heading;
@@ -145,7 +146,8 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
         Mark::from(Group { opacity: opacity * opacity, ..Group::part(name, marks) })
     };
     let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer).collect();
-    Picture { marks, messages, columns: columns.map(|grid| grid.columns).unwrap_or_default(), seating, obstacles }
+    let columns = columns.map(|grid| grid.columns).unwrap_or_default();
+    Picture { marks, messages, columns, spots: sheet.spots, seating, obstacles }
 }
 
 /// Draws the logs with the mechanisms in their rows, and then the lines under them in the order of their importance.
@@ -206,6 +208,8 @@ struct Sheet<'s> {
     counts: Vec<facts::DrawnCount>,
     /// In straight rows, the servers that have a trunk, from the left.
     askers: Vec<ServerId>,
+    /// The places of the messages in flight.
+    spots: Vec<Spot>,
     layers: [Vec<Mark>; Layer::ALL.len()],
 }
 
@@ -246,6 +250,7 @@ impl<'s> Sheet<'s> {
             labelled_copies: Vec::new(),
             counts: Vec::new(),
             askers: if seating.is_spread { Vec::new() } else { tracks::askers(moment, view.is_moving) },
+            spots: Vec::new(),
             layers: Default::default(),
         }
     }

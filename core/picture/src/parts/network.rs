@@ -280,10 +280,12 @@ fn name_cut(sheet: &mut Sheet<'_>, route: Curve, share: f64, name: Text) {
     let (words, font) = (sheet.view.say(name), Font::regular(sheet.view.smallest()));
     let (at, width) = (route.at(share), font.width(&words) + 8.0);
     let area = Rect::around(at.plus(-width / 2.0 - 11.0, 0.0), width, 18.0);
-    // A message in the same row needs the room more.
-    let has_message = |seat: &Seat| sheet.moment.messages.iter().any(|it| it.asked() == Place::Server(seat.id));
-    let is_in_the_way = |seat: &Seat| (seat.at.y - at.y).abs() < 10.0 && has_message(seat);
-    if !sheet.view.is_moving && sheet.seating.servers.iter().any(is_in_the_way) || !sheet.claim(area) {
+    // A message in the same row needs the room more. With each heartbeat, the name would blink.
+    let tokens =
+        || sheet.moment.messages.iter().filter(|it| !sheet.view.is_moving || it.has_words() && !sheet.is_busy());
+    let has_message = |seat: &Seat| tokens().any(|it| it.asked() == Place::Server(seat.id));
+    let is_in_the_way = |seat: &Seat| (seat.at.y - at.y).abs() < 20.0 && has_message(seat);
+    if sheet.seating.servers.iter().any(is_in_the_way) || !sheet.claim(area) {
         return;
     }
     sheet.add(Layer::Messages, Shape::plate(area, 6.0).filled(Colour::FaultTint).into());

@@ -1,6 +1,7 @@
 //! The lines between servers and clients. In a ring, each pair of servers has a straight line. In straight rows, the
 //! server that asks has a trunk, with a branch to each row.
 
+use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 
 use super::{Seat, Seating};
@@ -19,6 +20,12 @@ const TRUNK_GAP: f64 = 8.0;
 
 /// The length that a client's line needs at its server's end, to carry a token.
 const ROOM_FOR_TOKEN: f64 = 50.0;
+
+/// Half the height of a server's role and term.
+const HALF_WORDS: f64 = 16.0;
+
+/// The distance up to which a mark seems to belong to the words on its right.
+const NEAR_WORDS: f64 = 100.0;
 
 /// The offsets that keep a line apart from others between the same rows.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -58,6 +65,18 @@ impl Seating {
     pub(crate) fn message_area(&self) -> Rect {
         let left = self.client_column();
         Rect::new(left + 2.0, self.heading.y, left + self.lane - 2.0, self.height - 2.0)
+    }
+
+    /// Returns the server whose words stand right beside an area in a ring, far from the server itself. A token or a
+    /// cross there would seem to be about this server.
+    pub(crate) fn words_beside(&self, area: Rect) -> Option<ServerId> {
+        if !self.has_ring_beside_logs() {
+            return None;
+        }
+        let centre = area.centre();
+        let is_in_row = |seat: &&Seat| (centre.y - seat.at.y).abs() < area.height() / 2.0 + HALF_WORDS;
+        let is_near = |seat: &&Seat| seat.at.x < centre.x && seat.at.x + seat.to_words - area.right < NEAR_WORDS;
+        self.servers.iter().filter(is_in_row).find(is_near).map(|seat| seat.id)
     }
 
     fn over_trunk(&self, asker: &Seat, asked: &Seat, track: Track) -> Curve {

@@ -20,6 +20,7 @@ use crate::geometry::{path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Label, Mark, Pen, Shape};
 use crate::moment::{MessageState, Moment};
+use crate::motion::Motion;
 use crate::parts::Layer;
 use crate::seating::Seating;
 use crate::view::View;
@@ -58,6 +59,8 @@ pub struct Animation {
     /// The visible pieces of the latest scene, and of the latest caption.
     visible: [BTreeSet<Key>; 2],
     legs: Vec<Leg>,
+    /// The places from which a message goes on when it is held or released, or its line changes.
+    motion: Motion,
     /// The approximate size of the scenes so far.
     bytes: u64,
 }
@@ -108,6 +111,7 @@ impl Animation {
             pieces: BTreeMap::new(),
             visible: Default::default(),
             legs: Vec::new(),
+            motion: Motion::default(),
             bytes: 0,
         }
     }
@@ -120,7 +124,7 @@ impl Animation {
     }
 
     fn view(&self) -> View<'_> {
-        View { labels: &self.labels, is_moving: true, ..self.view }
+        View { labels: &self.labels, is_moving: true, motion: &self.motion, ..self.view }
     }
 
     fn length(&self) -> u64 {
@@ -136,6 +140,12 @@ impl Animation {
     /// servers skip some moments, and only the messages follow each one.
     pub fn add(&mut self, now: Time, moment: Moment<'_>, timeout: Time) {
         let (tick, mut scene) = (self.tick(now), moment);
+        self.motion.forget_ended(&scene);
+        for leg in &self.legs {
+            if let Some(message) = scene.messages.iter().find(|message| message.id == leg.id) {
+                self.motion.set(leg.pose_at(message.share).spot);
+            }
+        }
         let (held, moving): (Vec<_>, Vec<_>) =
             core::mem::take(&mut scene.messages).into_iter().partition(|message| message.is_held);
         scene.messages = held;
@@ -153,6 +163,7 @@ impl Animation {
 
     fn add_scene(&mut self, tick: u32, scene: &Moment<'_>, timeout: Time) {
         let picture = crate::picture(scene, &self.view());
+        picture.spots.iter().for_each(|spot| self.motion.set(*spot));
         let mut leaves = Leaves::default();
         for (layer, mark) in picture.marks.iter().enumerate() {
             leaves.add(layer, "", mark);
@@ -186,9 +197,11 @@ impl Animation {
     }
 
     /// Ends the legs of messages that have arrived or changed their way, and starts those of the others.
-    fn add_messages(&mut self, tick: u32, scene: Moment<'_>, mut moving: Vec<MessageState<'_>>) {
+    fn add_messages<'m>(&mut self, tick: u32, mut scene: Moment<'m>, mut moving: Vec<MessageState<'m>>) {
+        // A new leg keeps clear of all other messages.
+        scene.messages.extend(&moving);
         for mut leg in core::mem::take(&mut self.legs) {
-            let message = moving.iter().chain(&scene.messages).find(|message| message.id == leg.id);
+            let message = scene.messages.iter().find(|message| message.id == leg.id);
             leg.shares.end = message.map_or(1.0, |message| message.share);
             if message.is_some_and(|message| leg.goes_on(message, &self.seating)) {
                 moving.retain(|message| message.id != leg.id);

@@ -7,6 +7,7 @@ use core::ops::Range;
 use super::file::written;
 use crate::geometry::{Curve, Point, mix};
 use crate::moment::{MessageState, Moment};
+use crate::motion::Spot;
 use crate::parts::{Flight, Pose};
 use crate::seating::Seating;
 use crate::view::View;
@@ -60,7 +61,7 @@ impl Leg {
     pub fn stops(&self, end: u32) -> Vec<(u32, Point, f64)> {
         let Range { start: first, end: last } = self.shares;
         let mut stops = Vec::from([self.stop_at(self.since, first)]);
-        for &Pose { time: share, centre: at, scale } in &self.poses {
+        for &Pose { spot: Spot { flown: share, .. }, centre: at, scale } in &self.poses {
             if first < share && share < last {
                 let passed = (share - first) / (last - first);
                 stops.push((self.since + (passed * f64::from(end - self.since)) as u32, at, scale));
@@ -71,10 +72,23 @@ impl Leg {
     }
 
     fn stop_at(&self, tick: u32, share: f64) -> (u32, Point, f64) {
-        let last = self.poses.len() - 1;
-        let next = (1..last).find(|next| share <= self.poses[*next].time).unwrap_or(last);
-        let (from, to) = (self.poses[next - 1], self.poses[next]);
-        let passed = (share - from.time) / (to.time - from.time);
-        (tick, from.centre.towards(to.centre, passed), mix(from.scale, to.scale, passed))
+        let pose = self.pose_at(share);
+        (tick, pose.centre, pose.scale)
+    }
+
+    /// Returns the token's pose after a share of its flight.
+    pub fn pose_at(&self, flown: f64) -> Pose {
+        let next = self.poses.partition_point(|pose| pose.spot.flown <= flown);
+        let from = self.poses[next.saturating_sub(1)];
+        let Some(to) = self.poses.get(next).filter(|_| next > 0) else { return from };
+        let passed = (flown - from.spot.flown) / (to.spot.flown - from.spot.flown);
+        let spot = Spot {
+            flown,
+            share: mix(from.spot.share, to.spot.share, passed),
+            shift: from.spot.shift.towards(to.spot.shift, passed),
+            growth: mix(from.spot.growth, to.spot.growth, passed),
+            ..from.spot
+        };
+        Pose { spot, centre: from.centre.towards(to.centre, passed), scale: mix(from.scale, to.scale, passed) }
     }
 }

@@ -64,7 +64,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
         Parcel::Answer { .. } => return ("not the leader|no".into(), Some(false)),
     };
     let (words, answer) = match message {
-        Message::RequestVote { .. } => return (format!("RequestVote|vote?|for {}?", flight.from), None),
+        Message::RequestVote { .. } => return (format!("RequestVote|vote?|vote {0}?|{0}?", flight.from), None),
         Message::RequestPreVote { .. } => ("PreVote|pre-vote?", None),
         Message::RequestVoteReply { refused: None } => return (format!("vote|yes|to {}", flight.to), Some(true)),
         Message::PreVoteReply { refused: None, .. } => ("pre-vote|yes", Some(true)),

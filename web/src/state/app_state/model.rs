@@ -1,6 +1,7 @@
 //! The part of the state that is not in signals: the run, and the data that one frame leaves for the next.
 
 use raft_core::{ServerId, Time};
+use raft_sim_picture::motion::Motion;
 use raft_sim_scenario::labels::Labelled;
 
 use crate::drawing::emphasis::Emphasis;
@@ -27,6 +28,8 @@ pub struct Model {
     pub(crate) unedited: Option<Labelled>,
     /// The picture of the cluster.
     pub(crate) cluster_screen: Screen,
+    /// The places from which its messages go on, and to which they head.
+    pub(crate) motion: Motion,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,
     /// The network link under the pointer.

@@ -11,7 +11,7 @@ use super::{Drive, Playback};
 #[derive(Clone, Debug)]
 pub(super) struct NextStop {
     pub run: Arc<LessonRun>,
-    event: u64,
+    pub event: u64,
 }
 
 impl Playback {

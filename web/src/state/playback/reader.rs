@@ -249,15 +249,23 @@ impl Reader {
     }
 
     pub(super) fn moment(&self) -> Moment<'_> {
-        let is_moving = matches!(self.phase, Phase::Moving { .. });
-        let mut moment = if is_moving { self.walk.moment_in_motion() } else { self.walk.moment() };
+        let Phase::Moving { cue, clock } = self.phase else { return self.without_extras(self.walk.moment()) };
+        let mut moment = self.walk.moment_in_motion();
+        self.outline.stations[self.position].schedule.place_messages(&mut moment, cue, clock);
+        self.without_extras(moment)
+    }
+
+    /// Returns the moment to which the picture moves, as soon as the outline has it.
+    pub(super) fn moment_at_position(&self) -> Option<Moment<'_>> {
+        Some(self.without_extras(self.outline.stations.get(self.position)?.walk.moment()))
+    }
+
+    /// Leaves out the clients and messages that play no part.
+    fn without_extras<'m>(&self, mut moment: Moment<'m>) -> Moment<'m> {
         if self.is_outlined() {
             // A client that never asks is no part of the story.
             let end = self.outline.scout.world();
             moment.clients.retain(|client| end.client(client.id).is_some_and(|it| it.last_call().is_some()));
-        }
-        if let Phase::Moving { cue, clock } = self.phase {
-            self.outline.stations[self.position].schedule.place_messages(&mut moment, cue, clock);
         }
         // The messages that a script does not deliver pile up, and would hide those that it is about.
         if !self.walk.story().is_drawn()

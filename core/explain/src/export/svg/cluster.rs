@@ -5,6 +5,7 @@ use alloc::string::String;
 
 use raft_core::Time;
 use raft_sim_picture::lettering::Font;
+use raft_sim_picture::motion::Motion;
 use raft_sim_picture::{Arrangement, Moment, View, picture, svg};
 
 use super::super::Excerpt;
@@ -24,9 +25,17 @@ pub fn ring(excerpt: &Excerpt) -> String {
 }
 
 /// Returns the picture of the ring for a film. A ring that needs more room shrinks, so all frames have one size.
-pub(in crate::export) fn frame(film: &Film, has_captions: bool) -> String {
+pub(in crate::export) fn frame(film: &Film, motion: &mut Motion, has_captions: bool) -> String {
     let position = Excerpt::at(film.walk.clone());
-    let ((width, needed), mut elements) = drawn(&position, &film.moment(), ring_view());
+    let moment = film.moment();
+    let mut view = ring_view();
+    view.labels = position.labels();
+    view.is_moving = true;
+    view.motion = motion;
+    let picture = picture(&moment, &view);
+    motion.remember(&moment, &picture);
+    let (width, needed) = svg::size(&picture);
+    let mut elements = svg::elements(&picture);
     let mut height = i64::from(RING.1);
     if needed > height {
         elements = format!("<g transform=\"scale(0.{:03})\">\n{elements}</g>\n", height * 1_000 / needed);
@@ -57,16 +66,11 @@ pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, has_messages: bo
     svg::roomy_rows_from(moment, has_messages, excerpt.labels().first_index())
 }
 
-fn still(excerpt: &Excerpt, what: &str, view: View<'static>) -> String {
-    let (size, elements) = drawn(excerpt, &excerpt.end.moment(), view);
-    with_time(excerpt, what, size, &elements)
-}
-
-/// Returns the size and the elements of a moment, with the names of the story.
-fn drawn<'e>(excerpt: &'e Excerpt, moment: &Moment<'_>, mut view: View<'e>) -> ((i64, i64), String) {
+fn still<'e>(excerpt: &'e Excerpt, what: &str, mut view: View<'e>) -> String {
     view.labels = excerpt.labels();
-    let picture = picture(moment, &view);
-    (svg::size(&picture), svg::elements(&picture))
+    let picture = picture(&excerpt.end.moment(), &view);
+    let (size, elements) = (svg::size(&picture), svg::elements(&picture));
+    with_time(excerpt, what, size, &elements)
 }
 
 fn with_time(excerpt: &Excerpt, what: &str, size: (i64, i64), elements: &str) -> String {

@@ -3,11 +3,11 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use super::queue::Queue;
 use super::token::path_for;
 use super::way::Way;
 use crate::geometry::Point;
 use crate::marks::{Colour, Mark, Pen, Shape};
-use crate::moment::MessageState;
 use crate::parts::glyphs;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,9 +28,10 @@ pub struct Arrows {
 }
 
 impl Arrows {
-    /// Adds the arrow of a message whose token is at a share of its way.
-    pub fn add(&mut self, message: &MessageState<'_>, way: &Way, share: f64, colour: Colour) {
-        let is_faint = !message.has_words() || message.is_aside;
+    /// Adds the arrow of a queue whose token is at a share of its way.
+    pub fn add(&mut self, queue: &Queue<'_>, way: &Way, share: f64) {
+        let (message, colour) = (queue.first(), queue.colour());
+        let is_faint = !message.has_words() || queue.is_faded;
         if is_faint || !message.has_ended {
             way.curve.trace(self.path(Stroke::Ahead, colour));
         }

@@ -32,11 +32,11 @@ pub fn draw_specks(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec
     let mut areas = Vec::with_capacity(messages.len());
     for message in messages {
         let Some(line) = lines.line_of(sheet, message) else { continue };
-        let way = Way::on(sheet, message, line);
+        let way = Way::on(sheet, message, line, None);
         if way.opacity <= 0.0 {
             continue;
         }
-        let area = inside(sheet, way.curve.at(way.time), point(SPECK, SPECK));
+        let area = inside(sheet, way.curve.at(way.time_at(message.share)), point(SPECK, SPECK));
         let is_alone = messages.len() <= OVERLAPPING || squares.take(area);
         if is_alone && !sheet.is_behind_solid(area) {
             dots.add(area.centre(), Colour::of(message.term), message.is_reply());

@@ -10,6 +10,7 @@ use super::token::{Dots, Form};
 use crate::geometry::{Point, mix, point};
 use crate::marks::{Group, Mark, Subject};
 use crate::moment::{MessageState, Moment};
+use crate::motion::Spot;
 use crate::parts::Sheet;
 use crate::seating::Seating;
 use crate::view::View;
@@ -19,15 +20,15 @@ pub struct Flight {
     pub arrow: Vec<Mark>,
     /// The token, around the origin.
     pub token: Vec<Mark>,
-    /// The poses between which the token moves straight, from the time 0 to the time 1.
+    /// The poses between which the token moves straight, from the message's present place to its end.
     pub poses: Vec<Pose>,
 }
 
 /// A token at one time of its flight.
 #[derive(Clone, Copy, Debug)]
 pub struct Pose {
-    /// The share of the flight's time.
-    pub time: f64,
+    /// Its place on its line.
+    pub spot: Spot,
     pub centre: Point,
     pub scale: f64,
 }
@@ -37,30 +38,45 @@ impl Flight {
     pub fn of(moment: &Moment<'_>, message: &MessageState<'_>, view: &View<'_>, seating: &Seating) -> Option<Flight> {
         let view = View { is_moving: true, ..*view };
         let sheet = Sheet::new(moment, &view, seating);
-        let mut placed = Placed::new(&sheet, Queue::of_one(&sheet, message))?;
+        let mut queue = Queue::of_one(&sheet, message);
+        if moment.streams.is_empty() {
+            queue.keep_right(&sheet, &moment.messages.iter().collect::<Vec<_>>());
+        }
+        let mut placed = Placed::new(&sheet, queue)?;
         if placed.way.fades || crowd::is_in_flow(&sheet, message) {
             return None;
         }
         let is_dot = placed.token.form == Form::Dot;
         let size = placed.token.size;
-        let phases = placed.way.keyframes(size).map(|frame| frame.time);
-        let phases: &[f64] = if is_dot { &[0.0, 1.0] } else { &phases };
-        // The animation moves straight between keyframes, so corners need more of them.
-        let steps = if placed.way.curve.is_straight() { 1 } else { 9 / (phases.len() - 1) };
-        let within = |phase: &[f64], step| mix(phase[0], phase[1], step as f64 / steps as f64);
         let mut poses = Vec::new();
-        for time in phases.windows(2).flat_map(|phase| (0..steps).map(|step| within(phase, step))).chain([1.0]) {
-            placed.fly(&sheet, time);
-            poses.push(Pose { time, centre: placed.area.centre(), scale: placed.area.width() / size.x });
+        for flown in key_shares(&placed, message.share) {
+            placed.fly(&sheet, flown);
+            let spot = Spot { flown, ..placed.spots(&sheet).next()? };
+            poses.push(Pose { spot, centre: placed.area.centre(), scale: placed.scale });
         }
         let colour = placed.queue.colour();
         let mut arrows = Arrows::default();
-        arrows.add(message, &placed.way, 0.0, colour);
+        arrows.add(&placed.queue, &placed.way, 0.0);
         let token = if is_dot {
             Dots::one(Point::default(), colour, message.is_reply())
         } else {
-            Vec::from([Group::new(Subject::Part(""), point(-size.x / 2.0, 0.0), placed.token.marks(1.0)).into()])
+            Vec::from([Group::new(Subject::Part(""), point(-size.x / 2.0, 0.0), placed.token.into_marks()).into()])
         };
         Some(Flight { arrow: arrows.into_marks(), token, poses })
     }
+}
+
+/// Returns the shares of a flight, from `start` on, between which its token can move straight and evenly.
+fn key_shares(placed: &Placed<'_>, start: f64) -> Vec<f64> {
+    let readable = placed.way.readable_times();
+    let phases: &[f64] =
+        if placed.token.form == Form::Dot { &[0.0, 1.0] } else { &[0.0, readable.start, readable.end, 1.0] };
+    // Corners need more of them.
+    let steps = if placed.way.curve.is_straight() { 1 } else { 9 / (phases.len() - 1) };
+    let mut shares = Vec::from([start]);
+    for phase in phases.windows(2) {
+        let times = (1..=steps).map(|step| mix(phase[0], phase[1], step as f64 / steps as f64));
+        shares.extend(times.map(|time| time * placed.way.duration).filter(|share| *share > start));
+    }
+    shares
 }

@@ -7,7 +7,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
-use super::way::is_link_cut;
+use super::way::has_passed_cut;
 use super::{crowd, words};
 use crate::geometry::{Point, Rect};
 use crate::lettering::Font;
@@ -120,8 +120,7 @@ fn details(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>]) -> Vec<Text> {
     let askers = naming_askers(sheet, exchange);
     let ends = naming_both_ends(sheet, exchange).unwrap_or_else(|| askers.clone());
     // Otherwise, an arrow through a wall would look as if the wall were open.
-    let has_passed_cut = |it: &&MessageState<'_>| it.has_ended && !it.is_lost && is_link_cut(sheet, it.from, it.to);
-    if !sheet.view.is_moving && exchange.iter().any(has_passed_cut) {
+    if !sheet.view.is_moving && exchange.iter().any(|it| has_passed_cut(sheet, it)) {
         let earlier = |message: &Text| text!("{message}, before the cut", message);
         return Vec::from([earlier(&ends), earlier(&askers), text!("before the cut")]);
     }

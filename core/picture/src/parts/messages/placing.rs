@@ -1,32 +1,36 @@
-//! A queue with its token: the largest form that its line can carry, and its place in flight.
+//! A queue with its token: the largest form that its line can carry, and its place.
 
 use alloc::vec::Vec;
 
 use raft_sim_scenario::MessageKind;
 
 use super::queue::Queue;
-use super::resting;
 use super::token::{Form, Token};
 use super::way::{Way, wall_ahead};
+use super::{moving, resting};
 use crate::geometry::{Point, Rect, bounded, point};
+use crate::motion::Spot;
 use crate::parts::Sheet;
 use crate::view::Arrangement;
 
 /// The width of a ring without logs from which its tokens have the name of their exchange.
 const NAMED_RING: f64 = 420.0;
 
-/// The length that the line of a lost message needs for a moving token with words.
-const SHORTEST_LINE: f64 = 90.0;
-
 /// A queue with its token.
 pub struct Placed<'m> {
     pub queue: Queue<'m>,
     pub way: Way,
     pub token: Token,
+    /// Its place in the previous picture, if this one moves.
+    pub earlier: Option<Spot>,
     /// The token's share of the way.
     pub share: f64,
-    /// The token's size, from 0 for a dot to 1.
+    /// The distance from there to the token's centre.
+    pub shift: Point,
+    /// The size that the token has by its time, from 0 for the smallest to 1.
     pub growth: f64,
+    /// The factor of the token's size, which other tokens can lower further.
+    pub scale: f64,
     pub area: Rect,
 }
 
@@ -35,35 +39,41 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     let mut all: Vec<Placed<'m>> = queues.into_iter().filter_map(|queue| Placed::new(sheet, queue)).collect();
     all.retain(|placed| placed.way.opacity > 0.0);
     for placed in &mut all {
-        if !placed.rests(sheet) {
-            placed.fly(sheet, placed.way.time);
+        if !placed.seeks_free_place(sheet) {
+            placed.fly(sheet, placed.flown());
         }
     }
     resting::place(sheet, &mut all);
+    if sheet.view.is_moving {
+        moving::make_room(&mut all);
+    }
     all
 }
 
 impl<'m> Placed<'m> {
     /// Returns a queue with the largest token that its line can carry, which is not placed yet.
     pub fn new(sheet: &Sheet<'_>, queue: Queue<'m>) -> Option<Placed<'m>> {
-        let way = Way::of(sheet, queue.first(), queue.track)?;
-        let mut token = Token::of(sheet, &queue, largest_form(sheet, &queue, &way));
+        let message = queue.first();
+        let earlier = if sheet.view.is_moving { sheet.view.motion.earlier(message) } else { None };
+        let way = Way::of(sheet, message, queue.track, earlier)?;
+        let mut form = largest_form(sheet, &queue, &way);
+        if message.is_held
+            && let Some(resting_form) = earlier.and_then(|spot| spot.resting_form)
+        {
+            form = form.max(resting_form);
+        }
+        let mut token = Token::of(sheet, &queue, form);
         while token.form != Form::Dot && token.size.x > widest_token(sheet, token.form) {
             token = Token::of(sheet, &queue, token.form.smaller());
         }
-        Some(Placed { queue, way, token, share: 0.0, growth: 1.0, area: Rect::default() })
+        let (shift, area) = Default::default();
+        Some(Placed { queue, way, token, earlier, share: 0.0, shift, growth: 1.0, scale: 1.0, area })
     }
 
-    /// Puts the token where it is at a time of its flight.
-    pub fn fly(&mut self, sheet: &Sheet<'_>, time: f64) {
-        if self.token.form == Form::Dot {
-            self.share = time;
-        } else {
-            let state = self.way.state_at(time, self.token.size);
-            self.share = state.share;
-            self.growth = state.growth;
-        }
-        self.area = inside(sheet, self.way.curve.at(self.share), self.token.size_at(self.growth));
+    /// Returns the share of the flight that the token stands for. An arrived message is the label of its whole arrow.
+    pub fn flown(&self) -> f64 {
+        let message = self.queue.first();
+        if message.has_ended { 0.5 } else { message.share }
     }
 
     pub fn rests(&self, sheet: &Sheet<'_>) -> bool {
@@ -71,22 +81,52 @@ impl<'m> Placed<'m> {
         !sheet.view.is_moving || message.is_held || message.has_ended
     }
 
+    /// Returns true if the token rests, and has no place yet. On the way to a stop, a held one waits where it has come.
+    pub fn seeks_free_place(&self, sheet: &Sheet<'_>) -> bool {
+        let stays = |spot: Spot| spot.resting_form.is_some() || sheet.view.motion.destination().is_some();
+        self.rests(sheet) && !self.earlier.is_some_and(stays)
+    }
+
+    pub fn has_reached_cross(&self) -> bool {
+        self.way.ends_at_cross() && self.share > 0.999
+    }
+
     /// Returns true for a lost message that has reached its cross, or that rests without room for its words.
     pub fn is_only_a_cross(&self, sheet: &Sheet<'_>) -> bool {
-        if !self.way.ends_at_cross() {
-            false
-        } else if self.rests(sheet) {
-            self.token.form == Form::Dot && self.queue.first().has_words()
+        if self.rests(sheet) {
+            self.way.ends_at_cross() && self.token.form == Form::Dot && self.queue.first().has_words()
         } else {
-            self.way.time >= 1.0
+            self.has_reached_cross()
         }
+    }
+
+    /// Returns true if a still shows the token for the first time, so that the page fades it in.
+    pub fn is_new(&self, sheet: &Sheet<'_>) -> bool {
+        let message = self.queue.first();
+        let was_unseen = || sheet.view.motion.earlier(message).is_none_or(|spot| spot.is_new || spot.share == 0.0);
+        message.has_ended || !sheet.view.is_moving && was_unseen()
+    }
+
+    /// Returns the place of each of its messages, for the next picture.
+    pub fn spots(&self, sheet: &Sheet<'_>) -> impl Iterator<Item = Spot> {
+        let spot = Spot {
+            share: self.share * self.way.reach,
+            shift: self.shift,
+            growth: self.growth,
+            opacity: if self.is_only_a_cross(sheet) { 0.0 } else { self.way.opacity },
+            resting_form: self.rests(sheet).then_some(self.token.form),
+            is_new: self.is_new(sheet),
+            ..Spot::START
+        };
+        let in_flight = self.queue.messages.iter().filter(|message| !message.has_ended);
+        in_flight.map(move |message| Spot { id: message.id, flown: message.share, ..spot })
     }
 }
 
 fn largest_form(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> Form {
     let seating = sheet.seating;
     let message = queue.first();
-    if !message.has_words() || ends_among_other_lines(sheet, queue, way) {
+    if !message.has_words() || rests_on_trunk(sheet, queue, way) {
         return Form::Dot;
     }
     // In a split vote, most replies say no, and must leave room for the votes that count.
@@ -99,11 +139,10 @@ fn largest_form(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> Form {
     if is_roomy && !sheet.is_busy() { Form::Named } else { Form::Short }
 }
 
-/// Returns true if a message is lost before its line has left the others, so that words would not say whose they are.
-fn ends_among_other_lines(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> bool {
-    let is_near_sender = sheet.view.is_moving && way.curve.length() < SHORTEST_LINE;
-    let is_on_trunk = || !sheet.seating.is_spread && wall_ahead(sheet, queue.first()).is_some();
-    way.ends_at_cross() && (is_near_sender || is_on_trunk())
+/// Returns true if a still has a message that a wall stops on its trunk, where words would not say whose they are.
+fn rests_on_trunk(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> bool {
+    let is_still_in_rows = !sheet.view.is_moving && !sheet.seating.is_spread;
+    is_still_in_rows && way.ends_at_cross() && wall_ahead(sheet, queue.first()).is_some()
 }
 
 fn widest_token(sheet: &Sheet<'_>, form: Form) -> f64 {

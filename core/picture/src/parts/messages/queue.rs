@@ -2,9 +2,11 @@
 
 use alloc::vec::Vec;
 
+use raft_core::RoleName;
+use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 
-use super::way::is_link_cut;
+use super::way::{has_passed_cut, is_link_cut};
 use crate::marks::Colour;
 use crate::moment::{MessageState, request_of};
 use crate::parts::Sheet;
@@ -13,19 +15,35 @@ use crate::seating::Track;
 /// The distance that two messages on one line need for tokens of their own, if they flew at a steady speed.
 const TOKEN_DISTANCE: f64 = 90.0;
 
-/// The distance between the two directions of a line in a ring, if a still shows both.
+/// The least distance between the two directions of a line in a ring. Larger servers have room for more.
 const DIRECTION_GAP: f64 = 14.0;
+
+/// The share of a message's flight in which the line of the other direction makes way for it, or returns.
+const PARTING: f64 = 0.1;
 
 /// The messages of one token.
 pub struct Queue<'m> {
     /// The messages, in the order of sending. There is at least one.
     pub messages: Vec<&'m MessageState<'m>>,
     pub track: Track,
+    /// The distance to the line of the other direction, if the ring has one.
+    pub direction_gap: Option<DirectionGap>,
+    /// True if it is grey and has a thin arrow: it plays no part in the story, or its link has been cut since.
+    pub is_faded: bool,
+}
+
+/// The distance between the two lines of a link.
+#[derive(Clone, Copy)]
+pub struct DirectionGap {
+    pub width: f64,
+    /// The share of this width by which the lines have parted.
+    pub opening: f64,
 }
 
 impl<'m> Queue<'m> {
     pub fn of_one(sheet: &Sheet<'_>, message: &'m MessageState<'m>) -> Queue<'m> {
-        Queue { messages: Vec::from([message]), track: track(sheet, message) }
+        let is_faded = message.is_aside || has_passed_cut(sheet, message);
+        Queue { messages: Vec::from([message]), track: track(sheet, message), direction_gap: None, is_faded }
     }
 
     pub fn first(&self) -> &'m MessageState<'m> {
@@ -33,12 +51,30 @@ impl<'m> Queue<'m> {
     }
 
     pub fn colour(&self) -> Colour {
-        if self.first().is_aside { Colour::Soft } else { Colour::of(self.first().term) }
+        if self.is_faded { Colour::Soft } else { Colour::of(self.first().term) }
     }
 
     /// Returns true if both queues travel on the same line, in the same direction.
     pub fn shares_line_with(&self, other: &Queue<'_>) -> bool {
         (self.first().from, self.first().to, self.track) == (other.first().from, other.first().to, other.track)
+    }
+
+    /// Moves its line aside if some of these messages travel in the other direction.
+    pub fn keep_right(&mut self, sheet: &Sheet<'_>, messages: &[&MessageState<'_>]) {
+        let own = self.first();
+        let opening = opening(sheet, own, messages);
+        if opening <= 0.0 {
+            return;
+        }
+        let side = if own.asker() == own.from { 1.0 } else { -1.0 };
+        if sheet.seating.is_spread {
+            let width = DIRECTION_GAP.max(0.7 * sheet.seating.half.y);
+            self.track.aside += side * opening * width / 2.0;
+            self.direction_gap = Some(DirectionGap { width, opening });
+        } else if sheet.askers.len() <= 1 {
+            // With more trunks, each already has its branch, and a row has no room for twice as many.
+            self.track.aside += side * opening * sheet.branch_offset(1, 2);
+        }
     }
 
     fn takes(&self, sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
@@ -47,18 +83,47 @@ impl<'m> Queue<'m> {
         if state(first) != state(message) || !is_same_broadcast(first, message) {
             return false;
         }
+        let motion = sheet.view.motion;
+        if sheet.view.is_moving
+            && let Some(own) = motion.earlier(message)
+        {
+            // A message that is under way stays with its token. Otherwise, it would jump to another one.
+            return motion.earlier(first).is_some_and(|ahead| (ahead.share - own.share).abs() < 0.001)
+                && first.has_words();
+        }
         first.is_held || first.has_ended || first.has_words() && are_close(sheet, first, message)
     }
 }
 
 /// Returns true if the tokens of two messages on one line would touch.
 fn are_close(sheet: &Sheet<'_>, one: &MessageState<'_>, other: &MessageState<'_>) -> bool {
-    // A branch has room for only one token.
+    let apart = (one.share - other.share).abs();
     if !sheet.seating.is_spread {
-        return true;
+        // A branch has room for only one resting token, and a trunk for few moving ones.
+        return !sheet.view.is_moving || apart < 0.5;
     }
-    let length = sheet.seating.route(one.from, one.to, false).map_or(0.0, |line| line.length());
-    (one.share - other.share).abs() * length < TOKEN_DISTANCE
+    apart * sheet.seating.route(one.from, one.to, false).map_or(0.0, |line| line.length()) < TOKEN_DISTANCE
+}
+
+/// Returns the share by which the two directions of a message's link have parted. They do so gradually in motion.
+fn opening(sheet: &Sheet<'_>, own: &MessageState<'_>, messages: &[&MessageState<'_>]) -> f64 {
+    let opposite = messages.iter().filter(|other| (other.from, other.to) == (own.to, own.from));
+    if !sheet.view.is_moving {
+        return if opposite.count() > 0 { 1.0 } else { 0.0 };
+    }
+    // A cut direction has a line of its own.
+    if is_link_cut(sheet, own.from, own.to) != is_link_cut(sheet, own.to, own.from) {
+        return 0.0;
+    }
+    let campaigns = |place: Place| {
+        let server = place.server().and_then(|id| sheet.moment.server(id));
+        server.is_some_and(|server| matches!(server.role, RoleName::Candidate | RoleName::PreCandidate))
+    };
+    // Between rivals and under load, the lines would part and join all the time.
+    if campaigns(own.from) && campaigns(own.to) || sheet.is_busy() && sheet.seating.is_spread {
+        return 1.0;
+    }
+    opposite.map(|other| other.share.min(1.0 - other.share) / PARTING).fold(0.0, f64::max).min(1.0)
 }
 
 /// Returns true if two messages must have the same form.
@@ -96,26 +161,16 @@ pub fn all<'m>(sheet: &Sheet<'_>, messages: &[&'m MessageState<'m>]) -> Vec<Queu
             None => queues.push(Queue::of_one(sheet, message)),
         }
     }
-    // Without motion, only its own arrow tells where a token goes. A stream's entries stay in their pipe.
-    if !sheet.view.is_moving && sheet.moment.streams.is_empty() {
-        if sheet.seating.is_spread {
-            separate_directions(&mut queues);
-        } else {
-            separate_branches(sheet, &mut queues);
-        }
+    // A stream's entries stay in their pipe.
+    if !sheet.moment.streams.is_empty() {
+        return queues;
+    }
+    if sheet.seating.is_spread || sheet.view.is_moving {
+        queues.iter_mut().for_each(|queue| queue.keep_right(sheet, messages));
+    } else {
+        separate_branches(sheet, &mut queues);
     }
     queues
-}
-
-/// Moves both directions of a line in the ring to their right.
-fn separate_directions(queues: &mut [Queue<'_>]) {
-    for n in 0..queues.len() {
-        let own = queues[n].first();
-        if queues.iter().any(|other| (other.first().from, other.first().to) == (own.to, own.from)) {
-            let direction = if own.asker() == own.from { 1.0 } else { -1.0 };
-            queues[n].track.aside += direction * DIRECTION_GAP / 2.0;
-        }
-    }
 }
 
 /// Gives each queue a branch of its own in the row of the server that is asked, under the start of that row's trunk.

@@ -3,10 +3,13 @@
 
 use alloc::vec::Vec;
 
+use raft_sim_engine::world::network::Place;
+
 use super::placing::{Placed, inside};
 use super::queue::is_same_broadcast;
 use super::token::{Form, Token};
-use crate::geometry::{Rect, bounded};
+use super::way::CROSS;
+use crate::geometry::{Rect, bounded, point};
 use crate::parts::Sheet;
 
 /// The distance between the places that a token tries.
@@ -15,8 +18,8 @@ const STEP: f64 = 6.0;
 /// The distance that a token goes to get off another line.
 const DETOUR: f64 = 60.0;
 
-/// The width of the cross at which a message is lost.
-const CROSS: f64 = 14.0;
+/// The cost of going back, for a token that comes to rest in a moving picture. It exceeds every other cost.
+const RETREAT: f64 = 10_000.0;
 
 /// The width of an arrowhead.
 const ARROWHEAD: f64 = 10.0;
@@ -26,17 +29,24 @@ const ARROWHEAD: f64 = 10.0;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
     is_wordless: bool,
-    is_aside: bool,
+    is_faded: bool,
     never_arrives: bool,
+    /// A message in flight chooses first, because it must be in the same place at the next stop, or further on.
+    has_ended: bool,
 }
 
 impl Rank {
     /// The rank of the least important message that a stop is about.
-    const LOST_SUBJECT: Rank = Rank { is_wordless: false, is_aside: false, never_arrives: true };
+    const LOST_SUBJECT: Rank = Rank { is_wordless: false, is_faded: false, never_arrives: true, has_ended: true };
 
     fn of(placed: &Placed<'_>) -> Rank {
         let message = placed.queue.first();
-        Rank { is_wordless: !message.has_words(), is_aside: message.is_aside, never_arrives: message.never_arrives() }
+        Rank {
+            is_wordless: !message.has_words(),
+            is_faded: placed.queue.is_faded,
+            never_arrives: message.never_arrives(),
+            has_ended: message.has_ended,
+        }
     }
 }
 
@@ -47,7 +57,11 @@ pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
     let mut waiting: Vec<usize> = Vec::new();
     let mut taken = Vec::new();
     for (n, placed) in all.iter().enumerate().filter(|(_, placed)| placed.rests(sheet)) {
-        waiting.insert(waiting.partition_point(|other| turn(&all[*other]) <= turn(placed)), n);
+        if placed.seeks_free_place(sheet) {
+            waiting.insert(waiting.partition_point(|other| turn(&all[*other]) <= turn(placed)), n);
+        } else {
+            taken.push(placed.area.grown(0.5));
+        }
         if placed.way.ends_at_cross() {
             taken.push(Rect::around(placed.way.curve.end(), CROSS, CROSS));
         }
@@ -76,31 +90,49 @@ fn place_token(sheet: &Sheet<'_>, all: &mut [Placed<'_>], n: usize, form: Form, 
         all[n].token = Token::of(sheet, &all[n].queue, form);
     }
     if all[n].is_only_a_cross(sheet) {
-        all[n].fly(sheet, 1.0);
+        settle_on_line(sheet, &mut all[n], 1.0);
         return true;
     }
     match free_place(sheet, all, n, taken) {
-        Some(place) => (all[n].share, all[n].area) = place,
-        None if form == Form::Dot => all[n].fly(sheet, all[n].way.time),
+        Some((share, area)) => settle(&mut all[n], share, area),
+        None if form == Form::Dot => {
+            let share = all[n].way.time_at(all[n].flown());
+            settle_on_line(sheet, &mut all[n], share);
+        }
         None => return false,
     }
     taken.push(all[n].area.grown(0.5));
     true
 }
 
+fn settle_on_line(sheet: &Sheet<'_>, placed: &mut Placed<'_>, share: f64) {
+    settle(placed, share, inside(sheet, placed.way.curve.at(share), placed.token.size));
+}
+
+/// Puts a token into an area near a share of its line. Its offset along the line counts as travelled, so that it does
+/// not slide back when it moves on.
+fn settle(placed: &mut Placed<'_>, share: f64, area: Rect) {
+    let curve = placed.way.curve;
+    let (at, ahead, centre) = (curve.at(share), curve.heading_at(share), area.centre());
+    let along = (centre.x - at.x) * ahead.x + (centre.y - at.y) * ahead.y;
+    placed.share = bounded(share + along / curve.length(), 0.0, 1.0);
+    let foot = curve.at(placed.share);
+    placed.shift = point(centre.x - foot.x, centre.y - foot.y);
+    placed.area = area;
+}
+
 /// Returns the share at which a token would be if it were alone.
 fn wanted_share(placed: &Placed<'_>) -> f64 {
-    let Placed { way, token, queue, .. } = placed;
-    if token.form == Form::Dot && !queue.first().has_words() {
-        return way.time;
-    }
-    let [_, first_readable, last_readable, _] = way.keyframes(token.size);
-    way.state_at(bounded(way.time, first_readable.time, last_readable.time), token.size).share
+    let Placed { way, token, queue, earlier, .. } = placed;
+    let time = way.time_at(placed.flown());
+    let is_dot = token.form == Form::Dot && !queue.first().has_words();
+    let share = if is_dot { time } else { way.readable_share_at(time, token.size) };
+    earlier.map_or(share, |spot| bounded(spot.share / way.reach, share, 1.0))
 }
 
 /// Returns the share and the area of the best free place for the token `n`. The cost of a place is a distance in pixels.
 fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -> Option<(f64, Rect)> {
-    let Placed { way, token, .. } = &all[n];
+    let Placed { way, token, earlier, .. } = &all[n];
     let length = way.curve.length();
     let wanted = wanted_share(&all[n]);
     // On a trunk, words would not say whose they are.
@@ -119,8 +151,9 @@ fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -
                 continue;
             }
             let at = way.curve.at(share);
+            let retreat = if earlier.is_some() && share < wanted { RETREAT } else { 0.0 };
             for (x, y) in shifts {
-                let cost = distance + 1.5 * f64::abs(x) + 4.0 * f64::abs(y);
+                let cost = distance + 1.5 * f64::abs(x) + 4.0 * f64::abs(y) + retreat;
                 let area = inside(sheet, at.plus(x, y), token.size);
                 if cost >= lowest_cost || !is_free(area) {
                     continue;
@@ -136,14 +169,17 @@ fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -
     best
 }
 
-/// Returns the cost of the arrowheads that a token would hide, and of the other lines that it would seem to be on.
+/// Returns the cost of the arrowheads that a token would hide, and of the other lines and rows that it would seem to
+/// belong to.
 fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, area: Rect) -> f64 {
     let own = &all[n];
     if !own.queue.first().has_words() {
         return 0.0;
     }
     let least_rank = Rank::of(own).max(Rank::LOST_SUBJECT);
-    let mut cost = 0.0;
+    let ends = [own.queue.first().from, own.queue.first().to];
+    let is_beside_other_row = sheet.seating.words_beside(area).is_some_and(|id| !ends.contains(&Place::Server(id)));
+    let mut cost = if is_beside_other_row { 1.5 * DETOUR } else { 0.0 };
     for other in all.iter().filter(|other| other.rests(sheet) && Rank::of(other) <= least_rank) {
         if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
             cost += 2.0 * DETOUR;

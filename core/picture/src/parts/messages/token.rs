@@ -6,17 +6,17 @@ use alloc::vec::Vec;
 
 use super::queue::Queue;
 use super::words;
-use crate::geometry::{Point, Rect, draw, mix, point};
+use crate::geometry::{Point, Rect, draw, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
-use crate::parts::glyphs::{Glyph, NO, YES};
+use crate::parts::glyphs::{NO, YES};
 use crate::parts::{Line, Sheet};
 
 /// The diameter of a message without words.
 pub const DOT: f64 = 10.0;
 
 /// The amount that a token says, the most first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Form {
     /// The name of its exchange, and its load.
     Named,
@@ -49,8 +49,6 @@ pub struct Token {
     content: Vec<Mark>,
     colour: Colour,
     is_hollow: bool,
-    /// The tick or cross of a reply.
-    answer: Option<Glyph>,
 }
 
 impl Token {
@@ -59,7 +57,7 @@ impl Token {
         let colour = queue.colour();
         let is_hollow = message.is_reply();
         let answer = message.agrees.map(|agrees| if agrees { YES } else { NO });
-        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow, answer };
+        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow };
         let ink = if is_hollow { colour } else { Colour::On };
         if form >= Form::Sign {
             let (Form::Sign, Some(answer)) = (form, answer) else { return dot };
@@ -84,24 +82,18 @@ impl Token {
         Token { form, size: point(line.width + padding, height), content: line.marks, ..dot }
     }
 
-    /// Returns its size between that of a dot (0) and its own (1).
-    pub fn size_at(&self, growth: f64) -> Point {
-        point(mix(DOT, self.size.x, growth), mix(DOT, self.size.y, growth))
+    /// Returns the area that it covers at a scale.
+    pub fn area(&self, centre: Point, scale: f64) -> Rect {
+        Rect::around(centre, self.size.x * scale, self.size.y * scale)
     }
 
-    /// Returns its marks, which start at its left edge. Text does not shrink, so only a grown token has any.
-    pub fn marks(self, growth: f64) -> Vec<Mark> {
-        let size = self.size_at(growth);
+    /// Returns its marks, which start at its left edge.
+    pub fn into_marks(self) -> Vec<Mark> {
+        let size = self.size;
         let face = Shape::plate(Rect::new(0.0, -size.y / 2.0, size.x, size.y / 2.0), size.y / 2.0).named("face");
         let (fill, rim) = if self.is_hollow { (Colour::Card, self.colour) } else { (self.colour, Colour::Card) };
-        let mut marks = Vec::from([face.filled(fill).lined(Pen::new(rim, 1.6)).into()]);
-        if growth >= 1.0 {
-            marks.extend(self.content);
-        } else if let Some(answer) = self.answer
-            && size.y >= 13.0
-        {
-            marks.push(answer.lined(point(size.x / 2.0, 0.0), self.colour, 1.8));
-        }
+        let mut marks = self.content;
+        marks.insert(0, face.filled(fill).lined(Pen::new(rim, 1.6)).into());
         marks
     }
 }

@@ -1,10 +1,12 @@
-//! The way of a message, and its motion. A token grows out of its sender, drifts slowly over the stretch where it can
-//! be read, and shrinks into its receiver. Its place depends only on its line and its share of the flight.
+//! The way of a message: its line, the place at which it is lost, and the stretch on which its token can be read.
+
+use core::ops::Range;
 
 use raft_sim_engine::world::network::Place;
 
-use crate::geometry::{Curve, Point, bounded, mix};
+use crate::geometry::{Curve, Point, Rect, bounded, mix};
 use crate::moment::MessageState;
+use crate::motion::Spot;
 use crate::parts::Sheet;
 use crate::seating::{Track, WALL};
 
@@ -13,6 +15,9 @@ const CROWDED: f64 = 0.42;
 
 /// The room for an arrowhead or a cross, between a token and the end of its line.
 const TIP: f64 = 9.0;
+
+/// The width of the cross at which a message is lost.
+pub const CROSS: f64 = 14.0;
 
 /// The share of a line in a ring at which a message is lost.
 const LOST_AT: f64 = 0.8;
@@ -26,51 +31,59 @@ pub struct Way {
     pub curve: Curve,
     /// For a lost message, the rest of the line to its receiver.
     pub untravelled: Option<Curve>,
-    /// The share of the time on `curve` that has passed.
-    pub time: f64,
+    /// The share of the whole line that `curve` covers.
+    pub reach: f64,
     /// True if its link was cut behind it, so that it disappears where it was.
     pub fades: bool,
     pub opacity: f64,
+    /// The share of the flight that the message needs for `curve`.
+    pub duration: f64,
+    /// The share of this duration at which it stops.
+    last_time: f64,
     /// True if the line is shared with others at its end, and false if at its start.
     converges: bool,
-    /// True if only the segment at the other end is free for a token.
+    /// True if only the segment at the other end is free for a resting token.
     has_branch: bool,
 }
 
-/// A token's state at one time of its flight.
-#[derive(Clone, Copy)]
-pub struct Keyframe {
-    pub time: f64,
-    /// Its share of the curve.
-    pub share: f64,
-    /// Its size, from 0 for a dot to 1.
-    pub growth: f64,
-}
-
 impl Way {
-    pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>, track: Track) -> Option<Way> {
-        Some(Way::on(sheet, message, sheet.seating.line(message.asker(), message.asked(), track)?))
+    /// Returns the way of a message that was at `earlier` in the previous picture.
+    pub fn of(sheet: &Sheet<'_>, message: &MessageState<'_>, track: Track, earlier: Option<Spot>) -> Option<Way> {
+        Some(Way::on(sheet, message, sheet.seating.line(message.asker(), message.asked(), track)?, earlier))
     }
 
     /// Returns the way on the line from the message's asker.
-    pub fn on(sheet: &Sheet<'_>, message: &MessageState<'_>, line: Curve) -> Way {
-        let returns = message.asker() != message.from;
-        let curve = if returns { line.reversed() } else { line };
-        let has_branch = !sheet.seating.is_spread || message.asker().server().is_none();
-        let time = if message.has_ended { 0.5 } else { message.share };
-        let whole = Way { curve, untravelled: None, time, fades: false, opacity: 1.0, converges: returns, has_branch };
+    pub fn on(sheet: &Sheet<'_>, message: &MessageState<'_>, line: Curve, earlier: Option<Spot>) -> Way {
+        let converges = message.asker() != message.from;
+        let curve = if converges { line.reversed() } else { line };
+        let whole = Way {
+            curve,
+            untravelled: None,
+            reach: 1.0,
+            fades: false,
+            opacity: 1.0,
+            duration: 1.0,
+            last_time: 1.0,
+            converges,
+            has_branch: !sheet.seating.is_spread || message.asker().server().is_none(),
+        };
         if !message.never_arrives() {
             return whole;
         }
-        let end = place_of_loss(sheet, message, curve);
-        let way = Way { curve: curve.until(end), untravelled: Some(curve.after(end)), ..whole };
-        match message.cut_at {
-            Some(cut_at) if cut_at > end => {
-                Way { time: cut_at, fades: true, opacity: 1.0 - (time - cut_at) / FADING, ..whole }
-            }
-            Some(_) => Way { time: (time / end).min(1.0), ..way },
-            None => way,
+        let reach = place_of_loss(sheet, message, curve).max(0.01);
+        let at_cut = message.cut_at.map(|cut_at| Spot { flown: cut_at, share: cut_at, ..Spot::START });
+        // A message that is past the place of its loss does not go back there.
+        if let Some(spot) = earlier.or(at_cut).filter(|spot| spot.share > reach + 0.001) {
+            let opacity = spot.opacity - (message.share - spot.flown) / FADING;
+            return Way { fades: true, opacity, last_time: spot.flown, ..whole };
         }
+        let duration = match message.cut_at {
+            None => 1.0,
+            // A token that lags behind its time still needs a moment to get there.
+            Some(cut_at) if earlier.is_some() => bounded(cut_at + FADING, reach, 1.0),
+            Some(_) => reach,
+        };
+        Way { curve: curve.until(reach), untravelled: Some(curve.after(reach)), reach, duration, ..whole }
     }
 
     /// Returns true if the message is lost at the end of the curve.
@@ -78,56 +91,59 @@ impl Way {
         self.untravelled.is_some()
     }
 
-    /// Returns the curve from the end that it shares with others.
-    fn outwards(&self) -> Curve {
-        if self.converges { self.curve.reversed() } else { self.curve }
+    /// Returns the share of the time on the curve that has passed after a share of the flight.
+    pub fn time_at(&self, flown: f64) -> f64 {
+        (flown / self.duration).min(self.last_time)
     }
 
-    /// Returns the distance along the line between the centres of two tokens of a size that touch.
-    pub fn extent_of(&self, size: Point) -> f64 {
-        let outwards = self.outwards();
-        let heading = outwards.last_corner().heading(outwards.end());
-        size.y + (size.x - size.y) * heading.x.abs()
+    /// Returns the times in which a token has its full size.
+    pub fn readable_times(&self) -> Range<f64> {
+        self.in_direction(if self.has_branch { 0.24 } else { 0.17 }, 0.9)
     }
 
-    /// Returns the start of the flight, both ends of the readable stretch, and the end of the flight.
-    pub fn keyframes(&self, size: Point) -> [Keyframe; 4] {
-        let outwards = self.outwards();
+    /// Returns the share at which a moving token of a size is at a time. It hurries through the crowd of lines
+    /// at the server that asks, except on a trunk's way back: that is so long that a reply would park and then dart.
+    pub fn share_at(&self, time: f64, size: Point) -> f64 {
+        if self.has_branch && self.converges {
+            return time;
+        }
+        let (times, shares) = (self.readable_times(), self.readable_shares(size));
+        if time < times.start {
+            shares.start * time / times.start
+        } else if time > times.end {
+            mix(shares.end, 1.0, (time - times.end) / (1.0 - times.end))
+        } else {
+            mix(shares.start, shares.end, (time - times.start) / (times.end - times.start))
+        }
+    }
+
+    /// Returns the share nearest to that of a time at which a resting token of a size can be read.
+    pub fn readable_share_at(&self, time: f64, size: Point) -> f64 {
+        let (times, shares) = (self.readable_times(), self.readable_shares(size));
+        mix(shares.start, shares.end, bounded((time - times.start) / (times.end - times.start), 0.0, 1.0))
+    }
+
+    /// Returns the stretch on which a token of a size covers neither a server nor a line of the same broadcast.
+    fn readable_shares(&self, size: Point) -> Range<f64> {
+        let outwards = if self.converges { self.curve.reversed() } else { self.curve };
         let length = outwards.length();
-        let half_token = self.extent_of(size) / 2.0;
-        let has_tip_outside = !self.converges;
-        let mut far = 1.0 - (half_token + if has_tip_outside { TIP } else { 0.0 }) / length;
-        let mut near = if self.has_branch {
+        let heading = outwards.heading_at(1.0);
+        let half_token = (size.y + (size.x - size.y) * heading.x.abs()) / 2.0;
+        let (near_tip, far_tip) = if self.converges { (TIP, 0.0) } else { (0.0, TIP) };
+        let far = 1.0 - (half_token + far_tip) / length;
+        let near = if self.has_branch {
             let branch = outwards.last_corner().distance(outwards.end());
             (1.0 - (branch - half_token - TIP) / length).min(far)
         } else {
-            CROWDED.max((half_token + if has_tip_outside { 0.0 } else { TIP }) / length)
+            CROWDED.max((half_token + near_tip) / length)
         };
-        if near > far {
-            near = mix(near, far, 0.5);
-            far = near;
-        }
-        let frames = [
-            Keyframe { time: 0.0, share: 0.0, growth: 0.0 },
-            Keyframe { time: if self.has_branch { 0.28 } else { 0.17 }, share: bounded(near, 0.0, 1.0), growth: 1.0 },
-            Keyframe { time: 0.9, share: bounded(far, 0.0, 1.0), growth: 1.0 },
-            Keyframe { time: 1.0, share: 1.0, growth: 0.0 },
-        ];
-        if !self.converges {
-            return frames;
-        }
-        [3, 2, 1, 0].map(|n| Keyframe { time: 1.0 - frames[n].time, share: 1.0 - frames[n].share, ..frames[n] })
+        let middle = mix(near, far, 0.5);
+        self.in_direction(bounded(near.min(middle), 0.0, 1.0), bounded(far.max(middle), 0.0, 1.0))
     }
 
-    /// Returns the state of a token of a size at a time of its flight.
-    pub fn state_at(&self, time: f64, size: Point) -> Keyframe {
-        let frames = self.keyframes(size);
-        let next = (1..3).find(|next| time <= frames[*next].time).unwrap_or(3);
-        let (from, to) = (frames[next - 1], frames[next]);
-        let passed = bounded((time - from.time) / (to.time - from.time), 0.0, 1.0);
-        let growth = mix(from.growth, to.growth, passed);
-        // It stays small for most of the way on which it has neighbours.
-        Keyframe { time, share: mix(from.share, to.share, passed), growth: growth * growth * growth }
+    /// Turns two shares that count from the server that asks into a range in the direction of travel.
+    fn in_direction(&self, near: f64, far: f64) -> Range<f64> {
+        if self.converges { 1.0 - far..1.0 - near } else { near..far }
     }
 }
 
@@ -151,15 +167,23 @@ pub fn place_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> 
     if !sheet.seating.is_spread {
         // On a trunk, a cross would not say whose link it is.
         1.0 - 7.0 / curve.length()
-    } else if is_cut_both_ways {
-        0.5
-    } else {
+    } else if !is_cut_both_ways {
         LOST_AT
+    } else if sheet.seating.words_beside(Rect::around(curve.at(0.5), CROSS, CROSS)).is_some() {
+        // Between two rows, the cross belongs to neither. Both directions agree on the lower place.
+        if curve.at(0.0).y < curve.end().y { LOST_AT } else { 1.0 - LOST_AT }
+    } else {
+        0.5
     }
 }
 
 pub fn is_link_cut(sheet: &Sheet<'_>, from: Place, to: Place) -> bool {
     from.server().zip(to.server()).is_some_and(|link| sheet.moment.cuts.contains(&link))
+}
+
+/// Returns true for a message that arrived over a link which has been cut since.
+pub fn has_passed_cut(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
+    message.has_ended && !message.is_lost && is_link_cut(sheet, message.from, message.to)
 }
 
 /// Returns the height of the first wall between a message's sender and its receiver.

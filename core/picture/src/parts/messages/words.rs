@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-use raft_core::Index;
+use raft_core::{Index, RoleName};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
@@ -54,14 +54,19 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     if message.body.is_some() {
         return exchange(message, parts);
     }
-    // Two trunks are close together, so the tokens of an election say whose they are.
-    if sheet.askers.len() > 1 && has_rival(sheet, message) {
+    if has_rival(sheet, message) {
         let candidate = message.asker();
-        return if message.is_reply() {
-            text!("to {receiver}", receiver = candidate)
-        } else {
-            text!("for {candidate}?", candidate)
-        };
+        if !message.is_reply() {
+            return if form == Form::Brief {
+                text!("{candidate}?", candidate)
+            } else {
+                text!("vote {candidate}?", candidate)
+            };
+        }
+        // Two trunks are close together, so a reply says on which one it returns.
+        if sheet.askers.len() > 1 {
+            return text!("to {receiver}", receiver = candidate);
+        }
     }
     if message.is_reply() {
         let acknowledged = queue.messages.iter().filter_map(|it| it.acknowledged).max();
@@ -79,11 +84,16 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     }
 }
 
-/// Returns true if a message belongs to an election, and the picture has those of another candidate too.
+/// Returns true if a message belongs to an election, and the picture has another candidate or the messages of one.
 fn has_rival(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
     let is_of_election = |it: &MessageState<'_>| request_of(it.kind) == MessageKind::Vote;
-    is_of_election(message)
-        && sheet.moment.messages.iter().any(|it| is_of_election(it) && it.asker() != message.asker())
+    let moment = sheet.moment;
+    if !is_of_election(message) || !moment.parts.has(RaftPart::Terms) {
+        return false;
+    }
+    let mut candidates = moment.servers.iter().filter(|server| server.role == RoleName::Candidate);
+    candidates.any(|server| message.asker().server() != Some(server.id))
+        || moment.messages.iter().any(|it| is_of_election(it) && it.asker() != message.asker())
 }
 
 fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownParts, is_brief: bool) -> Text {

@@ -1,0 +1,109 @@
+//! The memory that joins the frames of a moving picture, so that no message jumps.
+//!
+//! A still puts each token where it can be read, and not where its time alone would put it. A moving token therefore
+//! goes on from its place in the previous picture, and heads for its place at the coming stop, if that is known. A
+//! still never takes a place from here: it depends on the moment and the view alone.
+
+use alloc::vec::Vec;
+
+use crate::geometry::Point;
+use crate::marks::Picture;
+use crate::moment::{MessageState, Moment};
+use crate::parts::Form;
+use crate::view::View;
+
+/// The places of the messages in the previous picture and at the coming stop.
+#[derive(Clone, Debug, Default)]
+pub struct Motion {
+    earlier: Vec<Spot>,
+    goals: Vec<Spot>,
+    /// The caller's number for the coming stop.
+    destination: Option<u64>,
+}
+
+/// The motion of a picture that follows no other one.
+pub(crate) static NO_MOTION: Motion = Motion { earlier: Vec::new(), goals: Vec::new(), destination: None };
+
+/// The place of a message in one picture. It is relative to the message's line, so it stays valid while servers slide.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Spot {
+    pub id: u64,
+    /// The share of the flight that had passed.
+    pub flown: f64,
+    /// The share of the whole line to the receiver.
+    pub share: f64,
+    /// The distance from there to the token's centre, at a right angle to the line.
+    pub shift: Point,
+    /// The token's size, from 0 for the smallest to 1.
+    pub growth: f64,
+    pub opacity: f64,
+    /// The token's form, if it rested.
+    pub resting_form: Option<Form>,
+    /// True if the token has appeared in a still, and has not moved since.
+    pub is_new: bool,
+}
+
+impl Spot {
+    /// The place of a message at the moment of its sending.
+    pub const START: Spot = Spot {
+        id: 0,
+        flown: 0.0,
+        share: 0.0,
+        shift: Point { x: 0.0, y: 0.0 },
+        growth: 0.0,
+        opacity: 1.0,
+        resting_form: None,
+        is_new: true,
+    };
+}
+
+impl Motion {
+    /// Keeps the places in the picture of a moment. A message that is hidden there keeps its older place.
+    pub fn remember(&mut self, moment: &Moment<'_>, picture: &Picture) {
+        self.forget_ended(moment);
+        picture.spots.iter().for_each(|spot| self.set(*spot));
+    }
+
+    /// Returns the number that [`Motion::head_for`] has got for the coming stop.
+    pub fn destination(&self) -> Option<u64> {
+        self.destination
+    }
+
+    /// Lets the messages head for their places in the still of a stop.
+    pub fn head_for(&mut self, destination: u64, stop: &Moment<'_>, view: &View<'_>) {
+        self.end_heading();
+        self.destination = Some(destination);
+        if stop.messages.iter().any(|message| !message.has_ended) {
+            self.goals = crate::picture(stop, &View { is_moving: false, ..*view }).spots;
+        }
+    }
+
+    /// Forgets the coming stop.
+    pub fn end_heading(&mut self) {
+        self.destination = None;
+        self.goals.clear();
+    }
+
+    pub(crate) fn forget_ended(&mut self, moment: &Moment<'_>) {
+        let is_in_flight = |id| moment.messages.iter().chain(&moment.tucked_away).any(|it| it.id == id);
+        self.earlier.retain(|spot| is_in_flight(spot.id));
+    }
+
+    pub(crate) fn set(&mut self, spot: Spot) {
+        match self.earlier.iter_mut().find(|known| known.id == spot.id) {
+            Some(known) => *known = spot,
+            None => self.earlier.push(spot),
+        }
+    }
+
+    /// Returns the latest place of a message, unless the run has gone back since.
+    pub(crate) fn earlier(&self, message: &MessageState<'_>) -> Option<Spot> {
+        let spot = self.earlier.iter().find(|spot| spot.id == message.id)?;
+        (!message.has_ended && spot.flown <= message.share).then_some(*spot)
+    }
+
+    /// Returns the place of a message at the coming stop.
+    pub(crate) fn goal(&self, message: &MessageState<'_>) -> Option<Spot> {
+        self.goals.iter().find(|spot| spot.id == message.id && message.share <= spot.flown).copied()
+    }
+}
