@@ -9,6 +9,7 @@ use raft_sim::world::event_log::What;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_picture::Moment;
 use raft_sim_picture::description::in_words;
+use raft_sim_picture::marks::Colour;
 use raft_sim_picture::moment::MessageState;
 
 use super::Findings;
@@ -69,6 +70,34 @@ fn a_choice_in_flight_shows_routine_messages_and_no_earlier_ones() {
     let replies = "at 100ms heartbeat S1\nat 115ms note A.\npoint messages in-flight append-reply";
     check_last_stop(replies, "S2->S1 append-reply flies, S3->S1 append-reply flies");
     assert_eq!(board("at 45ms stop A.\npoint messages in-flight vote\n").end.unmet_choices().len(), 1);
+}
+
+#[test]
+fn only_an_author_can_choose_a_message_that_arrived_before_a_cut_and_it_is_faded() {
+    let cut_off = "at 25ms isolate S1\nat 26ms note S1 has won.";
+    check_last_stop(cut_off, "S1->S2 append flies, S1->S3 append flies");
+    visit_story("test", &[ELECTION, cut_off, "\npoint messages vote-reply to S1"].concat(), &mut |stop| {
+        assert_eq!(listed(&stop.moment), "S2->S1 vote-reply, S3->S1 vote-reply");
+        let drawn = raft_sim_picture::picture(&stop.moment, &stop.view((880.0, 540.0)));
+        let labels = |name| drawn.labels().into_iter().map(|(label, _)| label).filter(move |label| label.name == name);
+        assert_eq!(labels("kind").map(|label| label.colour).collect::<Vec<_>>(), [Colour::Soft; 2]);
+        assert!(labels("exchange-detail").any(|label| label.words.ends_with("before the cut")));
+    });
+}
+
+#[test]
+fn a_stop_shows_the_messages_that_its_caption_is_about() {
+    for (name, number, expected) in [
+        ("demo=figure-8", 2, "S5->S1 append lost, S5->S2 append lost, S5->S3 append lost, S5->S4 append lost"),
+        ("demo=vote-reset-same-term", 4, "S3->S2 vote-reply, S4->S2 vote-reply, S1->S5 vote-reply, S3->S5 vote-reply"),
+        ("demo=double-vote", 3, "S2->S1 vote-reply, S2->S3 vote-reply"),
+        ("demo=joint-consensus", 3, "S1->S2 append, S1->S3 append, S1->S4 append, S1->S5 append"),
+        ("demo=pre-vote-alone", 2, ""),
+    ] {
+        let mut shown = Vec::new();
+        visit_stops(&|other| other == name, &mut |stop| shown.push(listed(&stop.moment)));
+        assert_eq!(shown[number - 1], expected, "{name}");
+    }
 }
 
 #[test]
@@ -142,6 +171,9 @@ fn each_message_of_a_stop_is_real() {
             let shown = (message.from, message.to, message.kind, message.is_lost);
             findings.check("a message has its true ends, kind and fate", real == Some(shown), &(shown, real));
             findings.check("a stop shows only its cause", message.is_cause, &shown);
+            let has_passed_cut =
+                message.has_ended && !message.is_lost && stop.world.network().is_cut(message.from, message.to);
+            findings.check("no delivered message is on a cut link", !has_passed_cut, &shown);
             findings.see(if message.has_ended { "an ended message" } else { "a message in flight" });
         }
     });

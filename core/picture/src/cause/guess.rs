@@ -23,6 +23,11 @@ impl Candidates<'_> {
         let has_named_end = |it: &&Candidate<'_>| is_named(it.message.from, &named) || is_named(it.message.to, &named);
 
         let mut news: Vec<&Candidate<'_>> = self.all.iter().filter(|it| !it.message.is_routine).collect();
+        // Its arrow would cross a wall, as if the wall were open.
+        let network = self.world.network();
+        news.retain(|Candidate { message, .. }| {
+            !(message.has_ended && !message.is_lost && network.is_cut(message.from, message.to))
+        });
         if has_question {
             // A reply in flight tells what happens next.
             news.retain(|it| it.message.has_ended || !it.message.is_reply());
