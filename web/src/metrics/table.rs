@@ -230,7 +230,7 @@ fn sum(of_servers: &[u32]) -> u64 {
 }
 
 fn time(micros: u64) -> String {
-    if micros == 0 { "0".into() } else { length(Time(micros)) }
+    if micros == 0 { "0 ms".into() } else { length(Time(micros)) }
 }
 
 fn percent(share: u64) -> String {
