@@ -1,5 +1,6 @@
 //! The throughput and the latency of one experiment, and their comparison.
 
+use std::cmp::Reverse;
 use std::ops::Range;
 
 use raft_core::Time;
@@ -67,18 +68,10 @@ impl Figures {
         Some(Figures { tenths_per_second, latency })
     }
 
-    /// Returns the mean of runs with different seeds. One run without a steady latency spoils that of all.
-    pub(super) fn mean(runs: &[Figures]) -> Figures {
-        let count = runs.len().max(1) as u64;
-        let tenths_per_second = runs.iter().map(|run| run.tenths_per_second).sum::<u64>() / count;
-        let medians: Vec<u64> = runs.iter().filter_map(|run| run.latency.median()).map(|median| median.0).collect();
-        let latency = if runs.iter().any(|run| run.latency == Latency::KeepsGrowing) {
-            Latency::KeepsGrowing
-        } else {
-            let mean = medians.iter().sum::<u64>().checked_div(medians.len() as u64);
-            mean.map_or(Latency::NoCommits, |mean| Latency::Median(Time(mean)))
-        };
-        Figures { tenths_per_second, latency }
+    /// Returns the worst of runs with different seeds. A mean would promise too much: a backlog that grows with one
+    /// seed grows with every seed in the end.
+    pub(super) fn worst(runs: &[Figures]) -> Option<Figures> {
+        runs.iter().copied().min_by_key(|run| (run.tenths_per_second, Reverse(run.latency)))
     }
 
     /// Returns true if the throughput is higher by more than a tie.

@@ -150,7 +150,7 @@ impl Lab {
         let mut useless: Vec<Subject> = tried.into_iter().map(|remedy| self.subject(remedy)).collect();
         useless.dedup();
         let load = u64::from(screen.settings().all().load);
-        let figures = baseline.as_deref().map(Figures::mean);
+        let figures = baseline.as_deref().and_then(Figures::worst);
         // With elections that cost writes, a bad second on the screen is normal.
         let steady = figures.filter(|it| !unchanged.has_elections || it.tenths_per_second == load * 10);
         Ok(Report {
@@ -174,8 +174,11 @@ impl Lab {
         {
             let Some(runs) = self.with_seeds(Some(remedy), baseline.len() as u64)? else { continue };
             let always_wins = runs.iter().zip(baseline).all(|(changed, unchanged)| changed.improves_on(*unchanged));
-            if always_wins && !self.causes_failure(remedy)? {
-                winners.push(Candidate { remedy, figures: Figures::mean(&runs) });
+            if let Some(figures) = Figures::worst(&runs)
+                && always_wins
+                && !self.causes_failure(remedy)?
+            {
+                winners.push(Candidate { remedy, figures });
                 candidates.retain(|other| self.subject(other.remedy) != self.subject(remedy));
             }
         }

@@ -105,7 +105,7 @@ impl Report {
             notes.push(text!("No improvement: {changes}.", changes = Text::list(self.without_effect.iter().cloned())));
         }
         if self.seeds > 1 {
-            notes.push(text!("Runs vary, so each figure is the mean of {count} seeds.", count = self.seeds));
+            notes.push(text!("Runs vary, so each row is the worst of {count} seeds.", count = self.seeds));
         }
         if self.is_cut_short {
             notes.push(text!("Some runs were cut short at the limit of events, so their figures are less exact."));
