@@ -12,6 +12,7 @@ mod entries;
 mod said_once;
 mod crowd;
 mod clutter;
+mod room;
 mod stories;
 mod stops;
 mod causes;

@@ -57,6 +57,12 @@ impl Deck {
         self.is_ring = is_ring;
     }
 
+    /// Leaves out the logs if the captions of a library story do not need them.
+    #[doc(hidden)]
+    pub fn fit_library_story(&mut self, story: &raft_sim_scenario::Scenario) {
+        self.is_ring = raft_sim_picture::is_told_without_logs(story);
+    }
+
     /// Returns the slides.
     pub fn slides(&self) -> &[Slide] {
         &self.slides

@@ -13,6 +13,8 @@ pub struct Extent {
     pub(crate) servers: usize,
     pub(crate) islands: usize,
     pub(crate) clients: usize,
+    /// The number of letters in the longest operation of a client.
+    pub(crate) longest_request: usize,
     pub(crate) has_cuts: bool,
     /// The clients that get room although the run has no request yet.
     pub(crate) idle_clients: usize,
@@ -29,9 +31,12 @@ impl Extent {
         let servers: Vec<_> = world.ids().collect();
         let cuts: Vec<_> = world.network().cuts.iter().copied().collect();
         let calls = world.clients().iter().filter_map(|client| client.last_call());
+        let calls = calls.filter(|call| &**call.operation.key() != FILLER);
+        let lengths = calls.clone().map(|call| alloc::format!("{}", call.operation).len());
+        self.longest_request = lengths.fold(self.longest_request, usize::max);
         self.servers = self.servers.max(servers.len());
         self.islands = self.islands.max(sides(&cuts, &servers).len());
-        self.clients = self.clients.max(calls.filter(|call| &**call.operation.key() != FILLER).count());
+        self.clients = self.clients.max(calls.count());
         self.has_cuts |= !cuts.is_empty();
     }
 

@@ -26,9 +26,10 @@
 //!
 //! # Rules of the picture
 //!
-//! - **Every server owns a row**, in the order of the names. The ring is the same rows, pushed right and left in turn,
-//!   so it can stand beside the logs. Only sites and partitions change the order, and an election changes no
-//!   position.
+//! - **Every server owns a row**, in the order of the names. The ring beside the logs is the same rows, pushed right
+//!   and left in turn, and a ring without logs is round. Only sites and partitions change the order, and an election
+//!   moves no server.
+//! - **A client is level with its server**, or with less room in a free corner of the ring, or else above the servers.
 //! - **An exchange has its name once**, in the heading. A token says only what differs. Requests are filled, and
 //!   replies hollow.
 //! - **Each thing is said once**, and one subject is loud. A term stands above the columns in which all logs agree.
@@ -83,6 +84,8 @@ pub use marks::Picture;
 pub use moment::Moment;
 pub use parts::{Layer, draw, move_crowd, samples};
 pub use seating::Seating;
+#[doc(hidden)]
+pub use subjects::is_told_without_logs;
 pub use view::{Arrangement, View};
 
 /// Returns the picture of a moment, with the servers at rest.

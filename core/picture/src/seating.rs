@@ -6,8 +6,11 @@
 mod heights;
 mod widths;
 mod board;
+mod round;
 mod clients;
 mod routes;
+mod client_lines;
+mod sliding;
 pub(crate) mod reserved;
 
 use alloc::vec::Vec;
@@ -15,12 +18,14 @@ use alloc::vec::Vec;
 use raft_core::ServerId;
 use raft_sim_engine::world::kv_store::ClientId;
 
-use crate::geometry::{Point, Rect, mix, point};
+use crate::geometry::{Point, Rect};
 use crate::moment::Moment;
 use crate::view::{Arrangement, View};
 pub use board::BoardRow;
+pub(crate) use clients::ClientPlace;
 use reserved::Reserved;
-pub(crate) use routes::{CLIENT_TRUNK, Track};
+pub(crate) use routes::Track;
+use widths::LogRoom;
 
 /// The size of a picture, and the places in it.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -36,8 +41,13 @@ pub struct Seating {
     pub servers: Vec<Seat>,
     /// The visible clients, each with the area of its card.
     pub clients: Vec<(ClientId, Rect)>,
-    /// True if the clients stand left of the servers, and false if they stand above them.
-    pub(crate) has_client_column: bool,
+    /// The part of the picture that has the clients.
+    pub(crate) client_place: ClientPlace,
+    /// The right edge of the cards, if they are beside the servers.
+    pub(crate) right_of_cards: f64,
+    /// True if a client slides to the row of its next server. Outside a story, it can change its server many times in a
+    /// second, and each frame of a slide draws the whole picture.
+    pub(crate) clients_slide: bool,
     /// The groups of a partition from the top, or one group of all servers.
     pub(crate) islands: Vec<Island>,
     /// True if the servers stand on a ring, with or without logs, and false if they stand above each other.
@@ -52,6 +62,8 @@ pub struct Seating {
     pub(crate) half: Point,
     /// True if the servers are discs with two lines of text, and false if they are pills.
     pub(crate) is_round: bool,
+    /// True if the servers are small discs without words, because long logs need the width of a phone.
+    pub(crate) is_compact: bool,
     /// The distance between two rows.
     pub(crate) pitch: f64,
     /// The free height under each row of a board.
@@ -62,6 +74,8 @@ pub struct Seating {
     pub(crate) lane: f64,
     /// The middle of the heading's left edge.
     pub(crate) heading: Point,
+    /// True if the heading shares its line with neither clients nor indexes.
+    pub(crate) has_own_heading: bool,
     /// The width for a server's name before its words; 0 if only the server itself has the name.
     pub(crate) name_width: f64,
     /// The width and height for the words beside a server.
@@ -94,6 +108,15 @@ pub struct Seat {
     pub(crate) side: f64,
     /// The distance from its centre to its words.
     pub(crate) to_words: f64,
+    /// 0 if its words are level with it, -1 if they are above it, and 1 if they are under it.
+    pub(crate) lift: f64,
+}
+
+impl Seat {
+    /// Creates the seat of a server that has no position yet.
+    fn of(id: ServerId) -> Seat {
+        Seat { id, at: Point::default(), row: 0, island: 0, side: 1.0, to_words: 0.0, lift: 0.0 }
+    }
 }
 
 /// The area of servers that can reach each other.
@@ -108,9 +131,17 @@ pub(crate) struct Island {
     /// The height for these facts.
     pub foot: f64,
     pub bottom: f64,
+    /// The opacity of the wall under it, which is less than 1 while the rows part.
+    pub wall_opacity: f64,
 }
 
 impl Island {
+    /// Creates an island that has a wall above and under it.
+    fn around(servers: Vec<ServerId>, rows_top: f64, rows_bottom: f64, foot: f64) -> Island {
+        let (top, bottom) = (rows_top - UNDER_WALL, rows_bottom + foot);
+        Island { servers, top, rows_top, rows_bottom, foot, bottom, wall_opacity: 1.0 }
+    }
+
     /// Returns true if it has room for a line of text under its rows.
     pub fn has_foot(&self) -> bool {
         self.foot > NO_FOOT
@@ -119,6 +150,9 @@ impl Island {
 
 /// The space under the rows of an island without a foot.
 const NO_FOOT: f64 = 4.0;
+
+/// The space between a wall and the first row below it.
+const UNDER_WALL: f64 = 4.0;
 
 /// The height of a wall.
 pub(crate) const WALL: f64 = 18.0;
@@ -135,45 +169,83 @@ const TIGHT: f64 = 480.0;
 impl Seating {
     /// Returns the places for a moment.
     pub fn of(moment: &Moment<'_>, view: &View<'_>) -> Seating {
-        let mut seating = Seating::of_servers(moment, view);
+        let mut seating = match view.arrangement {
+            Arrangement::Ring => Seating::round(moment, view),
+            _ => Seating::ring_beside_logs(moment, view).unwrap_or_else(|| Seating::straight_rows(moment, view)),
+        };
         seating.seat_clients(moment, view);
         seating
     }
 
-    fn of_servers(moment: &Moment<'_>, view: &View<'_>) -> Seating {
-        let mut blank = Seating {
+    fn blank(view: &View<'_>, client_place: ClientPlace) -> Seating {
+        Seating {
             width: view.width.max(View::NARROWEST),
             arrangement: view.arrangement,
-            has_client_column: clients::has_column(moment, view),
+            client_place,
+            right_of_cards: clients::right_of_cards(view),
+            clients_slide: view.extent.is_known(),
             ..Seating::default()
-        };
-        let rows = blank.divide_height(moment, view);
-        let sized = |is_spread| {
-            let mut seating = Seating { is_spread, ..blank.clone() };
+        }
+    }
+
+    /// Returns the places of the servers on a ring beside their logs, if both have room.
+    fn ring_beside_logs(moment: &Moment<'_>, view: &View<'_>) -> Option<Seating> {
+        let seats = seat_count(moment, view);
+        let can_fit = if view.insists_on_ring { seats <= 9 } else { seats <= 7 && view.width >= TIGHT };
+        if view.arrangement != Arrangement::Rows || view.is_board || seats < 3 || !can_fit {
+            return None;
+        }
+        // The clients move aside before the logs fold, and above the servers before the ring goes.
+        let choices = [
+            (ClientPlace::Column, LogRoom::Whole),
+            (ClientPlace::Corners, LogRoom::Readable),
+            (ClientPlace::Column, LogRoom::Readable),
+            (ClientPlace::Above, LogRoom::Readable),
+            (ClientPlace::Above, LogRoom::Folded),
+        ];
+        choices.into_iter().find_map(|(place, logs)| {
+            if !clients::allows(place, moment, view) || logs == LogRoom::Folded && !view.insists_on_ring {
+                return None;
+            }
+            let mut seating = Seating { is_spread: true, ..Seating::blank(view, place) };
+            let rows = seating.divide_height(moment, view);
             let overhang = seating.size_discs(moment, view, &rows);
             seating.size_servers(moment, view);
-            (seating, overhang)
-        };
-        if view.arrangement == Arrangement::Ring {
-            let (mut seating, overhang) = sized(true);
-            seating.ring = 1.0;
+            let room = seating.reserve_ring(moment, view, logs)?;
             seating.stack(moment, rows, overhang);
-            seating.spread_ring();
-            return seating;
+            seating.spread_beside_logs(room, seats);
+            Some(seating)
+        })
+    }
+
+    /// Returns the places of the servers above each other.
+    fn straight_rows(moment: &Moment<'_>, view: &View<'_>) -> Seating {
+        let lined_up = |place| {
+            let mut seating = Seating::blank(view, place);
+            seating.is_compact = widths::has_long_logs_on_phone(moment, view);
+            let rows = seating.divide_height(moment, view);
+            let overhang = seating.size_discs(moment, view, &rows);
+            seating.size_servers(moment, view);
+            seating.stack(moment, rows, overhang);
+            seating.line_up(moment, view);
+            seating
+        };
+        let has_column = view.width >= TIGHT && clients::allows(ClientPlace::Column, moment, view);
+        let beside = has_column.then(|| lined_up(ClientPlace::Column));
+        beside
+            .filter(|it| view.is_board || it.has_room_for_logs(moment, view))
+            .unwrap_or_else(|| lined_up(ClientPlace::Above))
+    }
+
+    /// Adds the next island. The first one reaches the top of the picture, and the last one its bottom.
+    fn add_island(&mut self, mut island: Island, is_last: bool) {
+        if self.islands.is_empty() {
+            island.top = 0.0;
         }
-        let seats = seat_count(moment, view);
-        if blank.shows_messages_in_rows(view) && view.width >= TIGHT && (3..=7).contains(&seats) {
-            let (mut seating, overhang) = sized(true);
-            if let Some(room) = seating.reserve_ring(moment, view) {
-                seating.stack(moment, rows, overhang);
-                seating.spread_beside_logs(room, seats);
-                return seating;
-            }
+        if is_last {
+            island.bottom = self.height;
         }
-        let (mut seating, overhang) = sized(false);
-        seating.stack(moment, rows, overhang);
-        seating.line_up(moment, view);
-        seating
+        self.islands.push(island);
     }
 
     /// Returns true if the servers stand on a ring, and their logs beside it.
@@ -229,57 +301,24 @@ impl Seating {
         Rect::around(seat.at, 2.0 * self.half.x, 2.0 * self.half.y)
     }
 
-    /// Returns the area of a server with the words beside it, and in rows with its log.
+    /// Returns the room for the words of a server.
+    pub(crate) fn words_area(&self, seat: &Seat) -> Rect {
+        let down = seat.lift * (self.half.y + self.words.y / 2.0);
+        Rect::around(seat.at.plus(seat.side * (seat.to_words + self.words.x / 2.0), down), self.words.x, self.words.y)
+    }
+
+    /// Returns the area of a server with its words, and in rows with its log.
     pub fn with_words_and_log(&self, seat: &Seat) -> Rect {
-        let (body, words) = (self.body(seat), self.word_gap() + self.words.x);
-        match self.arrangement {
-            Arrangement::Ring if seat.side < 0.0 => Rect { left: body.left - words, ..body },
-            Arrangement::Ring => Rect { right: body.right + words, ..body },
-            _ => Rect { right: self.logs.1, ..body },
+        let (body, words) = (self.body(seat), self.words_area(seat));
+        if self.arrangement != Arrangement::Ring {
+            return Rect { right: self.logs.1, ..body };
         }
-    }
-
-    /// Returns true if a picture with these places can slide to the others: it has the same size and the same servers,
-    /// and they are somewhere else.
-    pub fn slides_to(&self, other: &Seating) -> bool {
-        let pairs = || self.servers.iter().zip(&other.servers);
-        (self.width, self.servers.len()) == (other.width, other.servers.len())
-            && pairs().all(|(here, there)| here.id == there.id)
-            && pairs().any(|(here, there)| here.at.distance(there.at) > 1.0)
-    }
-
-    /// Returns the places at a share of the slide from earlier places to these.
-    #[must_use]
-    pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
-        let midway = 4.0 * share * (1.0 - share);
-        for (seat, before) in self.servers.iter_mut().zip(&earlier.servers) {
-            // Words on the left end at their distance, so they start about their width further out.
-            let turned = if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
-            seat.to_words = mix(turned, seat.to_words, share);
-            // A server that moves up takes the inside of the ring, so that it passes one that moves down.
-            let rises = self.is_spread && seat.row < before.row;
-            let inwards = (self.oval.centre().x - mix(before.at.x, seat.at.x, 0.5)).signum();
-            let swerve = if rises { inwards * midway * 2.6 * self.half.x } else { 0.0 };
-            if seat.row != before.row {
-                self.crossing = midway;
-            }
-            seat.at = before.at.towards(seat.at, share).plus(swerve, 0.0);
-            if self.arrangement != Arrangement::Ring {
-                seat.to_words -= swerve;
-            }
+        Rect {
+            left: body.left.min(words.left),
+            top: if seat.lift < 0.0 { words.top } else { body.top },
+            right: body.right.max(words.right),
+            bottom: if seat.lift > 0.0 { words.bottom } else { body.bottom },
         }
-        let (from, to) = (earlier.oval, self.oval);
-        let size = point(from.width(), from.height()).towards(point(to.width(), to.height()), share);
-        self.oval = Rect::around(from.centre().towards(to.centre(), share), size.x, size.y);
-        self.ring = mix(earlier.ring, self.ring, share);
-        self.lane = mix(earlier.lane, self.lane, share);
-        if self.arrangement == earlier.arrangement {
-            self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
-        }
-        if self.is_round == earlier.is_round {
-            self.half = earlier.half.towards(self.half, share);
-        }
-        self
     }
 }
 

@@ -65,6 +65,9 @@ pub struct View<'a> {
     pub deciding: Option<DecidingEntry>,
     /// True if the messages of straight rows take more of the width that the logs do not need.
     pub has_wide_lane: bool,
+    /// True if the author has asked for the ring beside the logs, which then fold to make room for it.
+    #[doc(hidden)]
+    pub insists_on_ring: bool,
     /// The index that the logs will reach. The ring leaves room for it.
     #[doc(hidden)]
     pub final_index: u64,
@@ -120,6 +123,7 @@ impl View<'_> {
             labels: &NO_LABELS,
             deciding: None,
             has_wide_lane: false,
+            insists_on_ring: false,
             final_index: 0,
             extent: Extent::default(),
             is_moving: false,

@@ -14,7 +14,7 @@ const SIZES: [(f64, f64); 3] = [(880.0, 544.0), (624.0, 300.0), (374.0, 490.0)];
 /// Returns the words of each token at a stop of a story, in all sizes. A tick or a cross comes first.
 fn tokens(name: &str, number: usize) -> Vec<String> {
     let mut all = Vec::new();
-    visit_story(name, find(name).unwrap().text, &mut |stop| {
+    visit_story(&format!("demo={name}"), find(name).unwrap().text, &mut |stop| {
         for size in SIZES.into_iter().filter(|_| stop.number == number) {
             let drawn = picture(&stop.moment, &stop.view(size));
             let groups = reading::groups(&drawn);

@@ -9,7 +9,7 @@ use raft_sim::world::event_log::Record;
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::{Arrangement, Moment, View};
+use raft_sim_picture::{Arrangement, Moment, View, is_told_without_logs};
 
 use crate::tidy::files;
 
@@ -27,6 +27,7 @@ pub struct ShownStop<'a> {
     pub records: &'a [Record],
     pub moment: Moment<'a>,
     is_chapter: bool,
+    arrangement: Arrangement,
     mentions: Vec<Mention>,
     extent: Extent,
     final_index: u64,
@@ -35,7 +36,7 @@ pub struct ShownStop<'a> {
 impl ShownStop<'_> {
     /// Returns the page's view for a picture of this size.
     pub fn view(&self, (width, height): (f64, f64)) -> View<'_> {
-        let mut view = View::new(width, height, Arrangement::Rows);
+        let mut view = View::new(width, height, self.arrangement);
         view.is_phone = width < 400.0;
         view.has_wide_lane = !self.is_chapter;
         view.has_idle_clients = true;
@@ -67,6 +68,9 @@ pub fn visit_stops(is_wanted: &dyn Fn(&str) -> bool, visit: &mut dyn FnMut(&Show
 pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)) {
     let board = Storyboard::of(&Labelled::plain(parse(text).unwrap().scenario));
     assert_eq!(board.end.unmet_choices(), [], "{name}");
+    let story = board.beginning.story();
+    let is_ring = name.starts_with("demo=") && !story.is_drawn() && is_told_without_logs(&story.scenario);
+    let arrangement = if is_ring { Arrangement::Ring } else { Arrangement::Rows };
     let mut extent = Extent::default();
     let mut final_index = 0;
     let mut scout = board.beginning.clone();
@@ -100,6 +104,7 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
             records: &records,
             moment,
             is_chapter: false,
+            arrangement,
             extent,
             final_index,
         });
@@ -141,6 +146,7 @@ fn visit_lesson_stops(name: &str, stops: &[LessonStop], visit: &mut dyn FnMut(&S
             records: &records,
             moment,
             is_chapter: true,
+            arrangement: Arrangement::Rows,
             mentions,
             extent: stop.run.extent(),
             final_index: stop.run.longest_log(),

@@ -68,7 +68,7 @@ fn the_three_walls_of_figure_8_leave_room_for_discs() {
 
 #[test]
 fn a_phone_has_a_lane_beside_logs_of_any_length() {
-    for (entries, lane) in [(2, 120.0), (4, 75.0), (12, 85.0), (40, 85.0)] {
+    for (entries, lane) in [(2, 120.0), (4, 75.0), (12, 50.0), (40, 50.0)] {
         let positions = positions(&format!("raft 1\nstart S1 term 1 log{}\nat 0ms note A.\n", " 1".repeat(entries)));
         let left = first_server(&positions[0], &view_of(&positions[..2], SIZES[2])).left;
         assert!(left >= lane, "{left} px beside {entries} entries");

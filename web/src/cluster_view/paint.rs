@@ -110,6 +110,7 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     }
     // These layouts have a card or a banner for it.
     view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
+    view.insists_on_ring = page.embed_options.insists_on_ring();
     view.has_wide_lane = !playback.is_staged();
     view.is_moving = playback.playing;
     view.first_column = page.logs_from.get_untracked();

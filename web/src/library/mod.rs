@@ -27,7 +27,7 @@ use raft_sim_scenario::text::Text;
 use self::text as texts;
 use crate::state::activity::{COURSE_SECTION, EXERCISES_SECTION};
 use crate::state::course::{Chapter, Course};
-use crate::state::embed_options::is_about_logs;
+use crate::state::embed_options::shows_logs_of_library_story;
 use crate::state::lesson_text;
 
 /// The stories that a newcomer reads first.
@@ -131,7 +131,7 @@ pub fn questions(topic: Topic) -> Vec<Answer> {
 /// Returns the picture of a stop for a card, in the format 4:3.
 pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
     let mut moment = stop.moment();
-    let has_rows = is_about_logs(&stop.story().scenario);
+    let has_rows = shows_logs_of_library_story(&stop.story().scenario);
     if !has_rows {
         moment.hide_values();
     }

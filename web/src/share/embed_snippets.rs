@@ -3,7 +3,7 @@
 use raft_sim_scenario::Scenario;
 
 use crate::state::embed_options::dashboard::Dashboard;
-use crate::state::embed_options::{EmbedOptions, is_about_logs};
+use crate::state::embed_options::{EmbedOptions, shows_logs_of_library_story};
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -69,7 +69,7 @@ impl Run {
             page,
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
-            has_logs: is_about_logs(scenario),
+            has_logs: shows_logs_of_library_story(scenario),
             names_view: false,
             theme: Theme::Light,
             is_slide: false,

@@ -20,8 +20,8 @@ use crate::dom::take_away::CopyField;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
+use crate::state::embed_options::STAGED_HEIGHT;
 use crate::state::embed_options::dashboard::Dashboard;
-use crate::state::embed_options::{STAGED_HEIGHT, is_about_logs};
 use crate::state::link_base;
 use crate::state::playback::Playback;
 use crate::state::share_form::{ChosenForm, Form};
@@ -42,7 +42,7 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let ChosenForm(chosen) = *page.state::<ChosenForm>();
     on_cleanup(move || chosen.set(None));
-    let has_logs = RwSignal::new(page.labelled().is_drawn() || is_about_logs(&page.scenario()));
+    let has_logs = RwSignal::new(page.embeds_logs_of(&page.labelled()));
     let button = move |(form, name, used)| {
         view! {
             <button
@@ -143,7 +143,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
         }
         let title = page.shared_title(common::NAME);
         let has_logs = has_logs.get() || is_staged;
-        let names_view = !is_lesson && has_logs != (is_drawn || is_about_logs(&page.scenario()));
+        let names_view = !is_lesson && has_logs != page.embeds_logs_of(&page.labelled());
         let run = Run {
             has_logs,
             names_view,

@@ -184,7 +184,8 @@ pub struct PageState {
     pub is_embed: bool,
     /// Its visible parts and allowed actions.
     pub embed_options: EmbedOptions,
-    /// True if the run was drawn or about logs when it opened. The user's actions do not rearrange an embed.
+    /// True if the run needed its logs when it opened, in an embed or in the viewer. The user's actions do not
+    /// rearrange them.
     pub(super) needs_rows: RwSignal<bool>,
     /// True while the embed waits behind its poster: a title and a play button.
     pub poster: RwSignal<bool>,

@@ -5,8 +5,8 @@
 //! visualization of Raft.
 
 use raft_sim_engine::share_link::route::Frame;
-use raft_sim_picture::Arrangement;
 use raft_sim_picture::mechanisms::{Mechanism, MechanismSet};
+use raft_sim_picture::{Arrangement, is_told_without_logs};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, distance, text};
 
@@ -267,6 +267,11 @@ impl EmbedOptions {
         }
     }
 
+    /// Returns true if the author has named both the ring and the logs, as RaftScope has them.
+    pub fn insists_on_ring(self) -> bool {
+        self.shows(Part::Ring) && self.shows(Part::Logs) && self != EmbedOptions::WHOLE
+    }
+
     /// Returns these options with the rows of logs added if the run needs them, unless they choose their own parts.
     pub fn for_run(mut self, needs_rows: bool) -> EmbedOptions {
         if self.follows_run && needs_rows {
@@ -353,6 +358,11 @@ pub fn is_about_logs(scenario: &Scenario) -> bool {
         || mechanisms.has(Mechanism::Snapshots)
         || scenario.starts.iter().any(|start| !start.log.is_empty())
         || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
+}
+
+/// Returns true if an embed without `view` shows the logs of a library story.
+pub fn shows_logs_of_library_story(story: &Scenario) -> bool {
+    is_about_logs(story) && !is_told_without_logs(story)
 }
 
 /// Returns false if an iframe of this height would hide some rows of a large cluster, whose ring needs less room.

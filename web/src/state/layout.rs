@@ -4,11 +4,12 @@
 //! set of controls, whose code loads on demand.
 
 use leptos::prelude::*;
-use raft_sim_picture::Arrangement;
+use raft_sim_picture::{Arrangement, is_told_without_logs};
+use raft_sim_scenario::labels::Labelled;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::embed_options::EmbedOptions;
+use super::embed_options::{EmbedOptions, is_about_logs};
 use crate::dom::browser;
 
 /// The name under which the browser stores that the user uses the tools; `loader/chunks.js` reads it.
@@ -38,8 +39,11 @@ pub fn remember_tools() {
 impl Page {
     /// Returns the arrangement of the servers, and subscribes to it.
     pub fn arrangement(&self) -> Arrangement {
+        // A presentation can also show a sandbox, in which the user can write.
+        let is_story = || self.activity().layout(false) == Layout::Viewer;
         match self.layout.get() {
             Layout::Tools | Layout::Viewer if self.is_embed => self.fitted_embed_options().arrangement(),
+            Layout::Viewer | Layout::Present if !self.needs_rows.get() && is_story() => Arrangement::Ring,
             // The home page has no logs to show until the user writes.
             Layout::Start if self.tried.get().write => Arrangement::Rows,
             Layout::Start => Arrangement::Ring,
@@ -54,6 +58,16 @@ impl Page {
             | Layout::Library
             | Layout::Missing => Arrangement::Rows,
         }
+    }
+
+    /// Returns true if a run is the open library story, and its captions need no logs.
+    pub(super) fn is_told_without_logs(&self, run: &Labelled) -> bool {
+        self.library_scenario.get_untracked().is_some() && !run.is_drawn() && is_told_without_logs(&run.scenario)
+    }
+
+    /// Returns true if an embed without `view` shows the logs of the run that is open.
+    pub fn embeds_logs_of(&self, run: &Labelled) -> bool {
+        run.is_drawn() || is_about_logs(&run.scenario) && !self.is_told_without_logs(run)
     }
 
     /// Returns the embed's options, with the rows of logs added if its run needs them, and subscribes to them.

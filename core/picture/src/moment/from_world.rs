@@ -54,6 +54,7 @@ impl<'a> Moment<'a> {
             members_at_start: Some(world.members_at_start()),
             rules: Some(&world.in_force().rules),
             history: Some(world.checker()),
+            past_logs: Some(world.checker()),
             given_term: world.given_term(),
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
             has_sent_snapshot: has_sent_snapshot(world),

@@ -94,6 +94,8 @@ pub struct Moment<'a> {
     pub rules: Option<&'a RuleTable>,
     /// The history of the run, which knows the committed entries. Without it, the picture states no such fact.
     pub history: Option<&'a Checker>,
+    /// The same history, for the entries that servers have removed. They stay where a lesson hides those facts.
+    pub(crate) past_logs: Option<&'a Checker>,
     /// Returns the text of an entry in a log of another implementation; `None` for the entries of the simulator.
     pub caption: Option<fn(&Payload) -> String>,
     /// The highest term of the entries that the author has put on the disks.

@@ -21,7 +21,7 @@ impl ServerState<'_> {
 impl Moment<'_> {
     /// Returns the entries that a server has removed a moment ago, in order; none unless all of them are known.
     pub(crate) fn removed_entries(&self, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
-        let Some((replaced, history)) = server.replaced.zip(self.history) else { return Vec::new() };
+        let Some((replaced, history)) = server.replaced.zip(self.past_logs) else { return Vec::new() };
         let mut removed = Vec::new();
         for (at, payload) in history.overwritten_log(server.id) {
             if at.index < replaced.at.index {

@@ -11,11 +11,12 @@ use raft_sim_scenario::text::Text;
 use super::glyphs::{ASK, Glyph, NO, PAUSE, PERSON, WAIT, YES};
 use super::{Layer, Sheet, Solid};
 use crate::caption::Caption;
-use crate::geometry::{Point, Rect, point};
+use crate::geometry::{Curve, Point, Rect, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
 use crate::mechanisms::remark::duration;
 use crate::moment::ClientState;
+use crate::seating::ClientPlace;
 use crate::text;
 use crate::view::Arrangement;
 
@@ -26,11 +27,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let marks = card(sheet, client, area.width(), area.height());
         sheet.solid.push(Solid { area: *area, corner: 10.0 });
         sheet.add(Layer::Clients, Group::new(Subject::Client(*id), point(area.left, area.centre().y), marks).into());
-        let route = client.asked.and_then(|server| seating.route(Place::Client(*id), Place::Server(server), false));
-        // A line from above the servers would cross the picture and its walls, so such a card names the server.
-        let has_line =
-            seating.has_client_column && !sheet.view.is_board && (client.verdict.is_none() || !seating.is_spread);
-        if let Some(route) = route.filter(|_| has_line) {
+        if let Some(route) = standing_line(sheet, client) {
             let pen = match client.verdict {
                 None => Pen::new(Colour::Edge, 1.5).dashed(1.0, 5.0),
                 Some(_) => Pen::new(Colour::Line, 1.5),
@@ -40,6 +37,22 @@ pub fn draw(sheet: &mut Sheet<'_>) {
             sheet.add(Layer::Links, Shape::path(path).named("client-link").lined(pen).into());
         }
     }
+}
+
+/// Returns the line that ties a client to its server while no message is on it.
+fn standing_line(sheet: &Sheet<'_>, client: &ClientState<'_>) -> Option<Curve> {
+    let seating = sheet.seating;
+    // A line from above the servers would cross the picture and its walls, so such a card names the server.
+    let is_beside = seating.client_place != ClientPlace::Above && !sheet.view.is_board;
+    let server = client.asked.filter(|_| is_beside && (client.verdict.is_none() || !seating.is_spread))?;
+    seating.route(Place::Client(client.id), Place::Server(server), false)
+}
+
+/// Returns the lines of all clients and of their messages.
+pub fn lines<'s>(sheet: &'s Sheet<'_>) -> impl Iterator<Item = Curve> + 's {
+    let messages = sheet.moment.messages.iter().filter(|it| it.asker().server().is_none());
+    let of_messages = messages.filter_map(|it| sheet.seating.route(it.asker(), it.asked(), false));
+    sheet.moment.clients.iter().filter_map(|client| standing_line(sheet, client)).chain(of_messages)
 }
 
 /// Returns the sign for the state of a client's operation.
@@ -57,21 +70,25 @@ fn sign(client: &ClientState<'_>) -> Option<Glyph> {
 
 /// Returns the marks of a card whose left edge has its middle at the origin.
 fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) -> Vec<Mark> {
-    let (view, is_tall) = (sheet.view, height > 40.0);
+    let (view, is_tall, is_large) = (sheet.view, height > 40.0, height > 50.0);
+    let is_above = sheet.seating.client_place == ClientPlace::Above;
     let is_lit = sheet.subjects.stresses_client(client);
     let (ground, ink) = match () {
         () if client.is_wronged => (Colour::FaultTint, Colour::Fault),
         () if is_lit => (Colour::Faint, Colour::Ink),
         () => (Colour::Faint, Colour::Soft),
     };
-    let (left, right, size) = if is_tall { (36.0, width - 8.0, 14.0) } else { (27.0, width - 8.0, view.smallest()) };
-    let (upper, lower) = if is_tall { (-11.0, 11.0) } else { (0.0, 0.0) };
+    let (left, right, size) = if is_large { (36.0, width - 8.0, 14.0) } else { (25.0, width - 6.0, view.smallest()) };
+    let lower = if is_tall { height * 0.205 } else { 0.0 };
+    let upper = -lower;
+    // In a small card, the sign of the answer is under the person.
+    let is_small = is_tall && !is_large;
     let label =
         |name, at: Point, words, font| Mark::from(Label::new(name, at, words, font, ink).anchored(Anchor::Start));
     let name = client.id.to_string();
     let after_name = left + Font::bold(size).width(&name) + 5.0;
     let sign = sign(client).or(client.is_paused.then_some(PAUSE));
-    let before = if sign.is_some() { 16.0 } else { 0.0 };
+    let before = if sign.is_some() && !is_small { 16.0 } else { 0.0 };
 
     // In one line, the answer takes its room first.
     let heard = view.say(text::heard(client, sheet.moment.parts));
@@ -80,7 +97,8 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
         (sheet.moment.mechanisms.calls.iter().find(|it| it.client == client.id), Font::regular(view.smallest()));
     // The width of three digits, so that the words do not move while the time grows.
     let time_width = small.width("000 ms") + 4.0;
-    let has_time = view.arrangement != Arrangement::Ring && Font::bold(small.size).width(&heard) + time_width <= room;
+    let heard_width = Font { is_bold: !is_small, ..small }.width(&heard);
+    let has_time = view.arrangement != Arrangement::Ring && heard_width + time_width <= room;
     let waited = call.filter(|_| has_time).and_then(|call| {
         let words = sheet.fitting(&[duration(call.waited?)], small, time_width - 3.0)?;
         let colour = if call.is_stuck { Colour::Fault } else { ink };
@@ -88,8 +106,9 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     });
     let after_heard = if waited.is_some() { time_width } else { 0.0 };
     let room = room - after_heard;
-    let font = Font { size: if is_tall { 17.0 } else { size }, is_bold: client.operation.is_some() };
-    let font = font.shrunk(&heard, room, view.smallest());
+    let font = Font { size: if is_large { 17.0 } else { size }, is_bold: client.operation.is_some() };
+    let mut font = font.shrunk(&heard, room, view.smallest());
+    font.is_bold &= font.width(&heard) <= room;
     let heard = font.fit(heard, room);
     let heard_at = point(if is_tall { left + before } else { right - after_heard - font.width(&heard) }, lower);
     let room = if is_tall { right } else { heard_at.x - before - 5.0 } - after_name;
@@ -99,14 +118,14 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     });
     let before_ask = serial.as_ref().map_or(0.0, |words| Font::bold(size).width(words) + 5.0);
     let attempt = call.and_then(|call| call.attempt).and_then(|n| {
-        let spare = room - before_ask - if sheet.seating.has_client_column { 45.0 } else { 75.0 };
+        let spare = room - before_ask - if is_above { 75.0 } else { 45.0 };
         sheet.fitting(&[text!("attempt {n}", n), text!("try {n}", n)], small, spare)
     });
     let room = room - before_ask - attempt.as_ref().map_or(0.0, |words| small.width(words) + 7.0);
     let asked = client.operation.and_then(|operation| {
         // The answer to a read names its key.
         let is_read_out = matches!(client.verdict, Some(Verdict::Ok(Outcome::Value(_))));
-        let server = client.asked.filter(|_| !sheet.seating.has_client_column);
+        let server = client.asked.filter(|_| is_above);
         let choices = [text::operation(operation), Text::verbatim(operation)].map(|words| view.say(words));
         let server = server.map(|server| view.say(server));
         let with_server = server.map(|server| choices.clone().map(|words| alloc::format!("{words} → {server}")));
@@ -118,10 +137,10 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     let asked = Font::regular(size).fit_pair(asked.unwrap_or_default(), room);
     let after_ask = after_name + before_ask + Font::regular(size).width(&asked) + 7.0;
 
-    let plate = Shape::plate(Rect::new(0.0, -height / 2.0, width, height / 2.0), if is_tall { 14.0 } else { 10.0 });
+    let plate = Shape::plate(Rect::new(0.0, -height / 2.0, width, height / 2.0), if is_large { 14.0 } else { 10.0 });
     let mut marks = Vec::from([
         plate.named("face").filled(ground).into(),
-        PERSON.filled(point(left / 2.0 + 1.0, 0.0), ink),
+        PERSON.filled(point(left / 2.0 + 1.0, if is_small { upper } else { 0.0 }), ink),
         label("name", point(left, upper), name, Font::bold(size)),
     ]);
     marks.extend(serial.map(|words| label("serial", point(after_name, upper), words, Font::bold(size))));
@@ -129,6 +148,6 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     marks.extend(attempt.map(|words| label("attempt", point(after_ask, upper), words, small)));
     marks.push(label("heard", heard_at, heard, font));
     marks.extend(waited.map(Mark::from));
-    marks.extend(sign.map(|sign| sign.lined(heard_at.plus(-10.0, 0.0), ink, 1.7)));
+    marks.extend(sign.map(|sign| sign.lined(heard_at.plus(if is_small { -11.5 } else { -10.0 }, 0.0), ink, 1.7)));
     marks
 }

@@ -17,7 +17,8 @@ use crate::mechanisms::Mechanism;
 use crate::moment::{Moment, RaftPart};
 
 /// The widths of a column.
-const WIDTHS: [f64; 15] = [120.0, 88.0, 64.0, ROOMY, 51.0, 47.0, 44.0, 41.0, 37.0, 33.0, 28.0, 23.0, 18.0, 15.0, 12.5];
+const WIDTHS: [f64; 16] =
+    [120.0, 88.0, 64.0, ROOMY, 51.0, 47.0, 44.0, 41.0, 37.0, 33.0, 28.0, 23.0, 20.5, 18.0, 15.0, 12.5];
 
 /// The width of the logs below which they get the narrowest columns before they fold, so that a phone shows Figure 7.
 const CRAMPED: f64 = 300.0;
@@ -39,6 +40,9 @@ const POSTER: f64 = 1_300.0;
 
 /// The number of latest entries whose content decides the width of a column.
 const MEASURED: u64 = 8;
+
+/// The least width of the bar with the folded entries.
+const THINNEST_FOLD: f64 = 14.0;
 
 /// The room after the last column, for the signs at the end of a log.
 const END: f64 = 12.0;
@@ -69,11 +73,15 @@ pub struct Grid {
 impl Grid {
     pub fn of(sheet: &Sheet<'_>) -> Grid {
         let (left, right) = sheet.seating.logs;
-        let space = Space::of(sheet);
-        let (step, mut fold) = match space.step_for_whole_logs() {
+        let mut space = Space::of(sheet);
+        let (mut step, mut fold) = match space.step_for_whole_logs() {
             Some(step) => (step, space.hidden),
             None => space.step_and_fold(),
         };
+        if let Some(squeezed) = space.squeezed_for_subjects(step, fold) {
+            (step, fold) = squeezed;
+            space.readable = space.readable.min(step);
+        }
         let mut count = (((space.room - fold) / step) as u64).max(1);
         let first = space.first_column(count);
         if first == 1 {
@@ -241,6 +249,19 @@ impl<'s> Space<'s> {
         (step, libm::floor(self.room - count * step))
     }
 
+    /// Returns a narrower step and fold if only these have columns for all entries that the picture is about.
+    fn squeezed_for_subjects(&self, step: f64, fold: f64) -> Option<(f64, f64)> {
+        if fold == self.hidden || self.prefers_terms || self.sheet.view.first_column.is_some() {
+            return None;
+        }
+        let indexes = self.sheet.subjects.indexes();
+        let count = (indexes.iter().max()? - indexes.iter().min()? + 1) as f64;
+        let squeezed = libm::floor((self.room - THINNEST_FOLD) / count).min(step);
+        let shows_content = entry_width(squeezed) >= readable_width(self.sheet, self.height, self.digits);
+        (count * step > self.room - fold && shows_content)
+            .then(|| (squeezed, libm::floor(self.room - count * squeezed)))
+    }
+
     /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that leave the
     /// focus in view.
     fn first_column(&self, count: u64) -> u64 {
@@ -265,7 +286,7 @@ impl<'s> Space<'s> {
 }
 
 fn narrowest_fold(room: f64) -> f64 {
-    (room * 0.14).max(14.0)
+    (room * 0.14).max(THINNEST_FOLD)
 }
 
 fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
@@ -280,6 +301,12 @@ fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
 
 /// Returns the narrowest step at which the latest entries show their content, at least in its short form.
 fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
+    let needed = readable_width(sheet, height, digits);
+    WIDTHS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
+}
+
+/// Returns the width that these entries need for it.
+fn readable_width(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
     let font = Font::regular(sheet.view.smallest());
     let mut content = font.width("noop");
     if let Some(server) = sheet.moment.servers.iter().max_by_key(|server| server.last().index) {
@@ -292,8 +319,7 @@ fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
     // A long value is cut, so that it does not fold all others.
     content = content.min(LONG_VALUE);
     let is_beside_term = height < TWO_LINES && sheet.moment.parts.has(RaftPart::EntryTerms);
-    let needed = PADDING + if is_beside_term { content + digits + 9.0 } else { content.max(digits) };
-    WIDTHS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
+    PADDING + if is_beside_term { content + digits + 9.0 } else { content.max(digits) }
 }
 
 /// Returns true if a log consists mainly of entries that have only a term, as in Figure 7.
@@ -306,7 +332,7 @@ fn has_bare_terms(moment: &Moment<'_>) -> bool {
 /// Returns the width of an entry in a column.
 fn entry_width(step: f64) -> f64 {
     match step {
-        60.0.. => step - step / 11.0,
+        64.0.. => step - step / 11.0,
         20.0.. => step - 4.0,
         _ => step - 2.0,
     }

@@ -139,7 +139,8 @@ impl Cell<'_> {
 
     fn small_term(&self) -> Label {
         // Where the key has no room to explain it, a bare 1 reads as the value of x=1.
-        let is_unexplained = self.sheet.view.has_key && self.sheet.seating.key.is_none();
+        let Sheet { view, seating, .. } = self.sheet;
+        let is_unexplained = view.has_key && seating.key.is_none() && !seating.is_compact;
         let words = match term_words(self.sheet, self.at.term, self.room()) {
             Some(words) => words,
             None if is_unexplained => self.short_term(self.room()),

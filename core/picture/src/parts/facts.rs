@@ -40,7 +40,8 @@ pub fn draw_loss(sheet: &mut Sheet<'_>, grid: &Grid) {
             sheet.view.say(text::lost(moment.name_of(at.index, entry), moment.parts)),
         );
         let at = point(grid.right, island.rows_bottom + island.foot - 13.0);
-        let label = Label::new("lost", at, font.fit(words, grid.right - 12.0), font, Colour::Fault);
+        let label =
+            Label::new("lost", at, font.fit(words, grid.right - 12.0 - seating.client_column()), font, Colour::Fault);
         sheet.offer(Layer::Facts, label.anchored(Anchor::End));
     }
 }

@@ -53,7 +53,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         return;
     };
     let (font, top) = (Font::regular(view.smallest()), island.rows_bottom + island.foot);
-    let left = seating.clients.first().filter(|_| seating.has_client_column).map_or(6.0, |(_, card)| card.right + 8.0);
+    let left = seating.client_column() + 6.0;
     let length = (seating.width - 14.0 - left - WORDS * font.size).min(520.0);
     let now = (left + WORDS * font.size + seating.width - 14.0 - length) / 2.0;
     let x = |time: Time| now + length * (time.0 as f64 / leases.axis.0.max(1) as f64).min(1.0);

@@ -119,8 +119,9 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     if view.arrangement == Arrangement::Rows {
         rails::draw_reads(&mut sheet);
     }
+    let has_parted = seating.crossing == 0.0 && seating.islands.iter().all(|island| island.wall_opacity > 0.0);
     // Beside entries, the size of a side depends on the counts, so it shares their layer.
-    if seating.crossing == 0.0 && (has_logs || entry_grid.is_none()) {
+    if has_parted && (has_logs || entry_grid.is_none()) {
         network::draw_majorities(&mut sheet, if entry_grid.is_some() { Layer::Facts } else { Layer::Ground });
     }
     if has_logs

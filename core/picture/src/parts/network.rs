@@ -10,12 +10,12 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
-use super::{Layer, Sheet, glyphs, messages, open_links, rows};
+use super::{Layer, Sheet, clients, glyphs, messages, open_links, rows};
 use crate::geometry::{Curve, Point, Rect, bounded, draw, path, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Pen, Shape, Subject};
 use crate::moment::{Counted, MessageState, Moment, RaftPart};
-use crate::seating::{CLIENT_TRUNK, Island, Seat, WALL};
+use crate::seating::{Island, Seat, WALL};
 use crate::text;
 
 /// The greatest number of cut links that have a name.
@@ -29,15 +29,9 @@ pub fn draw_ground(sheet: &mut Sheet<'_>) {
     for island in &seating.islands {
         let card = Shape::plate(Rect::new(0.0, island.top, seating.width, island.bottom), 16.0);
         sheet.add(Layer::Ground, card.named("island").filled(Colour::Card).into());
-        if island.bottom < seating.height {
-            // The lines of clients pass the end of a wall.
-            let has_client_lines = !seating.clients.is_empty() && !sheet.view.is_board;
-            let left = if has_client_lines { seating.client_column() + CLIENT_TRUNK + 5.0 } else { 8.0 };
-            let mut zigzag = path(&[("M", left), (" ", island.bottom + WALL / 2.0 - 4.0)], "l");
-            zigzag.push_str(&" 12 8 12-8".repeat(((seating.width - 8.0 - left) / 24.0) as usize));
-            sheet.add(Layer::Ground, Shape::path(zigzag).named("wall").lined(Pen::new(Colour::Fault, 2.5)).into());
-            sheet.taken.push(Rect::new(0.0, island.bottom + 4.0, seating.width, island.bottom + WALL - 4.0));
-        }
+    }
+    for island in seating.islands.iter().filter(|island| island.bottom < seating.height) {
+        draw_wall(sheet, island);
     }
     if seating.has_ring_beside_logs() {
         rows::draw_bands(sheet);
@@ -54,10 +48,31 @@ pub fn draw_ground(sheet: &mut Sheet<'_>) {
     }
 }
 
+/// Draws the wall under an island. It opens for the line of a client, because a partition does not stop clients.
+fn draw_wall(sheet: &mut Sheet<'_>, island: &Island) {
+    let (width, y) = (sheet.seating.width, island.bottom + WALL / 2.0);
+    sheet.taken.push(Rect::new(0.0, island.bottom + 4.0, width, island.bottom + WALL - 4.0));
+    let doors: Vec<f64> = clients::lines(sheet).filter_map(|line| Some(line.at(line.share_at_height(y)?).x)).collect();
+    let mut zigzag = path(&[("M", 8.0), (" ", y - 4.0)], "");
+    for tooth in 0..((width - 16.0) / 12.0) as u32 {
+        let is_open = doors.iter().any(|x| (14.0 + 12.0 * f64::from(tooth) - x).abs() < 12.0);
+        zigzag.extend([if is_open { "m12" } else { "l12" }, if tooth.is_multiple_of(2) { " 8" } else { "-8" }]);
+    }
+    let wall = Shape::path(zigzag).named("wall").lined(Pen::new(Colour::Fault, 2.5));
+    if island.wall_opacity >= 1.0 {
+        return sheet.add(Layer::Ground, wall.into());
+    }
+    // While the rows part, the two islands still look like one.
+    let bridge = Shape::plate(Rect::new(0.0, y - WALL - 8.0, width, y + WALL + 8.0), 0.0).filled(Colour::Card);
+    for (shape, opacity) in [(bridge, 1.0 - island.wall_opacity), (wall, island.wall_opacity)] {
+        sheet.add(Layer::Ground, Group { opacity, ..Group::part("", Vec::from([shape.into()])) }.into());
+    }
+}
+
 /// Draws a band behind the rows of each site, in each island.
 fn draw_sites(sheet: &mut Sheet<'_>) {
     let (moment, seating, font) = (sheet.moment, sheet.seating, Font::bold(sheet.view.smallest()));
-    let left = seating.clients.first().filter(|_| seating.has_client_column).map_or(5.0, |(_, card)| card.right + 4.0);
+    let left = seating.client_column() + 5.0;
     let right =
         if seating.is_spread { seating.width - 5.0 } else { seating.logs.0 - seating.reserved.before_logs() - 2.0 };
     for (site, island) in moment.sites.iter().flat_map(|site| (0..seating.islands.len()).map(move |n| (site, n))) {
@@ -114,7 +129,8 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
             continue;
         }
         let font = Font { size: view.smallest(), is_bold: count.agreed };
-        let under = if seating.ring > 0.5 { 18.0 } else { seating.message_area().right + 2.0 };
+        let under =
+            if seating.ring > 0.5 { seating.client_column() + 18.0 } else { seating.message_area().right + 2.0 };
         let y = island.rows_bottom + (island.foot - 10.0).min(13.0);
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
         let wording = text::majority(count);

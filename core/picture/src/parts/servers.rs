@@ -30,11 +30,16 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let is_lit = sheet.subjects.stresses_server(server);
         let place = moment.members_for(server).and_then(|members| text::seat(server.id, members));
         let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
-        let mut lines = words(sheet, server, place, is_lit);
-        let value_beside = value_beside(sheet, server, &lines);
-        let has_value_inside = value_beside.is_none() && shows_value(sheet, server);
-        lines.extend(value_beside);
-        add_name_and_value(&mut marks, sheet, server, is_lit, has_value_inside);
+        let mut lines = Vec::new();
+        if seating.is_compact {
+            add_name_and_state(&mut marks, sheet, server, is_lit);
+        } else {
+            lines = words(sheet, server, place, is_lit);
+            let value_beside = value_beside(sheet, server, &lines);
+            let has_value_inside = value_beside.is_none() && shows_value(sheet, server);
+            lines.extend(value_beside);
+            add_name_and_value(&mut marks, sheet, server, is_lit, has_value_inside);
+        }
         // The corners of these texts reach beyond a small disc.
         for mark in &marks {
             if let Mark::Label(label) = mark {
@@ -43,7 +48,9 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         }
         sheet.solid.push(Solid { area: seating.body(seat), corner: seating.half.y });
         marks.splice(0..0, pointer_targets(sheet, seat));
-        add_words(&mut marks, sheet, seat, lines);
+        if !seating.is_compact {
+            add_words(&mut marks, sheet, seat, lines);
+        }
         // The texts are in the order in which a screen reader says them.
         if let Some(value) = marks.iter().position(|it| matches!(it, Mark::Label(Label { name: "value", .. }))) {
             let value = marks.remove(value);
@@ -99,6 +106,36 @@ pub fn body(server: &ServerState<'_>, half: Point, is_voteless: bool, is_lit: bo
     marks
 }
 
+fn ink_in_body(server: &ServerState<'_>, is_lit: bool) -> Colour {
+    if server.leads() {
+        Colour::On
+    } else if is_lit && server.condition != Condition::Down {
+        Colour::Ink
+    } else {
+        Colour::Soft
+    }
+}
+
+/// Fills a disc that has no words beside it: its name, and under it a fault or a term that is not the leader's.
+fn add_name_and_state(marks: &mut Vec<Mark>, sheet: &Sheet<'_>, server: &ServerState<'_>, is_lit: bool) {
+    let (size, ink, under) = (sheet.view.smallest(), ink_in_body(server, is_lit), point(0.0, 7.4));
+    let room = 1.5 * sheet.seating.half.x;
+    let shares_term = !server.leads() && sheet.moment.leader().is_some_and(|leader| leader.term == server.term);
+    let state = match server.condition {
+        Condition::Down => Some(NO.lined(under, Colour::Fault, 2.0)),
+        Condition::Paused => Some(PAUSE.lined(under, if server.leads() { ink } else { Colour::Fault }, 2.0)),
+        _ if shares_term || !sheet.moment.parts.has(RaftPart::Terms) => None,
+        _ => {
+            let term = sheet.fitting(&[text::short_term(server.term)], Font::regular(size), room);
+            term.map(|term| Label::new("term", under, term, Font::regular(size), ink).into())
+        }
+    };
+    let name = names::within(sheet, server, Font::bold(size), room);
+    let at = point(0.0, if state.is_some() { under.y - size * 1.2 } else { 0.0 });
+    marks.push(Label::new("name", at, name, Font::bold(size), ink).into());
+    marks.extend(state);
+}
+
 fn add_name_and_value(
     marks: &mut Vec<Mark>,
     sheet: &Sheet<'_>,
@@ -108,11 +145,7 @@ fn add_name_and_value(
 ) {
     let (half, smallest, is_round) = (sheet.seating.half, sheet.view.smallest(), sheet.seating.is_round);
     let is_down = server.condition == Condition::Down;
-    let ink = match () {
-        () if server.leads() => Colour::On,
-        () if is_lit && !is_down => Colour::Ink,
-        () => Colour::Soft,
-    };
+    let ink = ink_in_body(server, is_lit);
     let (name_size, value_size) = match half.y {
         _ if sheet.view.is_whiteboard && server.store.is_none() && !is_down => (smallest + 4.0, smallest),
         _ if !is_round => (smallest, smallest),
@@ -391,13 +424,14 @@ fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut line
         }
     }
     let (near, count) = (seat.to_words, lines.len() as f64);
+    let down = seat.lift * (seating.half.y + 1.0 + count * step / 2.0);
     let mut far = near;
     for (n, line) in lines.into_iter().enumerate() {
         let (start, y, room) = match (is_one_line, n) {
             (true, 0) if count == 1.0 => (near, 0.0, seating.words.x),
             (true, 0) => (near, 0.0, TERM_COLUMN - 3.0),
             (true, _) => (near + TERM_COLUMN, 0.0, seating.words.x - TERM_COLUMN),
-            (false, _) => (near, (n as f64 - (count - 1.0) / 2.0) * step, seating.words.x),
+            (false, _) => (near, down + (n as f64 - (count - 1.0) / 2.0) * step, seating.words.x),
         };
         let width = match line {
             Words::Votes { votes, refusals, colour, term } => {
@@ -430,6 +464,6 @@ fn add_words(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, seat: &Seat, mut line
         far = far.max(start + width);
     }
     let high = if is_one_line { step } else { count * step };
-    let area = Rect::around(seat.at.plus(side * (near + far) / 2.0, 0.0), far - near, high);
+    let area = Rect::around(seat.at.plus(side * (near + far) / 2.0, down), far - near, high);
     sheet.solid.push(Solid { area, corner: 0.0 });
 }

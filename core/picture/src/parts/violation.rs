@@ -19,6 +19,9 @@ pub fn frame(area: Rect) -> Mark {
 /// Returns the area of a server with its words. Beside a ring, its words stand for it.
 fn around_server(sheet: &Sheet<'_>, seat: &Seat) -> Rect {
     let seating = sheet.seating;
+    if seat.lift != 0.0 {
+        return seating.with_words_and_log(seat).grown(3.0);
+    }
     let start = if seating.has_ring_beside_logs() { seat.to_words - seating.name_width } else { -seating.half.x } - 5.0;
     let end = seat.to_words + seating.words.x + 1.0;
     let lowest = if seating.has_ring_beside_logs() { 0.0 } else { 2.0 * seating.half.y };

@@ -5,13 +5,9 @@ use alloc::vec::Vec;
 
 use raft_core::ServerId;
 
-use super::{Island, NO_FOOT, Seat, Seating, TIGHT, WALL, WIDE, board, clients, reserved, seat_count};
-use crate::geometry::Point;
+use super::{Island, NO_FOOT, Seat, Seating, TIGHT, UNDER_WALL, WALL, WIDE, board, reserved, round, seat_count};
 use crate::moment::{Moment, RaftPart, sides};
 use crate::view::{Arrangement, View};
-
-/// The space between a wall and the first row below it.
-const UNDER_WALL: f64 = 4.0;
 
 /// The height of the line above the rows, which has the heading and the indexes.
 const HEAD: f64 = 30.0;
@@ -26,7 +22,10 @@ pub(super) const TERM_LINE: f64 = 18.0;
 const KEY: f64 = 24.0;
 
 /// The radius below which a disc has no room for two lines of text.
-const SMALLEST_DISC: f64 = 23.0;
+pub(super) const SMALLEST_DISC: f64 = 23.0;
+
+/// The radius of a disc that has no words beside it.
+const COMPACT_DISC: f64 = 17.0;
 
 /// The height of a row with a disc of a comfortable size.
 const DISC_ROW: f64 = 56.0;
@@ -37,13 +36,14 @@ const RING_DISC: f64 = 0.7;
 
 /// The heights of everything but the rows.
 #[derive(Clone, Copy)]
-struct Frame {
-    head: f64,
-    foot: f64,
+pub(super) struct Frame {
+    pub head: f64,
+    has_own_heading: bool,
+    pub foot: f64,
     leases: f64,
     key: f64,
     /// The greatest number of islands in the run.
-    islands: usize,
+    pub islands: usize,
     /// True if only the largest of many islands gets a foot, because more would squeeze the rows of a whole story.
     saves_feet: bool,
     has_term_line: bool,
@@ -54,7 +54,12 @@ impl Frame {
         self.saves_feet && islands > 2
     }
 
-    fn height_with(self, islands: usize) -> f64 {
+    /// Returns the height from the last row of an island to the first row of the next.
+    pub fn divider(self) -> f64 {
+        self.foot + WALL + UNDER_WALL
+    }
+
+    pub fn height_with(self, islands: usize) -> f64 {
         let other_foot = if self.has_one_foot(islands) { NO_FOOT } else { self.foot };
         let dividers = (islands - 1) as f64 * (WALL + UNDER_WALL + other_foot);
         self.head + dividers + self.foot + self.leases + self.key
@@ -68,21 +73,27 @@ impl Frame {
 
 /// The part of the division that is the same with and without a ring.
 pub(super) struct Rows {
-    groups: Vec<Vec<ServerId>>,
-    frame: Frame,
-    count: f64,
+    pub groups: Vec<Vec<ServerId>>,
+    pub frame: Frame,
+    /// The greatest number of rows in the run, or of levels in a ring without logs.
+    pub count: f64,
     /// The height that the rows share.
-    room: f64,
+    pub room: f64,
 }
 
 impl Seating {
     /// Sets the height of the picture and of its rows.
     pub(super) fn divide_height(&mut self, moment: &Moment<'_>, view: &View<'_>) -> Rows {
         let groups = groups(moment);
-        let rows = seat_count(moment, view) as f64;
         let frame = self.frame(moment, view, groups.len());
+        let rows = row_count(moment, view, frame.islands);
+        self.has_own_heading = frame.has_own_heading;
         // A low row has its words in one line, for which a tight picture has no room.
-        let lowest_row = if self.width < TIGHT && self.arrangement != Arrangement::Ring { 36.0 } else { 24.0 };
+        let has_two_lines = match self.arrangement {
+            Arrangement::Ring => round::per_level(moment, view) == 2,
+            _ => self.width < TIGHT,
+        };
+        let lowest_row = if has_two_lines { 36.0 } else { 24.0 };
         self.has_term_line = frame.has_term_line;
         self.under = board::under_rows(view, view.height - frame.height(), rows);
         self.height = view.height.max(frame.height() + rows * (lowest_row + self.under));
@@ -106,8 +117,10 @@ impl Seating {
             (false, _) if islands > 1 => (20.0, 24.0),
             (false, _) => (10.0, 10.0),
         };
+        let strip = self.strip_height(moment, view);
         let mut frame = Frame {
-            head: clients::strip_height(moment, view, self.width) + HEAD,
+            head: strip + HEAD,
+            has_own_heading: !has_rows,
             foot: low_foot,
             leases: reserved::lease_height(moment, view),
             key: 0.0,
@@ -115,12 +128,22 @@ impl Seating {
             saves_feet: view.extent.islands > 2 && has_rows,
             has_term_line: false,
         };
-        let row_height = |frame: Frame| (view.height - frame.height()) / seat_count(moment, view) as f64;
+        let can_share_line = !self.cards_fill_their_line(moment, view);
+        if !has_rows && strip > 0.0 && can_share_line && self.width >= 560.0 {
+            frame.head = strip + 14.0;
+            frame.has_own_heading = false;
+        }
+        let row_height = |frame: Frame| (view.height - frame.height()) / row_count(moment, view, islands);
         // A pill is wider than a disc, and would take its room from the messages of a phone. A few moments with many
         // walls must not cost a story its discs either.
-        let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view);
+        let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view) && !self.is_compact;
         let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height(frame) >= DISC_ROW;
         let lowest_row = if keeps_discs { DISC_ROW } else { 40.0 };
+        // The heading must not be in the way of the clients' lines, and has no room left of compact logs.
+        if self.shows_messages_in_rows(view) && (!can_share_line || self.is_compact) {
+            frame.head += OWN_HEADING;
+            frame.has_own_heading = true;
+        }
         // Rows that are too low for two lines anyway gain the most if their entries need no term.
         let with_terms = Frame { head: frame.head + TERM_LINE, has_term_line: true, ..frame };
         let lowest_with_terms = if row_height(frame) < 39.0 && self.width >= TIGHT { 33.0 } else { lowest_row };
@@ -133,8 +156,8 @@ impl Seating {
         if view.has_key && !self.has_key_in_foot(frame) && row_height(Frame { key: KEY, ..frame }) >= lowest_row {
             frame.key = KEY;
         }
-        let with_own_heading = Frame { head: frame.head + OWN_HEADING, ..frame };
-        if self.shows_messages_in_rows(view) && row_height(with_own_heading) >= DISC_ROW {
+        let with_own_heading = Frame { head: frame.head + OWN_HEADING, has_own_heading: true, ..frame };
+        if self.shows_messages_in_rows(view) && !frame.has_own_heading && row_height(with_own_heading) >= DISC_ROW {
             return with_own_heading;
         }
         frame
@@ -165,13 +188,11 @@ impl Seating {
     fn largest_radius(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         if self.width < TIGHT {
             if view.is_whiteboard || self.shows_messages_in_rows(view) { 25.0 } else { 29.0 }
-        } else if self.arrangement == Arrangement::Ring {
-            46.0
         } else if self.is_bare(moment) {
             if self.is_spread { 46.0 } else { 64.0 }
         } else if self.is_spread {
             // Smaller discs leave longer lines for the messages.
-            if self.width < 760.0 { 26.0 } else { 33.0 }
+            if self.width - self.client_column() < 760.0 { 26.0 } else { 33.0 }
         } else if view.is_whiteboard {
             33.0
         } else {
@@ -181,16 +202,18 @@ impl Seating {
 
     /// Sets the shape and the height of a server, and returns the part of it that is above its row.
     pub(super) fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) -> f64 {
+        if self.is_compact {
+            self.is_round = true;
+            self.half.y = COMPACT_DISC;
+            return 0.0;
+        }
         let Rows { frame, count: rows, room, .. } = *rows;
         let islands = frame.islands as f64;
         let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
         let mut radius = self.pitch / 2.0 - gap;
         if self.is_spread && rows > islands && rows < 10.0 && self.width >= 340.0 {
-            let mut overhanging = room / ((rows - islands) / RING_DISC + 2.0 * islands);
-            if self.arrangement == Arrangement::Rows {
-                // The overhang takes height from the logs.
-                overhanging = overhanging.min(SMALLEST_DISC);
-            }
+            // The overhang takes height from the logs.
+            let overhanging = (room / ((rows - islands) / RING_DISC + 2.0 * islands)).min(SMALLEST_DISC);
             radius = radius.max(overhanging).min(self.width / (rows + 7.0));
         }
         // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
@@ -212,14 +235,12 @@ impl Seating {
         let Rows { groups, frame, count: rows, .. } = rows;
         let islands = groups.len().max(1);
         let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
-        let unseated = |id| Seat { id, at: Point::default(), row: 0, island: 0, side: 1.0, to_words: 0.0 };
-        self.servers = moment.servers.iter().map(|server| unseated(server.id)).collect();
+        self.servers = moment.servers.iter().map(|server| Seat::of(server.id)).collect();
         let count = groups.len();
         let largest = (0..count).max_by_key(|island| groups[*island].len());
         let mut y = frame.head + (self.height - used) / 2.0;
         let mut row = 0;
         for (island, servers) in groups.into_iter().enumerate() {
-            let top = if island == 0 { 0.0 } else { y - UNDER_WALL };
             let rows_top = y;
             y += overhang;
             for id in &servers {
@@ -234,11 +255,15 @@ impl Seating {
             let rows_bottom = y + overhang;
             let has_foot = !frame.has_one_foot(count) || largest == Some(island);
             let foot = if has_foot { frame.foot } else { NO_FOOT };
-            let bottom = if island + 1 == count { self.height } else { rows_bottom + foot };
-            self.islands.push(Island { servers, top, rows_top, rows_bottom, foot, bottom });
-            y = bottom + WALL + UNDER_WALL;
+            self.add_island(Island::around(servers, rows_top, rows_bottom, foot), island + 1 == count);
+            y = rows_bottom + foot + WALL + UNDER_WALL;
         }
     }
+}
+
+fn row_count(moment: &Moment<'_>, view: &View<'_>, islands: usize) -> f64 {
+    let is_ring = view.arrangement == Arrangement::Ring;
+    (if is_ring { round::level_count(moment, view, islands) } else { seat_count(moment, view) }) as f64
 }
 
 /// Returns the groups of a partition. In each, the servers of a site stand together.

@@ -1,4 +1,4 @@
-//! The lines between servers and clients. In a ring, each pair of servers has a straight line. In straight rows, the
+//! The lines between servers. In a ring, each pair of servers has a straight line. In straight rows, the
 //! server that asks has a trunk, with a branch to each row.
 
 use raft_core::ServerId;
@@ -7,19 +7,15 @@ use raft_sim_engine::world::network::Place;
 use super::{Seat, Seating};
 use crate::geometry::{Curve, Point, Rect, point};
 use crate::moment::returns_to_asker;
-use crate::view::Arrangement;
 
 /// The distance between the end of a line and the rim of its server.
 const CLEAR: f64 = 4.0;
 
-/// The distance from the left edge, or from the column of clients, at which their lines run down.
-pub(crate) const CLIENT_TRUNK: f64 = 12.0;
+/// The distance of the first trunk from the left edge.
+const FIRST_TRUNK: f64 = 12.0;
 
 /// The distance between two trunks.
 const TRUNK_GAP: f64 = 8.0;
-
-/// The length that a client's line needs at its server's end, to carry a token.
-const ROOM_FOR_TOKEN: f64 = 50.0;
 
 /// Half the height of a server's role and term.
 const HALF_WORDS: f64 = 16.0;
@@ -80,14 +76,15 @@ impl Seating {
     }
 
     fn over_trunk(&self, asker: &Seat, asked: &Seat, track: Track) -> Curve {
-        let first = CLIENT_TRUNK + if self.clients.is_empty() { 0.0 } else { TRUNK_GAP };
+        // The line of a client in another row runs down beside the column.
+        let first = FIRST_TRUNK + if self.client_column() > 0.0 { TRUNK_GAP } else { 0.0 };
         let x = self.client_column() + (first + TRUNK_GAP * track.trunk as f64).min(self.lane - 20.0);
         let start = self.left_of(asker, track.at_asker);
         let end = self.left_of(asked, track.aside);
         Curve::through(&[start, point(x, start.y), point(x, end.y), end])
     }
 
-    fn left_of(&self, seat: &Seat, down: f64) -> Point {
+    pub(super) fn left_of(&self, seat: &Seat, down: f64) -> Point {
         seat.at.plus(-self.half.x - CLEAR, down)
     }
 
@@ -106,21 +103,15 @@ impl Seating {
     }
 
     /// Returns true if a line does not touch a server.
-    fn passes(&self, line: Curve, seat: &Seat) -> bool {
+    pub(super) fn passes(&self, line: Curve, seat: &Seat) -> bool {
         let is_clear = |x| line.distance(seat.at.plus(x, 0.0)) > self.half.y + 3.0;
         // A pill is covered by a disc in its middle and one at each end.
         let straight = self.half.x - self.half.y;
         is_clear(0.0) && (self.is_round || is_clear(-straight) && is_clear(straight))
     }
 
-    /// Returns true if a line does not cross the words beside a server, which only a ring without logs has in its way.
-    fn passes_words(&self, line: Curve, seat: &Seat) -> bool {
-        let is_clear = |along: f64| line.distance(seat.at.plus(seat.side * (seat.to_words + along), 0.0)) > 22.0;
-        self.arrangement != Arrangement::Ring || is_clear(16.0) && is_clear(48.0)
-    }
-
     /// Returns the point just outside a server in the direction of another point.
-    fn rim(&self, seat: &Seat, towards: Point) -> Point {
+    pub(super) fn rim(&self, seat: &Seat, towards: Point) -> Point {
         let heading = seat.at.heading(towards);
         let reach = if self.is_round {
             self.half.y + CLEAR
@@ -128,44 +119,5 @@ impl Seating {
             ((self.half.x + CLEAR) / heading.x.abs()).min((self.half.y + CLEAR) / heading.y.abs())
         };
         seat.at.plus(heading.x * reach, heading.y * reach)
-    }
-
-    /// Returns the line from a client's card. It runs down the left margin, past the heading and the ends of walls,
-    /// because a partition does not stop a client.
-    fn client_line(&self, card: Rect, seat: &Seat, track: Track) -> Curve {
-        let margin = self.client_column() + CLIENT_TRUNK;
-        let mut line = if self.has_client_column {
-            Curve::through(&[point(card.right + 2.0, card.centre().y), point(margin, card.centre().y)])
-        } else if card.left < margin {
-            Curve::through(&[point(margin, card.bottom)])
-        } else {
-            let start = point(card.left + 14.0, card.bottom - 1.5);
-            Curve::through(&[start, start.plus(0.0, 7.0), point(margin, start.y + 7.0)])
-        };
-        let (y, corner) =
-            if self.is_spread { self.way_into_ring(line.end(), seat) } else { (seat.at.y + track.aside, margin) };
-        line.extend_to(point(margin, y));
-        line.extend_to(point(corner, y));
-        line.extend_to(if self.is_spread { self.rim(seat, line.end()) } else { self.left_of(seat, track.aside) });
-        line
-    }
-
-    /// Returns the height at which a client's line leaves the margin, and how far it runs level before it turns to its
-    /// server.
-    fn way_into_ring(&self, on_margin: Point, seat: &Seat) -> (f64, f64) {
-        let top = self.islands.get(seat.island).map_or(0.0, |island| island.rows_top) + 4.0;
-        let row_above = (seat.at.y - self.pitch).max(top);
-        for corner in [on_margin.x, seat.at.x - self.half.x, self.oval.centre().x] {
-            for y in [seat.at.y, row_above, top] {
-                let turn = point(corner, y);
-                let way = Curve::through(&[point(on_margin.x, y), turn, self.rim(seat, turn)]);
-                let is_clear = |other: &Seat| self.passes(way, other) && self.passes_words(way, other);
-                let has_room = way.length() >= ROOM_FOR_TOKEN || y != seat.at.y;
-                if has_room && self.servers.iter().all(is_clear) {
-                    return (y, corner);
-                }
-            }
-        }
-        (seat.at.y, on_margin.x)
     }
 }

@@ -4,9 +4,10 @@
 use raft_core::{RoleName, Term};
 use raft_sim_engine::world::node_host::Condition;
 
+use super::clients::{ClientPlace, ROOM_FOR_TOKEN};
 use super::reserved::Reserved;
-use super::{Seating, TERM_COLUMN, TIGHT, clients, seat_count};
-use crate::geometry::{Rect, bounded, mix, point};
+use super::{Seating, TERM_COLUMN, TIGHT, seat_count};
+use crate::geometry::{Rect, bounded};
 use crate::lettering::Font;
 use crate::moment::{Moment, RaftPart};
 use crate::text;
@@ -18,11 +19,28 @@ const LONGER_WORDS: f64 = 18.0;
 /// The width of a column whose entries show their content.
 const READABLE_ENTRY: f64 = 48.0;
 
-/// The width in which a phone shows three entries, or the terms of all twelve in Figure 7.
+/// The width in which a phone shows three entries, or the terms of six.
 const PHONE_LOGS: f64 = 152.0;
+
+/// The width of a column whose entries show only their term.
+const BARE_ENTRY: f64 = 23.0;
+
+/// The width of a fold and of the latest entry.
+const FOLDED_LOGS: f64 = 96.0;
 
 /// Half the width of a usual token.
 const HALF_TOKEN: f64 = 36.0;
+
+/// The least that a ring leaves to the logs beside it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum LogRoom {
+    /// All entries of the run.
+    Whole,
+    /// Four entries, or all that the author has put on the disks.
+    Readable,
+    /// The latest entry. Mechanisms without room are left out.
+    Folded,
+}
 
 /// The place of a ring beside the logs.
 #[derive(Clone, Copy)]
@@ -53,12 +71,15 @@ impl Seating {
             (true, true) => 700.0,
             (true, false) => 800.0,
         };
-        let has_high_rows = !has_rows || 2.0 * self.half.y + 6.0 <= self.pitch;
+        let has_high_rows = if has_rows { 2.0 * self.half.y + 6.0 <= self.pitch } else { self.half.y >= 32.0 };
         let is_large = self.is_round && has_high_rows && self.width - self.client_column() >= width_for_large_words;
         self.word_size = if is_large { 15.0 } else { view.smallest() };
         self.words.y =
             if has_rows { self.pitch - 1.0 } else { bounded(2.0 * self.pitch - 4.0, 33.0, 2.0 * self.half.y + 14.0) };
 
+        if self.is_compact {
+            return;
+        }
         let role = |role| Font::bold(self.word_size).width(&view.say(text::role(role, Condition::Up)));
         let notes = view.server_notes.iter().map(|(_, note)| Font::regular(self.word_size).width(note).min(110.0));
         // A sign stands before "leader" and "paused". The least width is that of a high term, or of five pips.
@@ -101,36 +122,58 @@ impl Seating {
         if !moment.parts.has(RaftPart::Logs) {
             return self.width * 0.28;
         }
-        let entries = if view.extent.is_known() { view.final_index } else { longest_given_log(moment).max(6) };
+        let entries = expected_entries(moment, view);
+        if self.is_compact {
+            // The last nextIndex has its flag after the longest log.
+            return entries as f64 * BARE_ENTRY + 6.0;
+        }
         if self.width < TIGHT {
             return match entries {
                 ..=2 => 100.0,
                 4 => 165.0,
-                // The signs at the end of a log must not fold Figure 7.
-                12 if view.has_progress => 165.0,
                 _ => PHONE_LOGS,
             };
         }
         entries.clamp(3, 12) as f64 * 56.0 + self.reserved.remarks
     }
 
-    /// Returns the width below which the logs give no room to a ring.
-    fn needed_for_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+    /// Returns true if the logs of straight rows can spare the width of the clients' column.
+    pub(super) fn has_room_for_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> bool {
+        let needed = self.needed_for_logs(moment, view, LogRoom::Whole);
+        self.reserved.has_all_of(Reserved::of(moment, view, f64::MAX)) && self.logs.1 - self.logs.0 >= needed
+    }
+
+    /// Returns the least width for the content of all entries and a short remark. Long logs fold in any case.
+    fn width_of_whole_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+        let entries = if moment.parts.has(RaftPart::Logs) { expected_entries(moment, view).clamp(2, 8) } else { 4 };
+        let given = self.width_of_given_logs(moment, view);
+        (entries as f64 * READABLE_ENTRY + self.reserved.remarks.min(70.0)).max(given)
+    }
+
+    /// Returns the width below which the logs give no room to a ring or to the clients.
+    fn needed_for_logs(&self, moment: &Moment<'_>, view: &View<'_>, room: LogRoom) -> f64 {
         // Four entries need as much as two with a remark.
-        let readable = 4.0 * READABLE_ENTRY;
-        if moment.given_term == Term(0) {
-            return readable;
+        let readable = (4.0 * READABLE_ENTRY).max(self.width_of_given_logs(moment, view));
+        match room {
+            LogRoom::Whole => readable.max(self.width_of_whole_logs(moment, view)),
+            LogRoom::Readable => readable,
+            LogRoom::Folded => FOLDED_LOGS,
         }
-        // Logs that an author has put on the disks are the subject, so they must not fold.
+    }
+
+    /// Returns the width of the logs that an author has put on the disks. They are the subject, so they must not fold.
+    fn width_of_given_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+        if moment.given_term == Term(0) {
+            return 0.0;
+        }
         let last = if view.extent.is_known() { view.final_index } else { longest_given_log(moment) };
         let entries = (last + 1).saturating_sub(view.labels.first_index());
-        readable.max(entries as f64 * 41.0 + self.reserved.remarks.min(Reserved::SHORT_REMARK))
+        entries as f64 * 41.0 + self.reserved.remarks.min(Reserved::SHORT_REMARK)
     }
 
     /// Makes room for a ring left of the rows; `None` if the ring and the logs do not both fit.
-    pub(super) fn reserve_ring(&mut self, moment: &Moment<'_>, view: &View<'_>) -> Option<RingRoom> {
+    pub(super) fn reserve_ring(&mut self, moment: &Moment<'_>, view: &View<'_>, logs: LogRoom) -> Option<RingRoom> {
         let seats = seat_count(moment, view);
-        let leftmost = clients::room_for_lines(self) + self.half.x;
         // Two of three servers are at the ring's right edge, with their line and the tokens on it.
         let beside_line = if seats == 3 { HALF_TOKEN + self.width / 50.0 } else { 0.0 };
         let to_head = (self.half.x + self.word_gap() + 4.0).max(beside_line);
@@ -141,26 +184,42 @@ impl Seating {
         };
         // Larger servers need a larger ring for the same lines.
         let narrowest = narrowest + 2.0 * (self.half.x - 26.0).max(0.0);
+        let narrowest = if logs == LogRoom::Folded { narrowest * 0.8 } else { narrowest };
+        let clear_of_cards = self.right_of_cards + ROOM_FOR_TOKEN + self.half.x;
+        let leftmost = match self.client_place {
+            ClientPlace::Column => clear_of_cards + 4.0,
+            ClientPlace::Corners => {
+                // The second row can reach under a card if it is high enough.
+                let is_under_card = self.pitch >= self.half.y + 26.0;
+                let least = self.half.x + if is_under_card { 68.0 } else { self.right_of_cards + 4.0 };
+                (clear_of_cards - narrowest * across_ring(seats - 1, seats)).max(least)
+            }
+            ClientPlace::Above => self.half.x + 12.0,
+        };
         let shared = self.right_edge() - leftmost - to_head - self.head_width();
         self.reserved = Reserved::of(moment, view, shared - narrowest);
         let has_all_mechanisms = self.reserved.has_all_of(Reserved::of(moment, view, f64::MAX));
         let shared = shared - self.reserved.before_logs();
-        if !has_all_mechanisms || shared < narrowest + self.needed_for_logs(moment, view) {
+        let needed = self.needed_for_logs(moment, view, logs);
+        if !has_all_mechanisms && logs != LogRoom::Folded || shared < narrowest + needed {
             return None;
         }
-        // The ring takes a third of the spare width even from long logs, which can fold.
-        let fair = narrowest + (shared - narrowest - self.needed_for_logs(moment, view)) / 3.0;
-        let span = (shared - self.wanted_for_logs(moment, view)).max(fair).min(widest);
+        // The ring takes a third of the spare width even from long logs, which can fold. Clients beside it have
+        // taken enough.
+        let is_above = self.client_place == ClientPlace::Above;
+        let for_logs = if is_above { needed } else { self.width_of_whole_logs(moment, view) };
+        let spare = (shared - narrowest - for_logs).max(0.0);
+        let for_lines = if is_above { 0.0 } else { (spare * 0.7).min(40.0) };
+        let fair = narrowest + (spare - for_lines) / 3.0;
+        let span = (shared - for_lines - self.wanted_for_logs(moment, view)).max(fair).min(widest);
+        let leftmost = leftmost + for_lines;
         Some(RingRoom { leftmost, span, head: leftmost + span + to_head })
     }
 
     /// Puts the servers on a ring left of their rows.
     pub(super) fn spread_beside_logs(&mut self, RingRoom { leftmost, span, head }: RingRoom, seats: usize) {
-        // Two parabolas bulge more than an ellipse, so a line along one side passes the server between its ends.
-        let across = |row| (1.0 - 0.8 * squared(height_in_ring(row, seats))) * side_of(row);
-        let (left, right) = extremes((0..seats).map(across));
         for seat in &mut self.servers {
-            seat.at.x = leftmost + span * (across(seat.row) - left) / (right - left);
+            seat.at.x = leftmost + span * across_ring(seat.row, seats);
             seat.to_words = head + self.name_width - seat.at.x;
         }
         self.logs = (head + self.head_width() + self.reserved.before_logs(), self.right_edge());
@@ -175,6 +234,7 @@ impl Seating {
         self.buttons = self.buttons_width(view);
         self.lane = match (has_messages, self.width < TIGHT) {
             _ if view.is_board => self.inbox_width(view, self.client_column()),
+            (true, true) if self.is_compact => 50.0,
             (true, true) => 62.0,
             (true, false) => 108.0,
             (false, true) => 0.0,
@@ -196,32 +256,24 @@ impl Seating {
         self.logs = (left + self.lane + server_width + self.reserved.before_logs(), self.right_edge());
         self.oval = Rect::new(x, self.rows_top(), x, self.height);
     }
+}
 
-    /// Pushes the rows right and left in turn, onto an ellipse that has the whole picture.
-    pub(super) fn spread_ring(&mut self) {
-        let count = self.servers.len();
-        // The first and the last server are a quarter of a step from the poles. This is the cosine of that angle.
-        let angle = core::f64::consts::FRAC_PI_2 / count as f64;
-        let squeeze = 1.0 - squared(angle) / 2.0 + squared(squared(angle)) / 24.0;
-        let half_height = (count as f64 - 1.0) * self.pitch / 2.0 / squeeze;
-        let across = |row| match count {
-            1 => 0.0,
-            _ => libm::sqrt(1.0 - squared(height_in_ring(row, count) * squeeze)) * side_of(row),
-        };
-        let (left, right) = extremes((0..count).map(across));
-        let to_words = self.half.x + self.word_gap();
-        let room = self.width - self.client_column() - 2.0 * (to_words + self.words.x + 4.0);
-        let half_width = bounded(room / (right - left).max(1.0), 0.0, (half_height * 1.3).max(190.0));
-        let middle = (self.width + self.client_column()) / 2.0 - half_width * (left + right) / 2.0;
-        for seat in &mut self.servers {
-            seat.at.x = if count == 1 { middle - 30.0 } else { middle + half_width * across(seat.row) };
-            seat.side = side_of(seat.row);
-            seat.to_words = to_words;
-        }
-        let centre = point(middle, mix(self.rows_top(), self.rows_bottom(), 0.5));
-        self.oval = Rect::around(centre, 2.0 * half_width, 2.0 * half_height);
-        self.lane = self.width - self.client_column();
+/// Returns true if a phone has no room for words beside the logs that an author has given. A run with clients keeps its
+/// servers large, because they show values.
+pub(super) fn has_long_logs_on_phone(moment: &Moment<'_>, view: &View<'_>) -> bool {
+    let is_edited = view.is_board || view.is_whiteboard && !view.extent.is_known();
+    let has_clients = !moment.clients.is_empty() || view.extent.clients > 0;
+    if view.width >= TIGHT || moment.given_term == Term(0) || is_edited || has_clients || !view.server_notes.is_empty()
+    {
+        return false;
     }
+    let entries = (expected_entries(moment, view) + 1).saturating_sub(view.labels.first_index());
+    moment.parts.has(RaftPart::Logs) && entries as f64 * BARE_ENTRY > PHONE_LOGS
+}
+
+/// Returns the length that the logs of a story reach, or a guess for another run.
+fn expected_entries(moment: &Moment<'_>, view: &View<'_>) -> u64 {
+    if view.extent.is_known() { view.final_index } else { longest_given_log(moment).max(6) }
 }
 
 /// Returns the greatest number of entries that a log has from the author of the run.
@@ -232,21 +284,14 @@ fn longest_given_log(moment: &Moment<'_>) -> u64 {
     counts.max().unwrap_or(0) as u64
 }
 
-/// Returns -1 for the first of several rows, and 1 for the last.
-fn height_in_ring(row: usize, rows: usize) -> f64 {
-    2.0 * row as f64 / (rows - 1) as f64 - 1.0
-}
-
-/// Returns 1 for a row on the right side of the ring, and -1 on the left.
-fn side_of(row: usize) -> f64 {
-    if row.is_multiple_of(2) { 1.0 } else { -1.0 }
-}
-
-fn squared(number: f64) -> f64 {
-    number * number
-}
-
-/// Returns the least and the greatest of some distances from the middle.
-fn extremes(distances: impl Iterator<Item = f64>) -> (f64, f64) {
-    distances.fold((0.0, 0.0), |(least, greatest), distance| (distance.min(least), distance.max(greatest)))
+/// Returns the place of a row's server in a ring beside logs, from 0 at its left edge to 1 at its right one.
+fn across_ring(row: usize, rows: usize) -> f64 {
+    // The rows go right and left in turn. Two parabolas bulge more than an ellipse, so a line along one side passes
+    // the server between its ends.
+    let from_middle = |row: usize| {
+        let height = 2.0 * row as f64 / (rows - 1) as f64 - 1.0;
+        (1.0 - 0.8 * height * height) * if row.is_multiple_of(2) { 1.0 } else { -1.0 }
+    };
+    let (left, right) = (0..rows).map(from_middle).fold((0.0, 0.0), |(left, right), x| (x.min(left), x.max(right)));
+    (from_middle(row) - left) / (right - left)
 }

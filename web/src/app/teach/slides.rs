@@ -101,6 +101,7 @@ fn slides(page: Page, chosen: &str) -> AnyView {
             // The whole title would answer the question of panel (c).
             deck.add_lesson("Figure 8".into(), &panels, &link_of_stop);
         } else {
+            deck.fit_library_story(&scenario);
             deck.add_run(Arc::new(scenario), Time::ZERO, &[&page_url, "#demo=", chosen].concat());
         }
         title

@@ -4,6 +4,7 @@ use raft_library::scenarios;
 use raft_sim_scenario::parse;
 
 use super::*;
+use crate::state::embed_options::is_about_logs;
 
 fn run(title: &str, has_logs: bool) -> Run {
     Run {

@@ -15,7 +15,7 @@ use super::{Page, Roster};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, js};
 use crate::state::activity::Layout;
-use crate::state::embed_options::{is_about_logs, rows_fit};
+use crate::state::embed_options::rows_fit;
 use crate::state::fixed_times::is_arranged;
 use crate::state::playback::Playback;
 use crate::text::language;
@@ -106,7 +106,9 @@ impl Page {
             // The viewer shrinks its picture until the rows fit.
             let has_room = self.layout.get_untracked() == Layout::Viewer
                 || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
-            self.needs_rows.set_if_new(has_room && (run.is_drawn() || is_about_logs(&run.scenario)));
+            self.needs_rows.set_if_new(has_room && self.embeds_logs_of(&run));
+        } else {
+            self.needs_rows.set_if_new(!self.is_told_without_logs(&run));
         }
         self.update(|model| {
             model.is_untouched = false;

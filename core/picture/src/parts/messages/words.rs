@@ -12,6 +12,7 @@ use crate::caption::Caption;
 use crate::lettering::Font;
 use crate::moment::{Load, MessageState, RaftPart, ShownParts, request_of};
 use crate::parts::Sheet;
+use crate::seating::ClientPlace;
 use crate::text;
 
 /// The number of bytes from which an entry is large, so that its message shows its size.
@@ -47,8 +48,9 @@ pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
 pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     let message = queue.first();
     let parts = sheet.moment.parts;
-    // The lines of all clients share the margin.
-    if (message.kind, message.agrees) == (MessageKind::Answer, Some(true)) && sheet.seating.clients.len() > 1 {
+    // The lines of the clients above the servers run together.
+    let shares_line = sheet.seating.client_place == ClientPlace::Above && sheet.seating.clients.len() > 1;
+    if (message.kind, message.agrees) == (MessageKind::Answer, Some(true)) && shares_line {
         return text!("to {receiver}", receiver = message.to);
     }
     if message.body.is_some() {

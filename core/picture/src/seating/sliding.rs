@@ -1,0 +1,92 @@
+//! The places on the way from one seating to another.
+
+use super::{Island, Seating};
+use crate::geometry::{Rect, mix, point};
+use crate::view::Arrangement;
+
+/// The share of a slide after which the rows have parted, so that a new wall can appear between them.
+const PARTED: f64 = 0.8;
+
+impl Seating {
+    /// Returns true if a picture with these places can slide to the others: it has the same size and the same servers,
+    /// and they or the clients of a story are somewhere else.
+    pub fn slides_to(&self, other: &Seating) -> bool {
+        let servers = || self.servers.iter().zip(&other.servers);
+        let mut clients = self.clients.iter().zip(&other.clients).filter(|_| other.clients_slide);
+        (self.width, self.servers.len()) == (other.width, other.servers.len())
+            && servers().all(|(here, there)| here.id == there.id)
+            && (servers().any(|(here, there)| here.at.distance(there.at) > 1.0)
+                || clients.any(|(here, there)| here.0 == there.0 && here.1.centre().distance(there.1.centre()) > 1.0))
+    }
+
+    /// Returns the places at a share of the slide from earlier places to these.
+    #[must_use]
+    pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
+        let share = self.slide_walls(earlier, share);
+        self.slide_servers(earlier, share);
+        for (id, card) in self.clients.iter_mut().filter(|_| self.client_place == earlier.client_place) {
+            if let Some((_, before)) = earlier.clients.iter().find(|(other, _)| other == id) {
+                *card = card.moved(point(0.0, (before.top - card.top) * (1.0 - share)));
+            }
+        }
+        let (from, to) = (earlier.oval, self.oval);
+        let size = point(from.width(), from.height()).towards(point(to.width(), to.height()), share);
+        self.oval = Rect::around(from.centre().towards(to.centre(), share), size.x, size.y);
+        self.ring = mix(earlier.ring, self.ring, share);
+        self.lane = mix(earlier.lane, self.lane, share);
+        if self.arrangement == earlier.arrangement {
+            self.logs.0 = mix(earlier.logs.0, self.logs.0, share);
+        }
+        if self.is_round == earlier.is_round {
+            self.half = earlier.half.towards(self.half, share);
+        }
+        self
+    }
+
+    /// Moves the walls that stay, and lets the new ones appear last. Returns the share of their way that the servers
+    /// have covered.
+    fn slide_walls(&mut self, earlier: &Seating, share: f64) -> f64 {
+        let walls = self.islands.len().saturating_sub(1);
+        let has_new_wall = (0..walls).any(|n| self.same_wall(n, earlier).is_none());
+        let moved = if has_new_wall { (share / PARTED).min(1.0) } else { share };
+        for n in 0..walls {
+            if let Some(before) = self.same_wall(n, earlier) {
+                let shift = (before.bottom - self.islands[n].bottom) * (1.0 - moved);
+                self.islands[n].wall_opacity = mix(before.wall_opacity, 1.0, share * share);
+                self.islands[n].bottom += shift;
+                self.islands[n + 1].top += shift;
+            } else {
+                self.islands[n].wall_opacity = ((share - PARTED) / (1.0 - PARTED)).max(0.0);
+            }
+        }
+        moved
+    }
+
+    /// Returns the earlier island above the wall that has the same servers on its sides as the one under island `n`.
+    fn same_wall<'e>(&self, n: usize, earlier: &'e Seating) -> Option<&'e Island> {
+        let pairs = || self.servers.iter().zip(&earlier.servers);
+        let is_same = |m: &usize| pairs().all(|(now, before)| (now.island <= n) == (before.island <= *m));
+        (0..earlier.islands.len()).find(is_same).map(|m| &earlier.islands[m])
+    }
+
+    fn slide_servers(&mut self, earlier: &Seating, share: f64) {
+        let midway = 4.0 * share * (1.0 - share);
+        for (seat, before) in self.servers.iter_mut().zip(&earlier.servers) {
+            // Words on the left end at their distance, so they start about their width further out.
+            let turned = if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
+            seat.to_words = mix(turned, seat.to_words, share);
+            seat.lift = mix(before.lift, seat.lift, share);
+            // A server that moves up takes the inside of the ring, so that it passes one that moves down.
+            let rises = self.is_spread && seat.row < before.row;
+            let inwards = (self.oval.centre().x - mix(before.at.x, seat.at.x, 0.5)).signum();
+            let swerve = if rises { inwards * midway * 2.6 * self.half.x } else { 0.0 };
+            if seat.row != before.row {
+                self.crossing = midway;
+            }
+            seat.at = before.at.towards(seat.at, share).plus(swerve, 0.0);
+            if self.arrangement != Arrangement::Ring {
+                seat.to_words -= swerve;
+            }
+        }
+    }
+}
