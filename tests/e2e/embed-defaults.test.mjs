@@ -20,11 +20,21 @@ test("the run chooses rows or the ring, and a write of the reader keeps them", a
   assert.equal(await arrangement(page), "ring");
 });
 
+test("a library story that mentions no entry has no logs, until the reader experiments", async (t) => {
+  const page = await openPage(t, { hash: "#demo=split-vote&stop=1" });
+  assert.equal(await arrangement(page), "ring");
+  await page.getByText("Experiment from here").click();
+  await page.locator(".picture .matrix[role=group]").waitFor({ state: "attached" });
+  assert.equal(await arrangement(page), "rows");
+});
+
 test("view, exam and like keep the ring", async (t) => {
   for (const option of ["view=ring,legend", "exam=1"]) {
     assert.equal(await arrangement(await openPage(t, { ...FIGURE_8, query: `?embed=1&${option}` })), "ring", option);
   }
-  const page = await openPage(t, { ...FIGURE_8, query: "?embed=1&like=raftscope", paused: true });
+  // The events leave the picture only 500 px.
+  const viewport = { width: 800, height: 580 };
+  const page = await openPage(t, { ...FIGURE_8, viewport, query: "?embed=1&like=raftscope", paused: true });
   assert.equal(await arrangement(page), "rows", "RaftScope has logs beside its ring");
   const [left, top, right] = await Promise.all(["S2", "S1", "S3"].map((server) => centreOf(page, server)));
   assert.ok(left.x + 40 < top.x && top.x + 40 < right.x, "the servers stand in a ring");
