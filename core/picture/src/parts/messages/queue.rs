@@ -111,8 +111,8 @@ fn opening(sheet: &Sheet<'_>, own: &MessageState<'_>, messages: &[&MessageState<
     if !sheet.view.is_moving {
         return if opposite.count() > 0 { 1.0 } else { 0.0 };
     }
-    // A cut direction has a line of its own.
-    if is_link_cut(sheet, own.from, own.to) != is_link_cut(sheet, own.to, own.from) {
+    // A cut direction has a line of its own, and if both are cut, their messages never meet.
+    if is_link_cut(sheet, own.from, own.to) || is_link_cut(sheet, own.to, own.from) {
         return 0.0;
     }
     let campaigns = |place: Place| {

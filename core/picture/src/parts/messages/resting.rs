@@ -181,6 +181,11 @@ fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, area: Rect) -
     let is_beside_other_row = sheet.seating.words_beside(area).is_some_and(|id| !ends.contains(&Place::Server(id)));
     let mut cost = if is_beside_other_row { 1.5 * DETOUR } else { 0.0 };
     for other in all.iter().filter(|other| other.rests(sheet) && Rank::of(other) <= least_rank) {
+        // A message in flight would have to go back at the next stop, which lacks the arrived one on its link.
+        let has_arrived_before = other.queue.first().has_ended && !own.queue.first().has_ended;
+        if has_arrived_before && ends == [other.queue.first().from, other.queue.first().to] {
+            continue;
+        }
         if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
             cost += 2.0 * DETOUR;
         }

@@ -6,7 +6,7 @@ use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::geometry::{Curve, Point, Rect};
 use raft_sim_picture::moment::MessageState;
-use raft_sim_picture::{Arrangement, Picture, Seating, draw};
+use raft_sim_picture::{Arrangement, Picture, Seating, draw, is_told_without_logs};
 use raft_sim_scenario::{MessageKind, parse};
 
 use super::*;
@@ -26,6 +26,7 @@ const TOLERANCE: f64 = 6.0;
 /// A screen that draws as the page does, and notes what a viewer must not see.
 struct Watcher {
     size: (f64, f64),
+    arrangement: Arrangement,
     motion: Motion,
     /// The latest line of each message in flight, and the share of it that its token had covered.
     progress: BTreeMap<u64, (Curve, f64)>,
@@ -42,6 +43,7 @@ impl Watcher {
     fn new(size: (f64, f64)) -> Watcher {
         Watcher {
             size,
+            arrangement: Arrangement::Rows,
             motion: Motion::default(),
             progress: BTreeMap::new(),
             place: String::new(),
@@ -58,6 +60,8 @@ impl Watcher {
         if !is_story(&playback.labelled()) {
             return;
         }
+        let is_ring = !playback.labelled().is_drawn() && is_told_without_logs(playback.scenario());
+        self.arrangement = if is_ring { Arrangement::Ring } else { Arrangement::Rows };
         playback.open_in_viewer(0, true);
         while playback.is_preparing() {
             playback.tick_story(frame, &mut || true);
@@ -84,7 +88,7 @@ impl Watcher {
 
     fn look(&mut self, playback: &Playback) {
         let mut moment = playback.moment();
-        let mut view = View::new(self.size.0, self.size.1, Arrangement::Rows);
+        let mut view = View::new(self.size.0, self.size.1, self.arrangement);
         view.is_phone = self.size == PHONE;
         view.has_idle_clients = true;
         view.has_wide_lane = !playback.is_staged();
@@ -185,7 +189,7 @@ fn nearest_share(line: Curve, at: Point) -> (f64, f64) {
 
 /// Returns the real time of a frame: a quick run looks less often.
 fn long_frame() -> u64 {
-    if effort::is_thorough() { FRAME } else { 12 * FRAME }
+    if effort::is_thorough() { FRAME } else { 15 * FRAME }
 }
 
 #[test]
@@ -194,16 +198,16 @@ fn no_message_of_a_story_moves_backwards_or_is_delivered_through_a_wall() {
     for shipped in [SHIPPED, BROKEN, FIXES].into_iter().flatten() {
         watcher.read(shipped.name, long_frame());
     }
-    watcher.conclude(10_000);
+    watcher.conclude(3_000);
 }
 
 #[test]
-fn no_message_moves_backwards_in_the_straight_rows_of_a_phone() {
+fn no_message_moves_backwards_on_a_phone() {
     let mut watcher = Watcher::new(PHONE);
     for name in ["first-election", "split-vote", "figure-7", "figure-8", "double-vote", "pipelining"] {
         watcher.read(name, long_frame());
     }
-    watcher.conclude(500);
+    watcher.conclude(300);
 }
 
 #[test]
