@@ -18,6 +18,10 @@ const TOKEN_DISTANCE: f64 = 90.0;
 /// The least distance between the two directions of a line in a ring. Larger servers have room for more.
 const DIRECTION_GAP: f64 = 14.0;
 
+/// The width of a lane in which a token leaves the trunk. In a narrower one, a moving branch would drag it along the
+/// trunk.
+const LANE_WITH_BRANCHES: f64 = 80.0;
+
 /// The share of a message's flight in which the line of the other direction makes way for it, or returns.
 const PARTING: f64 = 0.1;
 
@@ -71,7 +75,7 @@ impl<'m> Queue<'m> {
             let width = DIRECTION_GAP.max(0.7 * sheet.seating.half.y);
             self.track.aside += side * opening * width / 2.0;
             self.direction_gap = Some(DirectionGap { width, opening });
-        } else if sheet.askers.len() <= 1 {
+        } else if sheet.askers.len() <= 1 && sheet.seating.lane >= LANE_WITH_BRANCHES {
             // With more trunks, each already has its branch, and a row has no room for twice as many.
             self.track.aside += side * opening * sheet.branch_offset(1, 2);
         }
