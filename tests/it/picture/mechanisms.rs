@@ -12,7 +12,7 @@ use raft_sim::world::World;
 use raft_sim::world::event_log::Record;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_picture::description::in_words;
-use raft_sim_picture::marks::{Mark, Subject};
+use raft_sim_picture::marks::{Group, Mark, Subject};
 use raft_sim_picture::mechanisms::MechanismSet;
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
 
@@ -291,13 +291,15 @@ fn a_small_picture_has_the_subject_of_its_caption() {
 }
 
 #[test]
-fn no_bracket_calls_a_column_committed_once_its_entries_violate_safety() {
-    for (stop, has_bracket) in [(2, true), (5, false)] {
+fn no_count_or_bracket_calls_a_column_committed_once_its_entries_violate_safety() {
+    for (stop, is_called_committed) in [(2, true), (5, false)] {
         let mut walk = walk(find("commit-old-term").unwrap().text);
         walk.by_ref().filter(|step| step.stop.is_some()).nth(stop - 1).unwrap();
         let drawn = picture(&walk.moment(), &View::new(1_280.0, 560.0, Arrangement::Rows));
-        let is_drawn = reading::groups(&drawn).iter().any(|(group, _)| matches!(group.subject, Subject::Committed(_)));
-        assert_eq!(is_drawn, has_bracket, "stop {stop}");
+        let says_committed = |(group, _): &(&Group, _)| {
+            matches!(group.subject, Subject::Committed(_)) || reading::text(group, "standing") == Some("committed")
+        };
+        assert_eq!(reading::groups(&drawn).iter().any(says_committed), is_called_committed, "stop {stop}");
     }
 }
 

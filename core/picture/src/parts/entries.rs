@@ -3,7 +3,7 @@
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{Position, Term};
+use raft_core::{Index, Position, Term};
 
 use super::Sheet;
 use super::columns::{Grid, TWO_LINES};
@@ -218,6 +218,14 @@ impl Cell<'_> {
     fn ink(&self) -> Colour {
         if self.is_lit && self.state == EntryState::Committed { Colour::On } else { Colour::of(self.shown_term()) }
     }
+}
+
+/// Returns true if the entries at an index have room for a content, at least in its short form.
+pub fn shows_whole(sheet: &Sheet<'_>, grid: &Grid, index: Index, caption: Caption<'_>) -> bool {
+    let font = Font::regular(sheet.view.smallest());
+    let is_beside_term = grid.height < TWO_LINES && !grid.has_term_above(index.0);
+    let room = grid.width - PADDING - if is_beside_term { font.width("t1") + 3.5 } else { 0.0 };
+    grid.shows_content() && font.width(&sheet.view.say_within(caption, font, room)) <= room
 }
 
 /// Returns `term 3` if it fits into a width.

@@ -7,7 +7,7 @@ use raft_core::{Index, Payload, Position, ServerId, Tally};
 
 use super::columns::Grid;
 use super::glyphs::{self, MOST_PIPS};
-use super::{Layer, Line, Sheet};
+use super::{Layer, Line, Sheet, entries};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, path, point};
 use crate::lettering::Font;
@@ -132,11 +132,13 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, Held { holder
     let font = Font::bold(view.smallest());
     let colour = Colour::of(moment.parts.term_of_entry(at.term));
     let mut line = Line::default();
-    // The band names the entry, unless its column has several or hides their content.
+    // The band names the entry, unless its column has several or cuts their content.
     let has_rival = servers_in(moment, island).any(|it| it.entry(at.index.0).is_some_and(|other| other != entry));
+    let caption = || Caption::of_entry_or_index(moment, at.index, entry);
+    let is_whole = moment.is_drawn(entry) || entries::shows_whole(sheet, grid, at.index, caption());
     let has_room = copies.old.is_none() || seating.width >= 600.0;
-    if (has_rival || !grid.shows_content()) && has_room {
-        let name = view.say_within(Caption::of_entry_or_index(moment, at.index, entry), font, 76.0);
+    if (has_rival || !is_whole) && has_room {
+        let name = view.say_within(caption(), font, 76.0);
         line.add_text(0.0, Label::new("cmd", Point::default(), font.fit_pair(name, 76.0), font, colour));
     }
     let before_copies = line.width;

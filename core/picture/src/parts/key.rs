@@ -223,9 +223,10 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
 
 /// Returns the meaning of the short form in which some entries state their terms.
 fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
-    let is_small = grid.step < 52.0 || grid.height < 34.0;
-    let mut indexes = grid.columns.first..=grid.last_shown().min(grid.columns.last);
-    if indexes.all(|index| grid.has_term_above(index)) {
+    let has_narrow_stripes = (1.0..100.0).contains(&grid.fold) && !grid.has_term_above(1);
+    let is_small = grid.step < 52.0 || grid.height < 34.0 || has_narrow_stripes;
+    let mut indexes = (grid.columns.first - 1).max(1)..=grid.last_shown().min(grid.columns.last);
+    if indexes.all(|index| grid.has_term_above(index)) && !grid.terms.iter().any(|heading| heading.is_short) {
         None
     } else if !grid.shows_content() || (grid.has_bare_terms && (is_small || !sheet.view.is_whiteboard)) {
         Some((Sign::Nothing, Wording { long: text::NUMBER_IS_TERM.into(), short: text!("1 = term 1") }))

@@ -17,6 +17,8 @@ const ABOVE_INDEXES: f64 = 11.5;
 /// A term with the entries that it stands for.
 pub struct TermHeading {
     pub run: TermRun,
+    /// True if its words are `t1`, which the key explains.
+    pub is_short: bool,
     words: String,
     left: f64,
     right: f64,
@@ -40,8 +42,12 @@ pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
     let heading = |run: TermRun| {
         let left = if run.first < first { grid.left + 1.0 } else { grid.cell(run.first, 0.0).left };
         let right = if run.last < first { grid.edge(run.last) - 1.0 } else { grid.cell(run.last, 0.0).right };
-        let words = sheet.fitting(&[text::term(run.term), text::short_term(run.term)], font(sheet), right - left)?;
-        Some(TermHeading { run, words, left, right })
+        // The last words can reach into the margin.
+        let room = right - left + if run.last == grid.columns.last { 5.0 } else { 0.0 };
+        let long = sheet.fitting(&[text::term(run.term)], font(sheet), room);
+        let is_short = long.is_none();
+        let words = long.or_else(|| sheet.fitting(&[text::short_term(run.term)], font(sheet), room))?;
+        Some(TermHeading { run, is_short, words, left, right })
     };
     runs.into_iter().filter_map(heading).collect()
 }
@@ -49,9 +55,9 @@ pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let y = sheet.heading_height() - ABOVE_INDEXES;
     let mut marks = Vec::new();
-    for TermHeading { run, words, left, right } in &grid.terms {
+    for TermHeading { run, words, left, right, .. } in &grid.terms {
         let label = add_heading(&mut marks, *run, words.clone(), font(sheet), Rect::new(*left, y, *right, y));
-        sheet.taken.push(Rect::new(*left, label.top, *right, y + 1.0));
+        sheet.taken.push(Rect::new(*left, label.top, right.max(label.right), y + 1.0));
     }
     sheet.add(Layer::Facts, Group::part("terms", marks).into());
 }

@@ -150,7 +150,10 @@ impl Seating {
         if view.shares_terms(moment) && row_height(with_terms) >= lowest_with_terms {
             frame = with_terms;
         }
-        if row_height(Frame { foot: high_foot, ..frame }) >= lowest_row {
+        // Only the counts of rails need a second line. The other facts get one where the rows can spare it.
+        let high_row = row_height(Frame { foot: high_foot, ..frame });
+        let needs_high_foot = !has_rows || reserved::counts_on_rails(moment);
+        if (needs_high_foot && high_row >= lowest_row) || (islands == 1 && high_row >= DISC_ROW + 8.0) {
             frame.foot = high_foot;
         }
         if view.has_key && !self.has_key_in_foot(frame) && row_height(Frame { key: KEY, ..frame }) >= lowest_row {
