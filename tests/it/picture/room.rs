@@ -244,6 +244,10 @@ fn folding_hides_neither_a_lost_write_nor_two_entries_that_a_caption_compares() 
 fn check_folding(is_wanted: &dyn Fn(&str) -> bool) {
     let mut findings = Findings::default();
     visit_stops(is_wanted, &mut |stop| {
+        // In the viewer, the facts of a violation lead the picture instead of the caption.
+        if stop.name.starts_with("demo=") && stop.moment.shows_violation() {
+            return;
+        }
         for size in [DESKTOP, EMBED, PHONE] {
             findings.place = format!("{} stop {}, {size:?}: {}", stop.name, stop.number, stop.caption);
             let drawn = picture(&stop.moment, &stop.view(size));

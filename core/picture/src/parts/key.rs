@@ -198,7 +198,9 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         return items;
     }
     items.push(item(Sign::Entry(EntryState::Stored), text::STORED));
-    items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
+    if moment.servers.iter().any(|server| server.commit > Index(0)) {
+        items.push((Sign::Entry(EntryState::Committed), text::known(moment.parts)));
+    }
     // The signs that come and go stand last, so that they move little.
     if moment.parts.has(RaftPart::EntryTerms) {
         items.extend(term_item(sheet, grid));

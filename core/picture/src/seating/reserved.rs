@@ -60,10 +60,10 @@ impl Reserved {
     }
 }
 
-/// Returns true if the counts under the rails matter in a run. Many runs have CheckQuorum, and never need it.
+/// Returns true if the counts under the rails matter in a run. Many have ReadIndex and CheckQuorum from a preset.
 pub fn counts_on_rails(moment: &Moment<'_>) -> bool {
     let set = moment.mechanisms.set;
-    set.has(Mechanism::Voters) || set.has(Mechanism::Reads) || set.is_about(Mechanism::CheckQuorum)
+    set.has(Mechanism::Voters) || set.is_about(Mechanism::Reads) || set.is_about(Mechanism::CheckQuorum)
 }
 
 /// Returns the number of bars for leases: one for each server, or only the two that decide.

@@ -102,13 +102,11 @@ fn check_cells(findings: &mut Findings, case: &Case<'_>, server: &Server, cells:
         let is_right = shown == (state(server, index), hue(entry.term));
         findings.check("the shape of an entry is its state and term", is_right, &(shown, about));
         let (term, content) = (reading::term_of_entry(case.drawn, cell), reading::text(cell, "cmd"));
+        // A long value has its key in a line of its own.
+        let key = reading::text(cell, "cmd-key").unwrap_or_default();
         let is_right = term.is_some_and(|words| is_term(words, entry.term))
-            && content.is_none_or(|words| abbreviates(words, &caption(entry)));
+            && content.is_none_or(|words| abbreviates(&[key, words].concat(), &caption(entry)));
         findings.check("an entry says its term and content", is_right, &(term, content, about));
-        if let Some(key) = reading::text(cell, "cmd-key") {
-            let whole = [key, content.unwrap()].concat();
-            findings.check("two lines make up a value", abbreviates(&whole, &caption(entry)), &(whole, about));
-        }
         if let Some((sign @ ("+" | "−"), number)) = content.and_then(|words| words.split_once('S')) {
             check_change(findings, case, server, index, sign == "+", ServerId(number.parse().unwrap()));
         }
