@@ -249,17 +249,20 @@ impl<'s> Space<'s> {
         (step, libm::floor(self.room - count * step))
     }
 
-    /// Returns a narrower step and fold if only these have columns for all entries that the picture is about.
+    /// Returns a narrower step and fold if only these have columns for the entries that the picture is about.
     fn squeezed_for_subjects(&self, step: f64, fold: f64) -> Option<(f64, f64)> {
         if fold == self.hidden || self.prefers_terms || self.sheet.view.first_column.is_some() {
             return None;
         }
         let indexes = self.sheet.subjects.indexes();
-        let count = (indexes.iter().max()? - indexes.iter().min()? + 1) as f64;
-        let squeezed = libm::floor((self.room - THINNEST_FOLD) / count).min(step);
-        let shows_content = entry_width(squeezed) >= readable_width(self.sheet, self.height, self.digits);
-        (count * step > self.room - fold && shows_content)
-            .then(|| (squeezed, libm::floor(self.room - count * squeezed)))
+        // The least important entries give up their columns first.
+        (2..=indexes.len()).rev().find_map(|kept| {
+            let count = (indexes[..kept].iter().max()? - indexes[..kept].iter().min()? + 1) as f64;
+            let squeezed = libm::floor((self.room - THINNEST_FOLD) / count).min(step);
+            let is_needed = count * step > self.room - fold;
+            let fits = is_needed && entry_width(squeezed) >= readable_width(self.sheet, self.height, self.digits);
+            fits.then(|| (squeezed, libm::floor(self.room - count * squeezed)))
+        })
     }
 
     /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that leave the

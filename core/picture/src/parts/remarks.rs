@@ -91,13 +91,17 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
         let near = seat.to_words;
         let down = seating.half.y.max(seating.word_size * 1.9) + 22.0;
         let places = [(near + seating.words.x + 10.0, 0.0), (near - 20.0, down), (near - 20.0, -down)];
-        for (across, down) in places {
+        // Where the words are above or under their server, lines run on its other side.
+        let to_edge = if seat.side > 0.0 { seating.width - seat.at.x } else { seat.at.x };
+        let beyond_words = (near.min(to_edge - 100.0), seat.lift * (seating.half.y + seating.words.y + 19.0));
+        for (across, down) in (seat.lift != 0.0).then_some(beyond_words).into_iter().chain(places) {
             let start = seat.at.plus(seat.side * across, down);
             let room = if seat.side > 0.0 { seating.width - start.x } else { start.x } - 3.0;
             let Some((marks, width)) = block(sheet, remark, point(room, 34.0)) else { continue };
             let area = Rect::around(start.plus(seat.side * width / 2.0, 0.0), width, 34.0);
             let is_nearest = |other: &Seat| other.at.distance(start) >= seat.at.distance(start);
-            if (down == 0.0 || seating.servers.iter().all(is_nearest)) && sheet.claim(area) {
+            let is_under_heading = area.top >= seating.heading.y + 11.0;
+            if (down == 0.0 || is_under_heading && seating.servers.iter().all(is_nearest)) && sheet.claim(area) {
                 // Refusals come and go, and would make the passing messages jump.
                 if remark.topic == Topic::Harm || !sheet.view.is_moving {
                     sheet.solid.push(Solid { area, corner: 0.0 });

@@ -89,23 +89,24 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
     if let [one, other] = seats[..]
         && one.id != other.id
     {
-        let [from, to] = [one, other].map(|seat| {
-            let area = around_server(sheet, seat);
-            point(if seat.side > 0.0 { area.left } else { area.right }, seat.at.y)
-        });
-        let x = if one.side == other.side {
-            (from.x * one.side).min(to.x * one.side) * one.side - 20.0 * one.side
-        } else {
-            (from.x + to.x) / 2.0
-        };
-        let tie = path(&[("M", from.x), (" ", from.y), ("H", x), ("V", to.y), ("H", to.x)], "");
+        let from = exit_from(around_server(sheet, one), one.at, other.at);
+        let to = exit_from(around_server(sheet, other), other.at, one.at);
+        let tie = path(&[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)], "");
         marks.push(Shape::path(tie).named("tie").lined(PEN).into());
-        let mut places = [0.5, 0.3, 0.7].into_iter().map(|share| point(x, from.towards(to, share).y));
+        let mut places = [0.5, 0.3, 0.7].into_iter().map(|share| from.towards(to, share));
         if let Some(at) = places.find(|at| sheet.claim(Rect::around(*at, 22.0, 22.0))) {
             glyphs::add_warning(&mut marks, at);
         }
     }
     sheet.add(Layer::Links, Group::part("conflicting-facts", marks).into());
+}
+
+/// Returns the point at which the line from a point inside a frame to another one leaves the frame.
+fn exit_from(frame: Rect, inside: Point, target: Point) -> Point {
+    let share =
+        |start: f64, end: f64, low: f64, high: f64| (end.min(high).max(low) - start + 0.001) / (end - start + 0.001);
+    let across = share(inside.x, target.x, frame.left, frame.right);
+    inside.towards(target, across.min(share(inside.y, target.y, frame.top, frame.bottom)))
 }
 
 /// Writes the name of the violated property under an island, or else into the upper right corner.

@@ -99,6 +99,11 @@ impl Seating {
         if self.client_place == ClientPlace::Column { self.right_of_cards + 2.0 } else { 0.0 }
     }
 
+    /// Returns the width that the cards beside the servers leave.
+    pub(super) fn width_without_clients(&self) -> f64 {
+        self.width - if self.client_place == ClientPlace::Above { 0.0 } else { self.right_of_cards }
+    }
+
     /// Returns the height for the cards above the servers.
     pub(super) fn strip_height(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         if self.client_place != ClientPlace::Above {

@@ -195,7 +195,7 @@ impl Seating {
             if self.is_spread { 46.0 } else { 64.0 }
         } else if self.is_spread {
             // Smaller discs leave longer lines for the messages.
-            if self.width - self.client_column() < 760.0 { 26.0 } else { 33.0 }
+            if self.width_without_clients() < 760.0 { 26.0 } else { 33.0 }
         } else if view.is_whiteboard {
             33.0
         } else {

@@ -72,7 +72,7 @@ impl Seating {
             (true, false) => 800.0,
         };
         let has_high_rows = if has_rows { 2.0 * self.half.y + 6.0 <= self.pitch } else { self.half.y >= 32.0 };
-        let is_large = self.is_round && has_high_rows && self.width - self.client_column() >= width_for_large_words;
+        let is_large = self.is_round && has_high_rows && self.width_without_clients() >= width_for_large_words;
         self.word_size = if is_large { 15.0 } else { view.smallest() };
         self.words.y =
             if has_rows { self.pitch - 1.0 } else { bounded(2.0 * self.pitch - 4.0, 33.0, 2.0 * self.half.y + 14.0) };

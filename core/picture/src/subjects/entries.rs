@@ -104,12 +104,16 @@ impl<'s> Subjects<'s> {
         if self.view.is_moving {
             return all;
         }
-        // In "A write is lost: C2 hears x=1", the subject is the lost entry, and not the one with x=1.
         let facts = moment.mechanisms.violation.iter().flat_map(|clash| &clash.facts);
-        all.extend(facts.filter_map(|(_, index)| index.map(|index| index.0)));
+        let facts = facts.filter_map(|(_, index)| index.map(|index| index.0));
+        // In "A write is lost: C2 hears x=1", the subject is the lost entry, and not the one with x=1.
+        if moment.clients.iter().any(|client| client.is_wronged) {
+            all.extend(facts.clone());
+        }
         if self.limits_counts() {
             all.extend(self.named_entries().iter().map(|held| held.at.index.0));
         }
+        all.extend(facts);
         all.extend(moment.servers.iter().filter_map(|server| Some(server.replaced?.at.index.0)));
         all.extend(moment.checks.iter().map(|check| check.index.0));
         all
