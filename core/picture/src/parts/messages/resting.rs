@@ -33,11 +33,14 @@ struct Rank {
     never_arrives: bool,
     /// A message in flight chooses first, because it must be in the same place at the next stop, or further on.
     has_ended: bool,
+    /// A client's card repeats its request, so the answer needs a short line more.
+    is_from_client: bool,
 }
 
 impl Rank {
     /// The rank of the least important message that a stop is about.
-    const LOST_SUBJECT: Rank = Rank { is_wordless: false, is_faded: false, never_arrives: true, has_ended: true };
+    const LOST_SUBJECT: Rank =
+        Rank { is_wordless: false, is_faded: false, never_arrives: true, has_ended: true, is_from_client: true };
 
     fn of(placed: &Placed<'_>) -> Rank {
         let message = placed.queue.first();
@@ -46,6 +49,7 @@ impl Rank {
             is_faded: placed.queue.is_faded,
             never_arrives: message.never_arrives(),
             has_ended: message.has_ended,
+            is_from_client: message.from.server().is_none(),
         }
     }
 }
