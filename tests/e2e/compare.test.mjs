@@ -141,7 +141,7 @@ test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the 
   await button(page, "Beside Raft …").waitFor();
   await page.getByText(/S2 votes for S3 in term 3, and sends entr/).first().waitFor({ timeout: 60_000 });
   await page.keyboard.press("!");
-  await page.getByRole("switch", { name: "Each term belongs to one server." }).click();
+  await page.getByRole("switch", { name: "One owner per term" }).click();
   await page.getByText(/This rule of Multi-Paxos is off/).waitFor();
 });
 
