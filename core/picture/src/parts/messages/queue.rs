@@ -103,8 +103,10 @@ impl<'m> Queue<'m> {
 fn are_close(sheet: &Sheet<'_>, one: &MessageState<'_>, other: &MessageState<'_>) -> bool {
     let apart = (one.share - other.share).abs();
     if !sheet.seating.is_spread {
-        // A branch has room for only one resting token, and a trunk for few moving ones.
-        return !sheet.view.is_moving || apart < 0.5;
+        // A branch has room for only one resting token, and a trunk for few moving ones. In a narrow lane, their count
+        // would leave no room for their words.
+        let has_room_for_count = sheet.seating.lane >= LANE_WITH_BRANCHES || sheet.is_busy();
+        return !sheet.view.is_moving || apart < 0.5 && has_room_for_count;
     }
     apart * sheet.seating.route(one.from, one.to, false).map_or(0.0, |line| line.length()) < TOKEN_DISTANCE
 }
