@@ -98,7 +98,7 @@ impl Way {
 
     /// Returns the times in which a token has its full size.
     pub fn readable_times(&self) -> Range<f64> {
-        self.in_direction(if self.has_branch { 0.24 } else { 0.17 }, 0.9)
+        self.in_direction(if self.has_branch { 0.28 } else { 0.17 }, 0.9)
     }
 
     /// Returns the share at which a moving token of a size is at a time. It hurries through the crowd of lines
