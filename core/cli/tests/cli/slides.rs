@@ -33,8 +33,8 @@ fn figure_8_has_a_slide_for_each_step_and_each_picture_opens_its_moment() {
     let state = raftlab(&["export", &asking.to_string_lossy(), "--as", "svg", "--view", "log"], "");
     assert_eq!(
         state.out.lines().filter(|it| it.contains("\"cmd\"") && it.contains(">x=2<")).count(),
-        4,
-        "entry 2 is on three servers and in a message: {}",
+        3,
+        "entry 2 is on three servers: {}",
         state.err
     );
 

@@ -5,7 +5,7 @@ use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use core::ops::Range;
 
-use raft_core::{Entry, Payload, RoleName, ServerId};
+use raft_core::{Entry, Index, Payload, Position, RoleName, ServerId};
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::text::Text;
 
@@ -75,9 +75,11 @@ impl<'a> Panel<'a> {
         self.moment.servers.iter().filter_map(move |server| server.entry(index))
     }
 
-    /// Returns true if an entry has its full colour: the caption names its index, or no entry at all.
-    fn is_loud(&self, index: u64, mut shown: Range<u64>) -> bool {
-        self.mentions_index(index) || !shown.any(|other| self.mentions_index(other))
+    /// Returns true if an entry has its full colour: the caption names it, or none of the entries that are shown.
+    fn is_loud(&self, index: u64, entry: &Entry, mut shown: Range<u64>) -> bool {
+        let at = Position { term: entry.term, index: Index(index) };
+        let caption = self.moment.caption_of(entry);
+        self.mentions.iter().any(|it| it.names_entry(at, &caption)) || !shown.any(|other| self.mentions_index(other))
     }
 
     /// Returns true if the caption names an entry with this index.
@@ -404,7 +406,7 @@ impl PanelSheet<'_> {
             } else {
                 (EntryState::Stored, None)
             };
-            let is_loud = self.panel.is_loud(index, self.indexes.clone());
+            let is_loud = self.panel.is_loud(index, entry, self.indexes.clone());
             let ink = if is_loud && state == EntryState::Committed { Colour::On } else { Colour::of(entry.term) };
             self.shape(plate(area, hue(entry.term), state, is_loud), sign);
             let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
