@@ -153,7 +153,12 @@ pub fn load(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Opt
     {
         let caption = Caption::of_entry(sheet.moment, entry);
         if !caption.text.is_empty() {
-            return Some(value(caption));
+            let words = value(caption);
+            // In a narrow lane, the index is better than a dot, which would pass for a heartbeat.
+            let is_too_wide = form == Form::Brief && font.width(&words) + 14.0 > sheet.seating.lane;
+            if !is_too_wide || !sheet.moment.parts.has(RaftPart::Logs) {
+                return Some(words);
+            }
         }
     }
     // A bare number would pass for a term.
