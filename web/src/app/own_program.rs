@@ -128,7 +128,7 @@ fn halt_at_failure(page: Page) {
         return state(page).was_at_failure.set(false);
     };
     let is_jumping = page.with(|model| model.seek_target.is_some());
-    if is_jumping || page.read(|playback| playback.playing) {
+    if is_jumping || page.read(Playback::is_playing) {
         // This check runs before a frame. If the run stops at the failure in this frame, it takes another to notice.
         scheduler::wake();
     }

@@ -83,7 +83,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         };
         route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
         let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
-        let keeps_playing = playback.playing && occasion == Occasion::Staying;
+        let keeps_playing = playback.is_playing() && occasion == Occasion::Staying;
         let keeps_plain_link = origin.is_some() && (model.is_untouched || is_backdrop || keeps_playing);
         if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
             route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));

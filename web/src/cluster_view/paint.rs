@@ -73,7 +73,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         page.state::<BoardState>().rows.set_if_new(rows);
     }
     page.state::<OtherMessages>().count.set_if_new(moment.other_messages);
-    let targets = if playback.playing { Vec::new() } else { targets(&moment, &cluster_screen.picture) };
+    let targets = if playback.is_playing() { Vec::new() } else { targets(&moment, &cluster_screen.picture) };
     if !targets.is_empty() {
         server_middles::follow(page);
     }
@@ -82,7 +82,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         names::name_controls(&mut model.painter, &moment, &cluster_screen.picture);
     }
     if anew {
-        names::write(&mut model.painter, page, &moment, columns, !playback.playing);
+        names::write(&mut model.painter, page, &moment, columns, !playback.is_playing());
     }
 }
 
@@ -112,7 +112,7 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
     view.insists_on_ring = page.embed_options.insists_on_ring();
     view.has_wide_lane = !playback.is_staged();
-    view.is_moving = playback.playing;
+    view.is_moving = playback.is_playing();
     view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
     if let Some(run) = playback.lesson_run() {

@@ -100,7 +100,7 @@ pub fn follow(page: Page, real_micros: u64) {
         if !page.read(is_at_end) {
             return state.report(Some(texts::FAULTS_AT_END));
         }
-        if !page.read(|playback| playback.playing) || page.read(Playback::needs_program) {
+        if !page.read(Playback::is_playing) || page.read(Playback::needs_program) {
             return;
         }
         let gap = if page.pace.get_untracked().is_some_and(Pace::is_fast) { FAST_GAP_MICROS } else { GAP_MICROS };

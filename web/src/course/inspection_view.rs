@@ -70,7 +70,7 @@ pub fn InspectTargets() -> impl IntoView {
         let is_open = move || page.selection.get() == Some(selection);
         let press = move |_| {
             page.selection.set(if untrack(is_open) { None } else { Some(selection) });
-            page.change(Playback::pause_between_stops);
+            page.change(Playback::stand_still);
             scheduler::soon(|| browser::find(".story-card").iter().for_each(browser::focus_in_place));
         };
         view! {

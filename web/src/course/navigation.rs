@@ -132,8 +132,8 @@ pub fn toggle_motion(page: Page) {
     let Some(lesson) = page.lesson.get_untracked() else { return };
     page.selection.set_if_new(None);
     page.change(|playback| {
-        if playback.playing {
-            playback.pause_between_stops();
+        if playback.is_playing() {
+            playback.stand_still();
         } else if playback.is_between_stops() {
             playback.play_to_stop(lesson.stop());
         } else if let Some(start) = lesson.start_of_motion() {
@@ -184,7 +184,9 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
         // A clicker leaves an embedded chapter for the next slide, and not for the next chapter.
         Command::NextSection if page.is_embed && is_at_end => return Some(false),
         Command::PreviousSection if page.is_embed && is_at_start => return Some(false),
-        Command::Play if page.read(|playback| playback.is_between_stops() && !playback.playing) => toggle_motion(page),
+        Command::Play if page.read(|playback| playback.is_between_stops() && !playback.is_playing()) => {
+            toggle_motion(page)
+        }
         Close if page.selection.get_untracked().is_some() => close_card(page),
         Command::Play | Command::StepForward | Command::NextSection => advance(page, None),
         Command::StepBack | Command::PreviousSection => go_back(page),

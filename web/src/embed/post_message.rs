@@ -150,7 +150,7 @@ fn load(page: Page, task: Task, reply: Reply) {
 }
 
 fn state(page: Page) -> JsValue {
-    let state = page.read(|playback| State::of(playback.world(), playback.playing));
+    let state = page.read(|playback| State::of(playback.world(), playback.is_playing()));
     let plain = serde_wasm_bindgen::Serializer::json_compatible();
     state.serialize(&plain).unwrap_or_default()
 }
@@ -162,7 +162,7 @@ pub fn send_changes(page: &Page, now: bool) {
     }
     let real = scheduler::clock();
     let (key, place) =
-        page.read(|playback| ((playback.playing, playback.now().0, playback.version()), playback.record_count()));
+        page.read(|playback| ((playback.is_playing(), playback.now().0, playback.version()), playback.record_count()));
     let Conversation { sent, due, events, .. } = page.state();
     // The stops of a drawn story all have the same time.
     if sent.get() == Some(key) && events.get() == place || (!now && real < due.get()) {

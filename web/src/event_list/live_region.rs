@@ -85,7 +85,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
     let is_new_run = announcer.opened_runs.get() != model.opened_runs;
     let has_moved = is_new_run || announcer.announced_lines.get() != past_lines;
     let follows_action = announcer.changes.get() != model.changes;
-    let is_due = follows_action || real >= announcer.due.get() || (at_once && !playback.playing);
+    let is_due = follows_action || real >= announcer.due.get() || (at_once && !playback.is_playing());
     if !has_moved || !is_due {
         return;
     }

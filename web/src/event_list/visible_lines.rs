@@ -87,7 +87,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
     let is_brief = is_fleeting && real < updates.due.get() + UPDATE_INTERVAL / 2;
     updates.is_brief.set(is_brief);
     updates.due.set(real + UPDATE_INTERVAL);
-    if playback.playing {
+    if playback.is_playing() {
         updates.pages.set(0);
     }
     page.event_list.set_if_new(visible_part(page, playback, shows_routine, updates.pages.get(), is_brief));

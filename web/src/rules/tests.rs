@@ -164,7 +164,7 @@ fn a_run_with_other_rules_stops_at_the_same_time_or_at_the_first_violation() {
     assert_eq!(playback.world().bugs(), off);
     let violations = playback.world().checker().violations();
     assert_eq!(violations.first().map(|violation| violation.at), Some(playback.now()));
-    assert!(playback.now() < end && !playback.playing && playback.halt().is_some());
+    assert!(playback.now() < end && !playback.is_playing() && playback.halt().is_some());
 
     playback.seek(end);
     assert!(playback.switch_rules(Vec::new()));

@@ -131,8 +131,9 @@ fn look_up(page: Page, model: &Model, event: Option<u64>) {
     let mut shown = shown(page).borrow_mut();
     let Some(event) = event else { return *shown = None };
     // While time runs, new effects appear constantly. They are updated only a few times per second.
-    let known =
-        shown.as_ref().is_some_and(|s| (s.version, s.event) == (version, event) && (s.of == of || playback.playing));
+    let known = shown
+        .as_ref()
+        .is_some_and(|s| (s.version, s.event) == (version, event) && (s.of == of || playback.is_playing()));
     if known {
         return;
     }

@@ -149,7 +149,7 @@ impl Page {
             Activity::Library(library) => library.behind,
             other => other,
         };
-        if self.read(|playback| playback.playing) {
+        if self.read(Playback::is_playing) {
             // Pausing counts as an action of the user, but this pause is none.
             let was_untouched = self.with(|model| model.is_untouched);
             self.pause();

@@ -8,6 +8,7 @@
 //! speed. This file has its state, and each submodule adds the methods for one job. None of them needs a browser.
 
 // Moving through time.
+mod transport;
 mod drive;
 mod frame;
 mod pace;
@@ -68,6 +69,7 @@ pub use reader::{Bookmark, Reader};
 use reading::Reading;
 use script_end::AtScriptEnd;
 pub use story::{Autoplay, OpenStep, StoryCommand, is_story};
+use transport::Transport;
 use version::Version;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
@@ -91,8 +93,7 @@ pub struct Playback {
     pub(super) labels: Arc<Labels>,
 
     drive: Drive,
-    /// True while time runs.
-    pub playing: bool,
+    transport: Transport,
     /// The chosen speed; `None` for the automatic pace.
     pub pace: Option<Pace>,
     fixed_clock: FixedClock,
@@ -137,7 +138,7 @@ impl Playback {
             history: History::default(),
             labels,
             drive: Drive::FREE,
-            playing: false,
+            transport: Transport::default(),
             pace,
             fixed_clock: FixedClock::default(),
             auto_pace: AutoPace::default(),
@@ -230,28 +231,6 @@ impl Playback {
     /// Returns the run at a time, unless its replay needs more than `budget` events. The present moment stays.
     pub fn run_at(&self, time: Time, budget: usize) -> Option<Run> {
         self.timeline.glance(time, budget)
-    }
-
-    /// Starts to play, or shows the next halt if the current event has another one.
-    pub fn play(&mut self) {
-        if self.reader().is_some() {
-            self.autoplay(Autoplay::Notes);
-            return;
-        }
-        // These two depend on the halt that the user is leaving, so they come first.
-        self.count_note_as_read();
-        self.decline_choice();
-        self.halts.show_next();
-        self.playing = self.halt().is_none() && !self.is_by_hand();
-        self.fixed_clock = FixedClock::default();
-    }
-
-    /// Pauses. A moving lesson skips to its next stop.
-    pub fn pause(&mut self) {
-        self.skip_to_stop();
-        self.finish_instant_of_load();
-        self.autoplay(Autoplay::Off);
-        self.playing = false;
     }
 
     /// Returns true if the run waits for the user's program.

@@ -424,15 +424,15 @@ mod tests {
         assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if !asked.given));
         playback.answer(5);
         playback.answer(0);
-        assert!(playback.playing && playback.halt().is_none());
+        assert!(playback.is_playing() && playback.halt().is_none());
         until_it_waits(&mut playback);
         let Some(Halt::Asked(asked)) = playback.halt() else { panic!("{:?}", playback.halt()) };
         assert_eq!(asked.verdict().as_deref(), Some("Wrong. It had not happened by 20.0 ms."));
-        assert_eq!((playback.now(), playback.playing), (Time::millis(20), false));
+        assert_eq!((playback.now(), playback.is_playing()), (Time::millis(20), false));
         playback.play();
         assert_eq!(playback.halt(), Some(&Halt::Said("So.".into())));
         playback.play();
-        assert!(playback.playing && playback.halt().is_none());
+        assert!(playback.is_playing() && playback.halt().is_none());
     }
 
     #[test]
@@ -440,7 +440,7 @@ mod tests {
         let told = |text: &str| {
             let mut playback = played(text);
             playback.skip();
-            if playback.playing {
+            if playback.is_playing() {
                 until_it_waits(&mut playback);
             }
             match playback.halt() {
@@ -456,7 +456,7 @@ mod tests {
         // Without a reason, the run goes on.
         let mut playback = played("raft 1\nset speed 1\nat 0ms ask \"Who leads?\" S1 (S2)\n");
         playback.skip();
-        assert!(playback.playing && playback.halt().is_none());
+        assert!(playback.is_playing() && playback.halt().is_none());
     }
 
     #[test]

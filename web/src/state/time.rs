@@ -95,7 +95,7 @@ impl Model {
         for _ in 0..ticks {
             has_moved |= self.playback.tick(real_micros / ticks, &mut has_time);
         }
-        let plays_fast = self.playback.playing && self.playback.fixed_pace().is_some_and(Pace::is_fast);
+        let plays_fast = self.playback.is_playing() && self.playback.fixed_pace().is_some_and(Pace::is_fast);
         let has_many_events = self.playback.world().events() > events_before + RUSH_EVENTS;
         let is_rush = plays_fast && !self.reduced_motion && (has_many_events || !has_time());
         self.rush = if is_rush { Rush::Undrawn } else { Rush::None };
@@ -108,7 +108,7 @@ impl Model {
         let only_simulates = skips_picture || (self.playback.lags() && self.rush != Rush::Undrawn);
         let budget = if only_simulates { LOAD_RUSH_FRAME_BUDGET } else { LOAD_FRAME_BUDGET };
         let has_moved = self.playback.tick(real_micros, scheduler::time(budget));
-        if only_simulates && self.playback.playing {
+        if only_simulates && self.playback.is_playing() {
             self.rush = Rush::Undrawn;
             return false;
         }
@@ -149,7 +149,7 @@ impl Page {
             }
             if model.playback.reader().is_some() {
                 let moved = model.playback.tick_story(real_micros, &mut scheduler::time(VIEWER_FRAME_BUDGET));
-                has_arrived = moved && !model.playback.playing;
+                has_arrived = moved && !model.playback.is_playing();
                 return moved || model.is_stale || model.cluster_screen.is_sliding();
             }
             let moved = model.advance_time(real_micros);
@@ -171,7 +171,7 @@ impl Page {
             // A program that is busy or has failed is asked again.
             return true;
         }
-        self.with(|model| model.playback.playing || model.is_seeking() || model.is_unsettled())
+        self.with(|model| model.playback.is_playing() || model.is_seeking() || model.is_unsettled())
     }
 
     /// Starts to play.

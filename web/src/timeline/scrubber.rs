@@ -85,7 +85,7 @@ pub fn paint(page: Page, painter: &mut Painter, playback: &Playback, span: Time,
     if aloud {
         painter.write("scrub", "aria-valuenow", (playback.now().0 / 1_000).to_string());
         // Screen readers hear the value after the bar has stopped.
-        let read = has_focus.get() && !playback.playing;
+        let read = has_focus.get() && !playback.is_playing();
         let value =
             if read { Preview::of(playback, playback.now()).said() } else { common::moment(playback.now()).into() };
         painter.write("scrub", "aria-valuetext", value);

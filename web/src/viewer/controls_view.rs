@@ -158,7 +158,7 @@ fn PlayAllButton() -> impl IntoView {
 
 fn toggle_autoplay(page: Page) {
     page.poster.set(false);
-    page.change(|playback| playback.autoplay(if playback.playing { Autoplay::Off } else { Autoplay::All }));
+    page.change(|playback| playback.autoplay(if playback.is_playing() { Autoplay::Off } else { Autoplay::All }));
 }
 
 /// Executes the command of a key. Returns whether it had an effect, or `None` to leave it to `app/commands.rs`.

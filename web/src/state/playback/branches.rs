@@ -19,7 +19,7 @@ impl Playback {
     pub fn take_branch(&mut self, index: usize) -> Option<(Time, Time)> {
         let times = self.timeline.switch(index)?;
         self.history = History::default();
-        self.playing = false;
+        self.stand_still();
         self.halts.clear();
         self.sync_history();
         Some(times)

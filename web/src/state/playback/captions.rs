@@ -38,7 +38,7 @@ impl Playback {
         let end = self.end().max(now);
         let name = self.name().to_owned();
         let was_waiting = self.halt().is_some();
-        self.playing = false;
+        self.stand_still();
         self.show_moment(scenario, now, event.min(MAX_LINKED_EVENT));
         self.rename(None, &name);
         self.simulate_again(end);

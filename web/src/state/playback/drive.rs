@@ -57,7 +57,7 @@ impl Playback {
             Drive::Level(_) | Drive::Viewer(_) => {}
             Drive::Clock { .. } | Drive::ByHand if layout == Layout::Whiteboard => {
                 self.drive = Drive::ByHand;
-                self.playing = false;
+                self.stand_still();
             }
             Drive::Clock { .. } | Drive::ByHand => {
                 self.drive = Drive::Clock { obeys_speed: layout == Layout::Tools, has_caption }

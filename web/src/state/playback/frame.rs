@@ -22,7 +22,7 @@ struct Target {
 impl Playback {
     /// Plays a frame, or a part of it if `has_time` reports that its CPU time is used up. Returns false if paused.
     pub fn tick(&mut self, real_micros: u64, has_time: impl FnMut() -> bool) -> bool {
-        if !self.playing {
+        if !self.is_playing() {
             return false;
         }
         let target = self.frame_target(real_micros.min(MAX_FRAME_MICROS));
@@ -50,7 +50,7 @@ impl Playback {
         let max_events = if self.world().is_under_heavy_load() { MAX_EVENTS_UNDER_LOAD } else { MAX_EVENTS_PER_FRAME };
         for _ in 0..max_events / EVENTS_PER_CLOCK_CHECK {
             if awaits_end && self.is_stranded() {
-                self.playing = false;
+                self.stand_still();
                 return;
             }
             let mut budget = batch_size;

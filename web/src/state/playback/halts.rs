@@ -87,7 +87,7 @@ impl Playback {
 
     /// Pauses, and shows this halt.
     pub fn halt_with(&mut self, halt: Halt) {
-        self.playing = false;
+        self.stand_still();
         self.halts.shown = Some(halt);
     }
 
@@ -118,7 +118,7 @@ impl Playback {
         // A lesson shows its own texts, and waits only at its stops.
         if self.is_lesson() {
             if self.is_at_stop() {
-                self.playing = false;
+                self.stand_still();
             }
             return;
         }
@@ -135,13 +135,13 @@ impl Playback {
         } else if time < self.now() {
             self.timeline.approach(time, MAX_EVENTS_PER_SEEK);
         }
-        self.playing = false;
+        self.stand_still();
         self.halts.show_in_order(due.halts);
     }
 
     /// Halts if a server needs an answer of the user's program, and no program runs that could give it.
     fn halt_if_recording_ends(&mut self) {
-        if !self.playing || self.has_live_program {
+        if !self.is_playing() || self.has_live_program {
             return;
         }
         if let Some(question) = self.run().world().question() {

@@ -30,26 +30,21 @@ impl Playback {
         self.pause();
     }
 
-    /// Pauses a lesson where it is. [`Playback::pause`] would skip to its stop.
-    pub fn pause_between_stops(&mut self) {
-        self.playing = false;
-    }
-
     /// Returns true if a lesson is on the way to its stop, moving or paused.
     pub fn is_between_stops(&self) -> bool {
-        self.is_lesson() && (self.playing || !self.is_at_stop())
+        self.is_lesson() && (self.is_playing() || !self.is_at_stop())
     }
 
     fn head_for(&mut self, stop: &LessonStop) {
         self.halts.clear();
         let next = NextStop { run: stop.run.clone(), event: stop.event };
         self.drive = Drive::Lesson { stop: next, obeys_speed: self.obeys_speed() };
-        self.playing = true;
+        self.drive_on(true);
     }
 
     /// Goes to the stop at once, if the run is a lesson that moves.
     pub(super) fn skip_to_stop(&mut self) {
-        if self.playing
+        if self.is_playing()
             && let Some(stop) = self.next_stop()
         {
             self.timeline.seek_event(stop.event);

@@ -64,7 +64,7 @@ impl Playback {
     /// Executes the rest of the present time's events if a heavy load is playing. A frame that runs out of CPU time can
     /// end among them, and such a run soon has too many events for a link to name one.
     pub(super) fn finish_instant_of_load(&mut self) {
-        if self.playing && matches!(self.drive, Drive::Clock { .. }) && self.world().is_under_heavy_load() {
+        if self.is_playing() && matches!(self.drive, Drive::Clock { .. }) && self.world().is_under_heavy_load() {
             let first_new_record = self.record_count();
             self.timeline.approach(self.now(), MAX_EVENTS_PER_SEEK);
             self.sync_history();
@@ -80,7 +80,8 @@ impl Playback {
     /// Returns the speed of a heavy load, such as `0.4×`, unless it is the one that the user has chosen.
     pub fn reached_speed(&self) -> Option<String> {
         let wanted = self.steady_pace()?;
-        let is_measured = self.playing && self.world().is_under_heavy_load() && self.speedometer.wanted == Some(wanted);
+        let is_measured =
+            self.is_playing() && self.world().is_under_heavy_load() && self.speedometer.wanted == Some(wanted);
         match self.speedometer.reached {
             Some(speed) if is_measured && speed < NEARLY * wanted.number() => Some(speed_name(speed)),
             _ => self.plays_in_real_time().then(|| wanted.name()),

@@ -47,7 +47,7 @@ impl Playback {
 
     /// Goes to the moment after an event.
     pub fn seek_event(&mut self, event: u64) {
-        self.playing = false;
+        self.stand_still();
         self.halts.clear();
         self.timeline.seek_event(event);
         self.sync_history();
@@ -55,7 +55,7 @@ impl Playback {
 
     /// Goes this many events forward, or back if negative, and pauses. Returns the number of events.
     pub fn step(&mut self, events: i64) -> u64 {
-        self.playing = false;
+        self.stand_still();
         if events < 0 {
             self.halts.clear();
         } else {
@@ -80,7 +80,7 @@ impl Playback {
 
     /// Goes to the next event that the event list shows, and pauses. Returns false if it gives up before one.
     pub fn next_listed_event(&mut self) -> bool {
-        self.playing = false;
+        self.stand_still();
         self.halts.shown = None;
         let deadline = self.now() + Time::seconds(MAX_SKIPPED_SECONDS);
         for _ in 0..MAX_EVENTS_PER_FRAME {

@@ -117,6 +117,7 @@ impl Playback {
 
     /// Moves in the story. Returns false if it has nothing in this direction.
     pub fn turn(&mut self, command: StoryCommand) -> bool {
+        let is_playing = self.is_playing();
         if command == StoryCommand::Next && self.reveals_answer() {
             self.skip();
             return true;
@@ -131,7 +132,7 @@ impl Playback {
             StoryCommand::Next if reader.has_arrived() && *animates => reader.animate_to_next(),
             StoryCommand::Next if reader.has_arrived() => reader.jump_to(reader.position() + 1),
             // A second press skips the animation.
-            StoryCommand::Next if self.playing => reader.jump_to(reader.position()),
+            StoryCommand::Next if is_playing => reader.jump_to(reader.position()),
             // `follow_reader` resumes a paused animation.
             StoryCommand::Next => {}
             StoryCommand::Back if reader.bookmark().is_first => return false,
@@ -153,7 +154,7 @@ impl Playback {
             let copy = walk.scenario_until_here();
             // If not even the first action of the step has finished, the copy lacks the step, and thus its event.
             let has_step = copy.steps.len() > walk.steps_done();
-            self.playing = false;
+            self.stand_still();
             self.show_moment(copy, now, events - u64::from(!has_step));
         } else {
             self.seek_event(events);
@@ -167,35 +168,37 @@ impl Playback {
         if plays && self.reader().is_some_and(Reader::is_at_end) {
             self.turn(StoryCommand::To(0));
         }
-        let was_playing = self.playing;
+        let was_playing = self.is_playing();
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         viewer.autoplay = autoplay;
-        self.playing = plays;
+        let has_arrived = viewer.reader.has_arrived();
+        self.drive_on(plays);
         // The user has already read the stop at which the story was paused.
-        if plays && !was_playing && viewer.reader.has_arrived() {
+        if plays && !was_playing && has_arrived {
             self.turn(StoryCommand::Next);
         }
     }
 
     /// Lets a frame pass. Returns true if there is something new to draw.
     pub fn tick_story(&mut self, real_micros: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
+        let is_playing = self.is_playing();
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
         let ViewerState { reader, reading_time, is_ahead, .. } = &mut **viewer;
         let real_micros = real_micros.min(MAX_FRAME_MICROS);
         let had_arrived = reader.has_arrived();
         let was_outlined = reader.is_outlined();
-        if self.playing {
+        if is_playing {
             reader.animate(real_micros as f64 / 1e6, has_time);
             *reading_time = reading_time.saturating_sub(real_micros);
         }
         reader.prepare(has_time);
         *is_ahead |= !had_arrived;
 
-        let has_moved = self.playing && !had_arrived && !reader.is_pending();
+        let has_moved = is_playing && !had_arrived && !reader.is_pending();
         let has_just_arrived = reader.has_arrived() && !had_arrived;
         // A stop can turn out to be the end only later, when the rest of the story has been simulated.
-        let plays_at_end = self.playing && reader.is_at_end();
-        let has_been_read = self.playing && had_arrived && *reading_time == 0;
+        let plays_at_end = is_playing && reader.is_at_end();
+        let has_been_read = is_playing && had_arrived && *reading_time == 0;
         let mut has_changed = has_moved || reader.is_outlined() != was_outlined;
         if has_just_arrived || plays_at_end {
             self.follow_reader();
@@ -217,7 +220,8 @@ impl Playback {
         } else {
             viewer.reader.pass(None);
             viewer.reading_time = reading_time(asked.reason().unwrap_or_default().len());
-            self.playing = viewer.autoplay != Autoplay::Off;
+            let continues = viewer.autoplay != Autoplay::Off;
+            self.drive_on(continues);
         }
     }
 
@@ -249,10 +253,11 @@ impl Playback {
             viewer.autoplay = Autoplay::Off;
         }
         let continues_by_itself = viewer.autoplay != Autoplay::Off && !reader.has_open_question();
-        self.playing = !reader.has_arrived() || continues_by_itself;
+        let moves = !reader.has_arrived() || continues_by_itself;
         self.halts.shown = reader.question().map(Halt::Asked);
 
         viewer.is_ahead = true;
+        self.drive_on(moves);
         self.catch_up(IMMEDIATE_CATCH_UP);
     }
 

@@ -41,7 +41,7 @@ impl Playback {
     pub fn keep_stop(&mut self, typed: &str) -> Result<(), Text> {
         let Some((step, _)) = self.caption_here() else { return self.add_stop(typed) };
         let edited = with_caption(self.scenario(), step, Some(whole_clean_text(typed, MAX_TEXT)?));
-        self.playing = false;
+        self.stand_still();
         self.labels = self.labelled().reworded(edited.clone()).labels;
         self.revise(edited, self.timeline.events());
         Ok(())
@@ -50,7 +50,7 @@ impl Playback {
     /// Adds a stop at the present moment, even right after another one.
     pub fn add_stop(&mut self, typed: &str) -> Result<(), Text> {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
-        self.playing = false;
+        self.stand_still();
         let had_failed_step = self.run().is_halted();
         // The steps of an exercise come before those of its solution.
         let annotate = if self.scenario().goals.is_empty() { Timeline::annotate_here } else { Timeline::annotate };
@@ -138,7 +138,7 @@ mod tests {
         let text = format(playback.scenario());
         assert!(text.contains("when leader ask text \"Why S1?\" = Its timer was  first.\n"), "{text}");
         playback.play();
-        assert!(playback.playing && playback.halt().is_none());
+        assert!(playback.is_playing() && playback.halt().is_none());
         playback.seek(Time::seconds(1));
         assert_eq!(playback.run().steps_done(), 3, "the crash still happens");
         // The question has the answer when the user comes to it again.

@@ -51,7 +51,7 @@ fn watch(scenario: Scenario) -> Watched {
         if playback.run().is_over() {
             return Watched { captions, longest_idle, playback };
         }
-        while !playback.playing {
+        while !playback.is_playing() {
             playback.play();
         }
         let steps = playback.run().steps_done();

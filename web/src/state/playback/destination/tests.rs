@@ -71,7 +71,7 @@ impl Watcher {
         while playback.turn(StoryCommand::Next) {
             self.place = format!("demo={name}&stop={}", playback.reader().expect("a story").position());
             let mut micros = FRAME;
-            while playback.playing {
+            while playback.is_playing() {
                 playback.tick_story(std::mem::replace(&mut micros, frame), &mut || true);
                 self.look(&playback);
             }
@@ -92,7 +92,7 @@ impl Watcher {
         view.is_phone = self.size == PHONE;
         view.has_idle_clients = true;
         view.has_wide_lane = !playback.is_staged();
-        view.is_moving = playback.playing;
+        view.is_moving = playback.is_playing();
         if let Some(reader) = playback.reader() {
             view.has_facts = !reader.has_open_question();
             (view.extent, view.final_index) = (reader.extent(), reader.longest_log());
@@ -110,7 +110,7 @@ impl Watcher {
             return;
         }
         view.motion = &self.motion;
-        let drawn = draw(&moment, &view, Seating::of(&moment, &view), !playback.playing);
+        let drawn = draw(&moment, &view, Seating::of(&moment, &view), !playback.is_playing());
         self.motion.remember(&moment, &drawn);
         for (id, area) in &drawn.messages {
             let message = moment.messages.iter().find(|message| message.id == *id).expect("a real message");
@@ -226,7 +226,7 @@ fn no_message_of_a_chapter_moves_backwards_or_is_delivered_through_a_wall() {
                 watcher.begin_run();
             }
             let mut micros = FRAME;
-            while playback.playing {
+            while playback.is_playing() {
                 playback.tick(std::mem::replace(&mut micros, long_frame()), || true);
                 watcher.look(&playback);
             }

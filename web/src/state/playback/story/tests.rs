@@ -28,7 +28,7 @@ fn bookmark(playback: &Playback) -> Bookmark {
 /// Lets frames pass until the story needs none, and returns their real time.
 fn rest(playback: &mut Playback) -> u64 {
     let mut real = 0;
-    while playback.playing || playback.is_preparing() {
+    while playback.is_playing() || playback.is_preparing() {
         playback.tick_story(FRAME, &mut || true);
         real += FRAME;
         assert!(real < 600_000_000, "it does not come to rest");
@@ -49,7 +49,7 @@ fn watch(name: &str, mut look: impl FnMut(&Playback)) {
     let mut playback = told(find(name).expect("a story").text);
     rest(&mut playback);
     while playback.turn(StoryCommand::Next) {
-        while playback.playing {
+        while playback.is_playing() {
             playback.tick_story(FRAME, &mut || true);
             look(&playback);
         }
@@ -121,7 +121,7 @@ fn every_shipped_story_is_read_to_its_end_and_back() {
         assert_eq!(texts, texts_of(playback.scenario()), "{name}");
         assert_eq!((bookmark(&playback).ending, predictions), (Some(Ending::Complete), Vec::new()), "{name}");
         while let Some(digest) = digests.pop() {
-            assert_eq!((playback.world().digest(), playback.playing), (digest, false), "{name}");
+            assert_eq!((playback.world().digest(), playback.is_playing()), (digest, false), "{name}");
             assert_eq!(playback.turn(StoryCommand::Back), !digests.is_empty(), "{name}");
         }
     }
@@ -156,12 +156,12 @@ fn each_scripted_delivery_travels_its_whole_way_in_order() {
 fn a_second_press_skips_the_motion_and_reduced_motion_has_none() {
     let mut playback = told(BY_HAND);
     playback.turn(StoryCommand::Next);
-    assert!(playback.playing && playback.world().leader().is_none());
+    assert!(playback.is_playing() && playback.world().leader().is_none());
     playback.turn(StoryCommand::Next);
-    assert!(!playback.playing && playback.world().leader().is_some());
+    assert!(!playback.is_playing() && playback.world().leader().is_some());
     playback.set_animates(false);
     playback.turn(StoryCommand::Next);
-    assert_eq!((playback.playing, bookmark(&playback).position), (false, 2));
+    assert_eq!((playback.is_playing(), bookmark(&playback).position), (false, 2));
     assert!(reader(&playback).is_at_end());
 }
 
