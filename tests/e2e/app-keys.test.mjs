@@ -61,6 +61,8 @@ const FIRST = {
   u: press("m"),
   a: press("m"),
   e: all(press("1"), press("i")),
+  "Control+z": press("c"),
+  "Control+y": all(press("c"), press("Control+z")),
   v: press("z"),
   // The diagram shows the whole run until it is zoomed.
   j: all(press("z"), press("z")),

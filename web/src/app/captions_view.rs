@@ -1,7 +1,6 @@
 //! The card that turns a run into a story: it captions the present moment, and edits or removes the other captions.
 
 use leptos::prelude::*;
-use raft_sim_classroom::whiteboard::Editor;
 use raft_sim_scenario::text;
 
 use super::whiteboard_frame::STORE;
@@ -11,12 +10,13 @@ use crate::dom::{browser, scheduler};
 use crate::exercise::writing_text::ASKS;
 use crate::exercise::writing_view::DraftField;
 use crate::state::app_state::{Page, use_page};
+use crate::state::playback::undo::Travel;
 use crate::state::popover::Popover;
+use crate::state::undo;
 use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::whiteboard::notes_view::UnsavedNote;
 use crate::whiteboard::sandbox::{self, Caption};
-use crate::whiteboard::session;
 use crate::whiteboard::view::SavedWorkButton;
 
 /// Saves each change of the sandbox's story, also while the card is closed. It shows nothing.
@@ -115,18 +115,17 @@ fn CaptionRow(index: usize, caption: Caption, here: Memo<Caption>) -> impl IntoV
 #[component]
 fn HistoryRow() -> impl IntoView {
     let page = use_page();
-    let button = move |words: String, is_possible: fn(&Editor) -> bool, edit: fn(&mut Editor)| {
-        let is_disabled = move || (!session::ask(page, is_possible)).to_string();
+    let button = move |words: String, travel: Travel| {
+        let is_disabled = move || (!undo::is_possible(page, travel)).to_string();
         view! {
-            <button class="small quiet" aria-disabled=is_disabled on:click=move |_| session::edit(page, edit)>
+            <button class="small quiet" aria-disabled=is_disabled on:click=move |_| sandbox::travel(page, travel)>
                 {words}
             </button>
         }
     };
     view! {
         <div class="caption-history">
-            {button(t(common::UNDO), Editor::can_undo, Editor::undo)}
-            {button(t("Redo"), Editor::can_redo, Editor::redo)} <SavedWorkButton />
+            {button(t(common::UNDO), Travel::Undo)} {button(t("Redo"), Travel::Redo)} <SavedWorkButton />
         </div>
     }
 }

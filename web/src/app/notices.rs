@@ -11,6 +11,7 @@ use crate::saved::offer_view::OfferNotice;
 use crate::state::app_state::{Notice, use_page};
 use crate::text::language::{self, t};
 use crate::timeline::seek_progress::SeekProgress;
+use crate::timeline::undo_view::UndoNotice;
 
 /// The notices in their own landmark, because every part of a page must be in one.
 #[component]
@@ -23,6 +24,7 @@ pub fn Notices() -> impl IntoView {
             <AnswerNotice />
             <VariantNotice />
             <SeekProgress />
+            <UndoNotice />
             {language::missing().map(|_| view! { <LanguageNotice /> })}
             <p class="unseen" role="status" aria-live="polite">
                 {move || t(page.announcement.get())}

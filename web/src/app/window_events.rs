@@ -11,13 +11,15 @@ use crate::state::app_state::Page;
 use crate::state::keymap::{self, Command};
 use crate::state::popover::Popover;
 
+const TEXT_FIELDS: &str = "textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])";
+
 /// Handles a key that is pressed anywhere.
 pub fn handle_key(page: Page, event: &KeyboardEvent) {
     offer_view::follow(page);
-    if event.ctrl_key() || event.meta_key() || event.alt_key() || event.default_prevented() {
+    if event.alt_key() || event.default_prevented() {
         return;
     }
-    let pressed = event.key();
+    let pressed = name_of_key(event);
     let Some(command) = keymap::command(&pressed, page.embed_options.raftscope) else { return };
     // An open dialog handles its own keys, including Escape.
     if browser::find("dialog[open]").is_some() {
@@ -26,8 +28,10 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
     page.dialog.set_if_new(None);
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
-    let tag = target.map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    let is_typing = matches!(tag.as_str(), "input" | "textarea" | "select");
+    let tag = target.as_ref().map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
+    // A text field has the browser's own undo, and a slider that was just moved has none.
+    let fields = if matches!(command, Command::Undo | Command::Redo) { TEXT_FIELDS } else { "input, textarea, select" };
+    let is_typing = target.is_some_and(|element| browser::closest(&element, fields).is_some());
     // A presenter's clicker must go on to the next slide, whichever control of an embed has the focus.
     let is_clicker = page.is_embed && matches!(command, Command::NextSection | Command::PreviousSection);
     if is_typing && pressed != "Escape" && !is_clicker {
@@ -43,6 +47,15 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     if page.command(command) || is_clicker {
         event.prevent_default();
     }
+}
+
+/// Returns the name of a key as the keymap has it.
+fn name_of_key(event: &KeyboardEvent) -> String {
+    if !event.ctrl_key() && !event.meta_key() {
+        return event.key();
+    }
+    let modifiers = if event.shift_key() { "Control+Shift+" } else { "Control+" };
+    [modifiers, &event.key().to_ascii_lowercase()].concat()
 }
 
 /// Closes an open card after a click outside it.

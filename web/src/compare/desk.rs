@@ -196,7 +196,11 @@ impl Compared {
 pub fn branch_name(page: Page, n: usize) -> Text {
     page.read(|playback| {
         let Some(branch) = playback.branches().get(n) else { return Text::default() };
-        let name = if branch.name.is_empty() { playback.first_difference(branch) } else { branch.name.clone() };
+        let name = if branch.name.is_empty() {
+            crate::state::branch_name::first_difference(playback.scenario(), &branch.scenario).to_string()
+        } else {
+            branch.name.clone()
+        };
         texts::branch(&name)
     })
 }

@@ -11,6 +11,7 @@ use super::text as texts;
 use crate::dom::signal::SetIfNew as _;
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::{Pace, Playback};
+use crate::state::undo;
 use crate::text::language::t;
 
 /// The least real time between two steps, so that the user can follow them.
@@ -29,6 +30,8 @@ struct State {
     run: Cell<(u32, u64)>,
     /// The real time for which the run has played since the last step.
     played_micros: Cell<u64>,
+    /// True once a fault has followed the switch.
+    has_begun: Cell<bool>,
 }
 
 impl State {
@@ -67,6 +70,7 @@ fn start(page: Page) {
     state.faults.borrow_mut().start_again();
     state.run.set(open_run(page));
     state.played_micros.set(GAP_MICROS);
+    state.has_begun.set(false);
     state.switch(page, true);
     state.report(None);
     page.play();
@@ -114,6 +118,10 @@ pub fn follow(page: Page, real_micros: u64) {
         Next::WaitForMajority => state.report(Some(texts::FAULTS_WAIT)),
         Next::Step(actions) => {
             state.played_micros.set(0);
+            // The user has only switched them on, so one Undo takes back all of them.
+            if state.has_begun.replace(true) {
+                undo::skip(page);
+            }
             state.switch(page, page.act_all(actions));
             state.report(None);
         }

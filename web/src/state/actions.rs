@@ -22,9 +22,10 @@ use raft_sim_scenario::{
 use super::activity::{Layout, RunKind};
 use super::app_state::Page;
 use super::keymap::Command;
+use super::playback::undo::Checkpoint;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
-use super::{first_run, membership};
+use super::{first_run, membership, undo};
 use crate::text::common;
 use crate::text::language::Say;
 
@@ -40,10 +41,12 @@ impl Page {
             return false;
         }
         self.experiment_here();
+        let before = self.read(Checkpoint::of);
         if let Err(reason) = self.make_move(&|playback| playback.act_all(actions.clone())) {
             self.refuse(reason);
             return false;
         }
+        undo::remember(*self, before);
         let cuts_links = actions
             .iter()
             .any(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
@@ -189,9 +192,7 @@ impl Page {
 
     /// Runs the same scenario without these rules, up to the present moment or to the first violation.
     pub fn switch_rules(&self, off: Vec<Bug>) {
-        let now = self.now();
-        let has_arrived = self.change(|playback| playback.switch_rules(off));
-        self.show_restarted_run(now, has_arrived);
+        self.restart_run(|playback| playback.switch_rules(off));
     }
 
     /// Runs the same scenario with these edited rules, up to the present moment or to the first violation.
@@ -201,7 +202,7 @@ impl Page {
         if before.rules == rules {
             return;
         }
-        let has_arrived = self.change(|playback| {
+        self.restart_run(|playback| {
             let has_arrived = playback.edit_rules(rules);
             // The run with the earlier rules stays as a branch, so that the user can compare the two.
             let branch =
@@ -209,7 +210,6 @@ impl Page {
             playback.put_branch(0, branch);
             has_arrived
         });
-        self.show_restarted_run(now, has_arrived);
         self.dispatch(Task::ShowRuleChange(before));
     }
 
@@ -221,8 +221,7 @@ impl Page {
         if !has_same_participants(&self.scenario(), &scenario) {
             self.reset_selections();
         }
-        let now = self.now();
-        let has_arrived = self.change(|playback| {
+        self.restart_run(|playback| {
             let pace = |playback: &Playback| Pace::of_scenario(playback.scenario());
             let before = pace(playback);
             let has_arrived = playback.replace(scenario);
@@ -233,11 +232,14 @@ impl Page {
             has_arrived
         });
         self.pace.set(self.read(|playback| playback.pace));
-        self.show_restarted_run(now, has_arrived);
     }
 
-    /// Shows a run that was restarted. `has_arrived` is false while it has not reached the present moment.
-    fn show_restarted_run(&self, now: Time, has_arrived: bool) {
+    /// Simulates the run again from its start. `restart` returns false if it has not reached the present moment yet.
+    fn restart_run(&self, restart: impl FnOnce(&mut Playback) -> bool) {
+        let before = self.read(Checkpoint::of);
+        let now = before.time();
+        let has_arrived = self.change(restart);
+        undo::remember(*self, before);
         self.update(|model| {
             model.seek_target = if has_arrived { None } else { Some(now) };
             model.painter.forget();
@@ -247,7 +249,9 @@ impl Page {
 
     /// Makes a manual network automatic, and plays.
     pub fn let_flow(&self) {
+        let before = self.read(Checkpoint::of);
         if self.change(Playback::let_flow) {
+            undo::remember(*self, before);
             self.keep_way_to_origin();
             self.play();
         }

@@ -79,6 +79,10 @@ pub enum Command {
     Partition,
     /// Heal all links.
     Heal,
+    /// Return to before the last change of the run.
+    Undo,
+    /// Repeat the change that was undone.
+    Redo,
     /// Open the comparison of two runs.
     Compare,
     /// Open the share dialog.
@@ -118,7 +122,7 @@ pub enum Command {
 /// A row of the table.
 #[derive(Clone, Copy, Debug)]
 pub struct Key {
-    /// The names of the keys in `KeyboardEvent.key`.
+    /// The names of the keys in `KeyboardEvent.key`, after any modifiers. `Control` also stands for the Command key.
     pub keys: &'static [&'static str],
     /// The names of the keys in the help.
     pub shown: &'static [&'static str],
@@ -138,7 +142,7 @@ const fn key(
 }
 
 /// The table.
-pub const KEYS: [Key; 48] = [
+pub const KEYS: [Key; 50] = [
     key(&[" "], &["Space"], Command::Play, "play or pause"),
     key(&["ArrowRight"], &["→"], Command::StepForward, "one event forward"),
     key(&["ArrowLeft"], &["←"], Command::StepBack, "one event back"),
@@ -177,6 +181,8 @@ pub const KEYS: [Key; 48] = [
     key(&["i"], &["I"], Command::Isolate, "cut all links of the server"),
     key(&["x"], &["X"], Command::Partition, "partition the network"),
     key(&["e"], &["E"], Command::Heal, "heal all links"),
+    key(&["Control+z"], &["Ctrl", "Z"], Command::Undo, "undo your last action, setting or caption"),
+    key(&["Control+y", "Control+Shift+z"], &["Ctrl", "Y"], Command::Redo, "redo it"),
     key(&["r"], &["R"], Command::Compare, "compare with another run"),
     key(&["s"], &["S"], Command::Share, "share this moment"),
     key(&["o"], &["O"], Command::Scenarios, "open the library of scenarios"),

@@ -4,6 +4,7 @@
 
 pub mod activity;
 pub mod answer_link;
+pub mod branch_name;
 pub mod comparison;
 pub mod course;
 pub mod facts;
@@ -71,6 +72,8 @@ pub(crate) mod time;
 mod title;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod turns;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod undo;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod variant;
 

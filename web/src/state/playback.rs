@@ -33,6 +33,7 @@ mod branches;
 mod version;
 mod texts;
 mod captions;
+pub mod undo;
 
 // The drives other than the clock. The last five modules are the viewer's.
 mod by_hand;
@@ -58,7 +59,6 @@ use raft_sim_scenario::labels::{Labelled, Labels};
 use crate::drawing::history::History;
 
 use auto_pace::AutoPace;
-pub use branches::shared_steps;
 use drive::Drive;
 use halts::Halts;
 use load::Speedometer;
@@ -70,6 +70,7 @@ use reading::Reading;
 use script_end::AtScriptEnd;
 pub use story::{Autoplay, OpenStep, StoryCommand, is_story};
 use transport::Transport;
+use undo::UndoHistory;
 use version::Version;
 
 /// The maximum number of events in one frame of a search, or for one step. It keeps the page responsive in a huge
@@ -91,6 +92,8 @@ pub struct Playback {
     pub history: History,
     /// The author's names and display options, which all branches share.
     pub(super) labels: Arc<Labels>,
+    /// The versions before and after the present one.
+    pub undo: UndoHistory,
 
     drive: Drive,
     transport: Transport,
@@ -137,6 +140,7 @@ impl Playback {
             timeline,
             history: History::default(),
             labels,
+            undo: UndoHistory::default(),
             drive: Drive::FREE,
             transport: Transport::default(),
             pace,
@@ -247,6 +251,8 @@ impl Playback {
         {
             // No move on the whiteboard may change the look of a story, so the labels are adapted to the new steps.
             self.labels = Labelled::new(previous, self.labels.clone()).with_scenario(scenario.clone()).labels;
+            // Undo in the sandbox would take back all moves of the whiteboard at once.
+            self.undo = UndoHistory::default();
         }
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
     }

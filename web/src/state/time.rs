@@ -212,16 +212,6 @@ impl Page {
         }
     }
 
-    /// Switches to another branch, and goes to the time at which it separates.
-    pub fn take_branch(&self, index: usize) {
-        let Some((end, fork)) = self.change(|playback| playback.take_branch(index)) else { return };
-        // Going to the end first rebuilds the history of the whole branch, which the views show as its future.
-        self.update(|model| {
-            model.seek_target = Some(end);
-            model.next_seek = Some(fork);
-        });
-    }
-
     /// Adds the other branches of a saved run, and names the current one.
     pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
         // `change` would cancel the seek to the saved moment, which takes several frames in a long run.

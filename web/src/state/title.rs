@@ -7,6 +7,8 @@ use raft_sim_scenario::{MAX_TITLE, Scenario, whole_clean_text};
 use super::activity::Layout;
 use super::app_state::Page;
 use super::course::Course;
+use super::playback::undo::Checkpoint;
+use super::undo;
 use crate::text::file_name::file_name;
 use crate::text::language::authored;
 
@@ -33,6 +35,7 @@ impl Page {
     pub fn set_title(&self, typed: &str) -> Result<(), Text> {
         let title = whole_clean_text(typed, MAX_TITLE)?;
         let scenario = Scenario { title, ..Scenario::clone(&self.scenario()) };
+        let before = self.read(Checkpoint::of);
         let now = self.now();
         self.change(|playback| {
             let event = playback.world().events();
@@ -42,6 +45,7 @@ impl Page {
                 playback.show_version(scenario, now, event);
             }
         });
+        undo::remember(*self, before);
         // A very long run returns only part of the way at once.
         if self.now() < now {
             self.seek(now);

@@ -6,8 +6,6 @@
 use raft_core::Time;
 use raft_sim_scenario::{Scenario, Step, Trigger};
 
-use crate::state::playback::shared_steps;
-
 /// A branch in the tree.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Node {
@@ -40,6 +38,11 @@ pub fn tree(here: &Scenario, others: &[&Scenario]) -> Node {
 fn node(place: Option<usize>, from: Option<Time>, on: &[(Option<usize>, Option<Time>)]) -> Node {
     let hangs = on.iter().enumerate().filter(|(_, (parent, _))| *parent == place);
     Node { place, from, branches: hangs.map(|(n, (_, from))| node(Some(n), *from, on)).collect() }
+}
+
+/// Returns the number of steps before the first one that differs.
+fn shared_steps(a: &[Step], b: &[Step]) -> usize {
+    a.iter().zip(b).take_while(|(a, b)| a == b).count()
 }
 
 /// Returns the time of the first step that only one of the branches has. Every action of a reader has a time.

@@ -7,6 +7,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, text};
 
 use super::branches::{Node, tree};
+use crate::components::modal::DialogButton;
 use crate::components::popover::{PopoverButton, PopoverCard};
 use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
@@ -14,9 +15,12 @@ use crate::dom::icons::ForkIcon;
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::CloseButton;
 use crate::drawing::geometry::tenths;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::branch_name::first_difference;
+use crate::state::playback::undo::Checkpoint;
 use crate::state::popover::Popover;
 use crate::state::tasks::Task;
+use crate::state::undo;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -53,11 +57,7 @@ pub fn BranchesCard() -> impl IntoView {
     };
     view! {
         <PopoverCard popover=Popover::Branches title="Other branches">
-            <p>
-                {t(
-                    "Your action in the past started a new branch. The old branch is kept: choose it here to return to it.",
-                )}
-            </p>
+            <p>{t("An action in the past starts a new branch. Choose a branch to return to it.")}</p>
             <Anew view=list />
             <When holds=move || page.branches.get() == MOST_BRANCHES>
                 <p>
@@ -67,6 +67,10 @@ pub fn BranchesCard() -> impl IntoView {
                 </p>
             </When>
             <DeletedBranch forgotten />
+            <When holds=move || !page.is_embed>
+                <p>{t("A reload or a link keeps only the open branch. To keep the others, save the run.")}</p>
+                <DialogButton dialog=Dialog::SavedWork words="Save the run …" />
+            </When>
         </PopoverCard>
     }
 }
@@ -113,9 +117,11 @@ fn BranchTree(node: Node, forgotten: RwSignal<Forgotten>) -> impl IntoView {
 #[component]
 fn BranchRow(place: Option<usize>, from: Option<Time>, forgotten: RwSignal<Forgotten>) -> impl IntoView {
     let page = use_page();
-    // The name that the reader gave it, its times, and its first action that the current branch does not have.
+    // The name that the reader gave it, its times, and its first difference from the current branch.
     let (value, start, end, what) = page.read(|playback| match place.map(|n| &playback.branches()[n]) {
-        Some(branch) => (branch.name.clone(), branch.from, branch.end, playback.first_difference(branch)),
+        Some(branch) => {
+            (branch.name.clone(), branch.from, branch.end, t(first_difference(playback.scenario(), &branch.scenario)))
+        }
         None => (playback.name().to_owned(), Time::ZERO, playback.end(), String::new()),
     });
     let start = from.unwrap_or(start);
@@ -127,7 +133,7 @@ fn BranchRow(place: Option<usize>, from: Option<Time>, forgotten: RwSignal<Forgo
     let opener = |n: usize| {
         let go = move |_| {
             page.popover.set(None);
-            page.take_branch(n);
+            take_branch(page, n);
             browser::focus("play");
         };
         let (from, end) = (common::moment(start), common::moment(end));
@@ -154,6 +160,18 @@ fn BranchRow(place: Option<usize>, from: Option<Time>, forgotten: RwSignal<Forgo
             </div>
         </div>
     }
+}
+
+/// Switches to another branch, and goes to the time at which it separates.
+fn take_branch(page: Page, index: usize) {
+    let before = page.read(Checkpoint::of);
+    let Some((end, fork)) = page.change(|playback| playback.take_branch(index)) else { return };
+    undo::remember(page, before);
+    // Going to the end first rebuilds the history of the whole branch, which the views show as its future.
+    page.update(|model| {
+        model.seek_target = Some(end);
+        model.next_seek = Some(fork);
+    });
 }
 
 /// The buttons that compare with another branch, and delete it.

@@ -3,6 +3,8 @@
 pub mod branches;
 pub mod preview;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod undo_view;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod branches_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod go_to;

@@ -11,7 +11,9 @@ use crate::dom::signal::react;
 use crate::state::activity::Layout;
 use crate::state::app_state::Page;
 use crate::state::playback::Playback;
+use crate::state::playback::undo::{Checkpoint, Travel};
 use crate::state::popover::Popover;
+use crate::state::undo;
 
 /// A caption that the author can type.
 #[derive(Clone, PartialEq, Eq)]
@@ -73,6 +75,8 @@ impl Caption {
     pub fn save(&self, page: Page, typed: &str) {
         let now = page.now();
         session::edit_caption(page, |editor| {
+            let mut before = page.read(Checkpoint::of);
+            before.story = Some(editor.drawing().clone());
             let result = page.change(|playback| match self {
                 Caption::New => playback.add_stop(typed).map(|()| playback.halt_at_event()),
                 Caption::Stop(line, _) | Caption::Note(line, _) => playback.edit_caption(*line, typed),
@@ -80,6 +84,7 @@ impl Caption {
             if let Err(why) = result {
                 return page.refuse(why);
             }
+            undo::remember(page, before);
             match self {
                 Caption::New => editor.keep_stop(page.labelled(), session::cursor(page), None),
                 _ => editor.record_run(page.labelled(), session::cursor(page), self.stop()),
@@ -93,6 +98,18 @@ impl Caption {
         if page.now() < now {
             page.seek(now);
         }
+    }
+}
+
+/// Undoes or redoes the last change of the sandbox. The session notices any other change by itself, but would take a
+/// missing caption for a loss, and could not bring its draft back.
+pub fn travel(page: Page, travel: Travel) {
+    match page.read(|playback| playback.undo.next(travel)?.story.clone()) {
+        Some(story) if session::is_current(page) => session::edit_caption(page, |editor| {
+            undo::travel(page, travel, Some(editor.drawing().clone()));
+            editor.restore(story.clone(), session::cursor(page));
+        }),
+        _ => undo::travel(page, travel, None),
     }
 }
 

@@ -135,7 +135,12 @@ impl Editor {
 
     /// Takes the version of another editor as one edit.
     pub fn adopt(&mut self, other: Editor) {
-        self.edit(other.cursor, |drawing| *drawing = other.drawing);
+        self.restore(other.drawing, other.cursor);
+    }
+
+    /// Takes an earlier version as one edit.
+    pub fn restore(&mut self, version: Drawing, cursor: Cursor) {
+        self.edit(cursor, |drawing| *drawing = version);
     }
 
     /// Returns true if the steps after the cursor were made by hand, so that they can follow a new move. A written

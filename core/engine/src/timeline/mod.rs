@@ -388,7 +388,8 @@ impl Timeline {
     }
 
     /// Replaces the scenario by one with the same steps until now, and forgets the later part of the run.
-    fn rewrite(&mut self, scenario: Scenario) {
+    #[doc(hidden)]
+    pub fn rewrite(&mut self, scenario: Scenario) {
         let now = self.now();
         let events = self.events();
         let scenario = Arc::new(scenario);

@@ -3,7 +3,6 @@
 
 use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
-use raft_sim_scenario::{Step, format_action};
 
 use super::Playback;
 use crate::drawing::history::History;
@@ -44,18 +43,4 @@ impl Playback {
     pub fn put_branch(&mut self, index: usize, branch: Branch) {
         self.timeline.put_branch(index, branch);
     }
-
-    /// Returns the first action of another branch that this branch does not have.
-    pub fn first_difference(&self, branch: &Branch) -> String {
-        let shared = shared_steps(&self.scenario().steps, &branch.scenario.steps);
-        match branch.scenario.steps.get(shared).and_then(|step| step.actions.first()) {
-            Some(action) => format_action(action).to_string(),
-            None => "no action".into(),
-        }
-    }
-}
-
-/// Returns the number of steps before the first one that differs.
-pub fn shared_steps(a: &[Step], b: &[Step]) -> usize {
-    a.iter().zip(b).take_while(|(a, b)| a == b).count()
 }

@@ -1,0 +1,224 @@
+//! The history of the user's changes in the sandbox: actions, settings, rules, text, branches and captions.
+//!
+//! A timeline is too large to keep one for each change, so a checkpoint has only the scenario and the moment.
+
+use raft_core::Time;
+use raft_sim_classroom::whiteboard::{Cursor, Drawing};
+use raft_sim_engine::timeline::Branch;
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labelled;
+
+use super::{MAX_EVENTS_PER_SEEK, Playback};
+use crate::state::quiz::Halt;
+
+/// The number of changes that can be undone.
+const MAX_CHECKPOINTS: usize = 100;
+
+/// A direction in the history.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Travel {
+    /// To before the last change.
+    Undo,
+    /// To the moment at which the user has undone it.
+    Redo,
+}
+
+/// The run at a moment to which the user can return.
+pub struct Checkpoint {
+    run: Labelled,
+    cursor: Cursor,
+    end: Time,
+    halt: Option<Halt>,
+    has_failed_step: bool,
+    branch_name: String,
+    branches: Vec<Branch>,
+    /// The story with its half-typed captions, if the change was that of a caption.
+    pub story: Option<Drawing>,
+}
+
+/// The checkpoints on both sides of the present version, each with the nearest one last.
+#[derive(Default)]
+pub struct UndoHistory {
+    earlier: Vec<Checkpoint>,
+    undone: Vec<Checkpoint>,
+}
+
+impl UndoHistory {
+    /// Adds the checkpoint from before a change.
+    pub fn remember(&mut self, before: Checkpoint) {
+        if self.earlier.len() == MAX_CHECKPOINTS {
+            self.earlier.remove(0);
+        }
+        self.earlier.push(before);
+        self.undone.clear();
+    }
+
+    /// Returns the checkpoint to which a direction leads.
+    pub fn next(&self, travel: Travel) -> Option<&Checkpoint> {
+        if travel == Travel::Undo { self.earlier.last() } else { self.undone.last() }
+    }
+}
+
+/// Takes one step in the history, and pauses. `story` is the present one, for the way back. Returns the times to which
+/// the next frames must still seek, if the run is too long for one.
+pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) -> Option<[Time; 2]> {
+    let present = Checkpoint { story, ..Checkpoint::of(playback) };
+    let UndoHistory { earlier, undone } = &mut playback.undo;
+    let (from, to) = if travel == Travel::Undo { (earlier, undone) } else { (undone, earlier) };
+    let checkpoint = from.pop()?;
+    to.push(present);
+    checkpoint.restore(playback)
+}
+
+impl Checkpoint {
+    /// Returns the checkpoint of the present moment.
+    pub fn of(playback: &Playback) -> Checkpoint {
+        Checkpoint {
+            run: playback.labelled(),
+            cursor: Cursor::of(playback.run()),
+            end: playback.end(),
+            halt: playback.halt().cloned(),
+            has_failed_step: playback.run().is_halted(),
+            branch_name: playback.name().into(),
+            branches: playback.branches().into(),
+            story: None,
+        }
+    }
+
+    /// Returns its simulated time.
+    pub fn time(&self) -> Time {
+        self.cursor.now
+    }
+
+    /// Returns true if the run has another scenario by now.
+    pub fn is_outdated(&self, playback: &Playback) -> bool {
+        !std::sync::Arc::ptr_eq(&self.run.scenario, playback.scenario())
+    }
+
+    /// Returns true if an action has since replaced the part of the run after this moment.
+    pub fn has_become_branch(&self, playback: &Playback) -> bool {
+        let is_this = |branch: &Branch| std::sync::Arc::ptr_eq(&branch.scenario, &self.run.scenario);
+        playback.run().steps_done() > self.cursor.steps && playback.branches().last().is_some_and(is_this)
+    }
+
+    fn restore(self, playback: &mut Playback) -> Option<[Time; 2]> {
+        playback.stand_still();
+        playback.halts.clear();
+        let scenario = Scenario::clone(&self.run.scenario);
+        // A replay from the start takes many seconds under load, so the past stays if both versions share it.
+        if self.rewind(playback) {
+            playback.timeline.rewrite(scenario);
+            playback.cut_history(self.time());
+        } else {
+            playback.restart_with(scenario);
+        }
+        playback.labels = self.run.labels.clone();
+        playback.timeline.rename(None, &self.branch_name);
+        while playback.timeline.drop_branch(0).is_some() {}
+        for (index, branch) in self.branches.iter().enumerate() {
+            playback.timeline.put_branch(index, branch.clone());
+        }
+        // Going to the end first rebuilds the history of the future, which the views show.
+        let has_arrived = playback.timeline.approach(self.end, MAX_EVENTS_PER_SEEK);
+        playback.sync_history();
+        if !has_arrived {
+            return Some([self.end, self.time()]);
+        }
+        self.go_to_moment(playback);
+        playback.halts.shown = self.halt;
+        None
+    }
+
+    /// Goes to this moment in the open run. Returns false if that run has another past.
+    fn rewind(&self, playback: &mut Playback) -> bool {
+        let past = |scenario: &Scenario| {
+            let mut past = scenario.clone();
+            past.steps.truncate(self.cursor.steps);
+            past
+        };
+        if self.has_failed_step || self.time() > playback.end() || past(&self.run.scenario) != past(playback.scenario())
+        {
+            return false;
+        }
+        self.go_to_moment(playback);
+        Cursor::of(playback.run()) == self.cursor && !playback.run().is_halted()
+    }
+
+    fn go_to_moment(&self, playback: &mut Playback) {
+        // This only picks the nearest keyframe. Several events can have one time, so their number decides.
+        playback.timeline.approach(self.time(), 0);
+        playback.timeline.seek_event(self.cursor.event);
+        playback.pass_time(self.time());
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_sim_scenario::parse;
+
+    use super::*;
+
+    fn playback(text: &str) -> Playback {
+        Playback::plain(parse(&format!("raft 1\nservers 3\n{text}")).expect("a scenario").scenario)
+    }
+
+    fn seek(playback: &mut Playback, to: Time) {
+        while !playback.seek(to) {}
+    }
+
+    fn act(playback: &mut Playback, words: &str) {
+        let mut scenario = parse(&format!("raft 1\nclients 3\nat 0ms {words}")).expect("an action").scenario;
+        playback.act_all(scenario.steps.remove(0).actions).expect("a possible action");
+    }
+
+    /// Returns everything that the page shows of a run.
+    fn seen(playback: &Playback) -> impl PartialEq + std::fmt::Debug + use<> {
+        let moment = (playback.now(), playback.end(), playback.world().events(), playback.world().digest());
+        (moment, playback.labelled().format(), playback.branches().len(), playback.history.listed.clone())
+    }
+
+    #[test]
+    fn undo_and_redo_return_to_each_version_at_its_moment() {
+        let changes: [fn(&mut Playback); 7] = [
+            |playback| act(playback, "set load 50/s"),
+            |playback| act(playback, "write x=1 by C2"),
+            |playback| act(playback, "crash S2"),
+            |playback| playback.add_stop("Look.").expect("a short text"),
+            |playback| _ = playback.replace(Scenario { seed: 7, ..Scenario::clone(playback.scenario()) }),
+            |playback| act(playback, "set replication pipelined"),
+            |playback| _ = playback.take_branch(0),
+        ];
+        let mut playback = playback("at 0ms timeout S1\nat 800ms write y=1");
+        let mut versions = Vec::new();
+        for (change, millis) in changes.into_iter().zip([0, 300, 200, 500, 700, 450, 600]) {
+            seek(&mut playback, Time::millis(millis));
+            versions.push(seen(&playback));
+            let before = Checkpoint::of(&playback);
+            change(&mut playback);
+            playback.undo.remember(before);
+            seek(&mut playback, Time::seconds(1));
+        }
+        versions.push(seen(&playback));
+        playback.play();
+        let (back, forward) = (versions.iter().rev().skip(1), versions.iter().skip(1));
+        for (way, version) in back.map(|it| (Travel::Undo, it)).chain(forward.map(|it| (Travel::Redo, it))) {
+            assert_eq!(travel(&mut playback, way, None), None);
+            assert_eq!(seen(&playback), *version, "{way:?}");
+            assert!(!playback.is_playing());
+        }
+    }
+
+    #[test]
+    fn a_long_run_under_load_is_not_replayed_from_its_start() {
+        let mut playback = playback("set load 3000/s\nset replication pipelined\nset window 128\nat 0ms timeout S1");
+        seek(&mut playback, Time::seconds(3));
+        assert!(playback.world().events() > 2 * MAX_EVENTS_PER_SEEK as u64);
+        let (version, before) = (seen(&playback), Checkpoint::of(&playback));
+        act(&mut playback, "set batch 1");
+        assert!(!before.has_become_branch(&playback));
+        playback.undo.remember(before);
+        seek(&mut playback, Time::seconds(4));
+        assert_eq!(travel(&mut playback, Travel::Undo, None), None);
+        assert_eq!(seen(&playback), version);
+    }
+}
