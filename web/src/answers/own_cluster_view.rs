@@ -43,7 +43,7 @@ pub fn OwnClusterCard() -> impl IntoView {
         let is_open =
             RwSignal::new(matches!(page.layout.get_untracked(), Layout::Answer | Layout::Viewer) && has_numbers);
         let is_closed = RwSignal::new(false);
-        let compare = move |_| _ = page.dispatch(Task::CompareBranch(Some(0)));
+        let compare = move |_| _ = page.dispatch(Task::CompareBranch(0));
         Some(view! {
             <section class="lesson" hidden=move || is_closed.get() aria-label=t(texts::TITLE)>
                 <div class="lesson-head">

@@ -41,7 +41,7 @@ split_functions! {
         find_answer = answers::view::find;
         recognise_story = recognise;
         find_trial = Trial::find;
-        compare_protocols = compare::view::protocols;
+        compare_clusters = |page, contrast| compare::view::show(page, compare::comparison::Pairing::Contrast(contrast));
         first_difference = || rules::first_difference::FirstDifferenceCard().into_any();
         open_files = dropped_file::open;
         grade_drop = grade::view::take_drop;

@@ -43,7 +43,7 @@ split_points! {
         find_answer: fn(&str, Option<&'static str>) -> Option<ShownAnswer>;
         recognise_story: fn(&Scenario) -> Option<Recognised>;
         find_trial: fn(&str) -> Result<&'static Trial, Text>;
-        compare_protocols: fn(Page, Option<Contrast>);
+        compare_clusters: fn(Page, Contrast);
         first_difference: fn() -> AnyView;
         open_files: fn(Page, Vec<File>);
         grade_drop: fn(Page, &Event);

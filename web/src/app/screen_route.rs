@@ -145,10 +145,12 @@ pub fn title(page: Page) -> String {
         (Some(Overlay::Teach), _) => super::teach::text::TITLE.into(),
         (Some(Overlay::ServerLogs), _) => trace::text::TITLE.into(),
         (Some(Overlay::Grade | Overlay::GradeExam), _) => grade::text::TITLE.into(),
-        (Some(Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram), _) => {
-            compare::text::TITLE.into()
-        }
-        (Some(Overlay::CompareModes(_)), _) => compare::text::MODES.into(),
+        (
+            Some(
+                Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_),
+            ),
+            _,
+        ) => compare::text::TITLE.into(),
         (Some(Overlay::Exam(_)), _) => exam::text::TITLE.into(),
         (Some(Overlay::Sheet(_)), _) => exam::text::SHEET.into(),
         (Some(Overlay::Practice), _) => common::TEST_YOURSELF.into(),

@@ -1,18 +1,22 @@
-//! The comparison of runs on one clock.
+//! *Compare*: runs on one clock, with the result first.
 
+pub mod comparison;
+pub mod verdict;
 pub mod modes;
 pub mod protocols;
 pub mod run_difference;
 pub mod with_raft;
+pub mod text;
 
 #[cfg(target_arch = "wasm32")]
 mod desk;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod side_by_side;
-#[cfg(target_arch = "wasm32")]
-mod modes_view;
-#[cfg(target_arch = "wasm32")]
-mod protocols_view;
-#[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
-pub mod text;
+#[cfg(target_arch = "wasm32")]
+mod choices_view;
+#[cfg(target_arch = "wasm32")]
+mod runs_view;
+#[cfg(target_arch = "wasm32")]
+mod figures_view;
+#[cfg(target_arch = "wasm32")]
+mod seeds_view;

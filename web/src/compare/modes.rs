@@ -1,4 +1,4 @@
-//! The three replication modes on the same writes. Plain data; `modes_view` shows it.
+//! The three replication modes on the same writes.
 
 use raft_core::{ServerId, State, Time};
 use raft_sim_engine::share_link::route::Workload;
@@ -7,9 +7,6 @@ use raft_sim_engine::world::World;
 use raft_sim_scenario::{Scenario, parse};
 
 use crate::state::playback::Pace;
-
-/// The follower whose link the view describes. It runs in every workload.
-pub const FOLLOWER: ServerId = ServerId(2);
 
 /// The runs of a workload, and the way to watch them.
 pub struct Setup {
@@ -77,23 +74,17 @@ impl Setup {
     }
 }
 
-/// Returns the entries committed per second since `start`, when `before` were committed; `None` while a single
-/// commit would decide the number.
-pub fn throughput(world: &World, start: Time, before: u64) -> Option<u64> {
-    let passed = world.now().since(start);
-    (passed >= Time::millis(100)).then(|| world.checker().committed().0.saturating_sub(before) * 1_000_000 / passed.0)
-}
-
-/// Returns the number of unacknowledged messages with entries to [`FOLLOWER`], and the most that the mode allows.
-pub fn window(world: &World) -> Option<(usize, usize)> {
-    let progress = world.leading()?.view()?.followers.iter().find(|progress| progress.server == FOLLOWER)?;
-    match &progress.state {
-        State::Probe { in_flight } => Some((usize::from(in_flight.is_some()), 1)),
+/// Returns the leader's first follower, the unacknowledged messages with entries to it, and the most that the mode allows.
+pub fn window(world: &World) -> Option<(ServerId, usize, usize)> {
+    let progress = world.leading()?.view()?.followers.first()?;
+    let (used, size) = match &progress.state {
+        State::Probe { in_flight } => (usize::from(in_flight.is_some()), 1),
         State::Replicate { window } | State::Stream { window, .. } => {
-            Some((window.messages(), world.settings().all().window as usize))
+            (window.messages(), world.settings().all().window as usize)
         }
-        State::Snapshot { .. } => None,
-    }
+        State::Snapshot { .. } => return None,
+    };
+    Some((progress.server, used, size))
 }
 
 #[cfg(test)]
@@ -104,36 +95,33 @@ mod tests {
     use super::*;
 
     /// Returns a value for each mode, two seconds after the start of a workload.
-    fn measured<T>(workload: Workload, measure: impl Fn(&World, Option<u64>) -> T) -> Vec<T> {
+    fn measured<T>(workload: Workload, measure: impl Fn(&World) -> T) -> Vec<T> {
         let setup = Setup::of(workload);
         let play = |scenario| {
             let mut timeline = Timeline::new(scenario);
-            timeline.seek(setup.start);
-            let before = timeline.run().world().checker().committed().0;
             timeline.seek(setup.start + Time::seconds(2));
             assert_eq!(timeline.run().failures(), []);
-            measure(timeline.run().world(), throughput(timeline.run().world(), setup.start, before))
+            measure(timeline.run().world())
         };
         setup.scenarios().into_iter().map(play).collect()
     }
 
     #[test]
     fn stop_and_wait_commits_one_message_per_round_trip_and_batches_make_up_for_that() {
-        let rates = measured(Workload::SingleWrites, |world, rate| {
-            (rate.expect("a rate") / 10, window(world).expect("a window").1)
-        });
-        assert_eq!(rates, [(2, 1), (8, 4), (8, 4)]);
-        assert_eq!(measured(Workload::Batches, |_, rate| rate.expect("a rate") / 10), [14; 3]);
+        let rate = |world: &World| world.metrics().writes().expect("a load").recent().committed_per_second();
+        assert_eq!(measured(Workload::SingleWrites, rate), [25, 90, 90]);
+        assert_eq!(measured(Workload::SingleWrites, |world| window(world).expect("a window").2), [1, 4, 4]);
+        assert!(measured(Workload::Batches, rate).iter().all(|rate| (145..=155).contains(rate)));
     }
 
     #[test]
     fn only_streaming_keeps_its_leader_behind_large_entries() {
-        assert_eq!(measured(Workload::LargeEntries, |world, _| world.metrics().campaigns() > 1), [true, true, false]);
+        assert_eq!(measured(Workload::LargeEntries, |world| world.metrics().campaigns() > 1), [true, true, false]);
     }
 
     #[test]
     fn each_mode_brings_a_follower_up_to_date_with_a_snapshot_in_pieces() {
-        let outcome = |world: &World, _| {
+        let outcome = |world: &World| {
             let pieces =
                 world.metrics().messages().find(|(kind, _)| *kind == MessageKind::Snapshot).expect("a snapshot").1.sent;
             (pieces > 1, world.servers()[2].commit().0 > 90)

@@ -1,11 +1,15 @@
-//! Raft beside Multi-Paxos with many seeds. Plain data; `protocols_view` shows it.
+//! Raft beside Multi-Paxos with many seeds. Plain data; `seeds_view` shows it.
 
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{Measure, Plan, Samples, Spread};
+use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Plan, Samples, Spread};
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format, parse};
 
+use super::run_difference::{row, unit_of};
+use super::text as texts;
+
 /// The number of runs on each side.
-pub const SEEDS: u64 = 1_000;
+const SEEDS: u64 = 1_000;
 
 /// The runs of both sides so far.
 #[derive(Debug)]
@@ -33,14 +37,18 @@ impl Many {
         self.0[1].found().len()
     }
 
-    /// Returns the median and the p99 of a metric on each side.
-    pub fn spread(&self, measure: &Measure) -> [Option<[u64; 2]>; 2] {
-        self.0.each_ref().map(|side| Spread::of(measure, side.found()).map(median_and_p99))
-    }
-
-    /// Returns the same for the longest time until the next commit.
-    pub fn next_commit(&self) -> [Option<[u64; 2]>; 2] {
-        self.0.each_ref().map(|side| side.next_commit().map(median_and_p99))
+    /// Returns two rows for each metric: its median and its p99 on each side.
+    pub fn rows(&self) -> Vec<Vec<Text>> {
+        let mut rows = Vec::new();
+        let mut add = |title, unit, spreads: [Option<Spread>; 2]| {
+            rows.push(row(texts::median(title), unit, &spreads.each_ref().map(|it| Some(it.as_ref()?.p50.value))));
+            rows.push(row("p99", unit, &spreads.each_ref().map(|it| Some(it.as_ref()?.p99.value))));
+        };
+        for measure in OF_PROTOCOLS.iter() {
+            add(measure.title, unit_of(measure.unit), self.0.each_ref().map(|side| Spread::of(measure, side.found())));
+        }
+        add(NEXT_COMMIT.1, unit_of(NEXT_COMMIT.2), self.0.each_ref().map(Samples::next_commit));
+        rows
     }
 
     /// Returns the number of runs on each side with a step that was impossible or late, or with a violation.
@@ -51,13 +59,8 @@ impl Many {
     }
 }
 
-fn median_and_p99(spread: Spread) -> [u64; 2] {
-    [spread.p50.value, spread.p99.value]
-}
-
 #[cfg(test)]
 mod tests {
-    use raft_sim_engine::metrics::seeds::OF_PROTOCOLS;
     use raft_sim_scenario::Protocol;
 
     use super::*;
@@ -68,7 +71,7 @@ mod tests {
         let differs = |protocol| {
             let mut many = Many::new([&raft, &raft.with_protocol(protocol)], Time::millis(100)).expect("two plans");
             while !many.go(100) {}
-            OF_PROTOCOLS.iter().map(|measure| many.spread(measure)).any(|[first, second]| first != second)
+            many.rows().iter().any(|row| row[1] != row[2])
         };
         assert_eq!(Protocol::ALL.map(differs), [false, true]);
     }

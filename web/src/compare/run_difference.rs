@@ -1,9 +1,29 @@
-//! The metrics of two runs side by side: as text, as a difference, and as bars.
+//! The differences between two runs: those of their metrics as rows of a table, and those of their servers.
 
 use raft_core::Time;
-use raft_sim_engine::timeline::compare::Unit;
+use raft_sim_engine::metrics::seeds;
+use raft_sim_engine::timeline::compare::{Aspect, Difference, Unit, differences};
+use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_scenario::text::Text;
 
+use super::comparison::Comparison;
+use super::with_raft::is_reported;
 use crate::text::common;
+
+/// Returns the cells of a metric: its title, its value in each run, and for two runs their difference.
+pub fn row(title: impl Into<Text>, unit: Unit, values: &[Option<u64>]) -> Vec<Text> {
+    let mut cells = vec![title.into()];
+    cells.extend(values.iter().map(|value| Text::verbatim(shown(unit, *value))));
+    if let [first, second] = values {
+        cells.push(Text::verbatim(difference(unit, [*first, *second])));
+    }
+    cells
+}
+
+/// Converts the unit of a metric of many seeds.
+pub fn unit_of(unit: seeds::Unit) -> Unit {
+    if unit == seeds::Unit::Time { Unit::Time } else { Unit::Count }
+}
 
 /// Returns a value with its unit.
 pub fn shown(unit: Unit, value: Option<u64>) -> String {
@@ -16,7 +36,7 @@ pub fn shown(unit: Unit, value: Option<u64>) -> String {
 }
 
 /// Returns the difference between the two values: `+50 %`, `−3 %`, `×12`.
-pub fn difference(unit: Unit, values: [Option<u64>; 2]) -> String {
+fn difference(unit: Unit, values: [Option<u64>; 2]) -> String {
     let [Some(first), Some(second)] = values else { return "–".into() };
     match (u128::from(first), u128::from(second)) {
         (first, second) if first == second => "=".into(),
@@ -33,13 +53,30 @@ pub fn difference(unit: Unit, values: [Option<u64>; 2]) -> String {
     }
 }
 
-/// Returns two bars as path data in a picture of 100 by 8. The longer bar has the full width.
-pub fn bars(values: [Option<u64>; 2]) -> [String; 2] {
-    let most = u128::from(values.into_iter().flatten().max().unwrap_or_default().max(1));
-    values.map(|value| match value {
-        None | Some(0) => String::new(),
-        Some(value) => format!("M0 0h{}v8H0z", (u128::from(value) * 100 / most).max(1)),
-    })
+/// Returns the present differences between the servers of two runs. Two protocols have none worth a list, because they
+/// have other terms from their first election on.
+pub fn of_servers(comparison: &Comparison) -> Option<Vec<Difference>> {
+    let [first, second] = &comparison.sides[..] else { return None };
+    let (first, second) = (first.world(), second.world());
+    let mut found = (first.protocol() == second.protocol()).then(|| differences(first, second))?;
+    found.retain(|found| comparison.states.is_none() || is_reported(found));
+    for Difference { aspect, values, .. } in &mut found {
+        *values = values.each_ref().map(|value| without_fillers(*aspect, value));
+    }
+    found.retain(|Difference { aspect, values, .. }| *aspect == Aspect::Log || values[0] != values[1]);
+    Some(found)
+}
+
+/// Returns a value without the writes that stand for drawn entries, of which the author has given only the term.
+fn without_fillers(aspect: Aspect, value: &str) -> String {
+    let filler = Operation::filler().to_string();
+    let shown = match aspect {
+        Aspect::Log => value.replace(&format!(" {filler}"), ""),
+        Aspect::Store => value.split(' ').filter(|pair| *pair != filler).collect::<Vec<_>>().join(" "),
+        Aspect::Answer if value.starts_with(&format!("{filler}:")) => String::new(),
+        _ => value.into(),
+    };
+    if shown.is_empty() && !value.is_empty() { "–".into() } else { shown }
 }
 
 #[cfg(test)]
@@ -62,12 +99,5 @@ mod tests {
         check_apart(Unit::Bytes, 0, 2_500, "+2.5 kB");
         check_apart(Unit::Count, u64::MAX, u64::MAX - 1, "−1 %");
         assert_eq!(difference(Unit::Time, [None, Some(3)]), "–");
-    }
-
-    #[test]
-    fn bars_are_as_long_as_their_share_and_never_too_short_to_see() {
-        assert_eq!(bars([Some(1_000), Some(500)]), ["M0 0h100v8H0z", "M0 0h50v8H0z"]);
-        assert_eq!(bars([Some(1), Some(u64::MAX)]), ["M0 0h1v8H0z", "M0 0h100v8H0z"]);
-        assert_eq!(bars([None, Some(0)]), ["", ""]);
     }
 }

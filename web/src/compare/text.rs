@@ -1,35 +1,33 @@
 //! The texts of the comparison.
 
-use raft_core::Time;
-use raft_sim_engine::timeline::compare::{Aspect, Contrast, Knob, Measure, Owner};
+use raft_core::{ServerId, Time};
+use raft_sim_engine::timeline::Branch;
+use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Owner};
+use raft_sim_picture::text::grouped;
 use raft_sim_scenario::settings::Takes;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Protocol, text};
+use raft_sim_scenario::{Protocol, Scenario, text};
+
+use super::comparison::{Comparison, Pairing, Side};
+use super::modes::Setup;
+use crate::state::branch_name::first_difference;
 
 /// The title of the dialog.
-pub const TITLE: &str = "Compare two runs";
-/// The title of the dialog with the three replication modes.
-pub const MODES: &str = "Replication modes";
+pub const TITLE: &str = "Compare";
+/// The choice of the three replication modes.
+pub const MODES: &str = "All three replication modes";
 /// The descriptions of these modes.
 pub const MODE_ABOUT: [&str; 3] = [
     "The leader waits for the reply before it sends more entries.",
     "The leader sends without waiting, until its window is full.",
     "Entries flow through a stream of their own, so heartbeats never wait behind them.",
 ];
-/// The label of the used part of the window.
-pub const UNACKNOWLEDGED: &str = "messages to S2 without a reply";
 /// The label of the choice of runs.
 pub const WHAT: &str = "Runs to compare";
-/// The choice of another branch.
-pub const BRANCHES: &str = "This run and another branch of it";
-/// The choice of two clusters.
-pub const PROTOCOLS: &str = "Two clusters that differ in one setting";
-/// The group of the choice with a program.
-pub const OWN: &str = "Your program";
 /// The choice of the Raft of this project.
 pub const RAFT: &str = "Your program and the built-in Raft";
 /// The names of the two runs.
-pub const PROGRAM: [&str; 2] = ["Your program", "The built-in Raft"];
+pub const PROGRAM: [&str; 2] = ["your program", "the built-in Raft"];
 /// The message if no program runs.
 pub const NO_PROGRAM: &str = "The servers do not run your program yet. Run it first.";
 /// The names of the two clusters.
@@ -37,39 +35,57 @@ pub const SIDES: [&str; 2] = ["First", "Second"];
 /// The label of the additional writes.
 pub const LOAD: &str = "Writes";
 /// The button that plays all runs.
-pub const PLAY: &str = "Play all";
+pub const PLAY: &str = "Play";
 /// The button that pauses all runs.
-pub const PAUSE: &str = "Pause all";
+pub const PAUSE: &str = "Pause";
 /// The label of the speed.
 pub const PACE: &str = "Speed of all runs";
 /// The label of the link to the comparison.
 pub const LINK: &str = "Link to this comparison";
 /// The heading of the differences between the metrics.
-pub const DIFFERENCE: &str = "second compared with first";
+pub const DIFFERENCE: &str = "Difference";
 /// The message if the branch was deleted, or stayed in another tab.
 pub const GONE: &str = "This tab does not have the other branch. A link contains only one branch of a run.";
 /// The label of the common time.
 pub const CLOCK: &str = "Time in all runs";
 /// The button that goes to the first difference.
 pub const TO_DIFFERENCE: &str = "First difference";
-/// The button that goes to the end.
-pub const TO_END: &str = "End";
-/// The name of the first run.
-pub const THIS: &str = "This run";
+/// The button that unfolds the tables.
+pub const MORE: &str = "More figures";
 /// The note beside a server that differs between the runs.
 pub const DIFFERS: &str = "differs";
 /// The heading of the differences.
-pub const DIFFERENCES: &str = "Differences";
+pub const DIFFERENCES: &str = "Differences at this time";
 /// The message if the runs are equal at this moment.
 pub const NONE: &str = "Nothing differs at this moment.";
 /// The heading of the metrics.
-pub const NUMBERS: &str = "Metrics up to this time";
+pub const NUMBERS: &str = "Metrics of the whole runs";
 /// The explanation of the numbers of both protocols.
 pub const PROTOCOLS_DIFFER: &str = "Clients wait from the loss of a leader until the next commit, and a new leader of Multi-Paxos first sends the old entries again. An entry counts each time that it arrives, also if a heartbeat repeats it.";
 /// The button that runs both protocols with many seeds.
 pub const RUN_MANY: &str = "Run both with 1,000 seeds";
 /// The heading of their metrics.
 pub const MANY: &str = "Metrics of 1,000 seeds";
+
+/// The name of a run.
+pub struct Name {
+    /// Its form above the picture.
+    pub title: Text,
+    /// Its form in a sentence.
+    pub subject: Text,
+}
+
+impl Name {
+    /// Returns a name that fits a sentence as it is.
+    pub fn of(subject: Text) -> Name {
+        Name { title: subject.clone().capital(), subject }
+    }
+
+    /// Returns a name that can be any words.
+    pub fn quoted(title: Text) -> Name {
+        Name { subject: text!("the run “{title}”", title = &title), title }
+    }
+}
 
 /// Returns the progress of these runs.
 pub fn running(done: u64) -> Text {
@@ -98,21 +114,35 @@ pub fn counted(until: Time, [first, second]: [usize; 2]) -> Text {
     ])
 }
 
-/// Returns the steps that were changed for one protocol. It is empty if there are none.
-pub fn adapted(name: &Text, steps: &[String]) -> Text {
-    if steps.is_empty() {
-        return Text::default();
-    }
-    text!(
-        "With {name}, some steps cannot happen as they are written: {steps}. Such a step waits as long as in the original run, and an impossible timeout is left out.",
-        name,
-        steps = Text::list(steps.iter().map(|step| Text::verbatim(format!("\"{step}\""))))
-    )
+/// Returns the description of the runs, if the user has not made them.
+pub fn about(comparison: &Comparison) -> Text {
+    if let Pairing::Modes(workload) = comparison.pairing { Setup::of(workload).about.into() } else { Text::default() }
 }
 
-/// Returns the reason why one protocol cannot follow the scenario.
-pub fn halted(name: &Text, why: &Text) -> Text {
-    text!("With {name}, the later steps do not happen: {why}.", name, why)
+/// Returns the steps that a protocol cannot follow as they are written.
+pub fn caveats(comparison: &Comparison) -> Text {
+    let mut sentences = Vec::new();
+    for side in comparison.sides.iter().filter(|_| comparison.pairing.varies(Knob::PROTOCOL)) {
+        let (name, run) = (&side.name.subject, side.timeline.furthest());
+        if !side.impossible.is_empty() {
+            sentences.push(text!(
+                "With {name}, some steps cannot happen as they are written: {steps}. Such a step waits as long as in the original run, and an impossible timeout is left out.",
+                name,
+                steps = Text::list(side.impossible.iter().map(|step| Text::verbatim(format!("\"{step}\""))))
+            ));
+        }
+        if let Some(failure) = run.failures().last().filter(|_| run.is_halted()) {
+            sentences.push(text!("With {name}, the later steps do not happen: {why}.", name, why = &failure.text));
+        }
+    }
+    Text::sentences(sentences)
+}
+
+/// Returns the used part of a follower's window. A small one has a square for each message.
+pub fn window((follower, used, size): (ServerId, usize, usize)) -> Text {
+    let squares =
+        if size <= 8 { "■".repeat(used) + &"□".repeat(size.saturating_sub(used)) + " " } else { String::new() };
+    text!("Window to {follower}: {used}", follower, used = Text::verbatim(format!("{squares}{used}/{size}")))
 }
 
 /// Returns the button that opens one of the runs.
@@ -138,7 +168,7 @@ pub fn measure(measure: Measure) -> &'static str {
 
 /// Returns the name of a setting in which two clusters can differ.
 pub fn knob(knob: Knob) -> &'static str {
-    let other = if knob == Knob::PROTOCOL { "the same run with Multi-Paxos" } else { "number of servers" };
+    let other = if knob == Knob::PROTOCOL { "Raft and Multi-Paxos" } else { "Number of servers" };
     knob.setting().map_or(other, |setting| setting.title)
 }
 
@@ -155,20 +185,22 @@ pub fn value(knob: Knob, value: usize) -> Text {
     }
 }
 
-/// Returns the name of a replication mode.
-pub fn mode(side: usize) -> Text {
-    value(Knob::REPLICATION, side).capital()
+/// Returns the name of the cluster with a value.
+pub fn cluster(knob: Knob, index: usize) -> Name {
+    let value = value(knob, index);
+    match knob.setting() {
+        _ if knob == Knob::PROTOCOL || knob == Knob::REPLICATION => Name::of(value),
+        None => Name { subject: text!("the cluster of {servers}", servers = &value), title: value },
+        Some(setting) if matches!(setting.takes, Takes::Switch(_)) => {
+            Name { subject: text!("the cluster {with_or_without}", with_or_without = &value), title: value.capital() }
+        }
+        Some(setting) => Name::quoted(text!("{side}: {name}", side = setting.title, name = value)),
+    }
 }
 
-/// Returns the name of one of the two clusters.
-pub fn side(contrast: Contrast, side: usize) -> Text {
-    let name = value(contrast.knob, contrast.sides[side]);
-    if contrast.sides[0] == contrast.sides[1] { text!("{side}: {name}", side = SIDES[side], name) } else { name }
-}
-
-/// Returns the rate of additional writes.
+/// Returns the load of both clusters.
 pub fn load(rate: Option<u32>) -> Text {
-    rate.map_or_else(|| "same as this run".into(), |rate| text!("{rate} per second", rate))
+    rate.map_or_else(|| text!("Writes of this run"), |rate| text!("{rate} writes/s", rate = grouped(rate.into())))
 }
 
 /// Returns the error if one of the two clusters cannot repeat the run.
@@ -177,13 +209,12 @@ pub fn no_sense(why: Text) -> Text {
 }
 
 /// Returns the name of another branch.
-pub fn branch(name: &str) -> Text {
-    text!("Other branch: {name}", name = Text::verbatim(name))
-}
-
-/// Returns the message for two runs without a difference so far.
-pub fn same(events: u64, at: String) -> Text {
-    text!("Identical until {at}: {events} events.", at, events)
+pub fn branch(here: &Scenario, other: &Branch) -> Name {
+    if !other.name.is_empty() {
+        return Name::quoted(Text::verbatim(&other.name));
+    }
+    let title = text!("Other branch: {name}", name = first_difference(here, &other.scenario));
+    Name { title, subject: text!("the other branch") }
 }
 
 /// Returns the position of the first difference.
@@ -196,35 +227,34 @@ pub fn same_servers(at: String) -> Text {
     text!("The servers have the same roles, terms, votes and logs until {at}, apart from short delays.", at)
 }
 
-/// Returns the moment at which the servers differ first.
-pub fn servers_part(at: String) -> Text {
-    text!("The servers first differ at {at}:", at)
+/// Returns the event of one run at the first difference.
+pub fn event(side: &Side, event: Option<Text>) -> Text {
+    text!("{side}: {name}", side = &side.name.title, name = event.unwrap_or_else(|| text!("no event at this time")))
 }
 
-/// Returns the values of both runs.
-pub fn both(names: &[Text; 2], first: &str, second: &str) -> Text {
-    let (one, other) = (names[0].clone(), names[1].clone());
-    text!("{first} ({one}), {second} ({other})", first = shown(first), one, second = shown(second), other)
+/// Returns a property of a server with its values in both runs.
+pub fn both(sides: &[Side], Difference { of, aspect, values }: &Difference) -> Text {
+    let [first, second] = values.each_ref().map(|value| shown(value));
+    let [one, other] = [0, 1].map(|side| &sides[side].name.subject);
+    let values = text!("{first} ({one}), {second} ({other})", first, one, second, other);
+    text!("{side}: {name}", side = property(*of, *aspect), name = values)
 }
 
 fn shown(value: &str) -> Text {
     Text::verbatim(if value.is_empty() { "–" } else { value })
 }
 
-/// The text for a run without an event at the first difference.
-pub const SILENT: &str = "no event at this time";
-
-/// Returns the name of the server or client that differs.
-pub fn owner(of: Option<Owner>) -> Text {
-    match of {
+/// Returns the name of a property of the cluster, a server or a client.
+pub fn property(of: Option<Owner>, aspect: Aspect) -> Text {
+    let owner: Text = match of {
         None => "Cluster".into(),
         Some(Owner::Server(id)) => id.into(),
         Some(Owner::Client(id)) => id.into(),
-    }
+    };
+    text!("{owner} {property}", owner, property = name_of(aspect))
 }
 
-/// Returns the name of the property that differs.
-pub fn aspect(aspect: Aspect) -> &'static str {
+fn name_of(aspect: Aspect) -> &'static str {
     match aspect {
         Aspect::Leader => "leader",
         Aspect::Promises => "violations",

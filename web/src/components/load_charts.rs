@@ -163,7 +163,7 @@ fn longest_series(playback: &Playback, known: Option<&KnownSeries>) -> KnownSeri
 
 /// One chart. Screen readers get the figures beside it.
 #[component]
-fn PlotView(plot: Memo<Plot>) -> impl IntoView {
+pub fn PlotView(plot: Memo<Plot>) -> impl IntoView {
     let path = move |class: &'static str, of: fn(&Plot) -> &String| {
         view! { <path class=class d=move || plot.with(|plot| of(plot).clone()) /> }
     };

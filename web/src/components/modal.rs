@@ -25,6 +25,9 @@ pub fn Modal(
     /// A notice about the whole dialog, which stays in view while the content scrolls.
     #[prop(optional, into)]
     notice: ViewFn,
+    /// Controls beside the title.
+    #[prop(optional, into)]
+    tools: ViewFn,
     children: Children,
 ) -> impl IntoView {
     let (page, before) = (use_page(), browser::document().active_element());
@@ -64,6 +67,7 @@ pub fn Modal(
         <dialog aria-labelledby="dialog-title" node_ref=dialog on:close=closed on:click=outside>
             <div class="dialog-head">
                 <h2 id="dialog-title">{t(title)}</h2>
+                {tools.run()}
                 <CloseButton name="Close" close />
             </div>
             {notice.run()}

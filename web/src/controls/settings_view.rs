@@ -57,15 +57,14 @@ pub fn SettingsPanel(
     };
     view! {
         <div class="settings-panel">
-            {has_menus
-                .then(|| {
-                    view! {
-                        <div class="settings-menus">
-                            <NewClusterMenu />
-                            {menu.map(|menu| menu())}
-                        </div>
-                    }
-                })} {card.map(|card| card())} {ON_TOP.map(block).collect_view()}
+            <div class="settings-menus">
+                {has_menus.then(|| view! { <NewClusterMenu /> })} {menu.filter(|_| has_menus).map(|menu| menu())}
+                <button aria-haspopup="dialog" on:click=move |_| _ = page.dispatch(Task::Compare)>
+                    {t("Compare …")}
+                </button>
+            </div>
+            {card.map(|card| card())}
+            {ON_TOP.map(block).collect_view()}
             {(!is_whiteboard(page))
                 .then(|| {
                     view! {
@@ -73,7 +72,8 @@ pub fn SettingsPanel(
                             <RandomFaultsSwitch />
                         </div>
                     }
-                })} {Group::ALL.map(|group| view! { <FoldedGroup group /> }).collect_view()}
+                })}
+            {Group::ALL.map(|group| view! { <FoldedGroup group /> }).collect_view()}
         </div>
     }
 }
@@ -118,27 +118,11 @@ fn reveal(group: Group) {
 /// The parts of a group that are not rows of the table of settings.
 #[component]
 fn GroupTools(group: Group) -> impl IntoView {
-    let page = use_page();
-    let button = move |name: &'static str, task: fn() -> Task| {
-        view! {
-            <button aria-haspopup="dialog" on:click=move |_| _ = page.dispatch(task())>
-                {t(name)}
-            </button>
-        }
-    };
     match group {
         Group::OneServer => view! { <OneServerSettings /> }.into_any(),
         Group::Elections => view! { <ElectionTiming /> }.into_any(),
-        Group::Replication => view! {
-            <div class="settings-tools">
-                {(!is_whiteboard(page)).then(|| button("Compare replication modes", || Task::CompareModes))}
-                {button("Compare protocols …", || Task::CompareProtocols)}
-                {button("Raft beside Paxos …", || Task::CompareWithPaxos)}
-            </div>
-        }
-        .into_any(),
         Group::Network => view! { <SiteLatencies /> }.into_any(),
-        Group::Clients => ().into_any(),
+        Group::Replication | Group::Clients => ().into_any(),
     }
 }
 

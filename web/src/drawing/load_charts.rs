@@ -122,7 +122,12 @@ pub fn percent(at: Time, span: Time) -> f64 {
 impl Plot {
     /// Returns the chart of the writes per second.
     pub fn of_rates(columns: &[WriteFigures], span: Time) -> Plot {
-        let top = columns.iter().map(WriteFigures::offered_per_second).max().unwrap_or(0);
+        Plot::of_rates_among(columns, columns, span)
+    }
+
+    /// Returns the same on an axis that fits the columns of several runs.
+    pub fn of_rates_among(columns: &[WriteFigures], all: &[WriteFigures], span: Time) -> Plot {
+        let top = all.iter().map(WriteFigures::offered_per_second).max().unwrap_or(0);
         let y = |rate: u64| (100.0 - OFFERED_HEIGHT * rate as f64 / top.max(1) as f64).max(0.0);
         let failures = |column: &WriteFigures| column.per_second(column.refused + column.lost);
         let mut plot = Plot {
@@ -164,8 +169,13 @@ impl Plot {
 
     /// Returns the chart of the time from offer to commit, on a logarithmic axis. A time without commits is a gap.
     pub fn of_latencies(columns: &[WriteFigures], span: Time) -> Plot {
-        let shortest = columns.iter().filter_map(|column| column.median).min();
-        let longest = columns.iter().filter_map(|column| column.p99).max();
+        Plot::of_latencies_among(columns, columns, span)
+    }
+
+    /// Returns the same on an axis that fits the columns of several runs.
+    pub fn of_latencies_among(columns: &[WriteFigures], all: &[WriteFigures], span: Time) -> Plot {
+        let shortest = all.iter().filter_map(|column| column.median).min();
+        let longest = all.iter().filter_map(|column| column.p99).max();
         let lowest = shortest.map_or(4, |time| time.0.max(1).ilog10());
         // A line may rise a little above the highest number, which saves a nearly empty decade.
         let highest = longest.map_or(0, |time| (time.0 * 2 / 3).max(1).ilog10()).max(lowest) + 1;

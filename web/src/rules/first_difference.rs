@@ -107,7 +107,7 @@ pub fn FirstDifferenceCard() -> impl IntoView {
             Err(time) => page.seek(time),
         }
     };
-    let compare = move |place| _ = page.dispatch(Task::CompareBranch(Some(place)));
+    let compare = move |place| _ = page.dispatch(Task::CompareBranch(place));
     let card = move || {
         let Change { says, first, before, after } = change.get()?;
         // The numbers of the event and of the branch hold only for this run and for this list of branches.

@@ -39,14 +39,12 @@ pub enum Task {
     AnswerWhy(Question, Option<Position>),
     /// Answers "Why are writes slow?".
     ExplainSlowWrites,
-    /// Compares the run with another branch, or lets the user choose.
-    CompareBranch(Option<usize>),
+    /// Opens *Compare*, where the user chooses the runs.
+    Compare,
+    /// Compares the run with another branch.
+    CompareBranch(usize),
     /// Compares two given runs. The open run waits, and goes on unchanged when the dialog closes.
     CompareRuns(Box<GivenRuns>),
-    /// Compares two protocol settings.
-    CompareProtocols,
-    /// Compares the three replication modes.
-    CompareModes,
     /// Compares Raft with Multi-Paxos.
     CompareWithPaxos,
     /// Asks the user's program how the run goes on.

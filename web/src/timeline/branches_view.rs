@@ -186,7 +186,7 @@ fn BranchButtons(place: usize, named: String, forgotten: RwSignal<Forgotten>) ->
         browser::focus_soon("branch-undo");
     };
     view! {
-        <button aria-label=t(compare) on:click=move |_| _ = page.dispatch(Task::CompareBranch(Some(place)))>
+        <button aria-label=t(compare) on:click=move |_| _ = page.dispatch(Task::CompareBranch(place))>
             {t("Compare")}
         </button>
         <CloseButton name=forget close />

@@ -132,7 +132,7 @@ pub fn GoToCard() -> impl IntoView {
             <ConditionForm />
             <SearchStatus />
             <div class="row">
-                <button on:click=move |_| _ = page.dispatch(Task::CompareBranch(None))>{t(texts::COMPARE)}</button>
+                <button on:click=move |_| _ = page.dispatch(Task::Compare)>{t(texts::COMPARE)}</button>
             </div>
         </PopoverCard>
     }

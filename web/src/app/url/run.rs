@@ -102,8 +102,8 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
         page.show_panel(side_panel::SETTINGS);
         side_panel::scroll_to_top();
     }
-    if let Some(tools) = comparison {
-        (tools.compare_protocols)(page, view.compare);
+    if let Some((tools, contrast)) = comparison.zip(view.compare) {
+        (tools.compare_clusters)(page, contrast);
     }
     if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");

@@ -213,12 +213,13 @@ mod tests {
         let mut playback = playback("set load 3000/s\nset replication pipelined\nset window 128\nat 0ms timeout S1");
         seek(&mut playback, Time::seconds(3));
         assert!(playback.world().events() > 2 * MAX_EVENTS_PER_SEEK as u64);
-        let (version, before) = (seen(&playback), Checkpoint::of(&playback));
+        let state = |it: &Playback| (it.now(), it.end(), it.world().digest(), it.history.leaders.clone());
+        let (version, before) = (state(&playback), Checkpoint::of(&playback));
         act(&mut playback, "set batch 1");
         assert!(!before.has_become_branch(&playback));
         playback.undo.remember(before);
         seek(&mut playback, Time::seconds(4));
         assert_eq!(travel(&mut playback, Travel::Undo, None), None);
-        assert_eq!(seen(&playback), version);
+        assert_eq!(state(&playback), version);
     }
 }

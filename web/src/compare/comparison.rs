@@ -1,0 +1,256 @@
+//! The compared runs. They first go to their end, which gives the result, and then follow one clock.
+
+use std::sync::Arc;
+
+use raft_core::Time;
+use raft_sim_engine::metrics::WriteFigures;
+use raft_sim_engine::share_link::route::Workload;
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::timeline::compare::{Contrast, Knob, Pair};
+use raft_sim_engine::world::World;
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Change, Scenario, Set, Trigger, text};
+
+use super::modes::Setup;
+use super::text::{self as texts, Name};
+use super::with_raft::{States, for_raft};
+use crate::state::comparison::GivenRuns;
+use crate::state::playback::Playback;
+
+/// The number of events of each run in one piece of work.
+const EVENTS: usize = 200;
+
+/// The shortest time for which the runs are measured.
+const MIN_MEASURED: Time = Time::seconds(5);
+
+/// The time after which runs that play beyond their end are measured again.
+const REMEASURED: Time = Time::millis(200);
+
+/// The choice of runs.
+#[derive(Clone, PartialEq)]
+pub enum Pairing {
+    /// The open run and another branch of it, such as the fix of a story.
+    Branch(usize),
+    /// Two clusters that differ in one setting, or in their protocol.
+    Contrast(Contrast),
+    /// The user's program, and the Raft of this project.
+    Raft,
+    /// The three replication modes.
+    Modes(Workload),
+    /// Two runs from another part of the page.
+    Given(Arc<GivenRuns>),
+}
+
+impl Pairing {
+    /// Returns the setting in which two clusters differ.
+    pub fn contrast(&self) -> Option<Contrast> {
+        if let Pairing::Contrast(contrast) = self { Some(*contrast) } else { None }
+    }
+
+    /// Returns true if the runs differ in this setting.
+    pub fn varies(&self, knob: Knob) -> bool {
+        match self {
+            Pairing::Modes(_) => knob == Knob::REPLICATION,
+            _ => self.contrast().is_some_and(|contrast| contrast.knob == knob),
+        }
+    }
+}
+
+/// One of the runs.
+pub struct Side {
+    /// Its name.
+    pub name: Name,
+    /// Its run, at the common clock once it is measured.
+    pub timeline: Timeline,
+    /// The conditions and actions of the scenario that are impossible with its protocol.
+    pub impossible: Vec<String>,
+    /// Its world at the last measurement.
+    measured: Option<World>,
+}
+
+impl Side {
+    fn new(name: Name, scenario: Scenario) -> Side {
+        Side { name, timeline: Timeline::new(scenario), impossible: Vec::new(), measured: None }
+    }
+
+    /// Returns its world at the common clock.
+    pub fn world(&self) -> &World {
+        self.timeline.run().world()
+    }
+
+    /// Returns its world at the end, or as far as it has come.
+    pub fn last_world(&self) -> &World {
+        self.measured.as_ref().unwrap_or(self.world())
+    }
+}
+
+/// Two or three runs. Their differences are those of the first two.
+pub struct Comparison {
+    /// The choice that has led to them.
+    pub pairing: Pairing,
+    /// The runs.
+    pub sides: Vec<Side>,
+    /// The names and the look, which the runs share.
+    pub labels: Arc<Labels>,
+    /// The common clock.
+    pub at: Time,
+    /// The latest time.
+    pub end: Time,
+    /// The time up to which the runs are measured; `None` until they first reach their end.
+    pub measured: Option<Time>,
+    /// The search for the first event that differs.
+    pub pair: Pair,
+    /// The search for servers that differ. Two implementations never have the same events, so only they have it.
+    pub states: Option<States>,
+    /// The earliest time at which writes count.
+    start: Time,
+    /// True if all runs are at the common clock.
+    has_arrived: bool,
+}
+
+impl Comparison {
+    /// Prepares the runs of a choice, or returns the reason why that is impossible.
+    pub fn new(playback: &Playback, pairing: Pairing) -> Result<Comparison, Text> {
+        let sides = sides(playback, &pairing)?;
+        let load_change = sides.iter().map(|side| last_load_change(side.timeline.scenario())).max().unwrap_or_default();
+        let (mut at, mut labels) = (playback.now(), playback.labelled().labels);
+        let (start, end) = match &pairing {
+            Pairing::Branch(index) => {
+                let other = &playback.branches()[*index];
+                (other.from.max(load_change), other.end.max(playback.end()))
+            }
+            Pairing::Contrast(_) | Pairing::Raft => (load_change, playback.end()),
+            Pairing::Modes(workload) => {
+                // The modes have clusters of their own.
+                (at, labels) = (Setup::of(*workload).start, Arc::default());
+                (at, at)
+            }
+            Pairing::Given(given) => {
+                at = given.end;
+                (given.start, given.end)
+            }
+        };
+        // A program has answered only up to the end of its run.
+        let has_fixed_end = matches!(pairing, Pairing::Given(_))
+            || sides.iter().any(|side| side.timeline.scenario().programs.are_needed());
+        Ok(Comparison {
+            end: if has_fixed_end { end } else { end.max(start + MIN_MEASURED) },
+            pair: Pair::new([0, 1].map(|side| sides[side].timeline.scenario().clone())),
+            states: (pairing == Pairing::Raft).then(States::default),
+            measured: None,
+            has_arrived: false,
+            pairing,
+            sides,
+            labels,
+            at,
+            start,
+        })
+    }
+
+    /// Continues for a short time. Returns true if nothing is left to do.
+    pub fn go_on(&mut self) -> bool {
+        self.has_arrived = false;
+        if self.measured.is_none_or(|measured| self.end.since(measured) >= REMEASURED) {
+            if !self.approach(self.end) {
+                return false;
+            }
+            self.sides.iter_mut().for_each(|side| side.measured = Some(side.world().clone()));
+            self.measured = Some(self.end);
+        }
+        self.has_arrived = self.approach(self.at);
+        let has_searched = match &mut self.states {
+            Some(states) => states.go_on(&mut self.pair, self.end, EVENTS),
+            None => self.pair.divergence().is_some() || self.pair.approach(self.end, EVENTS),
+        };
+        self.has_arrived && has_searched
+    }
+
+    /// Moves each run towards a time. Returns true if all have reached it.
+    fn approach(&mut self, time: Time) -> bool {
+        let mut have_arrived = true;
+        for side in &mut self.sides {
+            have_arrived &= side.timeline.approach(time, EVENTS);
+        }
+        have_arrived
+    }
+
+    /// Advances the common clock, unless a run is still behind it.
+    pub fn play(&mut self, step: Time) {
+        if self.has_arrived {
+            self.at = self.at + step;
+            self.end = self.end.max(self.at);
+        }
+    }
+
+    /// Returns the time of the first difference, as far as it is known.
+    pub fn first_difference(&self) -> Option<Time> {
+        match &self.states {
+            Some(states) => (!states.found.is_empty()).then_some(states.until),
+            None => self.pair.divergence().map(|divergence| divergence.at),
+        }
+    }
+
+    /// Returns true if a run has a load.
+    pub fn has_load(&self) -> bool {
+        self.sides.iter().any(|side| side.last_world().metrics().writes().is_some())
+    }
+
+    /// Returns the time from which writes count. The wait for the first leader would lower every throughput.
+    pub fn writes_from(&self) -> Time {
+        let first_commit = |side: &Side| {
+            let columns = side.last_world().metrics().writes()?.columns(Time::ZERO);
+            columns.iter().find(|column| column.committed > 0).map(|column| column.to)
+        };
+        self.sides.iter().filter_map(first_commit).min().unwrap_or_default().max(self.start)
+    }
+
+    /// Returns the measured writes of each run.
+    pub fn writes(&self) -> Vec<WriteFigures> {
+        let from = self.writes_from();
+        let of = |side: &Side| Some(side.last_world().metrics().writes()?.between(from, self.measured?));
+        self.sides.iter().map(|side| of(side).unwrap_or_default()).collect()
+    }
+}
+
+fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {
+    let here = playback.scenario();
+    let own = |name| Side::new(name, Scenario::clone(here));
+    Ok(match pairing {
+        Pairing::Branch(index) => {
+            let other = playback.branches().get(*index).ok_or(texts::GONE)?;
+            let this = Name::of(text!("this run"));
+            vec![own(this), Side::new(texts::branch(here, other), Scenario::clone(&other.scenario))]
+        }
+        Pairing::Contrast(contrast) => {
+            let both = contrast.adapted(here).map_err(|error| texts::no_sense(error.text()))?;
+            let side = |((scenario, impossible), value)| Side {
+                impossible,
+                ..Side::new(texts::cluster(contrast.knob, value), scenario)
+            };
+            both.into_iter().zip(contrast.sides).map(side).collect()
+        }
+        Pairing::Raft if !here.programs.are_needed() => return Err(texts::NO_PROGRAM.into()),
+        Pairing::Raft => {
+            let [program, raft] = texts::PROGRAM.map(|name| Name::of(name.into()));
+            vec![own(program), Side::new(raft, for_raft(here, playback.end()))]
+        }
+        Pairing::Modes(workload) => {
+            let side = |(mode, scenario)| Side::new(texts::cluster(Knob::REPLICATION, mode), scenario);
+            Setup::of(*workload).scenarios().into_iter().enumerate().map(side).collect()
+        }
+        Pairing::Given(given) => {
+            let side = |side: usize| Side::new(Name::quoted(given.names[side].clone()), given.scenarios[side].clone());
+            vec![side(0), side(1)]
+        }
+    })
+}
+
+/// Returns the time of the last step that starts or changes a load. An average over two loads would describe neither.
+fn last_load_change(scenario: &Scenario) -> Time {
+    let sets_load = |action: &Action| matches!(action, Action::Set(Set { change: Change::Load(1..), .. }));
+    match scenario.steps.iter().rfind(|step| step.actions.iter().any(sets_load)).map(|step| &step.trigger) {
+        Some(Trigger::At(time)) => *time,
+        _ => Time::ZERO,
+    }
+}
