@@ -9,9 +9,10 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::{browser, scheduler};
 use crate::exercise::writing_text::ASKS;
 use crate::exercise::writing_view::DraftField;
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::playback::undo::Travel;
 use crate::state::popover::Popover;
+use crate::state::share_form::AsksForStory;
 use crate::state::undo;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -52,7 +53,7 @@ pub fn CaptionsCard() -> impl IntoView {
             <Anew view=list />
             <HistoryRow />
             <When holds=move || !captions.with(Vec::is_empty)>
-                <button aria-haspopup="dialog" on:click=move |_| page.share_story()>
+                <button aria-haspopup="dialog" on:click=move |_| share_story(page)>
                     {t("Share the story")}
                 </button>
             </When>
@@ -144,4 +145,10 @@ fn save(page: Page, caption: Caption, typed: String) {
 fn focus_in_card(part: &str) {
     let selector = [".captions-card ", part].concat();
     scheduler::soon(move || browser::find(&selector).iter().for_each(browser::focus_on));
+}
+
+/// Opens the share dialog with the link to the story.
+fn share_story(page: Page) {
+    page.state::<AsksForStory>().0.set(true);
+    page.dialog.set(Some(Dialog::Share));
 }

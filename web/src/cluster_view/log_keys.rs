@@ -73,10 +73,20 @@ pub fn go_to(page: Page, index: u64) -> Option<Fact> {
 fn show(page: Page, at: Position) -> Fact {
     let (columns, index) = (page.columns.get_untracked(), at.index.0);
     if index < columns.first || index >= columns.first + columns.count {
-        page.show_logs_from(index.saturating_sub(columns.count / 2));
+        show_logs_from(page, index.saturating_sub(columns.count / 2));
     }
     if let Some(text) = page.world(|world| texts::entry_on(world, at)) {
         page.announcement.set(text);
     }
     Fact::Entry(at)
+}
+
+/// Scrolls the logs to an index. At the end they follow the latest entries again.
+pub(super) fn show_logs_from(page: Page, first: u64) {
+    let tail = page.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
+    let first = first.max(1);
+    let shows_latest = first >= tail;
+    // `None` would return to the entries that the caption names.
+    page.logs_from.set(Some(if shows_latest { u64::MAX } else { first }));
+    page.refresh();
 }

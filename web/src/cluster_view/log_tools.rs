@@ -59,7 +59,7 @@ fn LogPaging() -> impl IntoView {
                 class="quiet turn"
                 aria-label=t(name)
                 disabled=move || turned(step).is_none()
-                on:click=move |_| turned(step).into_iter().for_each(|to| page.show_logs_from(to))
+                on:click=move |_| turned(step).into_iter().for_each(|to| log_keys::show_logs_from(page, to))
             >
                 {sign}
             </button>

@@ -5,7 +5,7 @@ use raft_core::ServerId;
 use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Change, Who, text};
+use raft_sim_scenario::{Action, Change, Scope, Who, text};
 
 use super::text as texts;
 use crate::components::popover::PopoverCard;
@@ -61,6 +61,10 @@ pub fn WriteCard() -> impl IntoView {
     };
     let sessions = page.setting(|settings| settings.all().sessions);
     let choice = |id: ServerId| view! { <Choice value=id.to_string() name=id is_chosen=false /> };
+    let set_sessions = move |event| {
+        let change = Change::Sessions(event_target_checked(&event));
+        page.set_all(vec![raft_sim_scenario::Set { change, on: Scope::All }]);
+    };
     view! {
         <PopoverCard popover=Popover::Write title="Write or read">
             <p>
@@ -98,11 +102,7 @@ pub fn WriteCard() -> impl IntoView {
                     {t("Retry")}
                 </button>
                 <label class="with-box">
-                    <input
-                        type="checkbox"
-                        prop:checked=move || sessions.get()
-                        on:change=move |event| _ = page.set(Change::Sessions(event_target_checked(&event)))
-                    />
+                    <input type="checkbox" prop:checked=move || sessions.get() on:change=set_sessions />
                     {t("apply once (client session)")}
                 </label>
             </div>

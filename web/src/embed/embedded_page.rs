@@ -78,7 +78,7 @@ pub fn report_height(page: Page) {
 fn watch_view(page: Page) -> Result<(), JsValue> {
     let look: Closure<dyn FnMut(Array)> = Closure::new(move |seen: Array| {
         let last = seen.get(seen.length().saturating_sub(1));
-        page.set_away(!js::get(&last, "isIntersecting").is_truthy());
+        set_away(page, !js::get(&last, "isIntersecting").is_truthy());
     });
     let make: Function = Reflect::get(&browser::window(), &"IntersectionObserver".into())?.dyn_into()?;
     let observer = Reflect::construct(&make, &Array::of1(look.as_ref()))?;
@@ -86,4 +86,12 @@ fn watch_view(page: Page) -> Result<(), JsValue> {
     // The observer must live as long as the page.
     look.forget();
     Ok(())
+}
+
+/// Pauses an invisible embed, and continues when it is visible again.
+fn set_away(page: Page, is_away: bool) {
+    page.update(|model| model.is_away = is_away);
+    if !is_away {
+        scheduler::wake();
+    }
 }

@@ -87,7 +87,7 @@ fn SearchStatus(#[prop(into)] words: Text) -> impl IntoView {
 /// Searches in slices after each frame. The card does not change during the search.
 pub(super) fn look(page: Page, stage: RwSignal<RunSearch>, what: Counterfactual, event: u64) {
     page.pause();
-    let world = page.read(|playback| playback.world_at(event));
+    let world = page.read(|playback| playback.timeline().run_at(event).world().clone());
     let mut advance = search(what.clone(), &world);
     stage.set(RunSearch::Looks);
     let version = page.read(|playback| playback.version());

@@ -4,7 +4,8 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::When;
-use crate::state::app_state::use_page;
+use crate::state::activity::Layout;
+use crate::state::app_state::{Page, use_page};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -15,7 +16,7 @@ pub fn TitleField() -> impl IntoView {
     let error = RwSignal::new(None::<Text>);
     // Closing the dialog also commits the field.
     let rename = move |event| _ = error.try_set(page.set_title(&event_target_value(&event)).err());
-    page.can_set_title().then(|| {
+    can_set_title(page).then(|| {
         view! {
             <label class="share-title">
                 {t("Title")}
@@ -34,4 +35,10 @@ pub fn TitleField() -> impl IntoView {
             </When>
         }
     })
+}
+
+/// Returns true where the user edits a run. Grading needs an exercise as it is, and a recording cannot change.
+fn can_set_title(page: Page) -> bool {
+    let is_editor = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Whiteboard) && !page.is_embed;
+    is_editor && page.read(|playback| playback.scenario().goals.is_empty() && !playback.is_recording)
 }

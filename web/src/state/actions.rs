@@ -15,9 +15,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_explain::why::Step;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{
-    self as scenario, Action, Change, Heal, MAX_SERVERS, Reconfiguration, Scenario, Scope, Select, Who,
-};
+use raft_sim_scenario::{self as scenario, Action, Heal, Reconfiguration, Scenario, Select, Who};
 
 use super::activity::{Layout, RunKind};
 use super::app_state::Page;
@@ -79,11 +77,6 @@ impl Page {
                 true
             }
         }
-    }
-
-    /// Changes a global setting now.
-    pub fn set(&self, change: Change) -> bool {
-        self.act(Action::Set(scenario::Set { change, on: Scope::All }))
     }
 
     /// Crashes the leader.
@@ -169,15 +162,6 @@ impl Page {
             self.tried.update(|tried| tried.write = true);
         }
         done
-    }
-
-    /// Adds a server to the running cluster.
-    pub fn add_server(&self) {
-        match self.read(|playback| membership::next_server(playback.scenario(), playback.world())) {
-            Some(id) => _ = self.reconfigure(Reconfiguration::Add(Who::Server(id))),
-            None if self.scenario().programs.are_needed() => self.refuse("a program joins only as a spare".into()),
-            None => self.refuse(scenario::text!("a run has at most {count} servers", count = MAX_SERVERS)),
-        }
     }
 
     /// Asks the leader for a membership change. Returns false if that is impossible or the leader rejects it.

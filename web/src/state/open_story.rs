@@ -13,7 +13,7 @@ use raft_sim_scenario::{Network, text};
 
 use super::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use super::app_state::Page;
-use super::playback::{OpenStep, Playback, StoryCommand, is_story};
+use super::playback::{OpenStep, StoryCommand, is_story};
 use crate::dom::browser;
 
 impl Page {
@@ -72,20 +72,6 @@ impl Page {
     /// Returns the id under which the open story is saved, and subscribes to it.
     pub fn saved_story(&self) -> Option<String> {
         self.activity.with(|activity| activity.sandbox()?.saved_story.clone())
-    }
-
-    /// Lets time run on after the end of the story.
-    pub fn keep_running(&self) {
-        self.unfold_story();
-        if !self.embed_options.readonly && self.world(|world| world.settings().network() == Network::Manual) {
-            let was_edited = self.is_edited();
-            self.change(Playback::let_flow);
-            // Watching is no edit, so it must not replace the autosave.
-            if !was_edited {
-                self.mark_unedited();
-            }
-        }
-        self.play();
     }
 
     /// Leaves the viewer for an experiment with a link back to the current stop. Elsewhere, it does nothing.

@@ -10,11 +10,4 @@ impl Page {
     pub fn trial(&self) -> Option<&'static Trial> {
         self.activity.with(|activity| activity.sandbox()?.trial)
     }
-
-    /// Removes the trial's card, and keeps its run.
-    pub fn close_trial(&self) {
-        // The link that opened the run would bring the card back.
-        self.update(|model| model.origin = None);
-        self.change_sandbox(|sandbox| sandbox.trial = None);
-    }
 }

@@ -169,6 +169,11 @@ impl Playback {
         }
     }
 
+    /// Returns the timeline, with which a feature can look at other moments.
+    pub fn timeline(&self) -> &Timeline {
+        &self.timeline
+    }
+
     /// Returns the current run with the remaining steps of its scenario.
     pub fn run(&self) -> &Run {
         self.timeline.run()
@@ -223,18 +228,6 @@ impl Playback {
     /// Returns the number of records before [`Self::records`], which a long run no longer stores.
     pub fn first_record(&self) -> usize {
         self.timeline.first_record()
-    }
-
-    /// Returns the world after this many events. The present moment stays.
-    pub fn world_at(&self, event: u64) -> World {
-        let mut timeline = self.timeline.clone();
-        timeline.seek_event(event);
-        timeline.run().world().clone()
-    }
-
-    /// Returns the run at a time, unless its replay needs more than `budget` events. The present moment stays.
-    pub fn run_at(&self, time: Time, budget: usize) -> Option<Run> {
-        self.timeline.glance(time, budget)
     }
 
     /// Returns true if the run waits for the user's program.

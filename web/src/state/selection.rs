@@ -15,9 +15,8 @@ use super::highlight::Highlight;
 use super::quiz::Halt;
 use super::side_panel::{DETAILS, SETTINGS};
 use super::tasks::Task;
-use crate::dom::{browser, scheduler};
+use crate::dom::browser;
 use crate::drawing::emphasis::{Fact, Focus};
-use crate::drawing::links::next_link;
 
 /// The selected object, shown in the inspector.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -165,45 +164,6 @@ impl Page {
         self.highlight.set(None);
         self.leave_details();
         self.dispatch(Task::ForgetRun);
-    }
-
-    /// Selects the next client.
-    pub(crate) fn select_next_client(&self) {
-        let next = self.roster.with_untracked(|roster| {
-            let clients = &roster.clients;
-            let current = clients.iter().position(|id| self.selection.get_untracked() == Some(Selection::Client(*id)));
-            clients.get(current.map_or(0, |current| (current + 1) % clients.len())).copied()
-        });
-        if let Some(id) = next {
-            self.select(Selection::Client(id));
-        }
-    }
-
-    /// Selects the next link, or the first link of a selected server.
-    pub(crate) fn select_next_link(&self) {
-        let (link, server) = match self.selection.get_untracked() {
-            Some(Selection::Link(a, b)) => (Some((a, b)), None),
-            Some(Selection::Server(id)) => (None, Some(id)),
-            _ => (None, None),
-        };
-        if let Some((a, b)) = self.roster.with_untracked(|roster| next_link(&roster.servers, link, server)) {
-            self.select(Selection::Link(a, b));
-        }
-    }
-
-    /// Selects the next message in flight, or the first one after the last.
-    pub(crate) fn select_next_message(&self) {
-        self.pause();
-        let selected = self.selection.get_untracked().and_then(Selection::message).unwrap_or(0);
-        let next = self.world(|world| {
-            let flights = world.flights();
-            let mut ids = flights.iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.id);
-            ids.clone().find(|id| *id > selected).or_else(|| ids.next())
-        });
-        if let Some(id) = next {
-            self.select(Selection::Message(id));
-            scheduler::soon(move || Selection::Message(id).focus());
-        }
     }
 
     /// Emphasizes the fact at the pointer or the keyboard focus.

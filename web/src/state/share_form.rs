@@ -36,12 +36,6 @@ impl Page {
         !self.is_embed && self.layout.get() == Layout::Tools && self.scenario().goals.is_empty()
     }
 
-    /// Opens the share dialog with the link to the story.
-    pub fn share_story(&self) {
-        self.state::<AsksForStory>().0.set(true);
-        self.dialog.set(Some(Dialog::Share));
-    }
-
     /// Opens the share dialog at a form.
     pub fn share_as(&self, form: Form) {
         self.state::<ChosenForm>().0.set(Some(form));

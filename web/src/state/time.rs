@@ -126,14 +126,6 @@ impl Model {
 }
 
 impl Page {
-    /// Pauses an invisible embed, and continues when it is visible again.
-    pub fn set_away(&self, is_away: bool) {
-        self.update(|model| model.is_away = is_away);
-        if !is_away {
-            scheduler::wake();
-        }
-    }
-
     /// Handles a frame. Returns true if another frame is needed, because something moves and is visible.
     pub fn frame(&self, real_micros: u64) -> bool {
         if self.is_embed && self.with(|model| model.is_away) {
@@ -247,22 +239,6 @@ impl Page {
         let done = self.change(|playback| playback.step(events));
         self.dispatch(Task::SayStep);
         done
-    }
-
-    /// Goes to the next event that changes the state of the cluster.
-    pub fn next_change(&self) {
-        self.step_with(Playback::next_change);
-    }
-
-    /// Goes to the previous event that changed the state of the cluster.
-    pub fn previous_change(&self) {
-        self.step_with(Playback::previous_change);
-    }
-
-    fn step_with(&self, step: fn(&mut Playback)) {
-        self.poster.set(false);
-        self.change(step);
-        self.dispatch(Task::SayStep);
     }
 
     /// Goes to the next line of the event list.

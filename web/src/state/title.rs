@@ -4,7 +4,6 @@ use leptos::prelude::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TITLE, Scenario, whole_clean_text};
 
-use super::activity::Layout;
 use super::app_state::Page;
 use super::course::Course;
 use super::playback::undo::Checkpoint;
@@ -23,12 +22,6 @@ impl Page {
     /// Returns the name of a download with an ending such as `.html` or `-logs.svg`, and subscribes to it.
     pub fn file_name(&self, ending: &str) -> String {
         file_name(&authored(self.shared_title("")), ending)
-    }
-
-    /// Returns true where the user edits a run. Grading needs an exercise as it is, and a recording cannot change.
-    pub fn can_set_title(&self) -> bool {
-        let is_editor = matches!(self.layout.get_untracked(), Layout::Tools | Layout::Whiteboard) && !self.is_embed;
-        is_editor && self.read(|playback| playback.scenario().goals.is_empty() && !playback.is_recording)
     }
 
     /// Gives the run another title, and stays at its moment.

@@ -103,7 +103,7 @@ impl Preview {
 /// Returns the servers of a time on a small ring, without clients and messages. A time that the run has not reached has
 /// no picture, and neither has one whose replay is too long.
 pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> Option<Picture> {
-    let run = (at <= playback.end()).then(|| playback.run_at(at, REPLAYED))??;
+    let run = (at <= playback.end()).then(|| playback.timeline().glance(at, REPLAYED))??;
     let mut moment = Moment::of(run.world(), &[]);
     moment.read_scenario(run.scenario());
     (moment.clients, moment.messages) = (Vec::new(), Vec::new());

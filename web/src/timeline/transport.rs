@@ -10,9 +10,10 @@ use crate::components::place_link::BackToStoryLink;
 use crate::dom::browser;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::icons::{BackIcon, ForwardIcon, PauseIcon, PlayIcon};
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::{Control, Part};
 use crate::state::playback::{Pace, Playback};
+use crate::state::tasks::Task;
 use crate::text::language::t;
 
 /// The control bar. Its children are the buttons at its end.
@@ -81,7 +82,7 @@ pub fn BackButton() -> impl IntoView {
             class="icon"
             aria-label=t("Step back")
             title=t("To the previous change (← is one event)")
-            on:click=move |_| page.previous_change()
+            on:click=move |_| step_with(page, Playback::previous_change)
         >
             <BackIcon />
         </button>
@@ -97,7 +98,7 @@ pub fn ForwardButton() -> impl IntoView {
             class="icon"
             aria-label=t("Step forward")
             title=t("To the next change (→ is one event)")
-            on:click=move |_| page.next_change()
+            on:click=move |_| step_with(page, Playback::next_change)
         >
             <ForwardIcon />
         </button>
@@ -193,4 +194,11 @@ pub fn PlaygroundLink() -> impl IntoView {
             " ↗"
         </a>
     }
+}
+
+/// Takes a step, and announces its effect.
+fn step_with(page: Page, step: fn(&mut Playback)) {
+    page.poster.set(false);
+    page.change(step);
+    page.dispatch(Task::SayStep);
 }

@@ -86,7 +86,7 @@ fn TrialCard(trial: &'static Trial) -> impl IntoView {
     let page = use_page();
     let close = move || {
         browser::focus(&SETTINGS.tab());
-        scheduler::soon(move || page.close_trial());
+        scheduler::soon(move || close_trial(page));
     };
     let control = |control: &Control| view! { <TrialControl control=*control /> };
     view! {
@@ -130,7 +130,7 @@ fn measure(page: Page, period: Memo<Option<Range<Time>>>) -> Memo<Option<Measure
     Memo::new(move |_| {
         page.version.track();
         let period = period.get()?;
-        page.read(|playback| playback.measure(&period))
+        page.read(|playback| Measurement::of(playback.timeline(), &period))
     })
 }
 
@@ -184,4 +184,11 @@ fn Results(trial: &'static Trial) -> impl IntoView {
             </When>
         </div>
     }
+}
+
+/// Removes the trial's card, and keeps its run.
+fn close_trial(page: Page) {
+    // The link that opened the run would bring the card back.
+    page.update(|model| model.origin = None);
+    page.change_sandbox(|sandbox| sandbox.trial = None);
 }

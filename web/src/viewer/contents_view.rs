@@ -4,15 +4,15 @@
 use leptos::prelude::*;
 use raft_sim_classroom::lesson::heading_and_rest;
 use raft_sim_explain::storyboard::StopText;
-use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Network, text};
 
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, js, scheduler};
 use crate::state::app_state::{Page, use_page};
-use crate::state::playback::{Reader, StoryCommand};
+use crate::state::playback::{Playback, Reader, StoryCommand};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -127,7 +127,7 @@ pub fn EndChoices(children: ChildrenFn) -> impl IntoView {
         let is_editable = !page.is_embed && page.labelled().is_drawn();
         view! {
             <button on:click=move |_| {
-                page.keep_running()
+                keep_running(page)
             }>{words(t("Keep running"), t("See what happens next"))}</button>
             <button hidden=!is_editable on:click=move |_| page.edit_story()>
                 {words(t(page.edit_label()), t("Open it on the whiteboard"))}
@@ -143,4 +143,18 @@ pub fn EndChoices(children: ChildrenFn) -> impl IntoView {
             </nav>
         </When>
     }
+}
+
+/// Lets time run on after the end of the story.
+fn keep_running(page: Page) {
+    page.unfold_story();
+    if !page.embed_options.readonly && page.world(|world| world.settings().network() == Network::Manual) {
+        let was_edited = page.is_edited();
+        page.change(Playback::let_flow);
+        // Watching is no edit, so it must not replace the autosave.
+        if !was_edited {
+            page.mark_unedited();
+        }
+    }
+    page.play();
 }

@@ -7,7 +7,7 @@ use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::marks::hue;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Select, Who, text};
+use raft_sim_scenario::{Action, Select, Step, Who, text};
 
 use super::decision_view::reveal_deciding_check;
 use super::story::{OpenCard, close_card, neighbour, story};
@@ -18,6 +18,7 @@ use crate::dom::widgets::CloseButton;
 use crate::dom::{browser, scheduler};
 use crate::drawing::checks::CheckList;
 use crate::state::app_state::{Page, use_page};
+use crate::state::playback::Playback;
 use crate::text::language::{t, verbatim};
 
 /// The content of the card.
@@ -41,7 +42,7 @@ fn shown(page: Page) -> Shown {
                 Some(Shown::Waiting(figure_2::fields(world, flight), id, pile))
             }
             OpenCard::Delivered if !page.embed_options.exam => {
-                let card = playback.last_delivery()?;
+                let card = last_delivery(playback)?;
                 let mut replies = piles.iter().flat_map(|pile| &pile.messages).filter(|message| message.card.is_reply);
                 let reply = replies.find(|it| it.id == world.flights_sent()).filter(|_| card.is_accepted.is_some());
                 Some(Shown::Delivered(card, reply.map(|message| message.id)))
@@ -244,4 +245,15 @@ fn is_write_unsent(page: Page) -> bool {
         is_write
             && leader.is_some_and(|leader| leader.followers.iter().any(|follower| follower.next < leader.last.index))
     })
+}
+
+/// Returns the card of the message that the last move has delivered, unless something else has happened since.
+fn last_delivery(playback: &Playback) -> Option<MessageFacts> {
+    let done = playback.scenario().steps.get(..playback.run().steps_done())?;
+    // Remarks, such as captions, change nothing, so the last move is the step before them. Each step is an event.
+    let is_remark = |step: &&Step| step.actions.iter().all(Action::is_remark);
+    let remarks = done.iter().rev().take_while(is_remark).count();
+    let before = playback.timeline().run_at(playback.timeline().events().checked_sub(remarks as u64 + 1)?);
+    let only_steps_followed = before.steps_done() + remarks + 1 == done.len();
+    if only_steps_followed { figure_2::next_delivery(&before) } else { None }
 }

@@ -1,8 +1,6 @@
 //! The requests to draw the page. `app/render.rs` does the drawing, and is reached by a hook because it is in a
 //! higher layer.
 
-use leptos::prelude::*;
-
 use super::Page;
 use crate::dom::scheduler;
 
@@ -27,15 +25,5 @@ impl Page {
     pub fn redraw_soon(&self) {
         self.try_update(|model| model.is_stale = true);
         scheduler::wake();
-    }
-
-    /// Scrolls the logs to an index. At the end they follow the latest entries again.
-    pub fn show_logs_from(&self, first: u64) {
-        let tail = self.columns.with_untracked(|columns| (columns.last + 1).saturating_sub(columns.count));
-        let first = first.max(1);
-        let shows_latest = first >= tail;
-        // `None` would return to the entries that the caption names.
-        self.logs_from.set(Some(if shows_latest { u64::MAX } else { first }));
-        self.refresh();
     }
 }

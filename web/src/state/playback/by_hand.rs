@@ -8,11 +8,9 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::{Cursor, caption_of};
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::Refused;
-use raft_sim_explain::figure_2::next_delivery;
-use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::moment::Pointed;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set, Step};
+use raft_sim_scenario::{Action, Change, Network, Scenario, Scope, Set};
 
 use super::{Drive, MAX_EVENTS_PER_SEEK, Playback};
 
@@ -153,17 +151,6 @@ impl Playback {
         }
         let caption = caption_of(self.scenario().steps.get(step)?)?;
         Some((step, caption))
-    }
-
-    /// Returns the card of the message that the last move has delivered, unless something else has happened since.
-    pub fn last_delivery(&self) -> Option<MessageFacts> {
-        let done = self.scenario().steps.get(..self.run().steps_done())?;
-        // Remarks, such as captions, change nothing, so the last move is the step before them. Each step is an event.
-        let is_remark = |step: &&Step| step.actions.iter().all(Action::is_remark);
-        let remarks = done.iter().rev().take_while(is_remark).count();
-        let before = self.timeline.run_at(self.timeline.events().checked_sub(remarks as u64 + 1)?);
-        let only_steps_followed = before.steps_done() + remarks + 1 == done.len();
-        if only_steps_followed { next_delivery(&before) } else { None }
     }
 }
 

@@ -3,10 +3,7 @@
 //! A long seek or search would freeze the page, so each call does a part, and `state/time.rs` calls again in the next
 //! frame.
 
-use std::ops::Range;
-
 use raft_core::Time;
-use raft_library::trials::Measurement;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::is_routine;
@@ -38,11 +35,6 @@ impl Playback {
     pub fn linked_event(&self) -> Option<u64> {
         let events = self.world().events();
         (self.is_within_instant() && events <= MAX_LINKED_EVENT).then_some(events)
-    }
-
-    /// Replays a period of the past for its figures. The present moment stays.
-    pub fn measure(&self, period: &Range<Time>) -> Option<Measurement> {
-        Measurement::of(&self.timeline, period)
     }
 
     /// Goes to the moment after an event.
