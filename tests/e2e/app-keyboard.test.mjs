@@ -86,15 +86,14 @@ test("elect, write, partition, heal, step back, branch, compare and share", { ti
 
   // Compare the two futures.
   await press("r");
-  const compare = page.getByRole("dialog", { name: "Compare two runs" });
+  const compare = page.getByRole("dialog", { name: "Compare", exact: true });
   await compare.getByText(/^Identical for \d+ events, until/).waitFor();
-  await tabTo(page, /^Runs to compare/);
-  await tabTo(page, /^Play all$/);
+  await tabTo(page, /^Play$/);
   await press("Enter");
-  await compare.getByRole("button", { name: "Pause all" }).waitFor();
+  await compare.getByRole("button", { name: "Pause" }).waitFor();
   await press(" ");
-  await compare.getByRole("button", { name: "Play all" }).waitFor();
-  await tabTo(page, /^End$/);
+  await compare.getByRole("button", { name: "Play" }).waitFor();
+  await tabTo(page, /^First difference$/);
   await press("Enter");
   await press("Escape");
   await compare.waitFor({ state: "detached" });

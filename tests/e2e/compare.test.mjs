@@ -1,4 +1,4 @@
-// Two clusters that differ in one setting: chosen on the page, played on one clock, measured, and shared as a link.
+// Compare: runs that are chosen on the page, with the result first, played on one clock, and shared as a link.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -9,12 +9,15 @@ import { button, openSettings, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
-const dialogOf = (page) => page.getByRole("dialog", { name: "Compare two runs" });
+const dialogOf = (page) => page.getByRole("dialog", { name: "Compare", exact: true });
+
+/** Returns the label of the chosen option of a list. */
+const chosen = (dialog, name) => dialog.getByRole("combobox", { name }).locator("option:checked").textContent();
 
 /** The three cells of a row of what was measured. */
 const measured = (dialog, name) =>
   dialog
-    .getByRole("region", { name: "Metrics up to this time" })
+    .getByRole("region", { name: "Metrics of the whole runs" })
     .getByRole("row", { name: new RegExp(`^${name}`) })
     .getByRole("cell")
     .allInnerTexts();
@@ -32,29 +35,40 @@ async function settled(page, what, read, holds) {
 
 const WORK = "raft 1\nservers 3\nset latency 20ms\nset bandwidth 1MB/s\nset entry-size 16KiB\nset load 40/s\nset batch 1\n";
 
-test("protocols are chosen, played on one clock and measured", async (t) => {
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(WORK)}&at=0ms` });
-  await openSettings(page, "Replication and snapshots");
-  await button(page, "Compare protocols …").click();
+test("the result comes first, and the pictures, the charts and the clock fit the screen", async (t) => {
+  const page = await openPage(t, { hash: "#trial=pipelining&at=3s", viewport: { width: 1280, height: 800 } });
+  await openSettings(page, "Compare …");
   const dialog = dialogOf(page);
-  assert.equal(await dialog.locator(".dialog-body").evaluate((body) => body.scrollTop), 0, "it opens at its top");
-  assert.equal(await dialog.getByRole("combobox", { name: "Runs to compare" }).inputValue(), "replication");
-  await dialog.getByRole("combobox", { name: "First" }).selectOption({ label: "pipelined" });
-  await dialog.getByRole("combobox", { name: "Second" }).selectOption({ label: "streaming" });
-  assert.equal(await dialog.getByRole("combobox", { name: "Writes" }).inputValue(), "", "the run has writes of its own");
-  await dialog.getByRole("region", { name: "pipelined" }).waitFor();
-  await dialog.getByRole("region", { name: "streaming" }).waitFor();
+  await dialog.getByRole("heading", { name: /^Pipelined commits [23],\d{3} writes\/s, and stop-and-wait 2,1\d\d\.$/ }).waitFor();
+  const charts = dialog.getByRole("group", { name: "Writes over time" });
+  const lines = await charts.locator(".load-line").evaluateAll((all) => all.map((line) => line.getAttribute("d")));
+  assert.equal(new Set(lines.filter(Boolean)).size, 4, "each chart has a line for each run");
+  assert.equal(await dialog.getByRole("table").count(), 0, "the other figures are folded");
+  assert.ok(await dialog.locator(".dialog-body").evaluate((body) => body.scrollHeight <= body.clientHeight));
+});
+
+test("two values are chosen, played on one clock and measured", async (t) => {
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(WORK)}&at=0ms` });
+  await openSettings(page, "Compare …");
+  const dialog = dialogOf(page);
+  assert.equal(await chosen(dialog, "Runs to compare"), "Replication");
+  await dialog.getByRole("combobox", { name: "First" }).selectOption("Pipelined");
+  await dialog.getByRole("combobox", { name: "Second" }).selectOption("Streaming");
+  assert.equal(await chosen(dialog, "Writes"), "Writes of this run");
+  await dialog.getByRole("region", { name: "Pipelined" }).waitFor();
+  await dialog.getByRole("region", { name: "Streaming" }).waitFor();
   await axe(page);
   const clock = dialog.getByRole("slider", { name: "Time in all runs" });
   const now = async () => Number(await clock.inputValue());
   await dialog.getByRole("combobox", { name: "Speed of all runs" }).selectOption("10×");
-  await dialog.getByRole("button", { name: "Play all" }).click();
+  await dialog.getByRole("button", { name: "Play" }).click();
   await settled(page, "time runs", now, (at) => at > 1_000);
-  await dialog.getByRole("button", { name: "Pause all" }).click();
-  await dialog.getByRole("button", { name: "Play all" }).waitFor();
+  await dialog.getByRole("button", { name: "Pause" }).click();
+  await dialog.getByRole("button", { name: "Play" }).waitFor();
   await staysTheSame(page, now, "time stands still");
-  await dialog.getByRole("button", { name: "End" }).click();
-  await settled(page, "the end", now, (at) => at >= 5_000);
+  await button(dialog, "First difference").click();
+  await dialog.getByText(/^Identical for \d+ events/).waitFor();
+  await button(dialog, "More figures").click();
   const [pipelined, streaming, apart] = await settled(
     page,
     "heartbeats of streams are on time",
@@ -75,23 +89,27 @@ test("a link opens the same comparison at the same moment", async (t) => {
   const page = await openPage(t, { hash: `#text=${encodeURIComponent("raft 1\n")}&at=0ms` });
   await page.keyboard.press("r");
   const dialog = dialogOf(page);
-  await dialog.getByRole("combobox", { name: "Runs to compare" }).selectOption("servers");
+  await dialog.getByRole("combobox", { name: "Runs to compare" }).selectOption("Number of servers");
   await dialog.getByRole("combobox", { name: "First" }).selectOption({ label: "3 servers" });
   await dialog.getByRole("combobox", { name: "Second" }).selectOption({ label: "5 servers" });
-  await dialog.getByRole("combobox", { name: "Writes" }).selectOption({ label: "100 per second" });
-  await dialog.getByRole("button", { name: "End" }).click();
+  await dialog.getByRole("combobox", { name: "Writes" }).selectOption({ label: "100 writes/s" });
+  await dialog.getByRole("heading", { name: /^The cluster of \d servers/ }).waitFor();
+  await dialog.getByRole("slider", { name: "Time in all runs" }).press("End");
+  await button(dialog, "More figures").click();
   const rows = () => measured(dialog, "messages");
   const here = await settled(page, "both are measured", rows, ([, , apart]) => /^\+[5-9]\d %$|^\+1\d\d %$/.test(apart));
-  const five = dialog.getByRole("region", { name: "5 servers" }).getByRole("img");
-  assert.match(await five.getAttribute("aria-label"), /S5: \w+, term \d+, last index \d{3}, commit index \d{3}$/);
+  const five = dialog.getByRole("region", { name: "5 servers" }).getByRole("img", { name: /S5: \w+, term \d+, last index \d{3}, commit index \d{3}$/ });
+  await five.waitFor();
   assert.deepEqual(await five.locator("text.name").allTextContents(), ["S1", "S2", "S3", "S4", "S5"]);
-  assert.ok((await five.getByText("differs").count()) >= 2, "the first cluster has no S4 and no S5");
+  await dialog.getByRole("row", { name: "S5 condition does not exist exists" }).waitFor();
   const link = await dialog.getByRole("textbox", { name: "Link to this comparison" }).inputValue();
   assert.match(link, /&compare=servers\.3\.5\.100$/);
   const other = await openPage(t, { hash: new URL(link).hash });
   const there = dialogOf(other);
   await there.getByRole("region", { name: "3 servers" }).waitFor();
-  assert.equal(await there.getByRole("combobox", { name: "Writes" }).inputValue(), "100");
+  assert.equal(await chosen(there, "Writes"), "100 writes/s");
+  assert.equal(await there.getByRole("slider", { name: "Time in all runs" }).inputValue(), "5000");
+  await button(there, "More figures").click();
   await settled(other, "the same numbers", () => measured(there, "messages"), (row) => row.join() === here.join());
 });
 
@@ -120,9 +138,10 @@ test("on a phone, in the dark", async (t) => {
 test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the run of Paxos alone", async (t) => {
   const text = "raft 1\nservers 3\nset heartbeat 140ms\nat 0ms timeout S1\nat 60ms isolate S3\nwrite x=1\nat 140ms crash S1\nheal\ntimeout S3\n";
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=1s` });
-  await openSettings(page, "Replication and snapshots");
-  await button(page, "Raft beside Paxos …").click();
+  await openSettings(page, "Compare …");
   const dialog = dialogOf(page);
+  await dialog.getByRole("combobox", { name: "Runs to compare" }).selectOption("Raft and Multi-Paxos");
+  await button(dialog, "More figures").click();
   const inVotes = () => measured(dialog, "Entries sent to candidates");
   await settled(page, "only votes of Paxos carry entries", inVotes, ([raft, paxos]) => Number(raft) === 0 && Number(paxos) > 0);
   assert.equal(await dialog.getByText(/^differs/).count(), 0, "other terms are no news between two protocols");
@@ -149,8 +168,6 @@ test("Figure 8 runs to its end with Multi-Paxos, and the page names the changed 
   const page = await openPage(t, { hash: "#demo=figure-8&at=0ms&compare=protocol.raft.multi-paxos" });
   const dialog = dialogOf(page);
   await dialog.getByText(/^With Multi-Paxos, some steps cannot happen as they are written: .*"when S\d log = /).waitFor();
-  await dialog.getByRole("button", { name: "End" }).click();
-  const now = async () => Number(await dialog.getByRole("slider", { name: "Time in all runs" }).inputValue());
-  await settled(page, "the end", now, (at) => at >= 5_000);
-  assert.equal(await dialog.getByText(/^With Raft, some steps|the later steps do not happen/).count(), 0);
+  await dialog.getByRole("heading", { name: /Raft.*Multi-Paxos|Multi-Paxos.*Raft/ }).waitFor();
+  assert.equal(await dialog.getByText(/With Raft, some steps|the later steps do not happen/).count(), 0);
 });

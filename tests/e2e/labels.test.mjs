@@ -89,8 +89,9 @@ test("the link after a panic has the labels", async (t) => {
 
 test("a comparison and its link have the names", async (t) => {
   const page = await openPage(t, { hash: `${TIMED}&at=1s&compare=pre-vote.off.on` });
-  const dialog = page.getByRole("dialog", { name: "Compare two runs" });
+  const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
   const check = async () => {
+    await button(dialog, "More figures").click();
     await dialog.getByRole("row", { name: /^Cy vote.* Cy Ada$/ }).waitFor();
     await dialog.locator("svg text").getByText("Bob", { exact: true }).nth(1).waitFor();
     assert.equal(await dialog.getByRole("img", { name: /^Ada: leader/ }).count(), 2);
@@ -104,7 +105,9 @@ test("a comparison and its link have the names", async (t) => {
 test("a comparison shows drawn entries without the writes that made them", async (t) => {
   const start = "at 0ms timeout S1\ndeliver all\ndeliver all\nwrite _=_ to S1\nsettle S1 S2\n";
   const hash = `${text(`set network manual\ndrawn\n${NAMES}${start}`)}&at=0ms&compare=pre-vote.off.on`;
-  const differences = (await openPage(t, { hash })).getByRole("region", { name: "Differences" });
+  const page = await openPage(t, { hash });
+  await button(page, "More figures").click();
+  const differences = page.getByRole("region", { name: "Differences" });
   await differences.getByRole("row", { name: /^Ada log/ }).waitFor();
   assert.doesNotMatch(await differences.textContent(), /_/);
 });

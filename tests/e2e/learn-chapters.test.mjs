@@ -224,7 +224,7 @@ test("part one leads to part two, which ends with the three modes and its own ru
   await strip(page, "Chapter 13 of 21").waitFor();
   await openLink(page, "#lesson=large-entry&stop=9");
   await page.getByRole("link", { name: "Compare the three modes" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: /^Large/, pressed: true }).waitFor();
+  await page.getByRole("dialog").getByText("Two writes of 400 KB per second.").waitFor();
   await page.keyboard.press("Escape");
   await button(page, "See all your rules").click();
   await page.getByRole("row", { name: /Joint consensus: paper §6/ }).waitFor();

@@ -51,8 +51,8 @@ test("a line of a log opens its run, with the fix and the reader's own numbers b
   assert.match(await answers.getByRole("option").first().innerText(), /^A membership change is refused.*Possible causes.*Read-only checks.*See the mechanism/s);
   await page.keyboard.press("Enter");
   await button(page, "Compare with the fix").click();
-  const dialog = page.getByRole("dialog", { name: "Compare two runs" });
-  await dialog.getByRole("region", { name: "Other branch: Remove the dead member first" }).waitFor();
+  const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
+  await dialog.getByRole("region", { name: "Remove the dead member first" }).waitFor();
   await page.keyboard.press("Escape");
 
   await button(page, "Your numbers").click();

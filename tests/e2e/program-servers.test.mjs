@@ -70,7 +70,7 @@ test("the program of the tab Code keeps its own runs, and the page says when the
   await button(notice(page, BUILT_IN), "Dismiss").click();
   await tabSays(page, /A program cannot play this scenario: .*double-vote/);
   await button(page, "1 other branch").click();
-  await button(page.getByRole("dialog", { name: "Other branches" }), /^no action|played until/).click();
+  await button(page.getByRole("dialog", { name: "Other branches" }), /played until/).click();
   await tabSays(page, "The servers run your program.");
   await expectEntries(page, 0, "the branch with all rules");
   await openShipped(page, "First election");

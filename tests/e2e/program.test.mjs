@@ -34,7 +34,7 @@ test("a program written in the page elects a leader, loses it, goes another way,
   await crashAndBranch(page);
 
   await button(page, "Compare with Raft").click();
-  const dialog = page.getByRole("dialog", { name: "Compare two runs" });
+  const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
   await dialog.getByRole("region", { name: "The built-in Raft" }).waitFor();
   await dialog.getByText("The servers have the same roles").waitFor();
   assert.equal(await dialog.getByText(/^differs/).count(), 0, "a Raft without the empty entry is correct");

@@ -141,8 +141,10 @@ test("with reduced motion, neither a new cluster nor the replication modes play 
   const page = await openPage(t, { reducedMotion: "reduce", hash: "#tools" });
   await newCluster(page, { Servers: "3" });
   assert.equal((await until(page, "three servers", (now) => now.servers.length === 3)).playing, false);
-  await openSettings(page, "Replication and snapshots", "Compare replication modes");
-  await button(page, "Play all").waitFor();
+  await openSettings(page, "Compare …");
+  await page.getByLabel("Runs to compare").selectOption("All three replication modes");
+  await page.getByRole("region", { name: "Streaming" }).waitFor();
+  await button(page.getByRole("dialog"), "Play").waitFor();
 });
 
 test("a manual network pauses after its last step, and goes on automatically or by hand", async (t) => {

@@ -91,15 +91,15 @@ const TASKS = {
     await caption(page, "S1 cannot hear S3");
   },
   async "streaming against stop-and-wait"(page, press) {
-    await press("Settings", "Replication and snapshots", "Compare replication modes");
+    await press("Settings", "Compare …");
+    await page.getByLabel("Runs to compare").selectOption("All three replication modes");
     const mode = (name) => page.getByRole("region", { name, exact: true });
     await mode("Streaming").getByText("■■■■ 4/4").waitFor();
     await mode("Streaming").locator(".stream").first().waitFor({ state: "attached" });
-    await press("Pause all", "End");
-    const rate = async (name) => Math.floor((await mode(name).getByRole("definition").first().textContent()) / 10);
-    assert.deepEqual(await eventually(() => Promise.all(["Stop-and-wait", "Streaming"].map(rate)), [2, 8]), [2, 8]);
+    await page.getByRole("heading", { name: /^Pipelined commits 90 writes\/s, streaming 90, and stop-and-wait 25/ }).waitFor();
+    await button(page.getByRole("dialog"), "Pause").click();
     await axe(page);
-    await press("Large entries");
+    await page.getByRole("combobox", { name: "Writes" }).selectOption("Large entries");
     await mode("Streaming").getByText("400 KB").first().waitFor({ state: "attached" });
   },
 };
@@ -159,9 +159,9 @@ test("each comparison has a URL, and Back closes it", async (t) => {
     return other;
   };
   await page.keyboard.press("r");
-  await page.getByLabel("Runs to compare").selectOption("pre-vote");
+  await page.getByLabel("Runs to compare").selectOption("PreVote");
   const other = await reopens(/compare=pre-vote\.off\.on.*dialog=compare-settings/);
-  assert.equal(await other.getByLabel("Runs to compare").inputValue(), "pre-vote");
+  assert.equal(await other.getByLabel("Runs to compare").locator("option:checked").textContent(), "PreVote");
   await page.goBack();
   await page.getByRole("dialog").waitFor({ state: "detached" });
   await command(page, "seek", { t: 250_000 });

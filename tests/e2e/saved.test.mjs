@@ -62,7 +62,7 @@ test("a run is saved, renamed, deleted, brought back, and opens at its moment", 
   await button(page, "Delete: spare <b>").click();
   await page.getByText("“spare <b>” is deleted.").waitFor();
   assert.deepEqual(await saved(page), ["Tuesday"]);
-  await button(page, "Undo").click();
+  await button(page.getByRole("dialog"), "Undo").click();
   assert.deepEqual(await saved(page), ["spare <b>", "Tuesday"]);
   await page.keyboard.press("Escape");
 

@@ -220,7 +220,7 @@ const STATES = {
     act: (page) => page.getByRole("region", { name: "streaming" }).waitFor(),
   },
   sandbox: { screens: BOTH, hash: CRASH },
-  modes: { screens: BOTH, hash: "#modes", wait: ".modes .stream" },
+  modes: { screens: BOTH, hash: "#modes", wait: ".compare-panes .stream" },
   paxos: { screens: BOTH, hash: "#demo=paxos-old-log&at=370ms" },
   protocols: {
     screens: BOTH,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, goTo, inWords, leader, pause, playUntil, scrubTo, speed, state, until } from "./lib/play.mjs";
+import { button, goTo, inWords, leader, openSettings, pause, playUntil, scenario, scrubTo, speed, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -70,16 +70,65 @@ test("another future is named, gone back to, and compared with", async (t) => {
   await name.press("Enter");
   await axe(page);
   await card.getByRole("button", { name: /^Compare with/ }).click();
-  const dialog = page.getByRole("dialog", { name: "Compare two runs" });
+  const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
   await dialog.getByText(new RegExp(`^Identical for \\d+ events, until ${inWords(parted)}`)).waitFor();
-  await dialog.getByRole("region", { name: "Other branch: nobody crashes" }).waitFor();
+  await dialog.getByRole("region", { name: "nobody crashes" }).waitFor();
+  await button(dialog, "More figures").click();
   await dialog.getByRole("rowheader", { name: "Cluster leader" }).waitFor();
   await axe(page);
   await dialog.getByRole("combobox", { name: "Runs to compare" }).selectOption({ label: "PreVote" });
   await dialog.getByRole("region", { name: "with PreVote" }).waitFor();
   await page.keyboard.press("Escape");
   await button(page, /other branch/).click();
-  await card.getByRole("button", { name: /^no action|played until/ }).first().click();
+  await card.getByRole("button", { name: /^without “crash leader”/ }).first().click();
   const taken = await until(page, "the old future", (now) => now.t === parted);
   assert.equal(leader(taken).id, leader(before).id);
+});
+
+test("a notice undoes an action in the past, and Ctrl+Z undoes captions, settings and clicks in turn", async (t) => {
+  const page = await openPage(t, { stored: ["panel"], hash: "#demo=first-election&at=900ms" });
+  const moment = async () => {
+    const { t, digest, playing } = await state(page);
+    return { t, digest, playing };
+  };
+  const returnsTo = (then) => until(page, "the earlier moment", (now) => now.t === then.t && now.digest === then.digest && !now.playing);
+  const written = await scenario(page);
+  await goTo(page, 600_000);
+  const first = await moment();
+  await button(page, "Crash leader").click();
+  const notice = page.getByRole("status").filter({ hasText: "Your change replaced the run after 600.0 ms." });
+  await axe(page);
+  await button(notice, "Undo").click();
+  await returnsTo(first);
+  await button(page, "1 other branch").waitFor({ state: "detached" });
+  await page.keyboard.press("End");
+  await until(page, "the old future", (now) => now.t === 900_000);
+
+  const beforeCaption = await moment();
+  await button(page, "Captions …").click();
+  await page.getByRole("textbox", { name: "Caption" }).fill("Look.");
+  await button(page, "Save caption").click();
+  await button(page.getByRole("dialog", { name: "Captions" }), "Close").click();
+  await goTo(page, 1_000_000);
+  const beforeSetting = await moment();
+  const slider = (await openSettings(page)).getByRole("slider", { name: "Lost messages" });
+  await slider.click();
+  await speed(page, "1×");
+  await button(page, /^Play$/).click();
+  await until(page, "a later time", (now) => now.t > 1_100_000);
+  await slider.press("Control+z");
+  await returnsTo(beforeSetting);
+  await button(page, "Undo").click();
+  await returnsTo(beforeCaption);
+  assert.equal(await scenario(page), written);
+  await page.keyboard.press("Control+y");
+  assert.match(await scenario(page), /stop Look\./);
+});
+
+test("a finger undoes a setting on a phone", async (t) => {
+  const page = await openPage(t, { hash: "#tools&at=1s", viewport: { width: 390, height: 844 }, touch: true });
+  const settings = await openSettings(page);
+  await button(settings, "Pipelined").tap();
+  await button(page, "Undo").tap();
+  await settings.getByRole("button", { name: "Stop-and-wait", pressed: true }).waitFor();
 });

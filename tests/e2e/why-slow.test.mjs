@@ -35,8 +35,10 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   );
   await button(panel(page), "Compare").click();
   const comparison = page.getByRole("dialog");
-  await comparison.getByText("No change").first().waitFor(WAIT);
-  await comparison.getByText(name).first().waitFor();
+  await comparison.getByRole("region", { name: "No change" }).waitFor(WAIT);
+  await comparison
+    .getByRole("heading", { name: new RegExp(`^The run “${name}” commits \\d+ writes/s, and the run “No change” 50`) })
+    .waitFor(WAIT);
   await button(comparison, /^Close/).click();
 
   await button(panel(page), "Apply").click();
