@@ -82,16 +82,3 @@ pub fn Histogram(
         </div>
     }
 }
-
-/// A small bar for a cell of a table.
-#[component]
-pub fn Spark(
-    /// Returns path data in a picture of 100 by 8.
-    d: impl Fn() -> String + Send + 'static,
-) -> impl IntoView {
-    view! {
-        <svg class="spark" viewBox="0 0 100 8" aria-hidden="true" preserveAspectRatio="none">
-            <path class="bars" d=d />
-        </svg>
-    }
-}
