@@ -138,7 +138,7 @@ fn Runs(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl IntoView {
             </When>
             <Clock desk />
             <FirstDifference desk />
-            <Expander name=texts::MORE open=is_unfolded class="settings-fold" />
+            <Expander name=texts::MORE open=is_unfolded class="fold-button" />
             <When holds=move || is_unfolded.get()>
                 <MoreFigures desk />
             </When>

@@ -38,7 +38,7 @@ pub fn UndoButton() -> impl IntoView {
     }
 }
 
-/// The notice. It lies over the header so that no slider moves under the user's hand, and any press elsewhere closes it.
+/// The notice. It lies over the picture so that no slider moves under the user's hand, and any press elsewhere closes it.
 #[component]
 pub fn UndoNotice() -> impl IntoView {
     let page = use_page();
