@@ -61,9 +61,9 @@ fn state(page: Page) -> &'static SearchState {
     page.state()
 }
 
-/// The button that starts a search, with its result and its folded options. The children are beside the button.
+/// The button that starts a search, with its result and its folded options. `beside` follows the button.
 #[component]
-pub fn ViolationSearch(children: Children) -> impl IntoView {
+pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
     let page = use_page();
     forget_search_of_other_rules(page);
     let anywhere = RwSignal::new(true);
@@ -92,7 +92,7 @@ pub fn ViolationSearch(children: Children) -> impl IntoView {
         <section class="violation-search" aria-label=t(texts::FIND)>
             <div class="row">
                 <SearchButton target=Target::Violation words=texts::BEGIN begin />
-                {children()}
+                {beside}
                 <Expander name=texts::OPTIONS open=shows_options class="small quiet" />
             </div>
             <div class="hunt-form" hidden=move || !shows_options.get()>

@@ -16,8 +16,6 @@ use crate::dom::flow::When;
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::react;
 use crate::dom::widgets::Expander;
-use crate::explorer::view::ViolationSearch;
-use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
@@ -45,18 +43,18 @@ pub fn open(page: Page) {
     browser::reveal("#tab-rules");
 }
 
-/// The panel, as `app/side_panel.rs` lists it.
-pub const PANEL: Panel = Panel {
-    id: ID,
-    title: texts::RULES,
-    view: || view! { <RulesPanel /> }.into_any(),
-    open: |_| scroll_to_top(),
-    needs: Some(Command::Rules),
-};
+/// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`RulesPanel`].
+pub const fn panel(view: fn() -> AnyView) -> Panel {
+    Panel { id: ID, title: texts::RULES, view, open: |_| scroll_to_top(), needs: Some(Command::Rules) }
+}
 
 /// The state of the rules, the search for a violation, and the list of rules.
 #[component]
-pub fn RulesPanel() -> impl IntoView {
+pub fn RulesPanel(
+    /// Builds the search for a violation, with another button beside its own. The whiteboard has no search.
+    #[prop(optional)]
+    search: Option<fn(AnyView) -> AnyView>,
+) -> impl IntoView {
     let page = use_page();
     let off = Memo::new(move |_| page.cluster.with(|cluster| cluster.bugs.clone()));
     let is_paxos = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos));
@@ -68,13 +66,11 @@ pub fn RulesPanel() -> impl IntoView {
         let has_edits = page.cluster.with(|cluster| !cluster.rules.is_empty());
         !has_edits && off.with(|off| !off.is_empty() && off.iter().all(|bug| bug.row().breaks.is_none()))
     };
-    // A found run would replace the story on the whiteboard.
-    let tools = match page.layout.get_untracked() {
-        Layout::Whiteboard => view! { <AllRulesOnButton /> }.into_any(),
-        _ => view! {
-            <ViolationSearch>
-                <AllRulesOnButton />
-            </ViolationSearch>
+    let all_on = view! { <AllRulesOnButton /> }.into_any();
+    let tools = match search {
+        None => all_on,
+        Some(search) => view! {
+            {search(all_on)}
             <p hidden=move || !is_about_progress()>{t(texts::ONLY_PROGRESS)}</p>
         }
         .into_any(),
