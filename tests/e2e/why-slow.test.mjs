@@ -48,7 +48,6 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   assert.ok((await scenario(page)).includes(`set batch ${entries}\n`));
 
   await button(page, /^Undo/).click();
-  await button(panel(page), "Ask again now").click();
   await panel(page)
     .getByText(/^The cluster commits 50 of/)
     .waitFor(WAIT);
