@@ -150,7 +150,7 @@ fn SuggestionRow(
     };
     let compare = move |_| _ = page.dispatch(Task::CompareRuns(Box::new(runs.clone())));
     view! {
-        <li>
+        <li class:chosen=move || chosen.get() == place>
             <button aria-expanded=move || (chosen.get() == place).to_string() on:click=move |_| chosen.set(place)>
                 <Cells name figures load />
             </button>
