@@ -119,7 +119,7 @@ pub fn Charts(desk: Desk) -> impl IntoView {
                 <Chart desk title="Median write latency" figure=latency plot=Plot::of_latencies_among />
                 <div class="ends" aria-hidden="true">
                     <span>"0"</span>
-                    <span>{move || common::length(desk.read(|comparison| comparison.end))}</span>
+                    <span>{move || t(Text::verbatim(common::length(desk.read(|comparison| comparison.end))))}</span>
                 </div>
             </div>
         </div>

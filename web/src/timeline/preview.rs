@@ -158,7 +158,8 @@ mod tests {
             let labels = drawn.labels().into_iter().filter(|(label, _)| names.contains(&label.name));
             Some(labels.map(|(label, _)| label.words.as_str()).collect::<Vec<_>>().join(", "))
         };
-        assert_eq!(words(5, &["term"]).as_deref(), Some("term 1, term 0, term 0, term 0, term 0"));
+        // The candidate's term shares its line with its votes.
+        assert_eq!(words(5, &["term"]).as_deref(), Some("t1, term 0, term 0, term 0, term 0"));
         assert_eq!(words(60, &["role", "majority"]).as_deref(), Some("leader"));
         assert_eq!(
             words(250, &["role", "majority"]).as_deref(),
