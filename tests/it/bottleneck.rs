@@ -235,6 +235,30 @@ fn a_run_with_a_backlog_from_earlier_settings_is_still_recovering() {
 }
 
 #[test]
+fn a_run_that_never_reaches_the_speed_of_its_restart_is_cured_as_it_is() {
+    // Each heartbeat starts a new probe just before the reply to the last one arrives.
+    let text = format!(
+        "raft 1\nservers 3\nset latency 25ms\nset replication pipelined\nset window 4\nset batch 8\nset load 500/s\n\
+         {FOR_LOAD}at 0ms timeout S1\n"
+    );
+    let run = run_until(&text, ASKED_AT);
+    let report = answer(&run);
+    assert_eq!(report.headline(), "The cluster commits 80 of 500 writes/s.");
+    assert!(report.is_stuck && report.lag.is_none());
+    assert!(is_within_a_tenth(after_applying(&run, &report.suggestions[0]).committed_per_second(), 500));
+}
+
+#[test]
+fn a_change_that_leaves_a_growing_disk_queue_does_not_come_first() {
+    let lines =
+        "servers 3, set latency 2ms, set fsync 4ms, set replication pipelined, set load 800/s, at 0ms timeout S1";
+    assert_eq!(names(&answer_to(lines, 1_000))[0], "Group commit");
+    let report = answer_to(&format!("set window 2, {lines}"), 1_000);
+    assert!(report.keeps_up() && report.headline().ends_with("further behind."), "{}", report.headline());
+    assert_eq!(names(&report)[0], "Group commit");
+}
+
+#[test]
 fn group_commit_over_a_long_disk_queue_has_a_warning() {
     let lines =
         "servers 3, set latency 1ms, set fsync 10ms, set replication pipelined, set load 200/s, at 0ms timeout S1";

@@ -54,7 +54,7 @@ pub fn SlowWrites() -> impl IntoView {
     let content = move || match report.get() {
         Some(report) => view! { <Results report /> }.into_any(),
         None => {
-            view! { <p class="slow-note">{t("Starting the cluster again, with one change at a time …")}</p> }.into_any()
+            view! { <p class="slow-note">{t("Trying one change at a time on copies of the cluster …")}</p> }.into_any()
         }
     };
     view! {
@@ -100,7 +100,10 @@ fn NoLoad() -> impl IntoView {
 
 #[component]
 fn Results(report: Report) -> impl IntoView {
+    let page = use_page();
     let chosen = RwSignal::new(0);
+    let answered = report.clone();
+    let lag = Memo::new(move |_| page.watch(|playback| answered.lag_at(playback.world())));
     let row = |(place, suggestion): (usize, &Suggestion)| {
         let runs = GivenRuns {
             names: [Report::no_change(), suggestion.name.clone()],
@@ -125,7 +128,9 @@ fn Results(report: Report) -> impl IntoView {
     });
     view! {
         <p class="slow-answer">{t(report.headline())}</p>
-        {report.lag.clone().map(|lag| view! { <p>{t(lag)}</p> })}
+        <When holds=move || lag.with(Option::is_some)>
+            <p>{move || t(lag.get().unwrap_or_default())}</p>
+        </When>
         <p class="slow-note">{t(report.introduction())}</p>
         {table}
         <p class="slow-note">{t(report.footnote())}</p>

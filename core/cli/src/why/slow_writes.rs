@@ -79,6 +79,7 @@ fn json_of(report: &Report, now: Time) -> Value {
         "load": report.load,
         "keeps_up": report.keeps_up(),
         "recovering": report.lag.as_deref(),
+        "continues_run": report.is_stuck,
         "figures": report.unchanged.map(json_of_figures),
         "scenario": format(&report.scenario),
         "changes": changes.collect::<Vec<_>>(),

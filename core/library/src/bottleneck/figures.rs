@@ -10,6 +10,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 
+use super::timing::{everywhere, times};
 use crate::trials::Measurement;
 
 /// The difference in percent up to which two figures are a tie.
@@ -26,6 +27,8 @@ pub struct Figures {
     pub tenths_per_second: u64,
     /// The commit latency.
     pub latency: Latency,
+    /// True if a disk gets more writes than it can do. The other servers can still commit without delay.
+    pub(super) has_disk_backlog: bool,
 }
 
 /// The commit latency of a cluster. The order is from the best to the worst.
@@ -65,7 +68,10 @@ impl Figures {
         let measured = whole.per_second(whole.committed * 10).min(load);
         let takes_all = whole.refused + whole.lost == 0 && matches!(latency, Latency::Median(_));
         let tenths_per_second = if takes_all && !exceeds(load, measured) { load } else { measured };
-        Some(Figures { tenths_per_second, latency })
+        // A single slow write is no backlog.
+        let slowest_write = everywhere(world).map(|it| it.fsync + it.fsync_jitter + it.fsync_slow).max()?;
+        let long_queue = times(4, slowest_write).max(Time(period.end.since(period.start).0 / 4));
+        Some(Figures { tenths_per_second, latency, has_disk_backlog: world.longest_disk_queue() > long_queue })
     }
 
     /// Returns the worst of runs with different seeds. A mean would promise too much: a backlog that grows with one
@@ -87,12 +93,13 @@ impl Figures {
         }
     }
 
-    /// Returns true for more throughput, or for the same with a clearly lower latency.
+    /// Returns true for more throughput, or for the same with a clearly lower latency or with disks that keep up.
     pub(super) fn improves_on(self, unchanged: Figures) -> bool {
         if self.commits_more_than(unchanged) || unchanged.commits_more_than(self) {
             return self.commits_more_than(unchanged);
         }
         match (self.latency, unchanged.latency) {
+            (Latency::Median(_), _) if unchanged.has_disk_backlog && !self.has_disk_backlog => true,
             (Latency::Median(new), Latency::Median(old)) => new.0 * 100 < old.0 * (100 - LATENCY_GAIN_PERCENT),
             (Latency::Median(_), Latency::KeepsGrowing) => self.tenths_per_second > unchanged.tenths_per_second,
             _ => false,

@@ -17,7 +17,7 @@ use raft_sim_scenario::{Action, Scenario, Step, Trigger, text};
 use super::MAX_EVENTS_PER_RUN;
 use super::figures::Figures;
 use super::remedies::{self, Remedy, Subject, has_jitter};
-use super::report::{Report, Suggestion, lag_of_screen};
+use super::report::{LAG_FACTOR, Report, Suggestion, commits_far_less, disk_backlog, lag_of_screen};
 use super::restart::{Restart, established_leader};
 use super::timing::{Timing, everywhere};
 
@@ -64,6 +64,7 @@ struct Running {
     start: Time,
     period: Range<Time>,
     first_event: u64,
+    known_elections: u64,
     known_violations: usize,
 }
 
@@ -117,8 +118,9 @@ impl Lab {
     // ---- The conclusion ------------------------------------------------------------------------------
 
     fn conclude(&self, screen: &World) -> Result<Report, Experiment> {
-        let unchanged = self.restarted(None, 0)?;
-        let seeds = if unchanged.has_elections || self.is_random() { SEEDS } else { 1 };
+        let is_stuck = self.is_stuck()?;
+        let unchanged = self.measured(None, 0)?;
+        let seeds = if !is_stuck && (unchanged.has_elections || self.is_random()) { SEEDS } else { 1 };
         let baseline = self.with_seeds(None, seeds)?;
         let mut tried = Vec::new();
         let mut suggestions = Vec::new();
@@ -129,7 +131,7 @@ impl Lab {
                 if remedy.subject == Subject::ElectionTimeout && !unchanged.has_elections {
                     continue;
                 }
-                let Some(figures) = self.restarted(Some(index), 0)?.figures else { continue };
+                let Some(figures) = self.measured(Some(index), 0)?.figures else { continue };
                 tried.push(index);
                 if figures.improves_on(baseline[0]) {
                     candidates.push(Candidate { remedy: index, figures });
@@ -156,14 +158,35 @@ impl Lab {
         Ok(Report {
             load,
             unchanged: figures,
-            scenario: self.restart.with(&[]),
+            scenario: self.measured_scenario(&[])?,
             suggestions,
             without_effect: useless.into_iter().map(Subject::name).collect(),
-            lag: steady.and_then(|figures| lag_of_screen(screen, figures)),
+            lag: steady.filter(|_| !is_stuck).and_then(|figures| lag_of_screen(screen, figures)),
+            is_stuck,
             seeds,
             is_cut_short: self.outcomes.iter().any(|(_, outcome)| outcome.is_cut_short),
             events: self.events,
         })
+    }
+
+    /// Returns true if the present run stays far slower than its restart. Restarts then say nothing about its cure.
+    fn is_stuck(&self) -> Result<bool, Experiment> {
+        let restarted = self.restarted(None, 0)?;
+        if restarted.has_elections || !self.lags_behind_restart() {
+            return Ok(false);
+        }
+        let present = self.in_present(None)?;
+        let Some((present_figures, restarted_figures)) = present.figures.zip(restarted.figures) else {
+            return Ok(false);
+        };
+        let stays_slow = present_figures.tenths_per_second * LAG_FACTOR < restarted_figures.tenths_per_second;
+        Ok(stays_slow && !present.is_cut_short)
+    }
+
+    fn lags_behind_restart(&self) -> bool {
+        let restarted = self.restarted(None, 0).ok().and_then(|unchanged| unchanged.figures);
+        let world = self.present.world();
+        !world.is_full_of_entries() && restarted.is_some_and(|figures| commits_far_less(world, figures))
     }
 
     /// Takes the best candidates that win with every seed and are safe to apply, at most one for each subject.
@@ -185,10 +208,14 @@ impl Lab {
         Ok(winners)
     }
 
-    /// Takes the candidate with the most throughput. Among ties, settings come first, and then latency decides.
+    /// Takes the candidate with the most throughput. Among ties, those whose disks keep up come first, then
+    /// settings, and then latency decides.
     fn take_best(&self, candidates: &mut Vec<Candidate>) -> Option<Candidate> {
         let most = candidates.iter().map(|it| it.figures).max_by_key(|figures| figures.tenths_per_second)?;
         let mut ties: Vec<&Candidate> = candidates.iter().filter(|it| !most.commits_more_than(it.figures)).collect();
+        if ties.iter().any(|it| !it.figures.has_disk_backlog) {
+            ties.retain(|it| !it.figures.has_disk_backlog);
+        }
         if ties.iter().any(|it| self.subject(it.remedy).is_setting()) {
             ties.retain(|it| self.subject(it.remedy).is_setting());
         }
@@ -206,13 +233,13 @@ impl Lab {
     fn suggest(&self, winner: Candidate) -> Result<Suggestion, Experiment> {
         let Candidate { remedy: index, figures } = winner;
         let remedy = &self.remedies[index];
-        let (start, end) = self.restarted(Some(index), 0)?.measured;
+        let (start, end) = self.measured(Some(index), 0)?.measured;
         Ok(Suggestion {
             period: start..end,
             name: remedy.name.clone(),
             actions: remedy.actions.clone(),
             figures,
-            scenario: self.restart.with(&remedy.actions),
+            scenario: self.measured_scenario(&remedy.actions)?,
             warning: self.warning(winner)?,
         })
     }
@@ -222,6 +249,9 @@ impl Lab {
         if let Some(figures) = self.shortfall(winner)? {
             let rate = figures.throughput();
             return Ok(Some(text!("Tried on the present run, this gave only {rate} writes/s.", rate)));
+        }
+        if winner.figures.has_disk_backlog {
+            return Ok(Some(disk_backlog()));
         }
         let remedy = winner.remedy;
         let after = self.in_present(Some(remedy))?.leader;
@@ -265,10 +295,28 @@ impl Lab {
     fn with_seeds(&self, remedy: Option<usize>, seeds: u64) -> Result<Option<Vec<Figures>>, Experiment> {
         let mut runs = Vec::new();
         for seed_offset in 0..seeds {
-            let Some(figures) = self.restarted(remedy, seed_offset)?.figures else { return Ok(None) };
+            let Some(figures) = self.measured(remedy, seed_offset)?.figures else { return Ok(None) };
             runs.push(figures);
         }
         Ok(Some(runs))
+    }
+
+    /// Returns the outcome that a row of the answer shows.
+    fn measured(&self, remedy: Option<usize>, seed_offset: u64) -> Result<Outcome, Experiment> {
+        if self.is_stuck()? { self.in_present(remedy) } else { self.restarted(remedy, seed_offset) }
+    }
+
+    /// Returns the scenario of such a row.
+    fn measured_scenario(&self, actions: &[Action]) -> Result<Scenario, Experiment> {
+        Ok(if self.is_stuck()? { self.present_with(actions) } else { self.restart.with(actions) })
+    }
+
+    fn present_with(&self, actions: &[Action]) -> Scenario {
+        let mut scenario = Scenario::clone(self.present.scenario());
+        if !actions.is_empty() {
+            scenario.steps.push(Step { trigger: Trigger::At(self.present.world().now()), actions: actions.to_vec() });
+        }
+        scenario
     }
 
     fn restarted(&self, remedy: Option<usize>, seed_offset: u64) -> Result<Outcome, Experiment> {
@@ -307,20 +355,20 @@ impl Lab {
             }
             Experiment::Present { .. } => {
                 let now = world.now();
-                let mut scenario = Scenario::clone(self.present.scenario());
-                scenario.steps.push(Step { trigger: Trigger::At(now), actions: actions.to_vec() });
                 let mut run = self.present.clone();
-                run.rewrite(Arc::new(scenario));
+                run.rewrite(Arc::new(self.present_with(actions)));
                 // Queued work keeps its due time, and a blocked follower times out only afterwards.
                 let queue = world.longest_disk_queue().max(world.longest_link_queue());
                 let settled = now + queue + warm_up + self.timing.timeouts(&settings).end;
-                let period = if self.may_stay_unstable() { self.timing.period(&settings) } else { Time::ZERO };
+                let is_measured = self.may_stay_unstable() || self.lags_behind_restart();
+                let period = if is_measured { self.timing.period(&settings) } else { Time::ZERO };
                 (run, now, settled..settled + period)
             }
         };
         let first_event = run.world().events();
         let known_violations = run.world().checker().violations().len();
-        Running { experiment, run, start, period, first_event, known_violations }
+        let known_elections = elections(run.world());
+        Running { experiment, run, start, period, first_event, known_elections, known_violations }
     }
 }
 
@@ -340,11 +388,16 @@ impl Running {
             figures: Figures::measure(world, &(from..now)).filter(|_| !self.run.is_halted()),
             measured: (from, now),
             is_cut_short: !has_ended,
-            has_elections: world.metrics().writes().map(Writes::total).is_some_and(|total| total.elections > 0),
+            has_elections: elections(world) > self.known_elections,
             has_failed,
             leader: leader_of(world),
         }
     }
+}
+
+/// Returns the number of elections since the load began.
+fn elections(world: &World) -> u64 {
+    world.metrics().writes().map(Writes::total).map_or(0, |total| total.elections)
 }
 
 fn leader_of(world: &World) -> Option<(ServerId, Term)> {

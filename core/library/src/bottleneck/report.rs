@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use raft_core::Time;
+use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::world::World;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text::Text;
@@ -12,7 +13,7 @@ use raft_sim_scenario::{Action, Scenario, text};
 use super::figures::{Figures, Latency};
 
 /// The factor by which the run on the screen must be worse than its restart to count as recovering.
-const LAG_FACTOR: u64 = 2;
+pub(super) const LAG_FACTOR: u64 = 2;
 
 /// The results of the experiments.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -30,6 +31,8 @@ pub struct Report {
     pub without_effect: Vec<Text>,
     /// The sentence about a run on the screen that is much slower than its restart.
     pub lag: Option<Text>,
+    /// True if the present run never reaches the throughput of its restart. All figures and scenarios then continue it.
+    pub is_stuck: bool,
     /// The number of seeds behind each figure.
     pub seeds: u64,
     /// True if the limit of events shortened an experiment.
@@ -70,8 +73,12 @@ impl Report {
             Some(Figures { latency: Latency::NoCommits, .. }) => {
                 text!("The cluster commits none of its {load} writes/s.", load)
             }
-            Some(Figures { latency: Latency::Median(median), .. }) if self.keeps_up() => {
-                text!("The cluster keeps up with {load} writes/s, at a latency of {time}.", load, time = length(median))
+            Some(Figures { latency: Latency::Median(median), has_disk_backlog, .. }) if self.keeps_up() => {
+                let time = length(median);
+                let mut sentences =
+                    vec![text!("The cluster keeps up with {load} writes/s, at a latency of {time}.", load, time)];
+                sentences.extend(has_disk_backlog.then(disk_backlog));
+                Text::sentences(sentences)
             }
             Some(figures) => {
                 text!("The cluster commits {committed} of {load} writes/s.", committed = figures.throughput(), load)
@@ -84,8 +91,18 @@ impl Report {
         match self.unchanged {
             None => text!("Try a lower load, or fewer servers."),
             Some(_) if self.suggestions.is_empty() => text!("None of the changes that were tried makes it faster."),
+            Some(_) if self.is_stuck => {
+                text!(
+                    "A restart would be faster, but this run does not recover. The same run, continued with one change:"
+                )
+            }
             Some(_) => text!("The same cluster, started again with one change:"),
         }
+    }
+
+    /// Returns [`Report::lag`] for a later moment of the run on the screen, which may have recovered by then.
+    pub fn lag_at(&self, screen: &World) -> Option<Text> {
+        lag_of_screen(screen, self.unchanged.filter(|_| self.lag.is_some())?)
     }
 
     /// Returns the headings of the table's columns.
@@ -119,17 +136,28 @@ pub(super) fn lag_of_screen(screen: &World, restarted: Figures) -> Option<Text> 
     if screen.is_full_of_entries() {
         return Some(text!("More entries would need too much memory. Snapshots keep the log short."));
     }
-    let recent = screen.metrics().writes()?.recent();
-    // Figures from before a change of the load say nothing about this one.
-    if recent.offered == 0 || recent.from < screen.load_since() {
-        return None;
-    }
-    // Under a light load, one write more or less in a second is chance.
-    if recent.per_second(recent.committed + 1) * 10 * LAG_FACTOR < restarted.tenths_per_second {
+    let recent = recent_writes(screen)?;
+    if commits_far_less(screen, restarted) {
         let rate = grouped(recent.committed_per_second());
         return Some(text!("The run on the screen is still recovering: it commits {rate} writes/s.", rate));
     }
     let steady = restarted.latency.median()?;
     let time = recent.median.filter(|median| median.0 > steady.0 * LAG_FACTOR)?;
     Some(text!("The run on the screen is still recovering: its latency is {time}.", time = length(time)))
+}
+
+/// Returns true if the last second of a run had far fewer commits than its restart.
+pub(super) fn commits_far_less(world: &World, restarted: Figures) -> bool {
+    // Under a light load, one write more or less in a second is chance.
+    recent_writes(world)
+        .is_some_and(|it| it.per_second(it.committed + 1) * 10 * LAG_FACTOR < restarted.tenths_per_second)
+}
+
+/// Returns the figures of the last second. Those from before a change of the load say nothing about this one.
+fn recent_writes(world: &World) -> Option<WriteFigures> {
+    Some(world.metrics().writes()?.recent()).filter(|recent| recent.offered > 0 && recent.from >= world.load_since())
+}
+
+pub(super) fn disk_backlog() -> Text {
+    text!("But a disk falls further and further behind.")
 }
