@@ -115,7 +115,7 @@ fn of_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut d
 
 fn box_numbers(shape: &Shape) -> Option<[f64; 5]> {
     let Outline::Box(area, radius) = shape.outline else { return None };
-    Some([area.left, area.top, area.width().max(0.0), area.height().max(0.0), radius])
+    Some([area.left, area.top, area.width().max(0.0), area.height().max(0.0), radius.max(0.0)])
 }
 
 fn of_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {

@@ -122,6 +122,21 @@ fn a_partition_says_each_term_name_and_count_once() {
 }
 
 #[test]
+fn a_committed_entry_is_pale_after_its_leader_has_crashed() {
+    assert_eq!(loud(&stop("demo=leader-crash", 2)), BTreeSet::new());
+}
+
+#[test]
+fn a_duplicated_request_shows_both_copies() {
+    assert_eq!(words(&stop("demo=duplicate-request", 4), "queued"), ["×2"]);
+}
+
+#[test]
+fn a_side_beside_a_rail_keeps_its_own_count() {
+    assert!(words(&stop("demo=stale-read", 3), "majority").contains(&"3 of 5 · a majority"));
+}
+
+#[test]
 fn a_side_without_a_count_says_its_size() {
     assert_eq!(words(&stop("demo=figure-8", 4), "majority"), ["1 of 5 · no majority"]);
 }

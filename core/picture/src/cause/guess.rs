@@ -43,7 +43,10 @@ impl Candidates<'_> {
         if !exchanges.is_empty() {
             of_clients.retain(|it| is_named(it.message.asker(), &named));
         }
-        let of_client = of_clients.pop();
+        let of_client = of_clients.last().copied();
+        // A duplicate travels with its original, and their token counts both.
+        let link = |it: &Candidate<'_>| (it.message.from, it.message.to);
+        of_clients.retain(|it| of_client.is_some_and(|latest| link(latest) == link(it)));
         let mut cause = Cause::default();
         // The value that a client has read needs no other message beside it.
         if !of_client.is_some_and(is_read_value)
@@ -51,7 +54,7 @@ impl Candidates<'_> {
         {
             self.add_last_of_each_pair(exchange, &mut cause);
         }
-        self.add_last_of_each_pair(of_client.as_slice(), &mut cause);
+        self.add_last_of_each_pair(&of_clients, &mut cause);
         self.add_last_of_each_pair(&held, &mut cause);
         cause
     }

@@ -138,7 +138,7 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
         let before_logs =
             |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
         // Further left, the lines of messages can cross the words.
-        let places = [
+        let mut places = [
             (&long, under),
             (&short, under),
             (&long, before_logs(&long)),
@@ -146,6 +146,10 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
             (&short, 30.0),
             (&short, 10.0),
         ];
+        if seating.reserved.rails > 0.0 {
+            // Without its own count, "a majority" would seem to describe the count under a rail.
+            places.swap(1, 2);
+        }
         let label = |(words, x): (&String, f64)| {
             Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start)
         };

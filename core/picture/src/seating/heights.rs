@@ -93,7 +93,11 @@ impl Seating {
             Arrangement::Ring => round::per_level(moment, view) == 2,
             _ => self.width < TIGHT,
         };
-        let lowest_row = if has_two_lines { 36.0 } else { 24.0 };
+        let lowest_row = match self.arrangement {
+            _ if !has_two_lines => 24.0,
+            Arrangement::Ring => 36.0,
+            _ => 34.0,
+        };
         self.has_term_line = frame.has_term_line;
         self.under = board::under_rows(view, view.height - frame.height(), rows);
         self.height = view.height.max(frame.height() + rows * (lowest_row + self.under));

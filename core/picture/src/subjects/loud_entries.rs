@@ -86,14 +86,21 @@ impl LoudEntries<'_> {
     }
 }
 
-/// Returns the open entries of each leader, or its last one. Without a leader, it is the latest entry of any log.
+/// Returns the open entries of each leader, or its last one. Without a leader, it is the latest entry of any log,
+/// unless that is committed.
 fn newest(moment: &Moment<'_>) -> Vec<Span> {
     let mut ends = Vec::new();
     for leader in moment.servers.iter().filter(|server| server.leads()) {
         ends.push((leader, leader.commit.next().min(leader.last().index)));
     }
     if ends.is_empty() {
-        ends.extend(moment.servers.iter().max_by_key(|server| server.last()).map(|it| (it, it.last().index)));
+        // The loss of the leader is newer than any commit.
+        let is_open = |server: &&ServerState<'_>| {
+            let last = server.last().index;
+            server.entry(last.0).is_some_and(|entry| !moment.is_committed(last, entry))
+        };
+        let furthest = moment.servers.iter().max_by_key(|server| server.last());
+        ends.extend(furthest.filter(is_open).map(|it| (it, it.last().index)));
     }
     // An entry that the author has drawn is no change.
     ends.retain(|(server, _)| server.entry(server.last().index.0).is_some_and(|entry| !moment.is_drawn(entry)));
