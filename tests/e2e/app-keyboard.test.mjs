@@ -87,7 +87,7 @@ test("elect, write, partition, heal, step back, branch, compare and share", { ti
   // Compare the two futures.
   await press("r");
   const compare = page.getByRole("dialog", { name: "Compare", exact: true });
-  await compare.getByText(/^Identical for \d+ events, until/).waitFor();
+  await compare.getByText(/^Identical for (one event|\d+ events), until/).waitFor();
   await tabTo(page, /^Play$/);
   await press("Enter");
   await compare.getByRole("button", { name: "Pause" }).waitFor();

@@ -67,7 +67,7 @@ test("two values are chosen, played on one clock and measured", async (t) => {
   await dialog.getByRole("button", { name: "Play" }).waitFor();
   await staysTheSame(page, now, "time stands still");
   await button(dialog, "First difference").click();
-  await dialog.getByText(/^Identical for \d+ events/).waitFor();
+  await dialog.getByText(/^Identical for (one event|\d+ events)/).waitFor();
   await button(dialog, "More figures").click();
   const [pipelined, streaming, apart] = await settled(
     page,

@@ -78,8 +78,10 @@ function hiddenThings() {
     const thing = document.querySelector(`#${kind === "S" ? "server" : "client"}-${number}`);
     if (!thing || !isInside(thing, frame)) wrong.push(kind + number);
   }
-  for (const { dataset } of document.querySelectorAll("#stop-says .word-entry")) {
+  for (const { dataset, textContent } of document.querySelectorAll("#stop-says .word-entry")) {
     const things = [...frame.querySelectorAll(`[data-fact="${dataset.fact}"]`)];
+    // A stale value is on the card of the client that has heard it, and leaves its column to the lost write.
+    things.push(...[...frame.querySelectorAll(".client")].filter((card) => new RegExp(`(stale: |陈旧：)${textContent}`).test(card.textContent)));
     if (!things.some((thing) => isInside(thing, frame))) wrong.push(dataset.fact);
   }
   return wrong;

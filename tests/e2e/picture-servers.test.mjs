@@ -54,8 +54,8 @@ test("the menu of a server is beside it and covers no server, and the tabs stay 
 });
 
 test("a click on the middle of a server reaches it under a paused message", async (t) => {
-  const page = await openPage(t, { hash: "#tools&at=219627us" });
-  const message = button(page, /from S1 to S3$/);
+  const page = await openPage(t, { hash: "#tools&at=170ms" });
+  const message = button(page, /from S3 to S1$/);
   const coversMiddle = async () => {
     const { x, y, width, height } = await button(page, /^S2 /).boundingBox();
     return distance({ x: x + width / 2, y: y + height / 2, width: 0, height: 0 }, await message.boundingBox()) < 0;

@@ -71,7 +71,7 @@ test("another future is named, gone back to, and compared with", async (t) => {
   await axe(page);
   await card.getByRole("button", { name: /^Compare with/ }).click();
   const dialog = page.getByRole("dialog", { name: "Compare", exact: true });
-  await dialog.getByText(new RegExp(`^Identical for \\d+ events, until ${inWords(parted)}`)).waitFor();
+  await dialog.getByText(new RegExp(`^Identical for (one event|\\d+ events), until ${inWords(parted)}`)).waitFor();
   await dialog.getByRole("region", { name: "nobody crashes" }).waitFor();
   await button(dialog, "More figures").click();
   await dialog.getByRole("rowheader", { name: "Cluster leader" }).waitFor();

@@ -219,7 +219,10 @@ pub fn branch(here: &Scenario, other: &Branch) -> Name {
 
 /// Returns the position of the first difference.
 pub fn parts(events: u64, at: String) -> Text {
-    text!("Identical for {events} events, until {at}. Then:", events, at)
+    match events {
+        1 => text!("Identical for one event, until {at}. Then:", at),
+        _ => text!("Identical for {events} events, until {at}. Then:", events, at),
+    }
 }
 
 /// Returns the text about servers that do not differ.

@@ -52,7 +52,8 @@ pub fn sentence(comparison: &Comparison) -> Text {
 
 /// Returns the time that the result covers.
 pub fn scope(comparison: &Comparison) -> Text {
-    let duration = text!("Each run lasts {time}.", time = length(comparison.measured.unwrap_or(comparison.end)));
+    let time = length(comparison.measured.unwrap_or(comparison.end));
+    let duration = text!("This holds for one scenario. Each run lasts {time}.", time);
     let from = comparison.writes().first().map(|writes| writes.from).filter(|from| *from > Time::ZERO);
     let warm_up = from.map(|from| text!("Writes count from {time} on.", time = length(from)));
     Text::sentences([duration].into_iter().chain(warm_up))
