@@ -96,7 +96,9 @@ const TASKS = {
     const mode = (name) => page.getByRole("region", { name, exact: true });
     await mode("Streaming").getByText("■■■■ 4/4").waitFor();
     await mode("Streaming").locator(".stream").first().waitFor({ state: "attached" });
-    await page.getByRole("heading", { name: /^Pipelined commits 90 writes\/s, streaming 90, and stop-and-wait 25/ }).waitFor();
+    await page
+      .getByRole("heading", { name: /^Pipelined commits 90 writes\/s, streaming 90, and stop-and-wait 25/ })
+      .waitFor();
     await button(page.getByRole("dialog"), "Pause").click();
     await axe(page);
     await page.getByRole("combobox", { name: "Writes" }).selectOption("Large entries");
