@@ -43,6 +43,8 @@ struct ListInputs {
     version: u64,
     current_line: usize,
     known_lines: usize,
+    /// A pause ends the brief list of a heavy load.
+    plays_under_load: bool,
     /// The start and the length of the stored records, if routine events are shown. Only stored ones have lines.
     stored_records: Option<(usize, usize)>,
 }
@@ -71,10 +73,12 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
     let playback = &model.playback;
     let shows_routine = page.shows_routine_events.get_untracked();
     let records = playback.record_count();
+    let plays_under_load = playback.is_playing() && playback.world().is_under_heavy_load();
     let inputs = ListInputs {
         version: playback.version(),
         current_line: if shows_routine { records } else { playback.history.current(records) },
         known_lines: playback.history.listed.len(),
+        plays_under_load,
         stored_records: shows_routine.then(|| (playback.first_record(), playback.all_records().len())),
     };
     let is_due = at_once || real >= updates.due.get();
@@ -83,7 +87,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
     }
     updates.shown.set(Some(inputs));
     // A drag along the bar and a heavy load replace all lines each time. Only the visible ones are built meanwhile.
-    let is_fleeting = !page.playing.get_untracked() || playback.world().is_under_heavy_load();
+    let is_fleeting = !page.playing.get_untracked() || plays_under_load;
     let is_brief = is_fleeting && real < updates.due.get() + UPDATE_INTERVAL / 2;
     updates.is_brief.set(is_brief);
     updates.due.set(real + UPDATE_INTERVAL);
@@ -91,7 +95,7 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
         updates.pages.set(0);
     }
     page.event_list.set_if_new(visible_part(page, playback, shows_routine, updates.pages.get(), is_brief));
-    if is_brief {
+    if is_brief && !plays_under_load {
         scheduler::later(2 * UPDATE_INTERVAL / 1_000, move || add_remaining_lines(page, updates));
     }
 }
