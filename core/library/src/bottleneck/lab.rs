@@ -161,7 +161,7 @@ impl Lab {
             scenario: self.measured_scenario(&[])?,
             suggestions,
             without_effect: useless.into_iter().map(Subject::name).collect(),
-            lag: steady.filter(|_| !is_stuck).and_then(|figures| lag_of_screen(screen, figures)),
+            lag: if is_stuck { None } else { steady.and_then(|figures| lag_of_screen(screen, figures)) },
             is_stuck,
             seeds,
             is_cut_short: self.outcomes.iter().any(|(_, outcome)| outcome.is_cut_short),
@@ -268,7 +268,10 @@ impl Lab {
 
     /// Returns the figures of the present run with a change, if they stay far below those of its restart.
     fn shortfall(&self, winner: Candidate) -> Result<Option<Figures>, Experiment> {
-        let present = self.in_present(Some(winner.remedy))?.figures.filter(|_| self.may_stay_unstable());
+        let present = self.in_present(Some(winner.remedy))?.figures;
+        if !self.may_stay_unstable() {
+            return Ok(None);
+        }
         let promised = winner.figures.tenths_per_second;
         Ok(present.filter(|figures| figures.tenths_per_second * 100 < promised * MIN_KEPT_PERCENT))
     }
@@ -385,7 +388,7 @@ impl Running {
             if has_ended { self.period.start } else { self.period.start.min(Time(self.start.0.midpoint(now.0))) };
         let has_failed = self.run.is_halted() || world.checker().violations().len() > self.known_violations;
         Outcome {
-            figures: Figures::measure(world, &(from..now)).filter(|_| !self.run.is_halted()),
+            figures: if self.run.is_halted() { None } else { Figures::measure(world, &(from..now)) },
             measured: (from, now),
             is_cut_short: !has_ended,
             has_elections: elections(world) > self.known_elections,

@@ -102,7 +102,7 @@ impl Report {
 
     /// Returns [`Report::lag`] for a later moment of the run on the screen, which may have recovered by then.
     pub fn lag_at(&self, screen: &World) -> Option<Text> {
-        lag_of_screen(screen, self.unchanged.filter(|_| self.lag.is_some())?)
+        if self.lag.is_some() { lag_of_screen(screen, self.unchanged?) } else { None }
     }
 
     /// Returns the headings of the table's columns.
