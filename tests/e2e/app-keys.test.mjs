@@ -11,14 +11,27 @@ import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
 
+/** The names of the keys that the manual prints differently. */
+const NAMES = {
+  Space: " ",
+  "→": "ArrowRight",
+  "←": "ArrowLeft",
+  "−": "-",
+  "1 … 9": "1",
+  "Ctrl Z": "Control+z",
+  "Ctrl Y": "Control+y",
+  "Page ↓": "PageDown",
+  "Page ↑": "PageUp",
+  Esc: "Escape",
+};
+
 /** The rows of docs/interface.md, which is made from the table of the page. */
 const KEYS = readFileSync(new URL("../../docs/interface.md", import.meta.url), "utf8")
   .split("\n")
   .filter((line) => line.startsWith("| <kbd>"))
   .map((line) => {
-    const [, cell, does] = line.slice(0, -" |".length).split(" | ");
-    const names = [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name);
-    return { names, does, character: names[0].length === 1 };
+    const [shown, does] = line.slice("| ".length, -" |".length).replace(/<\/?kbd>/g, "").split(" | ");
+    return { name: NAMES[shown] ?? (shown.length === 1 ? shown.toLowerCase() : shown), does };
   });
 
 /** S1 leads, and a request is on its way. */
@@ -74,19 +87,19 @@ const FIRST = {
 
 test("each key of the table does something", async (t) => {
   assert.ok(KEYS.length >= 48, `${KEYS.length} rows`);
-  assert.ok(KEYS.every(({ names, does }) => names.length > 0 && does));
+  assert.ok(KEYS.every(({ name, does }) => name && does));
   const page = await openPage(t, { stored: ["tools", "diagram"], hash: RUN });
   const restore = await restorer(page, RUN, seen);
-  for (const { names, does } of KEYS) {
-    await t.test(`${names[0] === " " ? "Space" : names[0]}: ${does}`, async () => {
+  for (const { name, does } of KEYS) {
+    await t.test(`${name === " " ? "Space" : name}: ${does}`, async () => {
       await restore();
       await until(page, "a leader that stands still", (now) => leader(now) && !now.playing);
-      await FIRST[names[0]]?.(page);
+      await FIRST[name]?.(page);
       await frames(page);
       const before = await seen(page);
-      await page.keyboard.press(names[0]);
+      await page.keyboard.press(name);
       for (let n = 0; (await seen(page)) === before; n += 1) {
-        assert.ok(n < 60, `nothing answers to ${names[0]}`);
+        assert.ok(n < 60, `nothing answers to ${name}`);
         await page.waitForTimeout(50);
       }
     });

@@ -300,11 +300,10 @@ mod tests {
             let shown: Vec<_> = key.shown.iter().map(|shown| format!("<kbd>{shown}</kbd>")).collect();
             shown.join(" ")
         };
-        let row = |key: &Key| format!("| {} | `{}` | {} |\n", shown(key), key.keys.join("` `"), key.words);
-        let head = "| Key | `KeyboardEvent.key` | Does |\n|---|---|---|\n";
-        check("interface", head.to_owned() + &KEYS.iter().map(row).collect::<String>());
         let row = |key: &Key| format!("| {} | {} |\n", shown(key), key.words);
-        check("embed", "| Key | Does |\n|---|---|\n".to_owned() + &RAFTSCOPE_KEYS.iter().map(row).collect::<String>());
+        let table = |keys: &[Key]| "| Key | Does |\n|---|---|\n".to_owned() + &keys.iter().map(row).collect::<String>();
+        check("interface", table(&KEYS));
+        check("embed", table(&RAFTSCOPE_KEYS));
     }
 
     /// Compares a table of keys with a page of the docs.
