@@ -15,6 +15,14 @@
 //! - [`stops_in`] finds the stops in the text, without a simulation.
 //! - A [`Walk`] is a position in the story, and advances move by move or within a budget.
 //! - A [`Storyboard`] is the result of a whole walk.
+//!
+//! Consecutive texts share a stop until an action, a delay or a question ends it. A move is a queue event, an action or
+//! one delivery, so a walk can pause inside a step, while event numbers and digests stay the same. Chapters and the
+//! whiteboard address a stop by its event instead, so they show the end of its step.
+//!
+//! A story begins after the whiteboard's set-up, and ends after its last step. An automatic network first finishes its
+//! pending work, for at most 3 s. At a stop, the walk chooses the `Cause`: the messages that the picture shows. An
+//! author's `point messages` overrides its guess.
 
 mod script;
 mod walk;

@@ -2,6 +2,8 @@
 //!
 //! Most operations are random choices among the possible ones. Planned sequences (see [`Aim`]) reach states that random
 //! choices rarely reach.
+//!
+//! A new operation belongs here or in `aims.rs`, and needs a limit in `core/scenario/src/budget.rs`.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;

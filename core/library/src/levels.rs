@@ -1,4 +1,7 @@
 //! The levels of the game "You are the network". A release of the page also has each one as a file.
+//!
+//! A new level needs its name here, its group in `web/src/game/text.rs`, a solution in its file and in
+//! `tests/levels/best.txt`, and a row in `docs/game.md`.
 
 use std::sync::Arc;
 

@@ -2,6 +2,9 @@
 //!
 //! They are not among the [`scenarios`](crate::scenarios), because they have no captions and no end, and most have a
 //! heavy load.
+//!
+//! A new trial needs a file in `core/library/trials`, a row in `TRIALS` and in `docs/settings.md`, and its formula in
+//! `tests/it/trials.rs`.
 
 mod measurement;
 

@@ -42,6 +42,16 @@
 //!   server or another token. A text without room is cut or left out, and rows
 //!   without room make the picture higher than the view.
 //!
+//! # Adding a mark
+//!
+//! 1. Put its fact into `moment/from_world.rs` or `mechanisms`, and its shape into `parts`. If it would flicker, hide
+//!    it while `is_busy`.
+//! 2. Add a sample to `parts/key.rs` or `parts/mechanism_samples.rs`, and words to `description.rs`.
+//! 3. Add a claim to `tests/it/picture/truth`, and for a mechanism a row to `tests/it/picture/mechanisms.rs`.
+//! 4. Add a row to `docs/interface.md` and `tests/e2e/pictures/marks.mjs`.
+//!
+//! # For other programs
+//!
 //! Unlike the simulator, this crate computes with floating-point numbers. Programs should depend on `raft-sim`, whose
 //! paths stay the same in each version.
 #![no_std]

@@ -2,6 +2,8 @@
 //!
 //! Most types derive both traits. The types here hide how they share memory, or have an invariant that a derive would
 //! not check. A well-formed message can still be false: Raft trusts its servers (§2).
+//!
+//! A new field of a message or of stored state needs a check here if the core increments it.
 
 use alloc::vec::Vec;
 

@@ -2,6 +2,9 @@
 //!
 //! A bug is another expression for one rule, or a host with one wrong behaviour. The core contains no code for bugs.
 //! Each row has the rule of the paper, the behaviour without it, and the safety property that is violated.
+//!
+//! A new bug needs a row here, a title in `web/src/rules/title_text.rs`, and a scenario in
+//! `core/library/scenarios/bugs`.
 
 pub mod as_functions;
 mod paxos_bugs;

@@ -1,9 +1,11 @@
 //! The table of settings, with one row for each.
 //!
-//! A new setting is a new row. Everything else follows from the row: the value in [`Settings`] and its default, the
-//! [`Change`] that sets it, the parser, the formatter, highlighting, completion, the reference, the configuration of a
-//! server ([`Settings::config`]), the control on the page, the comparisons of two clusters, and the random schedules.
+//! Everything about a setting follows from its row: the value in [`Settings`] and its default, the [`Change`] that sets
+//! it, the parser, the formatter, highlighting, completion, the reference, the configuration of a server
+//! ([`Settings::config`]), the control on the page, the comparisons of two clusters, and the random schedules.
 //! `settings/define.rs` explains each line of a row.
+//!
+//! [`Settings`] is released and cannot grow, so a new setting is a statement: see `document/statements.rs`.
 
 #[macro_use]
 mod define;

@@ -1,4 +1,6 @@
 //! The intended differences between the two cores.
+//!
+//! A new difference also needs a row in `tests/peers/README.md`.
 
 /// A reason for a difference between the two cores. Each is intended.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]

@@ -99,7 +99,8 @@ pub async fn read_bytes(file: &File) -> Option<Vec<u8>> {
     Some(js_sys::Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec())
 }
 
-/// Returns the URL of a file that must match this version of the code. A release keeps such files in a hashed folder.
+/// Returns the URL of a file that must match this version of the code. A release keeps such files in a hashed folder,
+/// so a new one also needs its name in `xtask/split/main.mjs`.
 pub fn versioned(name: &str) -> String {
     find("script[data-folder]").and_then(|script| script.get_attribute("data-folder")).unwrap_or_default() + name
 }

@@ -1,6 +1,9 @@
 //! The activity: the one thing that is open, such as the sandbox, a lesson or the library.
 //!
 //! This is plain data, and `navigation.rs` applies its transitions to the page. A route is the parsed form of a URL.
+//!
+//! State outside the scenario survives a reload if it has a part of `Route`, a field of `Sandbox`, and lines in
+//! `Activity::of_run` and `Activity::complete`.
 
 mod sandbox;
 mod routes;

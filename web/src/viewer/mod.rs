@@ -5,6 +5,9 @@
 //! holds this progress, and `page.bookmark` is the part of it to which views subscribe.
 //!
 //! `state/playback/story.rs` moves the run, and `app/viewer.rs` puts these views into their frame.
+//!
+//! A story has one layout: the outline's `Extent` sizes the rows for its most crowded moment, and `room_view.rs`
+//! reserves the height of its longest text. Answers and chapters use the same grid, in `www/styles/viewer.css`.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod caption_view;

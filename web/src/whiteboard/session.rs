@@ -1,6 +1,7 @@
 //! The editor of the open story. It follows the run, the run follows its edits, and each edit is saved.
 //!
 //! The whiteboard and the sandbox share it, so a story keeps its id, drafts and history from one to the other.
+//! If another tab has changed the saved story, this tab goes on with a new id.
 
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;

@@ -2,6 +2,9 @@
 //!
 //! A route is only syntax. It holds names, texts and moves without looking them up, so parsing one needs no code of the
 //! course, the game or the exams.
+//!
+//! A new place or dialog with a URL needs a variant of `Place` or `Overlay`, its form in `Route::of_page` or
+//! `OVERLAYS`, and a control in `tests/e2e/url-walk.test.mjs`.
 
 #[cfg(test)]
 mod tests;

@@ -1,5 +1,10 @@
 //! The statements that a document has beyond those of a scenario. The parser, the repairs, the completion, the
 //! highlighting and the reference all read this table.
+//!
+//! A new statement needs a row here, a field of `Extras`, a line in `format.rs`, and a generator in
+//! `tests/it/documents.rs`. `Action` and `Settings` are released and cannot grow, so a new action or setting is a
+//! statement too. It also needs a new engine function for its value, which the callers of `Document::plain` must pass
+//! on.
 
 use alloc::string::String;
 
