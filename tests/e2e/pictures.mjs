@@ -1,19 +1,23 @@
 // Retakes the pictures of the manual. Usage: cargo xtask pictures [NAME…]
+// A picture that fails keeps its old file, and leaves a screenshot in target/shots.
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
+import { atRest } from "../../xtask/built-page/visitor.mjs";
 import { launch, open } from "./lib/browser.mjs";
 import { serveLab } from "./lib/lab.mjs";
+import { picturesDrawn } from "./lib/library.mjs";
 import { examples } from "./lib/manual.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
-import { button, state } from "./lib/play.mjs";
+import { button, command, openSettings, state, until } from "./lib/play.mjs";
 import { PROGRAM_STATES } from "./lib/program-shots.mjs";
 import { servePage } from "./lib/server.mjs";
 import { Author } from "./lib/whiteboard.mjs";
 import { Camera, stopClock } from "./pictures/camera.mjs";
 import { encode } from "./pictures/encode.mjs";
+import { addInter, requireInter, TEXT_FLAGS } from "./pictures/font.mjs";
 import { MARKS, showMark } from "./pictures/marks.mjs";
 
 const MAX_BYTES = 1_000_000;
@@ -43,22 +47,32 @@ at 200ms partition S1 S2 S3 | S4 S5
 at 230ms write x=2 to S1
 `;
 
-/** The parts that docs/interface.md explains, in its order, each with its number's offset from the top left corner. */
+/** The parts that docs/interface.md explains, in its order, each with the side on which its number stands. */
 const NUMBERED = [
-  ["#server-1 .face", 52, -12],
-  ["#server-5 .face", -30, 18],
-  [".capsule", 8, -20],
-  ["#log-1 .cell:last-of-type", 58, 12],
-  [".wall", 160, 14],
-  [".pips", 180, -6],
+  ["#server-1 .face", "above"],
+  ["#server-5 .face", "left"],
+  [".capsule >> nth=-1", "right"],
+  ["#log-1 .cell:last-of-type", "right"],
+  [".wall", "end"],
+  [".pips", "left"],
 ];
+
+/** The distance from a part's edge to the centre of its number. */
+const NUMBER_GAP = 16;
 
 /** Puts a number beside each part. */
 async function annotate(page) {
-  for (const [index, [selector, right, down]] of NUMBERED.entries()) {
-    const { x, y } = await page.locator(selector).first().boundingBox();
-    const style = `position: fixed; left: ${x + right}px; top: ${y + down}px; width: 22px; border-radius: 50%;
-      background: #ffd43b; outline: 1px solid; color: #000; font: bold 14px/22px sans-serif; text-align: center`;
+  await atRest(page);
+  for (const [index, [selector, side]] of NUMBERED.entries()) {
+    const { x, y, width, height } = await page.locator(selector).first().boundingBox();
+    const [left, top] = {
+      left: [x - NUMBER_GAP, y + height / 2],
+      right: [x + width + NUMBER_GAP, y + height / 2],
+      above: [x + width / 2, y - NUMBER_GAP],
+      end: [x + width - NUMBER_GAP, y + height + NUMBER_GAP],
+    }[side];
+    const style = `position: fixed; left: ${left}px; top: ${top}px; translate: -50% -50%; width: 22px; border-radius: 50%;
+      background: #ffd43b; outline: 1px solid; color: #000; font: bold 14px/22px Inter; text-align: center`;
     await page.evaluate(
       ([style, textContent]) =>
         document.body.append(Object.assign(document.createElement("b"), { style, textContent })),
@@ -83,10 +97,30 @@ async function drawFirstStory(page) {
   await author.press("Time out: S1");
   await author.pile(1, 2);
   await author.keep("What will S2 answer?");
-  await author.press("Deliver", /^Keep this stop/, /S1 has the longest log/);
+  await author.press("Deliver");
+  await author.keep("S2 refuses its vote.");
+  await author.press(/S1 has the longest log/);
   await author.menu("S3", "Crash");
   await author.press(/Read from the start/);
   await page.locator(".stop-list button").last().click();
+}
+
+/** Overloads a cluster and then switches on pipelining, as the first steps of docs/settings.md do. */
+async function overload(page) {
+  const panel = await openSettings(page);
+  const load = panel.getByRole("textbox", { name: "Writes per second, value" });
+  const runUntil = async (t) => {
+    await command(page, "pause");
+    await command(page, "seek", { t });
+    await until(page, `${t} µs`, (now) => now.t === t);
+  };
+  await runUntil(400_000);
+  await load.fill("3000");
+  await load.press("Enter");
+  await runUntil(2_500_000);
+  await button(panel, "Pipelined").click();
+  await runUntil(4_800_000);
+  await page.mouse.move(0, 0);
 }
 
 /** Makes shared links start with a host's URL instead of the test server's. */
@@ -111,14 +145,28 @@ async function filmSandbox(page, name) {
 }
 
 async function cutMarks(page) {
+  page.setDefaultTimeout(10_000);
   for (const [name, mark] of Object.entries(MARKS)) {
-    const clip = await showMark(page, mark);
-    save(`mark-${name}`, await screenshot(page, { clip, quality: 95 }));
+    try {
+      const clip = await showMark(page, mark);
+      save(`mark-${name}`, await screenshot(page, { clip, quality: 95 }));
+    } catch (error) {
+      fail(`mark-${name}`, error);
+    }
   }
 }
 
 async function photograph(page, name) {
   save(name, await screenshot(page, { quality: 80 }));
+}
+
+async function photographDialog(page, name) {
+  await page.evaluate(() => document.activeElement.blur());
+  const { x, y, width, height } = await page.getByRole("dialog").boundingBox();
+  // The backdrop shows through the round corners.
+  const inset = 6;
+  const clip = { x: x + inset, y: y + inset, width: width - 2 * inset, height: height - 2 * inset, scale: 1 };
+  save(name, await screenshot(page, { clip, quality: 80 }));
 }
 
 /** Returns a screenshot as WebP, which keeps the repository small. */
@@ -135,53 +183,111 @@ function save(name, image) {
   console.log(`${path} (${Math.ceil(image.length / 1_000)} KB)`);
 }
 
+/** Reports a picture that is not retaken. The others still are. */
+function fail(name, error) {
+  console.error(`${name} failed: ${error.message}`);
+  process.exitCode = 1;
+}
+
+/** Waits for an element, and fails if it lies outside the window. */
+async function requireInView(page, selector) {
+  const { x, y, width, height } = await page.locator(selector).filter({ visible: true }).first().boundingBox();
+  const window = page.viewportSize();
+  const [across, down] = [(x + width / 2) / window.width, (y + height / 2) / window.height];
+  if (Math.min(across, down) < 0 || Math.max(across, down) > 1) throw new Error(`${selector} is outside the picture`);
+}
+
 const WIDE = { width: 1280, height: 800 };
 
-/** Each picture has the options of `open`. `capture` takes it after `act`, once the element `shows` is visible. */
+/** Each picture has the options of `open`. `capture` takes it after `act`, once all that it `shows` is in view. */
 const PICTURES = {
   // GitHub shows a README about this wide, so the text keeps its size.
   readme: { stored: ["tools"], viewport: { width: 840, height: 620 }, prepare: stopClock, capture: filmSandbox },
   marks: { stored: ["tools"], viewport: { width: 1100, height: 640 }, reducedMotion: "reduce", capture: cutMarks },
-  library: { hash: "#library=elections", viewport: WIDE, shows: "main svg" },
-  sandbox: { hash: "#demo=leader-crash&at=585ms", viewport: WIDE, stored: ["panel", "diagram"] },
+  load: {
+    stored: ["tools"],
+    paused: true,
+    viewport: { width: 1040, height: 800 },
+    act: overload,
+    shows: [
+      ".load-charts",
+      'role=slider[name="Writes per second"]',
+      'text="Pipelined"',
+      ".bar-known",
+      "text=keeps up with 3,000",
+    ],
+  },
+  library: { hash: "#library=elections", viewport: WIDE, act: picturesDrawn, shows: [".topics", "[data-story]"] },
+  sandbox: {
+    hash: "#demo=leader-crash&at=585ms",
+    viewport: WIDE,
+    stored: ["panel", "diagram"],
+    shows: ["#log-1 .cell", "text=S4 becomes the leader", "text=/^no leader, /"],
+  },
   parts: {
     query: "?embed=1&view=rows&controls=0&caption=0&poster=0&links=0",
     hash: `${linkTo(ALL_PARTS)}&at=245ms`,
     viewport: { width: 720, height: 520 },
     act: annotate,
+    shows: NUMBERED.map((_, index) => `body > b:text-is("${index + 1}")`),
   },
-  course: { hash: "#lesson=one-vote&stop=6" },
-  game: { hash: "#level=anyone&moves=w11s12t3" },
-  whiteboard: { hash: "#board=figure-7", viewport: WIDE, shows: ".setup-row" },
+  course: { hash: "#lesson=one-vote&stop=6", shows: ["text=One x, two answers", "text=Which rule would you add?"] },
+  game: {
+    hash: "#level=anyone&moves=w11s12t3",
+    shows: ["text=Level 7", "text=3 moves", "text=starts an election for term 2"],
+  },
+  whiteboard: {
+    hash: "#board=figure-7",
+    viewport: WIDE,
+    shows: [".setup-row >> nth=6", "text=Raft can reach these logs"],
+  },
   "first-story": {
     hash: "#whiteboard",
     viewport: { width: 1024, height: 700 },
     reducedMotion: "reduce",
     act: drawFirstStory,
-    shows: "#story-says",
+    shows: ["#story-says:has-text('refuses')", ".check.decides"],
   },
-  checks: { hash: `${linkTo(LOG_REPAIR)}&in=board`, viewport: WIDE, shows: ".check.decides" },
+  checks: { hash: `${linkTo(LOG_REPAIR)}&in=board`, viewport: WIDE, shows: [".check.decides"] },
   teach: {
     hash: "#teach",
     viewport: { width: 1280, height: 900 },
     prepare: setPublicUrl,
-    shows: "text=/^Slide \\d+ of/",
+    shows: ["text=/^Slide \\d+ of/"],
   },
-  exercise: { hash: linkTo(examples("docs/authoring.md")[0]), shows: "text=Make a second server the leader" },
-  scenario: { hash: `${linkTo(examples("docs/scenario-guide.md")[0])}&stop=end`, shows: "#story-says" },
-  embed: { query: "?embed=1", hash: "#demo=leader-crash&stop=3", viewport: { width: 640, height: 475 } },
+  exercise: {
+    hash: linkTo(examples("docs/authoring.md")[0]),
+    viewport: { width: 1024, height: 740 },
+    shows: ["text=Make a second server the leader"],
+  },
+  scenario: {
+    hash: `${linkTo(examples("docs/scenario-guide.md")[0])}&stop=end`,
+    shows: ["#story-says:has-text('still has')"],
+  },
+  embed: {
+    query: "?embed=1",
+    hash: "#demo=leader-crash&stop=3",
+    viewport: { width: 640, height: 475 },
+    shows: ["#log-1 .cell", "text=/^3 of \\d/"],
+  },
   diagnosis: {
     hash: "#library",
+    viewport: { width: 1024, height: 600 },
     act: (page) => page.locator("#library-words").fill("etcdmain: member a1 has already been bootstrapped"),
-    shows: "text=Read-only checks",
+    shows: ["text=Read-only checks"],
   },
   paxos: {
-    hash: "#demo=paxos-old-log&at=1.200s&compare=protocol.raft.multi-paxos",
-    viewport: WIDE,
-    shows: "dialog svg",
+    hash: "#demo=paxos-old-log&at=600ms&compare=protocol.raft.multi-paxos",
+    viewport: { width: 1280, height: 1000 },
+    shows: [
+      "text=without a leader, and Raft",
+      'role=region[name="Raft"] >> text=candidate',
+      'role=region[name="Multi-Paxos"] >> text=leader',
+    ],
+    capture: photographDialog,
   },
-  code: { ...PROGRAM_STATES["code-failed"], viewport: WIDE },
-  lab: { serve: serveFailingLab, shows: "text=Look at raft/raft.go" },
+  code: { ...PROGRAM_STATES["code-failed"], viewport: WIDE, shows: ["main >> text=Raft does this instead"] },
+  lab: { serve: serveFailingLab, viewport: { width: 1100, height: 720 }, shows: ["text=Look at raft/raft.go"] },
 };
 
 const asked = process.argv.slice(2);
@@ -191,24 +297,39 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-const browser = await launch();
-const server = await servePage();
+const browser = await launch(TEXT_FLAGS);
+const server = await servePage({ unpacked: true });
 
-async function take(name, { act, shows = ".picture .server", capture = photograph, ...where }) {
-  const { page, problems, close } = await open(browser, server, { viewport: { width: 1024, height: 640 }, ...where });
-  await act?.(page);
-  await page.locator(shows).filter({ visible: true }).first().waitFor({ timeout: 60_000 });
-  // New elements fade in, and the library draws its cards one by one.
-  await page.waitForTimeout(1500);
-  await capture(page, name);
-  const found = await problems();
-  if (found.length > 0) throw new Error(`${name}: ${found.join("\n")}`);
-  await close();
+async function take(name, { serve, prepare, act, shows = [], capture = photograph, ...where }) {
+  const served = await serve?.();
+  let opened;
+  try {
+    opened = await open(browser, server, {
+      viewport: { width: 1024, height: 640 },
+      ...where,
+      url: served?.url,
+      prepare: (page) => Promise.all([addInter(page), prepare?.(page)]),
+    });
+    const { page, problems } = opened;
+    await act?.(page);
+    for (const selector of shows) await requireInView(page, selector);
+    // New elements fade in.
+    await page.waitForTimeout(1500);
+    await requireInter(page);
+    await capture(page, name);
+    const found = await problems();
+    if (found.length > 0) throw new Error(found.join("\n"));
+  } catch (error) {
+    await opened?.page.screenshot({ path: `target/shots/failed-${name}.png` });
+    throw error;
+  } finally {
+    await opened?.close();
+    served?.end();
+  }
 }
 
 for (const name of asked.length > 0 ? asked : Object.keys(PICTURES)) {
-  const served = await PICTURES[name].serve?.();
-  await take(name, { ...PICTURES[name], url: served?.url }).finally(() => served?.end());
+  await take(name, PICTURES[name]).catch((error) => fail(name, error));
 }
 await browser.close();
 await server.close();

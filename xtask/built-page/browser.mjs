@@ -51,8 +51,12 @@ function executable() {
   return found;
 }
 
-/** @returns {Promise<Browser>} */
-export const launch = () => chromium.launch({ executablePath: executable(), args: FLAGS });
+/**
+ * @param {string[]} [moreFlags]
+ * @returns {Promise<Browser>}
+ */
+export const launch = (moreFlags = []) =>
+  chromium.launch({ executablePath: executable(), args: [...FLAGS, ...moreFlags] });
 
 /**
  * Opens a page in a new context, or in a tab that an earlier call returned.

@@ -156,7 +156,7 @@ pub fn shots(states: &[String]) -> Outcome {
 
 /// Retakes the named pictures of the manual, or all, on the page that `serve` builds.
 pub fn pictures(names: &[String]) -> Outcome {
-    // Installs the encoder, which the tests do not need.
+    // Installs the font and the encoder, which the tests do not need.
     node::script(&e2e().join("pictures"))?;
     run(with_go(&mut node::for_tests()?)?
         .env("PLAYGROUND_PAGE", serve::build()?)

@@ -24,18 +24,29 @@ set load 500/s
 at 0ms timeout S1
 at 300ms pause S3`;
 
+const LOST = `set latency 10ms
+at 0ms timeout S1
+at 100ms write x=1
+at 115ms drop S1->S2 append
+note Lost.`;
+
+const ONE_WAY = `at 0ms timeout S1
+at 100ms cut S2->S1
+cut S3->S1
+note S1 hears nothing.`;
+
 const MARGIN = 6;
 const MAX_WIDTH = 380;
 
 /** Each mark has the link of a run, and the selectors of the elements that its picture is cut around. */
 export const MARKS = {
   delayed: [story("delayed-append", 1), ".messages .held", ".messages .queued", "#server-3 .face"],
-  lost: [story("duplicate-request", 1), ".untravelled", ".capsule", "#server-1 .face"],
-  "one-way": [story("one-way-link", 1), ".links .one-way", "#server-1 .face", "#server-2 .face"],
-  stream: [story("streaming-heartbeats", 4), ".links .stream", ".server .face", ".capsule"],
+  lost: [run(LOST, "stop=1"), ".untravelled", ".capsule >> nth=0", "#server-2 .face"],
+  "one-way": [run(ONE_WAY, "stop=1"), ".links .one-way", ".server .face"],
+  stream: [story("streaming-heartbeats", 5), ".links .stream", ".server .face", ".capsule"],
   votes: [story("longer-log", 3), ".refusals", "#server-1 .face", "#server-1 .role"],
   removed: [run(REPAIR, "stop=2"), ".replaced", "#log-3 .signs-of-log", "#log-3 .cell"],
-  folded: [story("learner-promotion", "end"), "#log-1 .fold", ".headings text >> nth=0", "#log-1 .cell >> nth=-1"],
+  folded: [story("learner-promotion", "end"), ".headings text:text-is('1–5')", "#log-1 .fold", "#log-1 .cell"],
   configuration: [story("joint-consensus", 3), "#log-1 .cell:has-text('joint')"],
   "next-index": [run(REPAIR, "stop=1"), "#log-3 .next-index", "#log-3 .cell", "#server-3 .next-label"],
   unacknowledged: [story("streaming-heartbeats", 2), ".unacknowledged >> nth=0", "#log-1 .cell"],
@@ -43,7 +54,7 @@ export const MARKS = {
   voters: [story("one-way-link", 1), ".rail"],
   disk: [story("power-cut", 1), ".tray >> nth=0", "text:text-is('on disk') >> nth=0"],
   leases: [story("lease-clock-skew", 2), ".unsafe-lease", ".leases text"],
-  violation: [story("double-vote", 3), ".conflict", ".remark"],
+  violation: [story("double-vote", 3), ".conflict", ".remark", "text:has-text('is violated')"],
   progress: [run("at 0ms timeout S1\nat 100ms write x=1", "at=300ms"), "#log-2 .next", "#log-2 .cell"],
   load: [run(SLOW_FOLLOWER, "at=450ms"), ".bar-known", ".commit-name", ".distance", ".lag"],
 };
@@ -65,5 +76,9 @@ export async function showMark(page, [link, ...selectors]) {
   const y = Math.min(...edges("top")) - MARGIN;
   const width = Math.max(...edges("right")) + MARGIN - x;
   const height = Math.max(...edges("bottom")) + MARGIN - y;
+  const window = page.viewportSize();
+  if (x < 0 || y < 0 || x + width > window.width || y + height > window.height) {
+    throw new Error("a part of the mark is hidden or outside the window");
+  }
   return { x, y, width, height, scale: Math.min(1, MAX_WIDTH / width) };
 }
