@@ -98,7 +98,7 @@ async function drawFirstStory(page) {
   await author.pile(1, 2);
   await author.keep("What will S2 answer?");
   await author.press("Deliver");
-  await author.keep("S2 refuses its vote.");
+  await author.keep("S2 refuses: its last term is newer.");
   await author.press(/S1 has the longest log/);
   await author.menu("S3", "Crash");
   await author.press(/Read from the start/);
