@@ -46,7 +46,7 @@ export const MARKS = {
   stream: [story("streaming-heartbeats", 5), ".links .stream", ".server .face", ".capsule"],
   votes: [story("longer-log", 3), ".refusals", "#server-1 .face", "#server-1 .role"],
   removed: [run(REPAIR, "stop=2"), ".replaced", "#log-3 .signs-of-log", "#log-3 .cell"],
-  folded: [story("learner-promotion", "end"), ".headings text:text-is('1–5')", "#log-1 .fold", "#log-1 .cell"],
+  folded: [story("learner-promotion", "end"), ".headings text:text-is('1–5')", "#log-1 .fold >> nth=0", "#log-1 .cell"],
   configuration: [story("joint-consensus", 3), "#log-1 .cell:has-text('joint')"],
   "next-index": [run(REPAIR, "stop=1"), "#log-3 .next-index", "#log-3 .cell", "#server-3 .next-label"],
   unacknowledged: [story("streaming-heartbeats", 2), ".unacknowledged >> nth=0", "#log-1 .cell"],
