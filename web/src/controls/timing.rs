@@ -85,7 +85,7 @@ pub enum Warning {
     Splits(Time, Time),
 }
 
-/// The time range of each bar. It depends only on the settings, so that no bar moves while runs are counted.
+/// The time range of each bar.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Scale {
     from: Time,
@@ -98,6 +98,17 @@ impl Scale {
         let end = last(&timing.timeout) + timing.round_trip().0;
         let step = round_up((end - timing.timeout.start.0).div_ceil(AT_ONCE).max(1_000));
         Scale { from: Time(timing.timeout.start.0 / step * step), step: Time(step) }
+    }
+
+    /// Returns the scale with wider bars if it does not reach the 99th percentile of the elections that ended.
+    pub fn covering(mut self, found: &[Election]) -> Scale {
+        let ended: Vec<Election> = found.iter().copied().filter(|election| election.took.is_some()).collect();
+        let Some(p99) = summary(&ended).most else { return self };
+        while self.bar(Some(p99)) == BARS - 1 {
+            let step = round_up(self.step.0 + 1);
+            self = Scale { from: Time(self.from.0 / step * step), step: Time(step) };
+        }
+        self
     }
 
     /// Returns the time range of a bar. The last bar has no end.
@@ -190,6 +201,17 @@ mod tests {
         let bars = bars(scale, &found);
         assert_eq!((bars[0].runs, bars[0].first.map(|first| first.seed)), (2, Some(1)));
         assert_eq!((bars[5].runs, bars[BARS - 1].first.map(|first| first.seed)), (1, Some(4)));
+    }
+
+    #[test]
+    fn the_scale_covers_elections_that_need_many_terms() {
+        let narrow = Scale::of(&timing(150..155, 10..20));
+        let found: Vec<_> =
+            (1..=100).map(|n| election(n, Some(150 + 40 * n), n)).chain([election(0, None, 60)]).collect();
+        let scale = narrow.covering(&found);
+        assert_eq!(scale.span(0), (Time::ZERO, Some(Time::millis(500))));
+        assert_eq!(bars(scale, &found).map(|bar| bar.runs), [8, 13, 12, 13, 12, 13, 12, 13, 4, 0, 0, 1]);
+        assert_eq!(narrow.covering(&found[..1]), narrow);
     }
 
     #[test]

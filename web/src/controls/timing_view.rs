@@ -82,6 +82,7 @@ fn begin(setup: Scenario, scale: Scale, known: RwSignal<Option<Known>>) {
     RUNS.start(move || {
         let over = scheduler::work(|| runs.go(EVENTS), |over| !over);
         let found = runs.found();
+        let scale = scale.covering(found);
         known.set(Some(Known { scale, bars: timing::bars(scale, found), summary: timing::summary(found), over }));
         over
     });
