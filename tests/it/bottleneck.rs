@@ -178,7 +178,7 @@ fn the_trials_get_their_cures_when_asked_before_the_first_election() {
 
     let report = trial("pipelining");
     let unchanged = report.unchanged.unwrap();
-    assert!(unchanged.tenths_per_second.abs_diff(21_333) <= 640 && unchanged.latency == Latency::KeepsGrowing);
+    assert!(unchanged.tenths_per_second == 21_333 && unchanged.latency == Latency::KeepsGrowing);
     assert_eq!(names(&report), ["Pipelined", "512 entries per message", "Half the network latency"]);
     assert_eq!(report.suggestions[0].figures.throughput(), "3,000");
     assert_eq!(millis(report.suggestions[0].figures.latency), Some(30));

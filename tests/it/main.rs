@@ -5,6 +5,7 @@ mod bottleneck;
 mod bugs;
 mod changes;
 mod chaos;
+mod companions;
 mod newcomers;
 mod paper;
 mod digests;

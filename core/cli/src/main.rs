@@ -16,6 +16,7 @@ mod grade;
 mod document;
 mod input;
 mod lab;
+mod load_notes;
 mod log_advice;
 mod log_file;
 mod logs;

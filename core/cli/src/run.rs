@@ -11,7 +11,8 @@ use std::sync::Arc;
 
 use clap::Args;
 use raft_core::Time;
-use raft_sim_engine::metrics::Report;
+use raft_sim_engine::metrics::FullReport;
+use raft_sim_engine::metrics::seeds::ExtraMetrics;
 use raft_sim_engine::timeline::go_to::{Goal, Progress, Search};
 use raft_sim_engine::timeline::{LONGEST, Timeline};
 use raft_sim_engine::world::event_log::{Trace, What};
@@ -25,6 +26,7 @@ use raft_sim_scenario::{ParseError, Scenario, read_condition};
 use crate::arguments::{self, count, time};
 use crate::check::{MOST_EVENTS, Warning, warnings_of_text};
 use crate::input::Input;
+use crate::load_notes::{note_limits, note_missing_settings};
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note, note_late_start};
 
@@ -54,7 +56,7 @@ pub struct Run {
     /// Print the metrics as JSON
     #[arg(long)]
     metrics: bool,
-    /// Print the load's writes and their commit latency over time, as CSV
+    /// Print the load's writes and their latency over time, as CSV
     #[arg(long, conflicts_with_all = ["metrics", "seeds", "state", "json", "all"])]
     writes: bool,
     /// Run with each seed from A to B (exclusive), and print a table of the metrics
@@ -97,6 +99,7 @@ impl Run {
                 None => note(text),
             }
         }
+        note_missing_settings(&loaded.labelled.scenario);
         if let Some(seeds) = self.seeds.clone() {
             return self.run_seeds(loaded, seeds, out);
         }
@@ -124,6 +127,9 @@ impl Run {
                 note(format!("the series ends at {now}: the run is longer than {MOST_EVENTS} events"));
             }
             note_late_start(from, now);
+            if writes.recent().to <= from && from <= now {
+                note(format!("the run ends at {now}, before its first row is complete: use --until for a longer run"));
+            }
             out.write_all(writes.csv(from).as_bytes())?;
             return Ok(verdict(run.failures().is_empty()));
         }
@@ -147,7 +153,7 @@ impl Run {
     }
 }
 
-/// Plays a scenario without records. Its metrics count from `from`.
+/// Plays a scenario without records. Its metrics count from `from`, and a note says if a limit distorts them.
 fn measure(scenario: Scenario, from: Time, to: Option<Time>) -> Simulation {
     let mut trace = Trace::silent();
     let mut run = Simulation::new(Arc::new(scenario), &mut trace);
@@ -159,12 +165,13 @@ fn measure(scenario: Scenario, from: Time, to: Option<Time>) -> Simulation {
         Some(to) => run.advance(to.min(LONGEST), MOST_EVENTS, &mut trace),
         None => run.finish(MOST_EVENTS, &mut trace),
     };
+    note_limits(&[ExtraMetrics::of(run.world(), run.scenario().seed)]);
     run
 }
 
 fn print_metrics(scenario: Scenario, from: Time, to: Option<Time>, csv: bool, out: &mut Output) -> Outcome {
     let run = measure(scenario, from, to);
-    let report = Report::of(run.world());
+    let report = FullReport::of(run.world());
     if csv {
         out.write_all(report.csv().as_bytes())?;
     } else {

@@ -1,8 +1,8 @@
 //! The answer to "Why are writes slow?", found by experiment.
 //!
 //! The present cluster starts again without its backlog (`restart.rs`): once unchanged, and once for each change that
-//! applies (`remedies.rs`). `timing.rs` says how long such a run must be, `figures.rs` measures it, and `lab.rs` decides
-//! which runs are needed and ranks the changes. `report.rs` has the result and its sentences.
+//! applies (`remedies.rs`). `timing.rs` says how long such a run must be, `lab.rs` runs it, and `figures.rs` measures it.
+//! `ranking.rs` asks for the runs and ranks the changes. `report.rs` has the result and its sentences.
 //!
 //! ```
 //! use raft_library::bottleneck::Analysis;
@@ -17,6 +17,7 @@
 
 mod figures;
 mod lab;
+mod ranking;
 mod remedies;
 mod report;
 mod restart;
@@ -112,7 +113,17 @@ impl Analysis {
     /// Simulates at most this many events. Returns the report once it is complete.
     pub fn advance(&mut self, events: usize) -> Option<Report> {
         let (present, deadline) = match &mut self.stage {
-            Stage::Experiments(lab) => return lab.advance(events, self.asked.world()),
+            Stage::Experiments(lab) if lab.is_running() => {
+                lab.advance(events);
+                return None;
+            }
+            Stage::Experiments(lab) => {
+                match ranking::conclude(lab, self.asked.world()) {
+                    Ok(report) => return Some(report),
+                    Err(missing) => lab.start(missing),
+                }
+                return None;
+            }
             Stage::AwaitsLeader { present, deadline } => (present, *deadline),
         };
         let mut trace = Trace::silent();

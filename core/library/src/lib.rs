@@ -10,6 +10,8 @@
 //! - `variant`: the plain run that a story becomes with another seed or size.
 //! - `trials`: the questions about performance of *Try this*, and their measurements.
 //! - `bottleneck`: the answer to "Why are writes slow?", by experiment.
+//! - `throughput`: the throughput of a load and a tie, for that answer and for comparisons.
+//! - `companions`: the settings that belong to a load.
 //! - `random_faults`: faults and their repairs for a live run.
 //! - [`symptoms`]: the words with which people look for a scenario.
 //! - [`answers`]: the answers to frequent questions, each with the moment of a run that shows it.
@@ -33,6 +35,10 @@ pub mod variant;
 pub mod trials;
 #[doc(hidden)]
 pub mod bottleneck;
+#[doc(hidden)]
+pub mod throughput;
+#[doc(hidden)]
+pub mod companions;
 #[doc(hidden)]
 pub mod random_faults;
 pub mod symptoms;

@@ -72,9 +72,9 @@ impl Control {
 pub enum Figure {
     /// Committed writes per second.
     Throughput,
-    /// The median commit latency.
+    /// The median write latency.
     Median,
-    /// The 99th percentile of the commit latency.
+    /// The 99th percentile of the write latency.
     P99,
     /// Elections started per second.
     Elections,

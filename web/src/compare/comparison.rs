@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use raft_core::Time;
+use raft_library::throughput::tenths_per_second;
 use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::share_link::route::Workload;
 use raft_sim_engine::timeline::Timeline;
@@ -82,6 +83,13 @@ impl Side {
     /// Returns its world at the end, or as far as it has come.
     pub fn last_world(&self) -> &World {
         self.measured.as_ref().unwrap_or(self.world())
+    }
+
+    /// Returns its commits per second in the time of its measured writes.
+    pub fn throughput(&self, measured: &WriteFigures) -> u64 {
+        let Some(writes) = self.last_world().metrics().writes() else { return 0 };
+        let load = measured.per_second(measured.offered * 10);
+        (tenths_per_second(writes, &(measured.from..measured.to), load) + 5) / 10
     }
 }
 

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Sample};
+use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Sample, WRITE_LATENCIES};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Unit};
@@ -94,19 +94,32 @@ fn metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
     let each = |of: &dyn Fn(&World) -> Option<u64>| worlds.iter().map(|world| of(world)).collect::<Vec<_>>();
     if !comparison.pairing.varies(Knob::PROTOCOL) {
         let of = |measure: Measure| row(texts::measure(measure), measure.unit(), &each(&|world| measure.of(world)));
-        return Measure::ALL.map(of).into();
+        let mut rows = write_latencies(comparison, texts::WRITE_LATENCIES);
+        rows.extend(Measure::ALL.map(of));
+        return rows;
     }
     let samples: Vec<Sample> = worlds.iter().map(|world| Sample::of(world)).collect();
-    let mut rows = Vec::new();
+    let mut rows = write_latencies(comparison, WRITE_LATENCIES.map(|measure| measure.title));
     for measure in OF_PROTOCOLS.iter() {
         rows.push(row(measure.title, unit_of(measure.unit), &samples.iter().map(measure.of).collect::<Vec<_>>()));
     }
     rows.push(row(
-        NEXT_COMMIT.1,
+        NEXT_COMMIT.title,
         Unit::Time,
         &each(&|world| Some(world.metrics().longest_until_commit(world.now()).0)),
     ));
     rows
+}
+
+/// Returns the rows of a load's median and p99. They cover the same time as the result and the charts.
+fn write_latencies(comparison: &Comparison, [p50_title, p99_title]: [&'static str; 2]) -> Vec<Vec<Text>> {
+    if !comparison.has_load() {
+        return Vec::new();
+    }
+    let writes = comparison.writes();
+    let medians = Vec::from_iter(writes.iter().map(|writes| writes.median.map(|time| time.0)));
+    let p99s = Vec::from_iter(writes.iter().map(|writes| writes.p99.map(|time| time.0)));
+    vec![row(p50_title, Unit::Time, &medians), row(p99_title, Unit::Time, &p99s)]
 }
 
 fn cells(Difference { of, aspect, values }: Difference) -> Vec<Text> {

@@ -1,7 +1,8 @@
 //! Raft beside Multi-Paxos with many seeds. Plain data; `seeds_view` shows it.
 
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Plan, Samples, Spread};
+use raft_sim_engine::metrics::seeds::{ExtraMeasure, NEXT_COMMIT, OF_PROTOCOLS, Plan, Samples, Spread};
+use raft_sim_engine::timeline::compare::Unit;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scenario, format, parse};
 
@@ -44,10 +45,14 @@ impl Many {
             rows.push(row(texts::median(title), unit, &spreads.each_ref().map(|it| Some(it.as_ref()?.p50.value))));
             rows.push(row("p99", unit, &spreads.each_ref().map(|it| Some(it.as_ref()?.p99.value))));
         };
+        let spreads = |measure: &ExtraMeasure| self.0.each_ref().map(|side| measure.spread(side.extras()));
+        for measure in ExtraMeasure::of_load(self.0[0].extras()) {
+            add(measure.title, Unit::Time, spreads(measure));
+        }
         for measure in OF_PROTOCOLS.iter() {
             add(measure.title, unit_of(measure.unit), self.0.each_ref().map(|side| Spread::of(measure, side.found())));
         }
-        add(NEXT_COMMIT.1, unit_of(NEXT_COMMIT.2), self.0.each_ref().map(Samples::next_commit));
+        add(NEXT_COMMIT.title, Unit::Time, spreads(&NEXT_COMMIT));
         rows
     }
 

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 use super::comparison::{Comparison, Pairing, Side};
 use super::desk::Desk;
 use super::run_difference::{self, shown};
-use super::{modes, text as texts, verdict};
+use super::{modes, text as texts};
 use crate::components::load_charts::PlotView;
 use crate::drawing::geometry::tenths;
 use crate::drawing::load_charts::{Plot, columns, percent};
@@ -110,8 +110,8 @@ fn sentences(comparison: &Comparison, side: usize) -> Vec<Text> {
 /// The two charts of the sandbox. The figures beside them are those of the result.
 #[component]
 pub fn Charts(desk: Desk) -> impl IntoView {
-    let rate = |writes: &WriteFigures| grouped(verdict::throughput(writes));
-    let latency = |writes: &WriteFigures| shown(Unit::Time, writes.median.map(|median| median.0));
+    let rate = |side: &Side, writes: &WriteFigures| grouped(side.throughput(writes));
+    let latency = |_: &Side, writes: &WriteFigures| shown(Unit::Time, writes.median.map(|median| median.0));
     view! {
         <div class="load-charts" role="group" aria-label=t("Writes over time")>
             <div class="load-grid">
@@ -130,18 +130,20 @@ pub fn Charts(desk: Desk) -> impl IntoView {
 fn Chart(
     desk: Desk,
     title: &'static str,
-    figure: fn(&WriteFigures) -> String,
+    figure: fn(&Side, &WriteFigures) -> String,
     /// Returns the chart of some columns, on the axis of all columns.
     plot: fn(&[WriteFigures], &[WriteFigures], Time) -> Plot,
 ) -> impl IntoView {
     let sides = || 0..desk.peek(|comparison| comparison.sides.len());
-    let writes = Memo::new(move |_| desk.read(Comparison::writes));
+    let figures = Memo::new(move |_| {
+        desk.read(|all| Vec::from_iter(all.sides.iter().zip(all.writes()).map(|(side, writes)| figure(side, &writes))))
+    });
     let series = Memo::new(move |_| desk.read(|all| (all.sides.iter().map(medians).collect::<Vec<_>>(), all.end)));
     let value = |side: usize| {
         view! {
             <span class=LINES[side]>
                 <span class="unseen">{t(desk.peek(|comparison| comparison.sides[side].name.title.clone()))} " "</span>
-                <b class="compare-key">{move || figure(&writes.read()[side])}</b>
+                <b class="compare-key">{move || figures.read()[side].clone()}</b>
             </span>
         }
     };

@@ -150,6 +150,9 @@ pub fn open(name: &Text) -> Text {
     text!("Watch {name}", name)
 }
 
+/// The names of the two metrics of a load.
+pub const WRITE_LATENCIES: [&str; 2] = ["write latency, p50", "write latency, p99"];
+
 /// Returns the name of a metric.
 pub fn measure(measure: Measure) -> &'static str {
     match measure {

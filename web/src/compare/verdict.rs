@@ -1,6 +1,7 @@
 //! The result of a comparison in one sentence: a violation, or else the first figure in which the runs clearly differ.
 
 use raft_core::Time;
+use raft_library::throughput::exceeds;
 use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::timeline::compare::Measure;
 use raft_sim_picture::text::grouped;
@@ -10,9 +11,6 @@ use raft_sim_scenario::text::Text;
 use super::comparison::{Comparison, Side};
 use super::text as texts;
 use crate::text::common::{length, moment};
-
-/// The difference in percent up to which two values count as equal.
-const TIE_PERCENT: u64 = 5;
 
 /// A figure that can decide a comparison.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -59,14 +57,6 @@ pub fn scope(comparison: &Comparison) -> Text {
     Text::sentences([duration].into_iter().chain(warm_up))
 }
 
-/// Returns the commits per second. A period can end just before or after a batch, so a run that keeps up has the rate
-/// of its load.
-pub fn throughput(writes: &WriteFigures) -> u64 {
-    let keeps_up =
-        writes.refused + writes.lost == 0 && writes.committed.abs_diff(writes.offered) * 50 <= writes.offered;
-    if keeps_up { writes.offered_per_second() } else { writes.committed_per_second() }
-}
-
 fn violated(side: &Side) -> impl Iterator<Item = &'static str> {
     side.last_world().checker().violations().iter().map(|violation| violation.property().title())
 }
@@ -87,10 +77,11 @@ fn performance(comparison: &Comparison) -> Text {
             return sentence;
         }
     }
+    let first = &comparison.sides[0];
     match writes[0].median {
         Some(median) => text!(
             "Each run commits about {rate} writes/s, with a median latency of about {time}.",
-            rate = grouped(throughput(&writes[0])),
+            rate = grouped(first.throughput(&writes[0])),
             time = length(median)
         ),
         None => text!("The runs hardly differ in commits, elections and messages."),
@@ -100,7 +91,7 @@ fn performance(comparison: &Comparison) -> Text {
 impl Figure {
     fn of(self, side: &Side, writes: &WriteFigures) -> Option<u64> {
         let measure = match self {
-            Figure::Throughput => return Some(throughput(writes)),
+            Figure::Throughput => return Some(side.throughput(writes)),
             Figure::Latency => return writes.median.map(|median| median.0),
             Figure::Entries => Measure::Committed,
             Figure::Leaderless => Measure::Leaderless,
@@ -119,7 +110,7 @@ impl Figure {
         );
         let ((best, best_value), others) = values.split_first()?;
         let worst_value = others.last()?.1;
-        if best_value.abs_diff(worst_value) * 100 <= TIE_PERCENT * worst_value.max(*best_value) {
+        if !exceeds(*best_value, worst_value) && !exceeds(worst_value, *best_value) {
             return None;
         }
         let mut clauses = self.clause(&best.name.subject, *best_value);
@@ -183,7 +174,7 @@ mod tests {
     fn throughput_decides_before_latency_and_the_better_run_comes_first() {
         let loaded = playback(Trial::find("pipelining").expect("a trial").scenario);
         let modes = "replication.stop-and-wait.pipelined";
-        check_result(&loaded, contrast(modes), "Pipelined commits 3,000 writes/s, and stop-and-wait 2,129.");
+        check_result(&loaded, contrast(modes), "Pipelined commits 3,000 writes/s, and stop-and-wait 2,133.");
         check_result(
             &loaded,
             contrast(&format!("{modes}.1000")),

@@ -25,7 +25,7 @@ const FOR_LONG_LINKS: &str = "set election-timeout 1s..2s\nset heartbeat 100ms\n
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Location {
     /// The default settings.
-    Paper,
+    Default,
     /// Short links.
     DataCentre,
     /// Three sites with long links between them.
@@ -34,7 +34,7 @@ pub enum Location {
 
 impl Location {
     /// All locations in their order.
-    pub const ALL: [Location; 3] = [Location::Paper, Location::DataCentre, Location::Regions];
+    pub const ALL: [Location; 3] = [Location::Default, Location::DataCentre, Location::Regions];
 
     /// Returns true if this many servers are enough for it.
     pub fn takes(self, servers: usize) -> bool {
@@ -49,7 +49,7 @@ pub fn scenario(servers: usize, location: Location, preset: Option<&Preset>, loa
         text += &format!("preset {}\n", preset.name);
     }
     match location {
-        Location::Paper => {}
+        Location::Default => {}
         Location::DataCentre => text += ONE_DATA_CENTRE,
         Location::Regions => {
             for (region, name) in REGIONS.iter().enumerate() {
@@ -84,7 +84,7 @@ mod tests {
 
     #[test]
     fn every_new_cluster_has_a_text_and_commits_its_load() {
-        assert_eq!(scenario(5, Location::Paper, None, 0), scenarios::first());
+        assert_eq!(scenario(5, Location::Default, None, 0), scenarios::first());
         for location in Location::ALL {
             for preset in PRESETS.iter().map(Some).chain([None]) {
                 for servers in (1..=MAX_SERVERS).filter(|servers| location.takes(*servers)) {

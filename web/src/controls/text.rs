@@ -48,7 +48,7 @@ pub fn group(group: Group) -> &'static str {
 /// Returns the name of a new cluster's location.
 pub fn location(location: Location) -> &'static str {
     match location {
-        Location::Paper => "The paper's network",
+        Location::Default => "Default network",
         Location::DataCentre => "One data centre",
         Location::Regions => "Three regions",
     }
@@ -59,7 +59,7 @@ pub fn about_location(location: Location, has_preset: bool) -> Text {
     const REGIONS: &str = "A message between east, west and asia takes 30 to 100 ms, and a disk write 1 ms.";
     const LONG_LINKS: &str = "To suit these links, timeouts are longer and replication is pipelined.";
     match location {
-        Location::Paper => "A message takes 10 to 20 ms.".into(),
+        Location::Default => "A message takes 10 to 20 ms.".into(),
         Location::DataCentre => "A message takes 0.2 to 0.5 ms, and a disk write 1 ms.".into(),
         Location::Regions if has_preset => REGIONS.into(),
         Location::Regions => Text::sentences([REGIONS.into(), LONG_LINKS.into()]),

@@ -2,11 +2,10 @@
 
 use raft_core::Time;
 use raft_library::variant::ignore_story_expectations;
-use raft_sim_engine::metrics::WriteFigures;
-use raft_sim_engine::metrics::seeds::{MEASURES, Plan, Ranked, Sample, Samples, Spread, Summary, Unit};
+use raft_sim_engine::metrics::seeds::{
+    ExtraMeasure, ExtraMetrics, MEASURES, Plan, Ranked, Sample, Samples, Spread, Summary, Unit,
+};
 use raft_sim_scenario::Scenario;
-
-use super::text as texts;
 
 /// The number of bars.
 pub const BARS: usize = 12;
@@ -40,6 +39,8 @@ pub struct Comparison {
     pub wanted: u64,
     /// The finished runs, by seed.
     pub samples: Vec<Sample>,
+    /// Their further metrics.
+    pub extras: Vec<ExtraMetrics>,
     /// Their summary.
     pub summary: Summary,
     /// The rows of the table.
@@ -52,7 +53,16 @@ impl Comparison {
     /// Creates a comparison without finished runs.
     pub fn new(plan: Plan, until: Time, wanted: u64) -> Comparison {
         let summary = plan.summary(&[]);
-        Comparison { plan, until, wanted, samples: Vec::new(), summary, metrics: Vec::new(), is_running: true }
+        Comparison {
+            plan,
+            until,
+            wanted,
+            samples: Vec::new(),
+            extras: Vec::new(),
+            summary,
+            metrics: Vec::new(),
+            is_running: true,
+        }
     }
 
     /// Adds the runs that are finished since the last call.
@@ -60,6 +70,7 @@ impl Comparison {
         let found = runs.found();
         if found.len() > self.samples.len() {
             self.samples.extend_from_slice(&found[self.samples.len()..]);
+            self.extras.extend_from_slice(&runs.extras()[self.extras.len()..]);
             ignore_story_expectations(self.plan.scenario(), &mut self.samples);
             self.summary = self.plan.summary(&self.samples);
             self.metrics = metrics(runs);
@@ -77,17 +88,11 @@ impl Comparison {
     }
 }
 
-/// Returns all metrics. Under load, the time from a write's offer comes first, because the commit latency starts only at
-/// the leader's append, and so misses a stalled leader.
+/// Returns all metrics, those of a load first.
 fn metrics(runs: &Samples) -> Vec<Metric> {
     let mut metrics = Vec::new();
-    let write_latency = |title, of: fn(&WriteFigures) -> Option<Time>| {
-        let values = runs.loads().iter().filter_map(|(seed, load)| Some(Ranked { value: of(load)?.0, seed: *seed }));
-        Metric { title, unit: Unit::Time, values: values.collect() }
-    };
-    if !runs.loads().is_empty() {
-        metrics.push(write_latency(texts::WRITE_P50, |load| load.median));
-        metrics.push(write_latency(texts::WRITE_P99, |load| load.p99));
+    for measure in ExtraMeasure::of_load(runs.extras()) {
+        metrics.push(Metric { title: measure.title, unit: Unit::Time, values: measure.values(runs.extras()) });
     }
     for measure in &MEASURES {
         let values = runs.found().iter().filter_map(|run| Some(Ranked { value: (measure.of)(run)?, seed: run.seed }));

@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{Plan, Samples, csv};
+use raft_sim_engine::metrics::seeds::{Plan, Samples, csv_with_extras};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_scenario as scenario;
@@ -177,7 +177,7 @@ fn SeedResults() -> impl IntoView {
             let run = page.labelled().with_scenario(known.plan.scenario().clone());
             let link = link_base::get() + &Route::from(Place::Scenario(run)).to_string();
             let of_seed = |seed| format!("{link}{}", View { seed: Some(seed), ..View::default() });
-            Some(csv(&known.samples, &known.summary, of_seed))
+            Some(csv_with_extras(&known.samples, &known.extras, &known.summary, of_seed))
         });
         save_file(&page.file_name("-seeds.csv"), &text.unwrap_or_default());
         was_saved.set(true);

@@ -36,10 +36,6 @@ pub const OUTDATED: &str = "The scenario has changed since these runs.";
 pub const HEADS: [&str; 5] = ["", "Median", "p90", "p99", "Worst"];
 /// No property is violated.
 pub const SAFE: &str = "No safety property is violated.";
-/// The row of the median time from offer to commit.
-pub const WRITE_P50: &str = "Write latency (p50)";
-/// The row of its 99th percentile.
-pub const WRITE_P99: &str = "Write latency (p99)";
 
 /// Returns the caption of the table.
 pub fn until(report: &Report) -> Text {

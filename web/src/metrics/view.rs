@@ -1,7 +1,7 @@
 //! The Metrics panel: one table of the run up to the visible moment, whose rows open their charts.
 
 use leptos::prelude::*;
-use raft_sim_engine::metrics::Report;
+use raft_sim_engine::metrics::{FullReport, Report};
 use raft_sim_explain::export::to_json;
 use raft_sim_scenario::text::Text;
 
@@ -31,8 +31,8 @@ fn MetricsPanel() -> impl IntoView {
     let page = use_page();
     let report = Memo::new(move |_| page.watch(|playback| Report::of(playback.world())));
     scroll_to_top();
-    let save_button = |words: &'static str, ending: &'static str, text: fn(&Report) -> String| {
-        let save = move |_| save_file(&page.file_name(ending), &report.with_untracked(text));
+    let save_button = |words: &'static str, ending: &'static str, text: fn(&FullReport) -> String| {
+        let save = move |_| save_file(&page.file_name(ending), &text(&page.world(FullReport::of)));
         view! {
             <button class="small" on:click=save>
                 {t(words)}
@@ -47,7 +47,7 @@ fn MetricsPanel() -> impl IntoView {
             </table>
             <div class="row">
                 {save_button(texts::SAVE_JSON, "-metrics.json", to_json)}
-                {save_button(texts::SAVE_CSV, "-metrics.csv", Report::csv)}
+                {save_button(texts::SAVE_CSV, "-metrics.csv", FullReport::csv)}
             </div>
             <SeedsSection />
         </div>

@@ -2,37 +2,40 @@
 
 use std::io::Write;
 
-use raft_core::Time;
-use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Plan, Ranked, Sample, Spread, Summary, Unit};
+use raft_sim_engine::metrics::seeds::{
+    ExtraMeasure, ExtraMetrics, NEXT_COMMIT, OF_PROTOCOLS, Plan, Sample, Spread, Summary,
+};
 use raft_sim_scenario::Protocol;
 
-use super::table::{aligned, shown};
+use super::table::{Row, aligned, shown};
+use crate::load_notes::note_limits;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
 
-/// Runs a plan with both protocols, and prints their metrics side by side. `run` returns each run with its longest time
-/// until the next commit.
+/// Runs a plan with both protocols, and prints their metrics side by side. `run` returns the metrics of all seeds.
 pub(super) fn compare(
     plan: &Plan,
-    run: impl Fn(&Plan) -> Vec<(Sample, Time)>,
+    run: impl Fn(&Plan) -> (Vec<Sample>, Vec<ExtraMetrics>),
     as_json: bool,
     out: &mut Output,
 ) -> Outcome {
     let [raft, paxos] = Protocol::ALL
         .map(|protocol| plan.with_protocol(protocol).map_err(|error| format!("--protocols: {}", error.text())));
+    let mut all_extras = Vec::new();
     let both = [raft?, paxos?].map(|mut side| {
         let changed = side.adapt_to(plan);
         note_changed_steps(side.scenario().protocol, &changed);
-        let runs = run(&side);
-        let waits = runs.iter().map(|(sample, wait)| Ranked { value: wait.0, seed: sample.seed }).collect();
-        let samples: Vec<Sample> = runs.into_iter().map(|(sample, _)| sample).collect();
-        let metrics = OF_PROTOCOLS.iter().filter_map(|measure| Spread::of(measure, &samples));
-        let metrics = metrics.chain(Spread::of_values(NEXT_COMMIT.0, waits)).collect();
+        let (samples, extras) = run(&side);
+        let mut metrics = Vec::from_iter(OF_PROTOCOLS.iter().filter_map(|measure| Spread::of(measure, &samples)));
+        metrics.extend(NEXT_COMMIT.spread(&extras));
+        metrics.extend(ExtraMeasure::of_load(&extras).iter().filter_map(|measure| measure.spread(&extras)));
+        all_extras.extend(extras);
         Summary { metrics, ..side.summary(&samples) }
     });
+    note_limits(&all_extras);
     match as_json {
         true => writeln!(out, "{}", serde_json::json!({ "raft": both[0], "multiPaxos": both[1] }))?,
-        false => writeln!(out, "{}", lines(&both).join("\n"))?,
+        false => writeln!(out, "{}", lines(&both, ExtraMeasure::of_load(&all_extras)).join("\n"))?,
     }
     Ok(verdict(both.iter().all(Summary::is_well)))
 }
@@ -49,8 +52,8 @@ fn note_changed_steps(protocol: Protocol, lines: &[u32]) {
     }
 }
 
-fn lines(both: &[Summary; 2]) -> Vec<String> {
-    let row = |(name, title, unit): (&str, &str, Unit)| {
+fn lines(both: &[Summary; 2], of_load: &[ExtraMeasure]) -> Vec<String> {
+    let row = |Row { name, title, unit }| {
         let [[a, b], [c, d]] =
             both.each_ref().map(|summary| match summary.metrics.iter().find(|spread| spread.metric == name) {
                 Some(spread) => [spread.p50, spread.p99].map(|ranked| shown(unit, ranked.value)),
@@ -59,8 +62,8 @@ fn lines(both: &[Summary; 2]) -> Vec<String> {
         [title.to_owned(), a, b, c, d]
     };
     let mut rows = vec![["", "Raft: median", "p99", "Multi-Paxos: median", "p99"].map(str::to_owned)];
-    let measures = OF_PROTOCOLS.iter().map(|measure| (measure.name, measure.title, measure.unit));
-    rows.extend(measures.chain([NEXT_COMMIT]).map(row));
+    let measures = of_load.iter().map(Row::from).chain(OF_PROTOCOLS.iter().map(Row::from));
+    rows.extend(measures.chain([Row::from(&NEXT_COMMIT)]).map(row));
     let mut lines = aligned(&rows);
     lines.push(format!("\nRuns of each protocol: {}. Settings that only Raft has are off for both.", both[0].runs));
     for (protocol, Summary { runs, violations, problems, .. }) in Protocol::ALL.iter().zip(both) {

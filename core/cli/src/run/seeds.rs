@@ -3,6 +3,7 @@
 //! Each seed is one run. The runs are sorted by seed before anything is counted, so the output does not depend on the
 //! number of threads.
 
+use std::collections::BTreeMap;
 use std::io::{IsTerminal, Write, stderr};
 use std::ops::Range;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -11,7 +12,9 @@ use std::time::{Duration, Instant};
 
 use raft_core::Time;
 use raft_library::variant::ignore_story_expectations;
-use raft_sim_engine::metrics::seeds::{MEASURES, Plan, Sample, Summary, csv};
+use raft_sim_engine::metrics::seeds::{
+    ExtraMeasure, ExtraMetrics, MEASURES, Plan, Sample, Spread, Summary, WRITE_LATENCIES, csv_with_extras,
+};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, decode_ignoring_labels};
 use raft_sim_scenario::labels::Labelled;
@@ -19,10 +22,11 @@ use raft_sim_scenario::units::length;
 use serde::Serialize;
 
 use super::Run;
-use super::table::{aligned, shown};
+use super::table::{Row, aligned, shown};
 use crate::arguments::threads;
 use crate::convert;
 use crate::input::Loaded;
+use crate::load_notes::note_limits;
 use crate::outcome::{Outcome, verdict};
 use crate::output::{Output, note};
 
@@ -47,20 +51,26 @@ impl Run {
         let plan = Plan::new(loaded.parsed(), self.from.unwrap_or_default(), until);
         let most = usize::try_from(end - start).unwrap_or(usize::MAX).max(1);
         let threads = threads(self.jobs).min(most);
+        let run = |plan: &Plan| -> (Vec<Sample>, Vec<ExtraMetrics>) {
+            sample(|seed| plan.sample_with_extras(seed), seeds.clone(), threads).into_iter().unzip()
+        };
         if self.protocols {
-            let run = |plan: &Plan| sample(|seed| plan.sample_with_next_commit(seed), seeds.clone(), threads);
             return super::protocols::compare(&plan, run, self.json, out);
         }
-        let mut samples = sample(|seed| plan.sample(seed), seeds, threads);
+        let (mut samples, extras) = run(&plan);
         if ignore_story_expectations(plan.scenario(), &mut samples) {
             note("the expectations of a library story are not checked: they are written for its own seed");
         }
-        let summary = plan.summary(&samples);
+        let mut summary = plan.summary(&samples);
+        // Programs find the released metrics at their places.
+        summary.metrics.extend(WRITE_LATENCIES.iter().filter_map(|measure| measure.spread(&extras)));
+        note_limits(&extras);
         note_what_is_missing(&plan, &samples, until);
         if self.csv {
-            out.write_all(csv(&samples, &summary, |seed| links.of(seed).unwrap_or_default()).as_bytes())?;
+            let link = |seed| links.of(seed).unwrap_or_default();
+            out.write_all(csv_with_extras(&samples, &extras, &summary, link).as_bytes())?;
         } else if self.json {
-            writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &summary, &links))?)?;
+            writeln!(out, "{}", serde_json::to_string(&SeedResults::new(&samples, &extras, &summary, &links))?)?;
         } else {
             out.write_all(text(&samples, &summary, &links).as_bytes())?;
         }
@@ -134,7 +144,16 @@ impl Links {
 #[derive(Serialize)]
 struct SeedResults<'a> {
     total: Total<'a>,
-    runs: Vec<Linked<&'a Sample>>,
+    runs: Vec<RunResult<'a>>,
+}
+
+#[derive(Serialize)]
+struct RunResult<'a> {
+    #[serde(flatten)]
+    run: Linked<&'a Sample>,
+    /// The write latencies of a load, by name.
+    #[serde(flatten)]
+    of_load: BTreeMap<&'static str, Option<u64>>,
 }
 
 #[derive(Serialize)]
@@ -159,12 +178,16 @@ struct Linked<T> {
 }
 
 impl<'a> SeedResults<'a> {
-    fn new(samples: &'a [Sample], summary: &'a Summary, links: &Links) -> SeedResults<'a> {
+    fn new(samples: &'a [Sample], extras: &[ExtraMetrics], summary: &'a Summary, links: &Links) -> SeedResults<'a> {
         let worst = summary.metrics.iter().filter_map(|spread| {
             let seed = spread.worst()?.seed;
             Some(Linked { of: Worst { metric: spread.metric, seed }, link: links.of(seed) })
         });
-        let runs = samples.iter().map(|run| Linked { of: run, link: links.of(run.seed) });
+        let of_load = ExtraMeasure::of_load(extras);
+        let runs = samples.iter().zip(extras).map(|(run, extra)| RunResult {
+            run: Linked { of: run, link: links.of(run.seed) },
+            of_load: of_load.iter().map(|measure| (measure.name, (measure.of)(extra))).collect(),
+        });
         SeedResults { total: Total { summary, worst: worst.collect() }, runs: runs.collect() }
     }
 }
@@ -174,8 +197,7 @@ fn text(samples: &[Sample], summary: &Summary, links: &Links) -> String {
     let all = summary.runs;
     let mut lines = vec![head(samples), String::new()];
     lines.extend(table(summary));
-    for spread in summary.metrics.iter().filter(|spread| spread.runs < all) {
-        let title = MEASURES.iter().find(|measure| measure.name == spread.metric).map_or("", |measure| measure.title);
+    for (Row { title, .. }, spread) in metrics(summary).filter(|(_, spread)| spread.runs < all) {
         lines.push(format!("{title}: {} of {all} runs have no value.", all - spread.runs));
     }
     lines.push(String::new());
@@ -211,13 +233,17 @@ fn head(samples: &[Sample]) -> String {
     }
 }
 
+/// Returns the metrics that have values, in the order for a reader.
+fn metrics(summary: &Summary) -> impl Iterator<Item = (Row, &Spread)> {
+    let rows = WRITE_LATENCIES.iter().map(Row::from).chain(MEASURES.iter().map(Row::from));
+    rows.filter_map(|row| summary.metrics.iter().find(|spread| spread.metric == row.name).map(|spread| (row, spread)))
+}
+
 /// Returns the table of the metrics, with aligned columns.
 fn table(summary: &Summary) -> Vec<String> {
     let head = ["", "median", "p90", "p99", "worst", "worst seed", "runs above 0"].map(str::to_owned);
     let mut rows = vec![head];
-    for measure in &MEASURES {
-        let Some(spread) = summary.metrics.iter().find(|spread| spread.metric == measure.name) else { continue };
-
+    for (measure, spread) in metrics(summary) {
         let [p50, p90, p99, max] = spread.quantiles().map(|ranked| shown(measure.unit, ranked.value));
         let seed = spread.worst().map_or_else(|| "-".to_owned(), |worst| worst.seed.to_string());
         rows.push([measure.title.to_owned(), p50, p90, p99, max, seed, spread.above_zero.to_string()]);

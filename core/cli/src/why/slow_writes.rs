@@ -11,6 +11,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{format, format_action};
 use serde_json::{Value, json};
 
+use crate::load_notes::note_missing_settings;
 use crate::outcome::Outcome;
 use crate::output::Output;
 
@@ -23,6 +24,7 @@ pub(super) fn answer(run: &Run, as_json: bool, out: &mut Output) -> Outcome {
         }
         Obstacle::Programs => "this question needs the built-in servers, and the run has a program".to_owned(),
     })?;
+    note_missing_settings(run.scenario());
     let report = analysis.finish();
     if as_json {
         writeln!(out, "{}", json_of(&report, now))?;

@@ -11,6 +11,7 @@ mod json;
 mod kv_store;
 #[cfg(unix)]
 mod lab;
+mod load;
 mod logs;
 mod manual;
 mod seeds;
@@ -529,7 +530,7 @@ const SLOW_WRITES: &str = "\
 Why are writes slow? (at 0.000 ms)
   The cluster commits 50 of 100 writes/s.
   The same cluster, started again with one change:
-    Change                    writes/s        latency
+    Change                    writes/s  write latency
     No change                       50  keeps growing
     Pipelined                      100          20 ms  [set replication pipelined]
     8 entries per message          100          30 ms  [set batch 8]

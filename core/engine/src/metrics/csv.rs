@@ -2,8 +2,10 @@
 
 use alloc::format;
 use alloc::string::String;
+use alloc::vec;
+use alloc::vec::Vec;
 
-use super::report::{Report, Shape};
+use super::report::{FullReport, Report, Shape};
 
 impl Report {
     /// Writes all numbers except histograms: a row has a table, the name of a row in this table, a metric and its value.
@@ -31,18 +33,7 @@ impl Report {
             add("leaderlessSpans", &format!("{from}"), &[("to", *to)]);
         }
         for (name, shape) in self.distributions() {
-            let Shape { count, min, mean, p50, p90, p99, max, histogram: _ } = *shape;
-            let all = [
-                ("count", count),
-                ("min", min),
-                ("mean", mean),
-                ("p50", p50),
-                ("p90", p90),
-                ("p99", p99),
-                ("max", max),
-            ];
-            // The other numbers have no meaning without values.
-            add("distributions", name, if count == 0 { &all[..1] } else { &all });
+            add("distributions", name, &numbers(shape));
         }
         for server in &self.servers {
             add(
@@ -102,4 +93,24 @@ impl Report {
             ("silences", &self.silences),
         ]
     }
+}
+
+impl FullReport {
+    /// Writes the rows of [`Report::csv`], and then those of the write latency.
+    pub fn csv(&self) -> String {
+        let mut out = self.report.csv();
+        for (metric, value) in self.write_latency.iter().flat_map(numbers) {
+            out.push_str(&format!("distributions,writeLatency,{metric},{value}\n"));
+        }
+        out
+    }
+}
+
+fn numbers(shape: &Shape) -> Vec<(&'static str, u64)> {
+    let Shape { count, min, mean, p50, p90, p99, max, histogram: _ } = *shape;
+    // The other numbers have no meaning without values.
+    if count == 0 {
+        return vec![("count", 0)];
+    }
+    vec![("count", count), ("min", min), ("mean", mean), ("p50", p50), ("p90", p90), ("p99", p99), ("max", max)]
 }

@@ -23,6 +23,8 @@ use raft_sim_scenario::MessageKind;
 
 pub use election_cost::ElectionCost;
 pub use histogram::Histogram;
+#[doc(hidden)]
+pub use report::FullReport;
 pub use report::{ColumnReport, MessageReport, Report, ServerReport, Shape};
 pub use series::{Column, Series, ServerColumn};
 #[doc(hidden)]
@@ -68,6 +70,7 @@ struct MetricCounts {
     spans: Arc<Vec<(Time, Time)>>,
     longest_until_commit: Time,
     commits: Histogram,
+    write_latencies: Histogram,
     /// These four are the fields of [`ElectionCost`].
     steady_commits: Histogram,
     entries_in_votes: u64,
@@ -215,6 +218,19 @@ impl Metrics {
     pub(crate) fn start_writes(&mut self, now: Time) {
         if !self.off && self.writes.is_none() {
             self.writes = Some(Box::new(Writes::new(now)));
+        }
+    }
+
+    /// Returns the times from the offer of the load's writes to their commit; `None` in a run without load.
+    #[doc(hidden)]
+    pub fn write_latencies(&self) -> Option<&Histogram> {
+        self.writes.is_some().then_some(&self.tally.write_latencies)
+    }
+
+    /// Counts the commit of an entry. It has a serial number if it is a write of the load.
+    pub(crate) fn commit_write(&mut self, now: Time, term: Term, serial: Option<u64>) {
+        if let Some(latency) = self.writes.as_mut().and_then(|writes| writes.commit(now, term, serial)) {
+            self.tally.write_latencies.add(latency);
         }
     }
 

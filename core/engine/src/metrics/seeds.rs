@@ -5,6 +5,7 @@
 
 mod adapt;
 mod csv;
+mod extra;
 mod measure;
 mod sentences;
 mod summary;
@@ -25,11 +26,13 @@ use serde::Serialize;
 pub(crate) use adapt::adapt;
 pub use csv::csv;
 #[doc(hidden)]
-pub use measure::NEXT_COMMIT;
+pub use csv::csv_with_extras;
+#[doc(hidden)]
+pub use extra::{ExtraMeasure, ExtraMetrics, NEXT_COMMIT, WRITE_LATENCIES};
 pub use measure::{MEASURES, Measure, OF_PROTOCOLS, Unit};
 pub use summary::{Ranked, Spread, Summary, SummedProblem, SummedViolation};
 
-use super::{ElectionCost, WriteFigures, Writes};
+use super::ElectionCost;
 use crate::checks::linearizability::{Check, MOST_WORK, Verdict};
 use crate::checks::safety::SafetyProperty;
 use crate::timeline::LONGEST;
@@ -163,16 +166,16 @@ impl Plan {
 
     /// Returns the metrics of one run.
     pub fn sample(&self, seed: u64) -> Sample {
-        self.sample_with_next_commit(seed).0
+        self.sample_with_extras(seed).0
     }
 
-    /// Returns the metrics of one run, and its longest time until the next commit.
+    /// Returns the metrics of one run, including those that a [`Sample`] lacks.
     #[doc(hidden)]
-    pub fn sample_with_next_commit(&self, seed: u64) -> (Sample, Time) {
+    pub fn sample_with_extras(&self, seed: u64) -> (Sample, ExtraMetrics) {
         let mut run = SeedRun::new(self, seed);
         loop {
             if let Some(sample) = run.go(self, usize::MAX) {
-                return (sample, run.longest_until_commit());
+                return (sample, run.extras());
             }
         }
     }
@@ -185,16 +188,13 @@ pub struct Samples {
     seeds: Range<u64>,
     present: Option<SeedRun>,
     found: Vec<Sample>,
-    /// The longest time until the next commit in each of these runs.
-    waits: Vec<Ranked>,
-    /// The seed and the figures of each of these runs that has a load.
-    loads: Vec<(u64, WriteFigures)>,
+    extras: Vec<ExtraMetrics>,
 }
 
 impl Samples {
     /// Creates the runs. None of them has started.
     pub fn new(plan: Plan, seeds: Range<u64>) -> Samples {
-        Samples { plan, seeds, present: None, found: Vec::new(), waits: Vec::new(), loads: Vec::new() }
+        Samples { plan, seeds, present: None, found: Vec::new(), extras: Vec::new() }
     }
 
     /// Returns the plan.
@@ -207,16 +207,10 @@ impl Samples {
         &self.found
     }
 
-    /// Returns the distribution of [`NEXT_COMMIT`] in the finished runs.
+    /// Returns the further metrics of the finished runs.
     #[doc(hidden)]
-    pub fn next_commit(&self) -> Option<Spread> {
-        Spread::of_values(NEXT_COMMIT.0, self.waits.clone())
-    }
-
-    /// Returns the seed of each finished run with a load, and the figures of that load from the start of the run.
-    #[doc(hidden)]
-    pub fn loads(&self) -> &[(u64, WriteFigures)] {
-        &self.loads
+    pub fn extras(&self) -> &[ExtraMetrics] {
+        &self.extras
     }
 
     /// Continues for about this many events, at most to the end of the present run. Returns true after the last run.
@@ -225,8 +219,7 @@ impl Samples {
         let run = self.present.get_or_insert_with(|| SeedRun::new(&self.plan, seed));
         if let Some(sample) = run.go(&self.plan, events) {
             self.found.push(sample);
-            self.waits.push(Ranked { value: run.longest_until_commit().0, seed });
-            self.loads.extend(run.run.world().metrics().writes().map(Writes::total).map(|load| (seed, load)));
+            self.extras.push(run.extras());
             self.present = None;
             self.seeds.next();
         }
@@ -307,9 +300,8 @@ impl SeedRun {
         }
     }
 
-    fn longest_until_commit(&self) -> Time {
-        let world = self.run.world();
-        world.metrics().longest_until_commit(world.now())
+    fn extras(&self) -> ExtraMetrics {
+        ExtraMetrics::of(self.run.world(), self.run.scenario().seed)
     }
 
     fn problems(&self, plan: &Plan) -> Vec<Problem> {

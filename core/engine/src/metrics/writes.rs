@@ -48,6 +48,10 @@ pub struct WriteFigures {
     pub median: Option<Time>,
     /// The 99th percentile of that time.
     pub p99: Option<Time>,
+    /// The time of the last commit before the span, or zero.
+    pub previous_commit: Time,
+    /// The time of the last commit before its end, or zero.
+    pub last_commit: Time,
 }
 
 impl WriteFigures {
@@ -99,6 +103,7 @@ impl Span {
         counts.over_limit += next.counts.over_limit;
         counts.lost += next.counts.lost;
         counts.waiting = next.counts.waiting;
+        counts.last_commit = next.counts.last_commit;
         counts.elections += next.counts.elections;
         self.latencies.merge(&next.latencies);
     }
@@ -224,15 +229,15 @@ impl Writes {
         }
     }
 
-    /// Records the commit of an entry. It has a serial number if it is a write of the load.
-    pub(crate) fn commit(&mut self, now: Time, term: Term, serial: Option<u64>) {
+    /// Records the commit of an entry. Returns its latency if it is a write of the load, and so has a serial number.
+    pub(super) fn commit(&mut self, now: Time, term: Term, serial: Option<u64>) -> Option<Time> {
         self.committed_term = term;
-        if let Some(place) = serial.and_then(|serial| self.place_of(serial))
-            && let Some(write) = self.open.remove(place)
-        {
-            self.tick.counts.committed += 1;
-            self.tick.latencies.add(now.since(write.offered));
-        }
+        let write = self.open.remove(self.place_of(serial?)?)?;
+        let latency = now.since(write.offered);
+        self.tick.counts.committed += 1;
+        self.tick.counts.last_commit = now;
+        self.tick.latencies.add(latency);
+        Some(latency)
     }
 
     /// Records a crash, which loses the writes that the server has not appended yet.
@@ -261,8 +266,10 @@ impl Writes {
 
     fn complete_tick(&mut self) {
         self.tick.counts.waiting = self.waiting();
-        let WriteFigures { from, to, .. } = self.tick.counts;
+        let WriteFigures { from, to, last_commit, .. } = self.tick.counts;
         let tick = Arc::new(core::mem::replace(&mut self.tick, Span::empty(to, to + TICK)));
+        self.tick.counts.previous_commit = last_commit;
+        self.tick.counts.last_commit = last_commit;
         let columns = Arc::make_mut(&mut self.columns);
         if from.0 == self.width.0 * MAX_COLUMNS as u64 {
             *columns = columns.chunks(2).map(|pair| Arc::new(Span::merged(pair))).collect();

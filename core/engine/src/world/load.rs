@@ -161,9 +161,7 @@ impl World {
 
     /// Counts an entry that a server is the first to apply.
     pub(super) fn count_commit(&mut self, term: Term, request: Option<&Request>) {
-        if let Some(writes) = &mut self.metrics.writes {
-            writes.commit(self.now, term, request.and_then(serial_of));
-        }
+        self.metrics.commit_write(self.now, term, request.and_then(serial_of));
     }
 
     /// Returns true if a leader is running and has room for another uncommitted entry.

@@ -11,10 +11,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 
 use super::timing::{everywhere, times};
-use crate::trials::Measurement;
-
-/// The difference in percent up to which two figures are a tie.
-const TIE_PERCENT: u64 = 5;
+use crate::throughput::{self, backlog_grows, exceeds};
 
 /// The share in percent by which a change must lower the latency if it adds no throughput.
 const LATENCY_GAIN_PERCENT: u64 = 10;
@@ -25,13 +22,13 @@ const LATENCY_GAIN_PERCENT: u64 = 10;
 pub struct Figures {
     /// The committed writes per second, in tenths, so that a light load has a rate too.
     pub tenths_per_second: u64,
-    /// The commit latency.
+    /// The write latency.
     pub latency: Latency,
     /// True if a disk gets more writes than it can do. The other servers can still commit without delay.
     pub(super) has_disk_backlog: bool,
 }
 
-/// The commit latency of a cluster. The order is from the best to the worst.
+/// The write latency of a cluster. The order is from the best to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Latency {
     /// The median of a steady run.
@@ -45,29 +42,15 @@ pub enum Latency {
 impl Figures {
     /// Measures a period that has just ended. Returns `None` if it is too short to have two halves.
     pub(super) fn measure(world: &World, period: &Range<Time>) -> Option<Figures> {
-        let writes = |period| Measurement::of_load(world, &period)?.writes.filter(|writes| writes.offered > 0);
-        let middle = Time(period.start.0.midpoint(period.end.0));
-        let whole = writes(period.clone())?;
-        let early = writes(period.start..middle)?;
-        let late = writes(early.to..period.end)?;
-
-        let has_slowed = early.median.zip(late.median).is_none_or(|(early, late)| late.0 > early.0 + early.0 / 8);
-        let gains_backlog = |offered: u64, ended: u64| offered > ended + offered / 100;
-        let is_piling_up =
-            [early, late].iter().all(|it| gains_backlog(it.offered, it.committed + it.refused + it.lost));
-        let latency = match whole.median {
+        let writes = world.metrics().writes()?;
+        let keeps_growing = backlog_grows(writes, period)?;
+        let latency = match writes.between(period.start, period.end).median {
             None => Latency::NoCommits,
-            // Only the simulator's limit stops this backlog.
-            Some(_) if late.over_limit > 0 => Latency::KeepsGrowing,
-            Some(_) if is_piling_up && has_slowed => Latency::KeepsGrowing,
+            Some(_) if keeps_growing => Latency::KeepsGrowing,
             Some(median) => Latency::Median(median),
         };
-
-        // A period can end just before or after a batch, and a backlog that drains is no lasting throughput.
         let load = u64::from(world.settings().all().load) * 10;
-        let measured = whole.per_second(whole.committed * 10).min(load);
-        let takes_all = whole.refused + whole.lost == 0 && matches!(latency, Latency::Median(_));
-        let tenths_per_second = if takes_all && !exceeds(load, measured) { load } else { measured };
+        let tenths_per_second = throughput::tenths_per_second(writes, period, load);
         // A single slow write is no backlog.
         let slowest_write = everywhere(world).map(|it| it.fsync + it.fsync_jitter + it.fsync_slow).max()?;
         let long_queue = times(4, slowest_write).max(Time(period.end.since(period.start).0 / 4));
@@ -129,8 +112,4 @@ impl Latency {
             Latency::NoCommits => Text::verbatim("–"),
         }
     }
-}
-
-fn exceeds(one: u64, other: u64) -> bool {
-    one * (100 - TIE_PERCENT) > other * 100
 }

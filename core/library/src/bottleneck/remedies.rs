@@ -17,6 +17,7 @@ use raft_sim_scenario::{
 
 use super::restart::{established_leader, members};
 use super::timing::{Timing, entry_bytes, everywhere, times, trip_to_majority, writes_in};
+use crate::companions::{GROUP_COMMIT, can_reorder_entries, has_disk_time};
 
 /// The factor by which a batch or a window grows or shrinks. A smaller step could leave the limit where it is.
 const STEP: u32 = 8;
@@ -161,13 +162,11 @@ impl List<'_> {
     }
 
     fn add_switches(&mut self) {
-        if everywhere(self.world).any(|it| it.fsync + it.fsync_jitter + it.fsync_slow > Time::ZERO) {
-            self.set(Subject::GroupCommit, text!("Group commit"), Change::DiskBlocks(true));
+        if everywhere(self.world).any(has_disk_time) {
+            self.set(Subject::GroupCommit, text!("Group commit"), GROUP_COMMIT);
             self.set(Subject::GroupCommit, text!("No group commit"), Change::DiskBlocks(false));
         }
-        // A follower rejects a message that overtakes another one.
-        let sends_several = self.world.settings().all().replication == Replication::Pipelined;
-        if sends_several && everywhere(self.world).any(has_jitter) {
+        if everywhere(self.world).any(can_reorder_entries) {
             self.set(Subject::LinkOrder, text!("Ordered links"), Change::OrderedLinks(true));
         }
     }
@@ -329,11 +328,6 @@ fn may_have_lost_data(run: &Run, server: ServerId) -> bool {
         },
         _ => false,
     })
-}
-
-/// Returns true if the messages of a link take different times.
-pub(super) fn has_jitter(settings: &Settings) -> bool {
-    settings.latency.end > settings.latency.start + Time(1) || settings.latency_slow > Time::ZERO
 }
 
 /// Returns a limit that is a step larger, and at least what the load needs.

@@ -107,7 +107,7 @@ impl Report {
 
     /// Returns the headings of the table's columns.
     pub fn columns() -> [Text; 3] {
-        [text!("Change"), text!("writes/s"), text!("latency")]
+        [text!("Change"), text!("writes/s"), text!("write latency")]
     }
 
     /// Returns the name of the unchanged cluster in the table.

@@ -89,7 +89,7 @@ impl Measurement {
     }
 
     /// Measures a period that has just ended. Returns `None` in a run without load.
-    pub(crate) fn of_load(world: &World, period: &Range<Time>) -> Option<Measurement> {
+    fn of_load(world: &World, period: &Range<Time>) -> Option<Measurement> {
         let writes = world.metrics().writes()?.between(period.start, period.end);
         Some(Measurement {
             writes: Some(writes),

@@ -122,3 +122,16 @@ fn the_first_load_brings_the_settings_that_the_run_does_not_set() {
     let over_a_queue = load::companions(after_one_second(DISK_QUEUE).run());
     assert!(over_a_queue.iter().all(|set| set.change != Change::DiskBlocks(true)));
 }
+
+#[test]
+fn the_first_load_of_a_preset_brings_what_its_system_has_and_says_what_differs() {
+    let mut playback = after_one_second("preset hashicorp-raft-1.7\nset backtrack entry");
+    let mut sets = vec![Set { change: Change::Load(10), on: Scope::All }];
+    sets.extend(load::companions(playback.run()));
+    playback.act_all(sets.into_iter().map(Action::Set).collect()).expect("a possible step");
+    assert_eq!(
+        load::remark(playback.run()).expect("a remark"),
+        "Also switched on for the load: group commit, unlimited bytes in flight and unlimited bytes per message. \
+         Unlike in hashicorp/raft, group commit also delays heartbeats here."
+    );
+}

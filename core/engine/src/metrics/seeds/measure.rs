@@ -46,9 +46,6 @@ pub const OF_PROTOCOLS: [Measure; 6] = [
     count("failedElections", "Failed elections", |run| Some(run.elections.failed_elections)),
 ];
 
-/// The name, the title and the unit of the seventh such metric, which is not part of a [`Sample`].
-pub const NEXT_COMMIT: (&str, &str, Unit) = ("longestUntilCommit", "Longest time until the next commit", Unit::Time);
-
 const LEADERLESS: Measure = time("leaderless", "Time without a leader", |run| Some(run.leaderless));
 
 const fn time(name: &'static str, title: &'static str, of: fn(&Sample) -> Option<u64>) -> Measure {

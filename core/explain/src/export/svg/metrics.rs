@@ -6,7 +6,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::Time;
-use raft_sim_engine::metrics::{ColumnReport, Report, Shape};
+use raft_sim_engine::metrics::{ColumnReport, FullReport, Shape};
 use raft_sim_scenario::characters::in_direction_of;
 
 use super::super::Excerpt;
@@ -23,7 +23,7 @@ type Chart = (&'static str, fn(&ColumnReport) -> u64);
 
 /// Returns the picture with the numbers and the charts.
 pub fn metrics(excerpt: &Excerpt) -> String {
-    let report = Report::of(excerpt.world());
+    let FullReport { report, write_latency, .. } = FullReport::of(excerpt.world());
     let charts: [Chart; 5] = [
         ("entries committed", |column| column.committed.into()),
         ("messages sent", |column| column.messages.into()),
@@ -31,12 +31,13 @@ pub fn metrics(excerpt: &Excerpt) -> String {
         ("messages in flight", |column| column.in_flight.into()),
         ("largest lag in entries", |column| column.lag.iter().copied().max().unwrap_or(0).into()),
     ];
-    let shapes = [
+    let mut shapes = Vec::from_iter(write_latency.as_ref().map(|shape| ("write latency", shape)));
+    shapes.extend([
+        ("commit latency", &report.commits),
+        ("client latency", &report.answers),
         ("elections", &report.elections),
-        ("commits", &report.commits),
-        ("answers", &report.answers),
         ("heartbeat gaps", &report.silences),
-    ];
+    ]);
     let below = TOP + ROW * shapes.len() as i64 + 34;
     let height = below + (TALL + 16) * charts.len() as i64 + 24;
     let (from, to) = (Time(report.from), Time(report.to));

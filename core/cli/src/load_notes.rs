@@ -1,0 +1,43 @@
+//! The notes on standard error that say when the figures of a load come from the simulator, and not from Raft.
+
+use raft_library::companions::{self, GROUP_COMMIT, SNAPSHOTS};
+use raft_sim_engine::metrics::seeds::ExtraMetrics;
+use raft_sim_engine::world::load::MAX_UNCOMMITTED;
+use raft_sim_scenario::{Action, Change, Scenario, Scope, Set, format_action};
+
+use crate::output::note;
+
+/// Names the lines that a scenario with load lacks, and that can change its figures.
+pub fn note_missing_settings(scenario: &Scenario) {
+    let real = scenario.preset.map_or("real systems have".into(), |name| format!("the system of preset {name} has"));
+    for companion in companions::missing(scenario) {
+        let line = line(companion.change.clone());
+        note(format!("{real} {}, and this run does not, so its writes can be slower: add \"{line}\"", companion.name));
+        if companion.change == GROUP_COMMIT
+            && let Some(caveat) = companions::group_commit_caveat(scenario)
+        {
+            note(caveat);
+        }
+    }
+}
+
+/// Names the limits of the simulator at which writes were refused.
+pub fn note_limits(runs: &[ExtraMetrics]) {
+    if runs.iter().any(|run| run.met_backlog_limit) {
+        note(format!(
+            "writes were refused at the simulator's limit of {MAX_UNCOMMITTED} uncommitted entries: without it, the \
+             latency would grow further"
+        ));
+    }
+    if runs.iter().any(|run| run.met_memory_limit) {
+        note(format!(
+            "writes were refused at the simulator's limit of memory, which is no limit of Raft: snapshots keep the \
+             logs short, as with \"{}\"",
+            line(SNAPSHOTS)
+        ));
+    }
+}
+
+fn line(change: Change) -> String {
+    format_action(&Action::Set(Set { change, on: Scope::All }))
+}
