@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { sample } from "./lib/effort.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
 import { button, command, openLink, state } from "./lib/play.mjs";
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
@@ -40,7 +41,6 @@ async function openCounting(t, { held = [], refused = new Set(), counted = [], .
 
 const loading = (page, words = "Loading …") => page.getByRole("status").filter({ hasText: words });
 const failure = (page) => page.getByRole("alert").filter({ hasText: "could not be loaded" });
-const sample = (all) => all.filter((_, index) => index % Number(process.env.EVERY ?? 10) === 0);
 const ofCode = (fetched) => fetched.filter((name) => /^(course|game|board|details|tools)$/.test(name));
 
 describe("the first chunk", { skip: DRAFT }, () => {
@@ -92,7 +92,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
   test("plays shipped scenarios by itself", LONG, async (t) => {
     const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
     const plain = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text));
-    for (const [name, text] of sample(plain)) {
+    for (const [name, text] of sample(plain, 10)) {
       assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
       await hurried(page, "read");
       await hurried(page, "playTo", endOf(text), 4);
@@ -103,7 +103,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
   // learn-chapters.test.mjs checks the chunks of all lessons, without the motion between their stops.
   test("plays lessons with only the code of the course", LONG, async (t) => {
     const { page, fetched } = await openCounting(t, { hash: "#lesson=terms", counted: SMALL_FILES });
-    for (const name of sample(lessons())) {
+    for (const name of sample(lessons(), 10)) {
       await hurried(page, "go", `#lesson=${name}`);
       await hurried(page, "learn", 0.3);
     }
