@@ -27,7 +27,7 @@ pub(crate) mod checks;
 
 use raft_core::Term;
 
-pub use cluster::{ClientState, ClusterState, Cut, ServerState, VotingRole};
+pub use cluster::{ClusterState, ServerState, VotingRole};
 
 /// Returns a text of the picture in the reader's language. A picture takes the names from its own run.
 #[cfg(target_arch = "wasm32")]

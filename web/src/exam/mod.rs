@@ -24,6 +24,3 @@ pub(crate) mod sheet_view;
 mod story_question_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
-
-#[cfg(target_arch = "wasm32")]
-pub use self::sample_view::ExamSample;

@@ -75,11 +75,6 @@ impl Done {
         self.has(name) || self.has(&[STORY, name].concat())
     }
 
-    /// Adds a completed scenario. Returns true if it is new.
-    pub fn add(&mut self, name: &str) -> bool {
-        self.0.insert(name.to_owned())
-    }
-
     /// Adds the progress of another browser. Returns true if any of it is new.
     pub fn join(&mut self, other: &Done) -> bool {
         let before = self.0.len();

@@ -355,7 +355,7 @@ fn a_lesson_that_was_done_stays_done() {
     let course = Course::first();
     let numbers: Vec<_> = (1..=25).filter(|number| course.chapters[number - 1].is_done(&done)).collect();
     assert_eq!((numbers, course.chapters_done(&done), course.next(&done)), (vec![1, 8, 12, 23], 3, Some(1)));
-    assert!(done.add("copies") && !done.add("copies"));
+    assert!(done.join(&Done::read("copies")) && !done.join(&Done::read("copies")));
     assert_eq!(course.next(&done), Some(2));
 }
 

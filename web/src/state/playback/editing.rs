@@ -14,12 +14,7 @@ use crate::drawing::history::History;
 use crate::state::quiz::Halt;
 
 impl Playback {
-    /// Executes an action now. In the past this starts a new branch, and the old one is kept.
-    pub fn act(&mut self, action: Action) -> Result<(), Text> {
-        self.act_all(vec![action])
-    }
-
-    /// Like [`Playback::act`], for several actions in one step.
+    /// Executes actions now, as one step. In the past this starts a new branch, and the old one is kept.
     pub fn act_all(&mut self, actions: Vec<Action>) -> Result<(), Text> {
         self.change_run(|playback| playback.add_step(actions))
     }

@@ -1,7 +1,15 @@
 //! Tests of frames, versions and halts.
 
 use super::*;
+use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, format, parse};
+
+impl Playback {
+    /// Executes one action now, for the tests of all features.
+    pub(crate) fn act(&mut self, action: Action) -> Result<(), Text> {
+        self.act_all(vec![action])
+    }
+}
 
 #[test]
 fn a_frame_of_a_crowded_run_has_no_more_events_than_it_has_time_for() {
