@@ -242,7 +242,10 @@ pub fn fix_of(name: &str) -> Option<&'static Shipped> {
 /// Returns the story of the page that is equal to this scenario, apart from its lines `point messages`.
 pub fn of(scenario: &Scenario) -> Option<&'static Shipped> {
     let story = recognise(scenario)?;
-    find(story.name).filter(|_| without_choices(story.original) == without_choices(scenario.clone()))
+    if without_choices(story.original) != without_choices(scenario.clone()) {
+        return None;
+    }
+    find(story.name)
 }
 
 /// Removes the lines `point messages`, which the copies from earlier releases lack.

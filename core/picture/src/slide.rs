@@ -135,7 +135,7 @@ impl SlidePicture {
                 false => moment.clients.truncate(1),
             }
         }
-        let card = style.card.as_ref().filter(|_| !is_asked);
+        let card = if is_asked { None } else { style.card.as_ref() };
         let beside = if card.is_some() { CARD } else { 0.0 };
         let area = if style.has_no_text { Rect { bottom: 676.0, ..PICTURE } } else { PICTURE };
         let view = |scale: f64| {

@@ -255,7 +255,7 @@ pub fn run(page: Page) {
     editor::say(page, texts::STARTS);
     let current = for_program(&page.scenario(), setting(page));
     let is_of_test = state(page).is_of_test.get() && current.programs.are_needed();
-    let refusal = refused(&current).filter(|_| !is_of_test);
+    let refusal = if is_of_test { None } else { refused(&current) };
     let scenario = if is_of_test || refusal.is_some() {
         Scenario { servers: Scenario::first_servers(3), ..Scenario::default() }
     } else {

@@ -50,6 +50,7 @@ pub fn SettingsPanel(
     // On a narrow page, the other panels are below the picture, so the page may have scrolled away from it.
     scheduler::soon(|| browser::root().set_scroll_top(0));
     let has_menus = page.embed_options.allows(Command::Scenarios) && !is_whiteboard(page);
+    let menu = if has_menus { menu } else { None };
     let block = |names: &[&str]| {
         let settings = names.iter().map(|name| row(name)).filter(|setting| is_offered(page, setting));
         let controls = settings.map(|setting| view! { <SettingControl setting /> }).collect_view();
@@ -58,7 +59,7 @@ pub fn SettingsPanel(
     view! {
         <div class="settings-panel">
             <div class="settings-menus">
-                {has_menus.then(|| view! { <NewClusterMenu /> })} {menu.filter(|_| has_menus).map(|menu| menu())}
+                {has_menus.then(|| view! { <NewClusterMenu /> })} {menu.map(|menu| menu())}
                 <button aria-haspopup="dialog" on:click=move |_| _ = page.dispatch(Task::Compare)>
                     {t("Compare …")}
                 </button>

@@ -101,7 +101,7 @@ pub(super) fn offers_for(page: Page, text: &str) -> Vec<Offer> {
     }
     // The library keeps the run of the sandbox behind it.
     let is_in_sandbox = matches!(page.layout.get_untracked(), Layout::Tools | Layout::Library);
-    let about_run = page.world(|world| speed_offer(text, world)).filter(|_| is_in_sandbox);
+    let about_run = if is_in_sandbox { page.world(|world| speed_offer(text, world)) } else { None };
     about_run.into_iter().chain(offers(page.state::<Library>(), text, in_language)).collect()
 }
 

@@ -34,9 +34,12 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
     let href = run.embed_url();
     let Run { has_logs, theme, dashboard, .. } = run;
     let excerpt = Excerpt::of_story(&story, None, until, MAX_EVENTS);
-    let charts = excerpt.as_ref().filter(|_| dashboard.has_charts).map(|excerpt| {
-        view! { <StillCharts writes=excerpt.world().metrics().writes().cloned() /> }
-    });
+    let charts = match &excerpt {
+        Some(excerpt) if dashboard.has_charts => {
+            Some(view! { <StillCharts writes=excerpt.world().metrics().writes().cloned() /> })
+        }
+        _ => None,
+    };
     let picture = excerpt.map(|excerpt| {
         let shown = StoredValue::new_local((excerpt, story));
         let picture = Box::new(move |width: f64| {

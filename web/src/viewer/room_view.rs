@@ -139,7 +139,10 @@ fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
             // The button wraps as a whole.
             caption.extend([" ", &t(other_messages_label(others, false)).replace(' ', "\u{a0}")]);
         }
-        let violation = texts::violation(walk).filter(|_| !walk.moment().shows_violation()).map(Paragraph::warning);
+        let violation = match texts::violation(walk) {
+            Some(violation) if !walk.moment().shows_violation() => Some(Paragraph::warning(violation)),
+            _ => None,
+        };
         if !is_past
             && let Some(stop) = stop
             && let Some(quiz) = &stop.question

@@ -113,7 +113,8 @@ fn Results(report: Report) -> impl IntoView {
         };
         view! { <SuggestionRow suggestion=suggestion.clone() load=report.load runs place chosen /> }
     };
-    let table = report.unchanged.filter(|_| !report.suggestions.is_empty()).map(|figures| {
+    let unchanged = if report.suggestions.is_empty() { None } else { report.unchanged };
+    let table = unchanged.map(|figures| {
         view! {
             <div class="slow-cells slow-note" aria-hidden="true">
                 {Report::columns().map(|name| view! { <span>{t(name)}</span> }).collect_view()}

@@ -206,8 +206,11 @@ impl StudentIndex {
         };
         let by_email = same_email.iter().find(allows_login);
         let by_number = || {
+            if is_rounded(&identity.number) {
+                return None;
+            }
             let fits = |student: &&usize| same_name.contains(student) || !identity.is_number_guessed && agrees(student);
-            same_number.iter().filter(allows_login).find(fits).filter(|_| !is_rounded(&identity.number))
+            same_number.iter().filter(allows_login).find(fits)
         };
         let by_name = || {
             let mut candidates = same_name.iter().filter(agrees);

@@ -201,7 +201,7 @@ impl RunSlides<'_> {
         let violation = self.walk.world().checker().violations().first().filter(|_| !is_asked);
         let facts = self.violation.take_if(|_| !is_asked).map(|facts| self.deck.say(facts));
         // The sentence with the facts names the property, too.
-        let unnamed = violation.filter(|_| facts.is_none());
+        let unnamed = if facts.is_none() { violation } else { None };
         let violated = unnamed.map(|first| text!("{property} is violated.", property = first.property().title()));
         slide.warning = self.deck.say(Text::sentences(violated.into_iter().chain(rules)));
         slide.add(facts.filter(|facts| !said.contains(facts)).unwrap_or_default(), true);

@@ -44,8 +44,10 @@ fn standing_line(sheet: &Sheet<'_>, client: &ClientState<'_>) -> Option<Curve> {
     let seating = sheet.seating;
     // A line from above the servers would cross the picture and its walls, so such a card names the server.
     let is_beside = seating.client_place != ClientPlace::Above && !sheet.view.is_board;
-    let server = client.asked.filter(|_| is_beside && (client.verdict.is_none() || !seating.is_spread))?;
-    seating.route(Place::Client(client.id), Place::Server(server), false)
+    if !is_beside || (client.verdict.is_some() && seating.is_spread) {
+        return None;
+    }
+    seating.route(Place::Client(client.id), Place::Server(client.asked?), false)
 }
 
 /// Returns the lines of all clients and of their messages.
@@ -125,7 +127,7 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     let asked = client.operation.and_then(|operation| {
         // The answer to a read names its key.
         let is_read_out = matches!(client.verdict, Some(Verdict::Ok(Outcome::Value(_))));
-        let server = client.asked.filter(|_| is_above);
+        let server = if is_above { client.asked } else { None };
         let choices = [text::operation(operation), Text::verbatim(operation)].map(|words| view.say(words));
         let server = server.map(|server| view.say(server));
         let with_server = server.map(|server| choices.clone().map(|words| alloc::format!("{words} → {server}")));

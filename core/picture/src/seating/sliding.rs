@@ -12,11 +12,14 @@ impl Seating {
     /// and they or the clients of a story are somewhere else.
     pub fn slides_to(&self, other: &Seating) -> bool {
         let servers = || self.servers.iter().zip(&other.servers);
-        let mut clients = self.clients.iter().zip(&other.clients).filter(|_| other.clients_slide);
+        let has_moved_client = || {
+            let mut clients = self.clients.iter().zip(&other.clients);
+            clients.any(|(here, there)| here.0 == there.0 && here.1.centre().distance(there.1.centre()) > 1.0)
+        };
         (self.width, self.servers.len()) == (other.width, other.servers.len())
             && servers().all(|(here, there)| here.id == there.id)
             && (servers().any(|(here, there)| here.at.distance(there.at) > 1.0)
-                || clients.any(|(here, there)| here.0 == there.0 && here.1.centre().distance(there.1.centre()) > 1.0))
+                || (other.clients_slide && has_moved_client()))
     }
 
     /// Returns the places at a share of the slide from earlier places to these.
@@ -24,9 +27,11 @@ impl Seating {
     pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
         let share = self.slide_walls(earlier, share);
         self.slide_servers(earlier, share);
-        for (id, card) in self.clients.iter_mut().filter(|_| self.client_place == earlier.client_place) {
-            if let Some((_, before)) = earlier.clients.iter().find(|(other, _)| other == id) {
-                *card = card.moved(point(0.0, (before.top - card.top) * (1.0 - share)));
+        if self.client_place == earlier.client_place {
+            for (id, card) in &mut self.clients {
+                if let Some((_, before)) = earlier.clients.iter().find(|(other, _)| other == id) {
+                    *card = card.moved(point(0.0, (before.top - card.top) * (1.0 - share)));
+                }
             }
         }
         let (from, to) = (earlier.oval, self.oval);

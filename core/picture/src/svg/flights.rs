@@ -80,7 +80,10 @@ impl Leg {
     pub fn pose_at(&self, flown: f64) -> Pose {
         let next = self.poses.partition_point(|pose| pose.spot.flown <= flown);
         let from = self.poses[next.saturating_sub(1)];
-        let Some(to) = self.poses.get(next).filter(|_| next > 0) else { return from };
+        if next == 0 || next == self.poses.len() {
+            return from;
+        }
+        let to = self.poses[next];
         let passed = (flown - from.spot.flown) / (to.spot.flown - from.spot.flown);
         let spot = Spot {
             flown,

@@ -12,9 +12,12 @@ use super::Playback;
 
 /// Tells a motion about the coming stop, once for each stop. `adjust` makes the page's own changes to a moment.
 pub fn steer(motion: &mut Motion, playback: &Playback, view: &View<'_>, adjust: &dyn Fn(&mut Moment<'_>)) {
+    if !view.is_moving {
+        return motion.end_heading();
+    }
     let position = playback.reader().map(|reader| reader.position() as u64);
     let coming = position.or(playback.next_stop().map(|stop| stop.event));
-    let Some(destination) = coming.filter(|_| view.is_moving) else { return motion.end_heading() };
+    let Some(destination) = coming else { return motion.end_heading() };
     if motion.destination() == Some(destination) {
         return;
     }
