@@ -202,7 +202,7 @@ const WIDE = { width: 1280, height: 800 };
 /** Each picture has the options of `open`. `capture` takes it after `act`, once all that it `shows` is in view. */
 const PICTURES = {
   // GitHub shows a README about this wide, so the text keeps its size.
-  readme: { stored: ["tools"], viewport: { width: 840, height: 620 }, prepare: stopClock, capture: filmSandbox },
+  readme: { stored: ["tools"], viewport: { width: 840, height: 670 }, prepare: stopClock, capture: filmSandbox },
   marks: { stored: ["tools"], viewport: { width: 1100, height: 640 }, reducedMotion: "reduce", capture: cutMarks },
   load: {
     stored: ["tools"],
