@@ -34,7 +34,7 @@ test("an exercise: the task, and that its goal is reached, with the way to hand 
   await page.getByRole("status").getByText(/^You reached the goal/).waitFor({ state: "attached" });
   await axe(page);
   await cluster.getByRole("button", { name: "Share as your solution" }).click();
-  const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+  const link = await page.getByRole("textbox", { name: /^Your solution/ }).inputValue();
   await page.keyboard.press("Escape");
   // Back in time it is not reached yet; who opens the link later sees that it is.
   await at(page, 1_050_000);
@@ -54,6 +54,10 @@ test("the link for students starts the exercise anew, and the whole task is in v
   await button(page, "Copied").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   assert.match(link, /#demo=even-votes$/);
+
+  await button(page, /^Share$/).click();
+  assert.equal(await page.getByRole("textbox", { name: "The exercise for your students" }).inputValue(), link);
+  assert.equal(await page.getByRole("textbox", { name: /^Your solution/ }).count(), 0, "nobody has solved it yet");
 });
 
 test("an observation: a moment gets a caption, also in the past", async (t) => {

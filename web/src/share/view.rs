@@ -1,6 +1,7 @@
 //! The share dialog: the run as a link, a QR code, course material, one file, and an export.
 
 use leptos::prelude::*;
+use raft_library::recognition::{Likeness, recognise_as};
 use raft_sim_engine::share_link::MAX_LINK;
 
 use super::export::ExportForm;
@@ -14,10 +15,9 @@ use crate::components::one_file::{OneFile, OneFileButton};
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Dialog, use_page};
+use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::link_base;
 use crate::state::popover::Popover;
-use crate::state::scenarios;
 use crate::text::language::t;
 
 /// The dialog that shares the run. `lacks` describes the parts that the link leaves out, and `slides` creates the form
@@ -43,7 +43,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     let is_too_long = move || link.with(String::len) > MAX_LINK;
     let is_exercise = page.exercise_link().is_some();
     // With steps of the reader, the link is a solution.
-    let is_solution = is_exercise && page.read(|playback| scenarios::of(playback.scenario()).is_none());
+    let is_solution = is_exercise && !is_as_in_library(page);
     let name = if is_solution { super::text::SOLUTION } else { "Link" };
     let students_link = move || if is_solution { None } else { page.exercise_link() };
     let for_students = students_link().is_some().then(|| {
@@ -110,6 +110,13 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             <ExportForm />
         </Modal>
     }
+}
+
+/// Returns true if the open run comes from the library, and the user has not changed it.
+fn is_as_in_library(page: Page) -> bool {
+    let original = page.library_scenario.get_untracked().and_then(|name| page.shipped(name));
+    let recognised = original.and_then(|original| recognise_as(&page.scenario(), original));
+    recognised.is_some_and(|it| it.likeness == Likeness::Identical)
 }
 
 /// The button that shows the link as a QR code.
