@@ -78,7 +78,7 @@ pub fn LessonHead() -> impl IntoView {
     let page = use_page();
     let name = move || {
         let of_course = page.lesson.with_some(|lesson| lesson.number.map(|_| lesson.title.clone()));
-        directed(t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED).into())))
+        directed(t(of_course.unwrap_or_else(|| page.title_or(common::UNTITLED_STORY).into())))
     };
     if page.is_embed {
         return view! {

@@ -85,7 +85,7 @@ fn of_text(text: &str) -> Result<OpenLesson, LineMistake> {
         return Err(claim.clone());
     }
     let title = script.stops().first().map(|stop| stop.run.scenario().title.clone()).filter(|title| !title.is_empty());
-    let title = title.map_or(common::UNTITLED.into(), Into::into);
+    let title = title.map_or(common::UNTITLED_STORY.into(), Into::into);
     Ok(OpenLesson { number: None, source: Place::Text(text.into()), title, script, ..OpenLesson::default() })
 }
 
