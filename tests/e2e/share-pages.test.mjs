@@ -65,7 +65,7 @@ test("where the address is known, a page is found by oEmbed and its answer shows
   assert.deepEqual([version, type, title, width, height], ["1.0", "rich", scenario.title, 640, 475]);
   assert.equal(picture, `${address}s/figure-8.png`);
   // Its frame, where this playground lies.
-  assert.ok(oembed.html.includes(`src="${address}?embed=1#demo=figure-8"`), oembed.html);
+  assert.ok(oembed.html.includes(`src="${address}?embed=1&amp;theme=light#demo=figure-8"`), oembed.html);
   const frame = oembed.html.replace(address, openPage.server.url(""));
   const site = await serveSite({ "/": `<!doctype html><html lang="en"><meta charset="utf-8"><title>A chat</title>${frame}` });
   t.after(site.close);

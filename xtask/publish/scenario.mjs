@@ -42,7 +42,7 @@ const linkTo = ({ name, ask }) => `<li><a href="../a/${name}.html">${escaped(ask
  */
 export function pageOfScenario({ name, title, about, questions, symptoms, fix }, { address, files, answers = [], caption = "The servers and their logs" }) {
   const here = address && `${address}s/`;
-  const figure = `${address || "../"}?embed=1#demo=${name}`;
+  const figure = `${address || "../"}?embed=1&theme=light#demo=${name}`;
   const head = cardOf({ title, description: about[0] ?? "", folder: here, name });
   const body = [
     `<h1>${escaped(title)}</h1>`,
