@@ -179,6 +179,26 @@ fn what_it_found_in_this_core_stays_mended() {
 }
 
 #[test]
+fn a_caption_of_a_found_run_follows_its_event() {
+    let scenario = short(&Start::Anywhere(vec![bug("no-uptodate-check")]), Budget::default()).scenario();
+    let mut trace = Trace::new();
+    let mut run = Run::new(Arc::new(scenario.clone()), &mut trace);
+    assert!(run.finish(100_000, &mut trace));
+    let mut events = Vec::new();
+    let mut captions = 0;
+    for record in trace.drain() {
+        let text = String::from(raft_sim::explain::narration::line(&record).text);
+        if record.what.is_text() {
+            assert!(events.contains(&text), "too early: {text}\n{}", format(&scenario));
+            captions += 1;
+        } else {
+            events.push(text);
+        }
+    }
+    assert!(captions > 2, "{}", format(&scenario));
+}
+
+#[test]
 fn it_goes_on_from_the_end_of_a_scenario() {
     let text = "raft 1\nservers 3\nset network manual\nset election-timeout 5s..6s\nbug double-vote\n\
                 at 0ms timeout S1\nat 10ms timeout S3\nafter 1ms deliver S1->S2 vote\n";

@@ -43,10 +43,25 @@ fn scenario_of(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &G
     let told = story_of(start, ops, tail);
     let begin = start.now();
     let mut steps: Vec<Step> = Vec::new();
+    let mut op_time = begin;
+    let mut step_time = begin;
     for (place, op) in ops.iter().enumerate() {
-        let trigger = if place == 0 { Trigger::At(begin + op.wait) } else { Trigger::After(op.wait) };
-        let notes = told.notes.iter().filter(|(at, _)| *at == place).map(|(_, text)| Action::Note(text.clone()));
-        steps.push(Step { trigger, actions: core::iter::once(op.action.clone()).chain(notes).collect() });
+        op_time = op_time + op.wait;
+        let trigger = if place == 0 { Trigger::At(op_time) } else { Trigger::After(op_time.since(step_time)) };
+        steps.push(Step { trigger, actions: Vec::from([op.action.clone()]) });
+        step_time = op_time;
+        for caption in told.notes.iter().filter(|caption| caption.place == place) {
+            let note = Action::Note(caption.text.clone());
+            match steps.last_mut() {
+                Some(step) if caption.at <= step_time => step.actions.push(note),
+                // A caption waits for the event that it describes.
+                _ => {
+                    let trigger = Trigger::After(caption.at.since(step_time));
+                    steps.push(Step { trigger, actions: Vec::from([note]) });
+                    step_time = caption.at;
+                }
+            }
+        }
     }
     let wanted = match goal {
         Goal::Broken => told.broken.map_or(Predicate::Safe, Predicate::Violated),
@@ -55,7 +70,9 @@ fn scenario_of(setup: &Scenario, start: &World, ops: &[Op], tail: Time, goal: &G
     let last = told.end.map(Action::Note).into_iter().chain([Action::Expect { predicate: wanted, within: None }]);
     match steps.last_mut() {
         Some(step) if tail == Time::ZERO => step.actions.extend(last),
-        Some(_) => steps.push(Step { trigger: Trigger::After(tail), actions: last.collect() }),
+        Some(_) => {
+            steps.push(Step { trigger: Trigger::After((op_time + tail).since(step_time)), actions: last.collect() })
+        }
         None => steps.push(Step { trigger: Trigger::At(begin + tail), actions: last.collect() }),
     }
     let mut all = Scenario { steps: [&setup.steps[..], &steps].concat(), ..setup.clone() };
@@ -99,10 +116,17 @@ fn opening(setup: &Scenario, broken: Option<SafetyProperty>) -> (String, Vec<Str
 
 /// The events that lead to the result.
 struct ScheduleStory {
-    /// The notes, each with the position of its operation.
-    notes: Vec<(usize, String)>,
+    notes: Vec<Caption>,
     broken: Option<SafetyProperty>,
     end: Option<String>,
+}
+
+/// The sentence about one of these events.
+struct Caption {
+    /// The position of the last operation before the event.
+    place: usize,
+    at: Time,
+    text: String,
 }
 
 fn story_of(start: &World, ops: &[Op], tail: Time) -> ScheduleStory {
@@ -141,7 +165,7 @@ impl ScheduleStory {
             _ => false,
         };
         if matters && self.end.is_none() {
-            self.notes.push((place, narration::line(record).text.into()));
+            self.notes.push(Caption { place, at: record.at, text: narration::line(record).text.into() });
         }
     }
 }
