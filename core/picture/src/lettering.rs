@@ -114,7 +114,7 @@ impl Font {
 }
 
 /// The widths of `Font` are those of a wide font, and a slide names Arial, which needs at most this share of them.
-const NARROWER: f64 = 0.94;
+pub(crate) const NARROWER: f64 = 0.94;
 
 /// Breaks a text into lines: at spaces, and between Chinese characters.
 pub(crate) fn wrapped(mut text: &str, font: Font, width: f64) -> Vec<&str> {

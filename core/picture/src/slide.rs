@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 use crate::card::{MessageFacts, line_to_entry};
 use crate::description::in_words;
 use crate::geometry::{Rect, point, tenths};
-use crate::lettering::{Font, wrapped};
+use crate::lettering::{Font, NARROWER, wrapped};
 use crate::link::linked;
 use crate::marks::{Colour, Group, Subject};
 use crate::mentions::{Mention, stressed};
@@ -226,9 +226,11 @@ impl SlideText {
     /// Returns its lines, each with the distance of its lower edge from the top, and its paragraph.
     fn lines(&self) -> Vec<(f64, &str, &Paragraph)> {
         let (mut lines, mut bottom) = (Vec::new(), 0.0);
+        // Without Arial, a line may pass its area, but must stay on the slide.
+        let width = self.area.width().min((WIDTH - self.area.left) * NARROWER);
         for paragraph @ Paragraph { words, is_strong } in &self.paragraphs {
             let font = if *is_strong { Font::bold(self.size) } else { Font::regular(self.size) };
-            for line in wrapped(words, font, self.area.width()) {
+            for line in wrapped(words, font, width) {
                 bottom += LINE * self.size;
                 lines.push((bottom, line, paragraph));
             }
@@ -363,5 +365,21 @@ impl SlidePicture {
             "<svg x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {own_width} {own_height}\">\n{}</svg>\n",
             self.elements
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_stays_on_the_slide_in_the_widest_font() {
+        let mut slide = Slide::default();
+        slide.add("a b c ".repeat(60), true);
+        let body = slide.texts().pop().expect("the paragraph");
+        assert!(body.lines().len() > 1);
+        for (_, line, _) in body.lines() {
+            assert!(body.area.left + Font::bold(body.size).width(line) <= WIDTH, "{line}");
+        }
     }
 }
