@@ -21,6 +21,13 @@ const OFFERED_HEIGHT: f64 = 75.0;
 /// The room between a bar and its name, where the line of the commits falls or rises.
 const BAR_GAP: f64 = 2.5;
 
+/// The width that the name of the bars can take.
+const NAME_WIDTH: f64 = 30.0;
+
+// The two heights for that name. It takes the one that is further from the line of the commits.
+const UPPER_NAME: f64 = 46.0;
+const LOWER_NAME: f64 = 78.0;
+
 /// One chart.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Plot {
@@ -162,7 +169,12 @@ impl Plot {
             let is_late = middle(worst, span) > 65.0;
             let class = if is_late { "failed before" } else { "failed" };
             let x = if is_late { percent(worst.from, span) - BAR_GAP } else { percent(worst.to, span) + BAR_GAP };
-            plot.labels.push(Label { at: Point { x, y: 78.0 }, class, text });
+            let words = if is_late { x - NAME_WIDTH..x } else { x..x + NAME_WIDTH };
+            let beside = columns.iter().filter(|column| words.contains(&middle(column, span)));
+            let heights: Vec<f64> = beside.map(|column| y(column.committed_per_second())).collect();
+            let low = heights.iter().filter(|y| **y > (UPPER_NAME + LOWER_NAME) / 2.0).count();
+            let y = if 2 * low > heights.len() { UPPER_NAME } else { LOWER_NAME };
+            plot.labels.push(Label { at: Point { x, y }, class, text });
         }
         plot
     }
@@ -275,6 +287,16 @@ mod tests {
         let plot = Plot::of_rates(&columns, Time::seconds(600));
         let label = plot.labels.iter().find(|label| label.text == "refused").expect("a label");
         assert_eq!(label.at.x, 20.0 + BAR_GAP);
+    }
+
+    #[test]
+    fn the_name_of_the_bars_avoids_the_line_of_the_commits() {
+        let height = |batch: u32| {
+            let (rates, _) = plots(&format!("set batch {batch}\nat 0ms timeout S1\nat 1s crash S1"));
+            rates.labels.iter().find(|label| label.class == "failed").expect("a name").at.y
+        };
+        assert_eq!(height(64), LOWER_NAME);
+        assert_eq!(height(1), UPPER_NAME);
     }
 
     #[test]

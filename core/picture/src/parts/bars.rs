@@ -102,7 +102,11 @@ fn draw_headings(sheet: &mut Sheet<'_>, scale: &Scale) {
         for (sign, direction) in [('−', -1.0), ('+', 1.0)] {
             let at = point(scale.x(direction * distance as f64), above);
             let words = format!("{sign}{}", text::grouped(distance));
-            sheet.offer(Layer::Facts, Label::new("distance", at, words, Font::regular(size), Colour::Soft));
+            let label = Label::new("distance", at, words, Font::regular(size), Colour::Soft);
+            // Without a gap, two numbers read as one.
+            if sheet.is_free(label.area().moved(point(-direction * size, 0.0))) || distance == 100 {
+                sheet.offer(Layer::Facts, label);
+            }
         }
     }
 }
