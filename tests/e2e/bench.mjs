@@ -596,12 +596,12 @@ async function search() {
     await page.keyboard.press("?");
     await page.getByRole("button", { name: /What is simulated/ }).click();
     const dialog = page.getByRole("dialog", { name: /What is simulated/ });
-    await dialog.getByRole("button", { name: "Check 10000 random runs" }).click();
-    await dialog.getByText(/^No violation yet in \d+ runs/).waitFor();
+    await dialog.getByRole("button", { name: "Check 10,000 random runs" }).click();
+    await dialog.getByText(/^No violation yet in [\d,]+ run/).waitFor();
     const during = await drawn(page);
-    const end = dialog.getByText(/^No violation in \d+ runs/);
+    const end = dialog.getByText(/^No violation in [\d,]+ run/);
     await end.waitFor({ timeout: 600_000 });
-    const [, runs, events, took] = /(\d+) runs, (\d+) events, \d+ states, ([\d.]+) s/.exec(await end.innerText());
+    const [, runs, events, took] = /(\d+) runs (\d+) events ([\d.]+) s/.exec((await end.innerText()).replaceAll(",", ""));
     const speed = Math.round(events / took);
     row("10,000 random histories", runs, events, took, speed, `500000: ${speed >= 500_000 ? "yes" : "LESS"}`);
     row(`${before.toFixed(1)} frames a second before, ${during.toFixed(1)} during`);

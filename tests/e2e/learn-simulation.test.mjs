@@ -18,12 +18,12 @@ test("what is simplified and what was checked, and ten thousand histories again"
   }
   await dialog.getByText(/raft-core \d+\.\d+\.\d+/).waitFor();
   await axe(page);
-  const begin = dialog.getByRole("button", { name: "Check 10000 random runs" });
+  const begin = dialog.getByRole("button", { name: "Check 10,000 random runs" });
   await begin.click();
   await dialog.getByRole("button", { name: "Cancel" }).click();
   await dialog.getByText(/^Cancelled/).waitFor();
   await begin.click();
-  const end = dialog.getByText(/^No violation in \d+ runs/);
+  const end = dialog.getByText(/^No violation in [\d,]+ run/);
   await end.waitFor({ timeout: 120_000 });
   const said = await end.innerText();
   t.diagnostic(said);

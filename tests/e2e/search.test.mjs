@@ -57,12 +57,12 @@ test("a search can be cancelled, the picture goes on meanwhile, and other rules 
   await until(page, "a leader", ({ servers }) => servers.some(({ role }) => role === "leader"));
   await page.keyboard.press("!");
   await hunt(page).getByRole("button", { name: "Search for a violation" }).click();
-  await says(page).getByText(/^No violation yet in \d+ runs/).waitFor();
+  await says(page).getByText(/^No violation yet in [\d,]+ run/).waitFor();
   const { t: from } = await state(page);
   await until(page, "the run goes on", ({ t: now }) => now > from + 10_000);
-  await says(page).getByText(/^No violation yet in \d+ runs/).waitFor();
+  await says(page).getByText(/^No violation yet in [\d,]+ run/).waitFor();
   await hunt(page).getByRole("button", { name: "Cancel" }).click();
-  await says(page).getByText(/^Cancelled\. No violation in \d+ runs/).waitFor();
+  await says(page).getByText(/^Cancelled\. No violation in [\d,]+ run/).waitFor();
   await staysTheSame(page, () => says(page).innerText(), "it has ended");
   await hunt(page).getByRole("button", { name: "Search for a violation" }).waitFor();
 

@@ -30,6 +30,7 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
 
   const batch = panel(page).getByRole("button", { name: /^\d+ entries per message/ });
   await batch.click();
+  await panel(page).getByText("Now: Entries per message 1").waitFor();
   const [name, entries] = /** @type {string[]} */ (
     /^(\d+) entries per message/.exec((await batch.textContent()) ?? "")
   );

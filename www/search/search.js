@@ -45,7 +45,6 @@ async function search(order, tell, slice, rest, goesOn) {
   const counts = () => ({
     runs: job.runs(),
     events: job.events(),
-    worlds: job.worlds(),
     milliseconds: performance.now() - began,
   });
   const found = () => ({

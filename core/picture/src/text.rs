@@ -358,7 +358,7 @@ pub(crate) const SAMPLES: [&str; 14] = [
     "votes or copies, one for each voter: the stroke follows the majority",
     "entry that is not on disk yet",
     "entry that is stored",
-    "entry that this server knows to be committed",
+    "entry that this server knows to be committed; solid if it is new or the caption names it",
     "heartbeat, and a reply without news",
     "request and reply; the heading names their exchange",
     "delayed message, which waits near its receiver",

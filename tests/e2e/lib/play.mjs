@@ -152,8 +152,8 @@ export async function scenario(page) {
 
 /** The counts in the result of a search. */
 export function counts(text) {
-  const [, runs, events, worlds, seconds] = /(\d+) runs, (\d+) events, (\d+) states, ([\d.]+) s/.exec(text) ?? [];
-  return { runs: Number(runs), events: Number(events), worlds: Number(worlds), seconds: Number(seconds) };
+  const [, runs, events, seconds] = /(\d+) runs? (\d+) events ([\d.]+) s/.exec(text.replaceAll(",", "")) ?? [];
+  return { runs: Number(runs), events: Number(events), seconds: Number(seconds) };
 }
 
 /** The command line, for what a page must agree with. */

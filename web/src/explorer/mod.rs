@@ -69,8 +69,6 @@ pub struct Tally {
     pub runs: u64,
     /// The number of events.
     pub events: u64,
-    /// The number of starting worlds.
-    pub worlds: u64,
     /// The duration.
     pub milliseconds: u64,
 }

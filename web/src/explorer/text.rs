@@ -1,6 +1,7 @@
 //! The texts of the search for violations.
 
 use super::{Finding, Tally};
+use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -40,7 +41,7 @@ pub const HISTORIES_ARE: &str =
 
 /// Returns the button that starts the random runs.
 pub fn look_at(count: u64) -> Text {
-    text!("Check {n} random runs", n = count)
+    text!("Check {n} random runs", n = grouped(count))
 }
 
 /// Returns a time limit.
@@ -50,15 +51,13 @@ pub fn seconds(n: u64) -> Text {
 
 /// Returns the amount of work so far.
 pub fn tried(tally: &Tally) -> Text {
-    let Tally { runs, events, worlds, milliseconds } = tally;
-    let (whole, tenths) = (milliseconds / 1_000, milliseconds % 1_000 / 100);
-    text!(
-        "{runs} runs, {events} events, {states} states, {time} s",
-        runs,
-        events,
-        states = worlds,
-        time = format!("{whole}.{tenths}")
-    )
+    let Tally { runs, events, milliseconds } = *tally;
+    let events = grouped(events);
+    let time = format!("{}.{}", milliseconds / 1_000, milliseconds % 1_000 / 100);
+    match runs {
+        1 => text!("1 run, {events} events, {time} s", events, time),
+        _ => text!("{runs} runs, {events} events, {time} s", runs = grouped(runs), events, time),
+    }
 }
 
 /// Returns the message of a running search.

@@ -296,12 +296,7 @@ fn start(page: Page, script: &Function, order: &JsValue) {
 fn hear(page: Page, news: &JsValue) {
     let number = |name: &str| js::number(news, name) as u64;
     let text = |name: &str| js::get(news, name).as_string();
-    let tally = Tally {
-        runs: number("runs"),
-        events: number("events"),
-        worlds: number("worlds"),
-        milliseconds: number("milliseconds"),
-    };
+    let tally = Tally { runs: number("runs"), events: number("events"), milliseconds: number("milliseconds") };
     let stage = match text("type").as_deref() {
         Some("looks") => Stage::Looks,
         Some("shortens") => Stage::Shortens,

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use raft_library::bottleneck::{Analysis, Figures, Obstacle, Report, Suggestion};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Change, Scope, text};
+use raft_sim_scenario::{Action, Change, Scope, Settings, text};
 
 use super::inquiry::ask_about_speed;
 use super::text as texts;
@@ -16,6 +16,7 @@ use crate::state::playback::Playback;
 use crate::state::tasks::Task;
 use crate::state::tuning::load;
 use crate::text::language::t;
+use crate::text::setting_text;
 
 /// The microseconds of each frame for the experiments. The user waits for them, so they get as much as the run.
 const SLICE: u64 = 16_000;
@@ -51,8 +52,9 @@ pub fn SlowWrites() -> impl IntoView {
     });
     let steps = |playback: &Playback| (playback.version(), playback.run().steps_done());
     let asked = page.read(steps);
+    let settings = page.world(|world| world.settings().all().clone());
     let content = move || match report.get() {
-        Some(report) => view! { <Results report /> }.into_any(),
+        Some(report) => view! { <Results report settings=settings.clone() /> }.into_any(),
         None => {
             view! { <p class="slow-note">{t("Trying one change at a time on copies of the cluster …")}</p> }.into_any()
         }
@@ -98,8 +100,9 @@ fn NoLoad() -> impl IntoView {
     }
 }
 
+/// The report about a cluster with these settings.
 #[component]
-fn Results(report: Report) -> impl IntoView {
+fn Results(report: Report, settings: Settings) -> impl IntoView {
     let page = use_page();
     let chosen = RwSignal::new(0);
     let answered = report.clone();
@@ -111,7 +114,8 @@ fn Results(report: Report) -> impl IntoView {
             start: suggestion.period.start,
             end: suggestion.period.end,
         };
-        view! { <SuggestionRow suggestion=suggestion.clone() load=report.load runs place chosen /> }
+        let replaced = replaced_setting(&suggestion.actions, &settings);
+        view! { <SuggestionRow suggestion=suggestion.clone() replaced load=report.load runs place chosen /> }
     };
     let unchanged = if report.suggestions.is_empty() { None } else { report.unchanged };
     let table = unchanged.map(|figures| {
@@ -138,10 +142,18 @@ fn Results(report: Report) -> impl IntoView {
     }
 }
 
+/// Returns the value that a change replaces, if it changes one setting of the whole cluster.
+fn replaced_setting(actions: &[Action], settings: &Settings) -> Option<Text> {
+    let [Action::Set(raft_sim_scenario::Set { change, on: Scope::All })] = actions else { return None };
+    let setting = setting_text::change(&settings.current(change.name())?);
+    Some(text!("Now: {setting}", setting))
+}
+
 /// A change with its figures. The chosen one has the buttons.
 #[component]
 fn SuggestionRow(
     suggestion: Suggestion,
+    replaced: Option<Text>,
     load: u64,
     runs: GivenRuns,
     place: usize,
@@ -161,6 +173,7 @@ fn SuggestionRow(
                 <Cells name figures load />
             </button>
             <div class="why-row" hidden=move || chosen.get() != place>
+                {replaced.map(|replaced| view! { <p class="slow-replaced">{t(replaced)}</p> })}
                 {warning.map(|warning| view! { <p class="slow-warning">{t(warning)}</p> })}
                 <button class="primary" hidden=page.embed_options.readonly on:click=apply>
                     {t("Apply")}

@@ -41,8 +41,6 @@ pub struct Tally {
     pub runs: u64,
     /// Events in them.
     pub events: u64,
-    /// Worlds that they began in.
-    pub worlds: u64,
 }
 
 /// A found schedule.
@@ -161,11 +159,7 @@ impl Job {
     /// Returns the amount of work so far.
     pub fn tally(&self) -> Tally {
         let now = self.explorer.progress();
-        Tally {
-            runs: self.before.runs + now.runs,
-            events: self.before.events + now.events,
-            worlds: self.before.worlds + now.worlds,
-        }
+        Tally { runs: self.before.runs + now.runs, events: self.before.events + now.events }
     }
 
     /// Returns the found schedule, as short as it is now.

@@ -48,11 +48,6 @@ impl Search {
         self.job.tally().events as f64
     }
 
-    /// Worlds that they began in.
-    pub fn worlds(&self) -> f64 {
-        self.job.tally().worlds as f64
-    }
-
     /// Takes what there is when no more time is given.
     pub fn settle(&mut self) {
         self.finding = self.job.finding();

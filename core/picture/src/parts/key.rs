@@ -306,6 +306,9 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
         servers::body(&state, point(14.0, 14.0), is_voteless, true).into_iter().skip(1).chain(sign).collect()
     };
     let entry = |state| Vec::from([entries::plate(Rect::around(origin, 36.0, 24.0), 1, state, true).into()]);
+    let committed = |x, is_lit| {
+        Mark::from(entries::plate(Rect::around(point(x, 0.0), 26.0, 24.0), 1, EntryState::Committed, is_lit))
+    };
     let colour = Colour::of(term);
     let token_area = |x| Rect::around(point(x, 0.0), 24.0, 16.0);
     let token = |x, fill| Mark::from(Shape::plate(token_area(x), 8.0).filled(fill).lined(Pen::new(colour, 1.6)));
@@ -322,7 +325,7 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
         pips,
         entry(EntryState::Unsaved),
         entry(EntryState::Stored),
-        entry(EntryState::Committed),
+        Vec::from([committed(-14.0, false), committed(14.0, true)]),
         [Dots::one(point(-13.0, 0.0), colour, false), Dots::one(point(13.0, 0.0), colour, true)].concat(),
         Vec::from([token(-14.0, colour), token(14.0, Colour::Card), YES.lined(point(14.0, 0.0), colour, 1.8)]),
         Vec::from([token(0.0, colour), held_sign(token_area(0.0).grown(1.0), colour)]),
