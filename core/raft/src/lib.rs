@@ -69,7 +69,7 @@
 //! # The host
 //!
 //! The host executes each effect at once ([`Sink`]), or reads a list ([`Outbox`]). Each disk write has a token, and the
-//! server sends its acknowledgement only when the host returns the token. `examples/kv_store.rs` is a whole host with
+//! server sends its acknowledgement only when the host returns the token. `examples/kv_store` is a whole host with
 //! TCP and `fsync`.
 //!
 //! # Invariants

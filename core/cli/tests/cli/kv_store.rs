@@ -1,153 +1,157 @@
 //! The example of `raft-core` as three processes, with `raftlab trace` as the judge of their trace.
-//!
-//! `cargo test NAME` builds no examples. So this program contains the example, and starts itself as each server.
 
-#[path = "../../../raft/examples/kv_store.rs"]
+#[path = "../../../raft/examples/kv_store/main.rs"]
 #[expect(dead_code, reason = "the test calls `run` in the place of `main`")]
 mod example;
 
-use std::collections::BTreeMap;
-use std::io::Write;
-use std::path::{Path, PathBuf};
-use std::process::{self, Child, Command, Stdio};
+mod cluster;
+#[cfg(all(target_os = "linux", target_env = "gnu"))]
+mod faulty_disk;
+
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpStream;
+use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, mpsc};
-use std::time::{Duration, Instant};
-use std::{env, fs, io, thread};
+use std::time::{Duration, SystemTime};
+use std::{fs, thread};
 
-use raft_core::ServerId;
-use serde_json::Value;
-
-use crate::raftlab;
-use example::Request;
-
-/// The limit of each wait. Only a failing test reaches it.
-const LIMIT: Duration = Duration::from_secs(120);
-
-/// The test that a new process runs to become a server.
-const SERVER_TEST: &str = "kv_store::every_acknowledged_write_survives_sigkill_of_the_leader";
-
-struct Cluster {
-    folder: PathBuf,
-    servers: BTreeMap<u32, Child>,
-}
-
-impl Cluster {
-    fn new(name: &str) -> Cluster {
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-        let _ = fs::remove_dir_all(&folder);
-        fs::create_dir_all(&folder).expect("a folder");
-        Cluster { folder, servers: BTreeMap::new() }
-    }
-
-    fn start(&mut self, id: u32) {
-        let mut server = Command::new(env::current_exe().expect("this program"));
-        server.args(["--exact", SERVER_TEST]).env("KV_STORE_FOLDER", &self.folder).env("KV_STORE_ID", id.to_string());
-        self.servers.insert(id, server.stdin(Stdio::piped()).stdout(Stdio::null()).spawn().expect("a server"));
-    }
-
-    /// Sends SIGKILL. The file with the port goes first, so that nobody calls a port that is free again.
-    fn kill(&mut self, id: u32) {
-        let _ = fs::remove_file(self.folder.join(format!("S{id}.port")));
-        if let Some(mut server) = self.servers.remove(&id) {
-            let _ = server.kill().and_then(|()| server.wait());
-        }
-    }
-
-    fn leader(&self) -> u32 {
-        let trace = fs::read_to_string(self.folder.join("trace.jsonl")).expect("a trace");
-        let events = trace.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
-        let leaders = events.filter(|event| event["event"] == "leader");
-        let latest = leaders.max_by_key(|event| event["term"].as_u64()).expect("a leader");
-        latest["server"].as_str().and_then(|name| name[1..].parse().ok()).expect("a server")
-    }
-
-    /// Reads from the state machine of one server.
-    fn read(&self, id: u32, key: &str) -> Option<String> {
-        let start = Instant::now();
-        loop {
-            match example::ask(&self.folder, ServerId(id), &Request::Get(key.into())) {
-                Ok(value) => return value,
-                Err(error) => assert!(start.elapsed() < LIMIT, "S{id} does not answer: {error}"),
-            }
-            thread::sleep(Duration::from_millis(50));
-        }
-    }
-}
-
-impl Drop for Cluster {
-    fn drop(&mut self) {
-        (1..=3).for_each(|id| self.kill(id));
-    }
-}
-
-/// Runs the example if this process was started as a server.
-fn serve_if_asked() {
-    let (Ok(folder), Ok(id)) = (env::var("KV_STORE_FOLDER"), env::var("KV_STORE_ID")) else { return };
-    // The pipe closes when the test ends, also if a signal ends it.
-    thread::spawn(|| {
-        let _ = io::copy(&mut io::stdin(), &mut io::sink());
-        process::exit(0)
-    });
-    let _ = writeln!(io::stderr(), "S{id} ends: {:?}", example::run(&[&folder, "serve", &id]));
-    process::exit(1)
-}
+use cluster::{Cluster, LIMIT};
+use example::calls::{Calls, MAX_CALLS};
+use example::inbox::MAX_LINE;
+use example::protocol::{Client, Greeting, Reply, Request};
 
 #[test]
 fn every_acknowledged_write_survives_sigkill_of_the_leader() {
-    serve_if_asked();
+    const CLIENTS: usize = 16;
+    cluster::serve_if_asked();
     let mut cluster = Cluster::new("kv-store");
-    (1..=3).for_each(|id| cluster.start(id));
+    cluster.start_all();
 
-    // Three clients write all the time. The value of each key is the key.
-    let (acknowledge, acknowledged) = mpsc::channel();
-    let stop = Arc::new(AtomicBool::new(false));
-    let clients = ["a", "b", "c"].map(|client| {
-        let (folder, acknowledge, stop) = (cluster.folder.clone(), acknowledge.clone(), stop.clone());
+    // The clients write as long as the test takes their keys, so each kill comes in the middle of writes. The value of
+    // each key is the key.
+    let (acknowledge, acknowledged) = mpsc::sync_channel(4 * CLIENTS);
+    let is_over = Arc::new(AtomicBool::new(false));
+    let start_client = |number| {
+        let (mut client, acknowledge, is_over) = (Client::new(&cluster.folder), acknowledge.clone(), is_over.clone());
         thread::spawn(move || {
-            for key in (0..).map(|n| format!("{client}{n}")).take_while(|_| !stop.load(Ordering::Relaxed)) {
-                example::call(&folder, &Request::Put(key.clone(), key.clone()), LIMIT).expect("a leader");
+            for key in (0..).map(|n| format!("{number}-{n}")).take_while(|_| !is_over.load(Ordering::Relaxed)) {
+                let value = client.call(&Request::Put(key.clone(), key.clone()), LIMIT).expect("a leader");
+                assert_eq!(value.as_ref(), Some(&key));
                 acknowledge.send(key).expect("the test runs");
             }
         })
-    });
+    };
+    let clients: Vec<_> = (0..CLIENTS).map(start_client).collect();
+    drop(acknowledge);
     let mut keys = Vec::new();
     let mut await_writes = || {
-        keys.extend(acknowledged.try_iter());
-        keys.extend((0..10).map(|_| acknowledged.recv_timeout(LIMIT).expect("an acknowledged write")));
+        // More than the channel and the clients can hold, so some were acknowledged after this call began.
+        keys.extend((0..6 * CLIENTS).map(|_| acknowledged.recv_timeout(LIMIT).expect("an acknowledged write")));
     };
 
     await_writes();
     let leader = cluster.leader();
+    await_writes();
     cluster.kill(leader);
     await_writes();
 
     // SIGKILL seldom tears a write, so the test adds the start of a record.
-    let disk = fs::File::options().append(true).open(cluster.folder.join(format!("S{leader}.disk")));
+    let disk = fs::File::options().append(true).open(cluster.file(leader, "disk"));
     disk.and_then(|mut disk| disk.write_all(br#"1c291ca3 {"Log":{"fir"#)).expect("a disk");
     cluster.start(leader);
-    cluster.read(leader, "a0");
+    cluster.read(leader, &["0-0"]);
     await_writes();
 
     // The two other servers would hide a lost disk. After a crash of all three, only the disks have the writes.
-    (1..=3).for_each(|id| cluster.kill(id));
-    stop.store(true, Ordering::Relaxed);
-    (1..=3).for_each(|id| cluster.start(id));
+    cluster.kill_all();
+    is_over.store(true, Ordering::Relaxed);
+    cluster.start_all();
+    keys.extend(acknowledged.iter());
     clients.into_iter().for_each(|client| client.join().expect("the last write succeeds"));
-    keys.extend(acknowledged.try_iter());
-    for (id, key) in (1..=3).flat_map(|id| keys.iter().map(move |key| (id, key))) {
-        assert_eq!(cluster.read(id, key).as_ref(), Some(key), "S{id} has lost an acknowledged write");
+    for id in 1..=3 {
+        for (key, value) in keys.iter().zip(cluster.read(id, &keys)) {
+            assert_eq!(value.as_ref(), Some(key), "S{id} has lost an acknowledged write");
+        }
     }
 
-    let trace = cluster.folder.join("trace.jsonl");
-    drop(cluster);
-    let answer = raftlab(&["trace", trace.to_str().expect("a path in UTF-8")], "");
-    assert_eq!(answer.code, 0, "{}{}", answer.out, answer.err);
-    // Servers that forget their terms would count as a second cluster, and not as a violation.
-    assert!(!answer.out.contains("unclear") && !answer.out.contains("clusters"), "{}", answer.out);
-    // The check has seen every write.
-    let commit = answer.out.split("commit index ").nth(1).and_then(|rest| rest.split_whitespace().next()?.parse().ok());
-    assert!(commit > Some(keys.len()), "{}", answer.out);
+    let disk = fs::read_to_string(cluster.file(leader, "disk")).expect("a disk");
+    assert!(disk.lines().any(|record| record.matches("Command").count() > 1), "no writes share an fsync");
+    assert!(cluster.check_trace() > keys.len(), "the trace lacks writes");
+}
+
+/// The example of 0.1.6 wrote this folder. Its leader S3 was killed before the last write.
+#[test]
+fn a_data_folder_of_0_1_6_opens_whole() {
+    let mut cluster = Cluster::new("kv-store-0.1.6");
+    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/cli/kv_store/folder-0.1.6");
+    for name in ["S1.disk", "S2.disk", "S3.disk", "trace.jsonl"] {
+        fs::copy(released.join(name), cluster.folder.join(name)).expect("a copy");
+    }
+    // Git keeps no file times, and the trace counts from this one.
+    let start = fs::File::create(cluster.folder.join("start")).expect("a file");
+    start.set_modified(SystemTime::now() - Duration::from_secs(60)).expect("a time");
+    cluster.start_all();
+
+    cluster.put("z", "4");
+    for id in 1..=3 {
+        let values = cluster.read(id, &["x", "greeting", "y", "z"]);
+        assert_eq!(values, ["2", "héllo \"world\"", "3", "4"].map(|value| Some(value.into())));
+    }
+    assert!(cluster.check_trace() >= 8);
+}
+
+#[test]
+fn a_bad_request_gets_an_error_and_leaves_the_connection_usable() {
+    let mut cluster = Cluster::new("kv-store-bad-requests");
+    cluster.options = "--no-trace";
+    cluster.start_all();
+    cluster.put("x", "1");
+    cluster.read(1, &["x"]);
+
+    let (port, _): Greeting =
+        serde_json::from_slice(&fs::read(cluster.file(1, "port")).expect("a file")).expect("JSON");
+    let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("a connection");
+    let mut replies = BufReader::new(stream.try_clone().expect("a socket")).lines().skip(1);
+    let message = r#"{"Raft":[1,{"from":7,"to":1,"term":9,"message":{"AppendAccepted":{"matched":1,"round":1}}}]}"#;
+    let large_put = format!(r#"{{"Put":["x","{}"]}}"#, "9".repeat(300_000));
+    let rows: [(&[u8], &str); 7] = [
+        (b"put x 2", r#"expected value at line 1 column 1: write {"Put":["KEY","VALUE"]} or {"Get":"KEY"}"#),
+        (br#"{"Delete":"x"}"#, "unknown variant `Delete`"),
+        (b"{\"Get\":\"\xff\"}", "invalid unicode"),
+        (b"", "EOF while parsing"),
+        (message.as_bytes(), "S1 takes no message from S7 to S1"),
+        (large_put.as_bytes(), "the key and the value have 300001 bytes: the limit is 262144"),
+        (&vec![b' '; MAX_LINE + 100], "the request has more than 8388608 bytes"),
+    ];
+    for (line, error) in rows {
+        stream.write_all(&[line, b"\n"].concat()).expect("an open connection");
+        let reply = serde_json::from_str(&replies.next().expect("a reply").expect("a line")).expect("JSON");
+        assert!(matches!(&reply, Reply::Invalid { invalid } if invalid.starts_with(error)), "{reply:?}");
+    }
+
+    // Requests that arrive together get their replies in order.
+    stream.write_all(b"{\"Get\":\"x\"}\n?\n").expect("an open connection");
+    let mut next_reply = || replies.next().expect("a reply").expect("a line");
+    assert!(!next_reply().starts_with(r#"{"invalid""#));
+    assert!(next_reply().starts_with(r#"{"invalid""#));
+
+    // The command line reports such an error, instead of trying the other servers.
+    let folder = cluster.folder.to_str().expect("a path in UTF-8");
+    let error = example::run(&[folder, "put", "x", &"9".repeat(300_000)]).expect_err("too large");
+    assert!(error.to_string().ends_with("the limit is 262144"), "{error}");
+    assert_eq!(cluster.read(1, &["x"]), [Some("1".into())]);
+    assert!(!cluster.folder.join("trace.jsonl").exists());
+}
+
+#[test]
+fn a_full_server_refuses_a_call_at_once() {
+    let mut calls = Calls::default();
+    for client in 0..=MAX_CALLS {
+        calls.accept(mio::Token(client), "x".into(), Some("1".into()));
+    }
+    let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into() };
+    assert_eq!(calls.replies, [(mio::Token(MAX_CALLS), refusal)]);
 }
 
 #[test]
@@ -155,15 +159,10 @@ fn a_server_does_not_start_from_a_disk_that_is_damaged_before_its_last_record() 
     let cluster = Cluster::new("kv-store-damaged");
     let json = r#"{"State":{"term":1,"voted_for":2}}"#;
     let record = format!("{:08x} {json}\n", crc32fast::hash(json.as_bytes()));
-    fs::write(cluster.folder.join("S1.disk"), record.replace(":2", ":3") + &record).expect("a disk");
+    fs::write(cluster.file(1, "disk"), record.replace(":2", ":3") + &record).expect("a disk");
     let (result, ended) = mpsc::channel();
     let folder = cluster.folder.to_str().expect("a path in UTF-8").to_owned();
     thread::spawn(move || result.send(example::run(&[&folder, "serve", "1"])));
     let error = ended.recv_timeout(LIMIT).expect("the server ends").expect_err("an error");
     assert_eq!(error.to_string(), "S1.disk is damaged after byte 0");
-}
-
-#[test]
-fn the_example_has_at_most_400_lines() {
-    assert!(include_str!("../../../raft/examples/kv_store.rs").lines().count() <= 400);
 }

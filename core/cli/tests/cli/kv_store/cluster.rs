@@ -1,0 +1,148 @@
+//! Servers of the example as processes.
+//!
+//! `cargo test NAME` builds no examples. So this program contains the example, and starts itself as each server.
+
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{self, Child, Command, Stdio};
+use std::time::{Duration, Instant};
+use std::{env, fs, io, thread};
+
+use raft_core::ServerId;
+use serde_json::Value;
+
+use super::example;
+use super::example::protocol::{Client, Connection, Reply, Request};
+use crate::raftlab;
+
+/// The limit of each wait. Only a failing test reaches it.
+pub const LIMIT: Duration = Duration::from_secs(120);
+
+/// The test that a new process runs to become a server.
+const SERVER_TEST: &str = "kv_store::every_acknowledged_write_survives_sigkill_of_the_leader";
+
+pub struct Cluster {
+    pub folder: PathBuf,
+    pub servers: BTreeMap<u32, Child>,
+    /// The words after `serve ID`.
+    pub options: &'static str,
+    /// A library that each server loads.
+    pub preload: Option<PathBuf>,
+}
+
+impl Cluster {
+    pub fn new(name: &str) -> Cluster {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+        let _ = fs::remove_dir_all(&folder);
+        fs::create_dir_all(&folder).expect("a folder");
+        Cluster { folder, servers: BTreeMap::new(), options: "", preload: None }
+    }
+
+    /// Returns the path of a server's file.
+    pub fn file(&self, id: u32, ending: &str) -> PathBuf {
+        self.folder.join(format!("S{id}.{ending}"))
+    }
+
+    pub fn start(&mut self, id: u32) {
+        let mut server = Command::new(env::current_exe().expect("this program"));
+        server.args(["--exact", SERVER_TEST]).env("KV_STORE_FOLDER", &self.folder);
+        server.env("KV_STORE_COMMAND", format!("serve {id} {}", self.options));
+        if let Some(library) = &self.preload {
+            server.env("LD_PRELOAD", library).env("FSYNC_CONTROL", self.folder.join(format!("S{id}")));
+        }
+        server.stdin(Stdio::piped()).stdout(Stdio::null());
+        server.stderr(fs::File::create(self.file(id, "errors")).expect("a file"));
+        self.servers.insert(id, server.spawn().expect("a server"));
+    }
+
+    pub fn start_all(&mut self) {
+        (1..=3).for_each(|id| self.start(id));
+    }
+
+    /// Sends SIGKILL. The file with the port goes first, so that nobody calls a port that is free again.
+    pub fn kill(&mut self, id: u32) {
+        let _ = fs::remove_file(self.file(id, "port"));
+        if let Some(mut server) = self.servers.remove(&id) {
+            let _ = server.kill().and_then(|()| server.wait());
+        }
+    }
+
+    pub fn kill_all(&mut self) {
+        (1..=3).for_each(|id| self.kill(id));
+    }
+
+    /// Returns the leader of the latest term in the trace.
+    pub fn leader(&self) -> u32 {
+        let trace = fs::read_to_string(self.folder.join("trace.jsonl")).expect("a trace");
+        let lines = trace.lines().filter(|line| line.contains(r#""event":"leader""#));
+        let leaders = lines.filter_map(|line| serde_json::from_str::<Value>(line).ok());
+        let latest = leaders.max_by_key(|event| event["term"].as_u64()).expect("a leader");
+        latest["server"].as_str().and_then(|name| name[1..].parse().ok()).expect("a server")
+    }
+
+    pub fn connect(&self, id: u32) -> Connection {
+        wait_for("a connection", || Connection::open(&self.folder, ServerId(id)).ok())
+    }
+
+    pub fn put(&self, key: &str, value: &str) {
+        let written = Client::new(&self.folder).call(&Request::Put(key.into(), value.into()), LIMIT);
+        assert_eq!(written.expect("a leader").as_deref(), Some(value));
+    }
+
+    /// Reads from the state machine of one server.
+    pub fn read(&self, id: u32, keys: &[impl AsRef<str>]) -> Vec<Option<String>> {
+        let mut connection = self.connect(id);
+        let mut read = |key: &str| match connection.ask(&Request::Get(key.into())) {
+            Ok(Reply::Value(value)) => Some(value),
+            Ok(_) => None,
+            Err(_) => {
+                connection = self.connect(id);
+                None
+            }
+        };
+        keys.iter().map(|key| wait_for("a value", || read(key.as_ref()))).collect()
+    }
+
+    /// Ends the servers, and requires that `raftlab trace` finds no fault. Returns the commit index that it saw.
+    pub fn check_trace(mut self) -> usize {
+        self.kill_all();
+        let answer = raftlab(&["trace", self.folder.join("trace.jsonl").to_str().expect("a path in UTF-8")], "");
+        assert_eq!(answer.code, 0, "{}{}", answer.out, answer.err);
+        // Servers that forget their terms would count as a second cluster, and not as a violation.
+        assert!(!answer.out.contains("unclear") && !answer.out.contains("clusters"), "{}", answer.out);
+        let after_label = answer.out.split("commit index ").nth(1);
+        after_label.and_then(|rest| rest.split_whitespace().next()?.parse().ok()).expect("a commit index")
+    }
+}
+
+impl Drop for Cluster {
+    fn drop(&mut self) {
+        self.kill_all();
+    }
+}
+
+#[track_caller]
+pub fn wait_for<T>(what: &str, mut found: impl FnMut() -> Option<T>) -> T {
+    let start = Instant::now();
+    loop {
+        if let Some(found) = found() {
+            return found;
+        }
+        assert!(start.elapsed() < LIMIT, "the test still waits for {what}");
+        thread::sleep(Duration::from_millis(20));
+    }
+}
+
+/// Runs the example if this process was started as a server.
+pub fn serve_if_asked() {
+    let (Ok(folder), Ok(command)) = (env::var("KV_STORE_FOLDER"), env::var("KV_STORE_COMMAND")) else { return };
+    // The pipe closes when the test ends, even if a signal ends it.
+    thread::spawn(|| {
+        let _ = io::copy(&mut io::stdin(), &mut io::sink());
+        process::exit(0)
+    });
+    let arguments: Vec<&str> = [folder.as_str()].into_iter().chain(command.split_whitespace()).collect();
+    let _ = writeln!(io::stderr(), "{}", example::run(&arguments).expect_err("a server ends only with an error"));
+    process::exit(1)
+}

@@ -1,0 +1,128 @@
+//! The requests of clients, from their arrival to their reply.
+//!
+//! A call is first *new*, then *submitted* to the core with the others of its batch, and then *waiting* until an index
+//! is applied.
+
+use std::collections::{BTreeMap, HashMap};
+use std::time::{Duration, Instant};
+use std::{io, mem};
+
+use raft_core::{Command, Index, Log, Position, Term};
+
+use super::inbox::ConnectionId;
+use super::protocol::Reply;
+
+/// The time after which a server gives up on a call.
+const MAX_WAIT: Duration = Duration::from_secs(2);
+
+/// The number of calls that a server holds. Beyond it, a quick refusal serves a client better than a long wait.
+pub const MAX_CALLS: usize = 1_000;
+
+/// A put or a get.
+struct Call {
+    client: ConnectionId,
+    key: String,
+    /// The value of a put.
+    value: Option<String>,
+    deadline: Instant,
+}
+
+impl Call {
+    fn refusal(self, reason: &str) -> (ConnectionId, Reply) {
+        (self.client, Reply::Unavailable { unavailable: reason.into() })
+    }
+}
+
+struct Waiting {
+    call: Call,
+    index: Index,
+    /// The term of a put's entry.
+    term: Option<Term>,
+}
+
+/// All calls of a server.
+#[derive(Default)]
+pub struct Calls {
+    new_puts: Vec<Call>,
+    new_gets: Vec<Call>,
+    /// The batches by the number of their proposal or read.
+    submitted: BTreeMap<u64, Vec<Call>>,
+    waiting: Vec<Waiting>,
+    /// The replies that the server has yet to send.
+    pub replies: Vec<(ConnectionId, Reply)>,
+}
+
+impl Calls {
+    /// Adds a call to the next batch, or refuses it if the server is full.
+    pub fn accept(&mut self, client: ConnectionId, key: String, value: Option<String>) {
+        let call = Call { client, key, value, deadline: Instant::now() + MAX_WAIT };
+        let submitted: usize = self.submitted.values().map(Vec::len).sum();
+        if self.new_puts.len() + self.new_gets.len() + submitted + self.waiting.len() >= MAX_CALLS {
+            self.replies.push(call.refusal("this server is overloaded"));
+        } else if call.value.is_some() {
+            self.new_puts.push(call);
+        } else {
+            self.new_gets.push(call);
+        }
+    }
+
+    /// Makes the new puts the batch `number`, and returns their commands.
+    pub fn take_puts(&mut self, number: u64) -> io::Result<Vec<Command>> {
+        let encode = |call: &Call| Ok(serde_json::to_vec(&(&call.key, &call.value))?.into());
+        let commands = self.new_puts.iter().map(encode).collect();
+        if !self.new_puts.is_empty() {
+            self.submitted.insert(number, mem::take(&mut self.new_puts));
+        }
+        commands
+    }
+
+    /// Makes the new gets the batch `number`. Returns false if there are none.
+    pub fn take_gets(&mut self, number: u64) -> bool {
+        if self.new_gets.is_empty() {
+            return false;
+        }
+        self.submitted.insert(number, mem::take(&mut self.new_gets));
+        true
+    }
+
+    /// Lets each put of a batch wait for its own entry.
+    pub fn await_entries(&mut self, number: u64, first: Position) {
+        for (call, index) in self.submitted.remove(&number).into_iter().flatten().zip(first.index.0..) {
+            self.waiting.push(Waiting { call, index: Index(index), term: Some(first.term) });
+        }
+    }
+
+    /// Lets the gets of a batch wait for their read index (thesis §6.4).
+    pub fn await_index(&mut self, number: u64, index: Index) {
+        for call in self.submitted.remove(&number).into_iter().flatten() {
+            self.waiting.push(Waiting { call, index, term: None });
+        }
+    }
+
+    /// Tells the clients of a batch to try another server.
+    pub fn refuse(&mut self, number: u64, reason: &str) {
+        self.replies.extend(self.submitted.remove(&number).into_iter().flatten().map(|call| call.refusal(reason)));
+    }
+
+    /// Answers the calls whose index is applied.
+    pub fn answer(&mut self, applied: Index, log: &Log, values: &HashMap<String, String>) {
+        for Waiting { call, index, term } in self.waiting.extract_if(.., |waiting| waiting.index <= applied) {
+            if term.is_some() && term != log.term(index) {
+                self.replies.push(call.refusal("a later leader has replaced the entry"));
+            } else {
+                let value = call.value.or_else(|| values.get(&call.key).cloned());
+                self.replies.push((call.client, Reply::Value(value)));
+            }
+        }
+    }
+
+    /// Gives up on the calls that have waited too long, for example because no majority answers.
+    pub fn expire(&mut self) {
+        let now = Instant::now();
+        let new = self.new_puts.extract_if(.., |call| call.deadline <= now);
+        let submitted = self.submitted.extract_if(.., |_, batch| batch.iter().any(|call| call.deadline <= now));
+        let waiting = self.waiting.extract_if(.., |waiting| waiting.call.deadline <= now);
+        let expired = new.chain(submitted.flat_map(|(_, batch)| batch)).chain(waiting.map(|waiting| waiting.call));
+        self.replies.extend(expired.map(|call| call.refusal("the request has timed out")));
+    }
+}

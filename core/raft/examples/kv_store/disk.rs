@@ -1,0 +1,135 @@
+//! The disk: a file of records, and a thread that appends them.
+//!
+//! A record is one line, with a checksum and a [`Write`] as JSON. Each record gets its `fsync` before the next one
+//! begins, so a crash can tear only the last. Many entries share an `fsync` by sharing a record.
+
+use std::collections::VecDeque;
+use std::fs::{self, File};
+use std::io::{self, Read, Write as _};
+use std::path::Path;
+use std::sync::mpsc::{self, Receiver, SyncSender};
+use std::thread;
+use std::time::{Duration, Instant};
+
+use mio::Waker;
+use raft_core::{Durable, Membership, ServerId, Token, Write};
+
+use super::SERVERS;
+
+/// The duration of a write after which the disk counts as hanging.
+const MAX_WRITE_TIME: Duration = Duration::from_secs(1);
+
+/// The event loop's side of the disk.
+pub struct Disk {
+    queue: VecDeque<(Token, Write)>,
+    /// The thread gets one write at a time, so sending to it never blocks.
+    thread: SyncSender<(Token, Write)>,
+    results: Receiver<io::Result<(Token, Write)>>,
+    writing_since: Option<Instant>,
+}
+
+impl Disk {
+    /// Opens a server's disk and returns its content. The end of each later write wakes the event loop.
+    pub fn open(folder: &Path, id: ServerId, event_loop: Waker) -> io::Result<(Disk, Durable)> {
+        let (mut file, stored) = recover(folder, id)?;
+        let (thread, writes) = mpsc::sync_channel(1);
+        let (finished, results) = mpsc::sync_channel(1);
+        thread::spawn(move || {
+            for (token, write) in writes {
+                _ = finished.send(match append(&mut file, &write) {
+                    Ok(()) => Ok((token, write)),
+                    Err(error) => Err(io::Error::other(format!("cannot write {id}.disk: {error}"))),
+                });
+                _ = event_loop.wake();
+            }
+        });
+        Ok((Disk { queue: VecDeque::new(), thread, results, writing_since: None }, stored))
+    }
+
+    /// Adds a write to the queue.
+    pub fn enqueue(&mut self, token: Token, write: Write) {
+        self.queue.push_back((token, write));
+    }
+
+    /// Gives the thread the next record, unless it has one.
+    pub fn start_write(&mut self) -> io::Result<()> {
+        if !self.is_busy()
+            && let Some(record) = self.next_record()
+        {
+            self.thread.send(record).map_err(io::Error::other)?;
+            self.writing_since = Some(Instant::now());
+        }
+        Ok(())
+    }
+
+    /// Returns the record that the thread has finished, if any.
+    pub fn finished_write(&mut self) -> io::Result<Option<(Token, Write)>> {
+        let Ok(result) = self.results.try_recv() else { return Ok(None) };
+        self.writing_since = None;
+        result.map(Some)
+    }
+
+    /// Returns true during a write.
+    pub fn is_busy(&self) -> bool {
+        self.writing_since.is_some()
+    }
+
+    /// Returns true during a write that takes far too long.
+    pub fn hangs(&self) -> bool {
+        self.writing_since.is_some_and(|start| start.elapsed() > MAX_WRITE_TIME)
+    }
+
+    /// Takes the first write, joined with all that continue its entries. The last token stands for all earlier ones.
+    fn next_record(&mut self) -> Option<(Token, Write)> {
+        let (mut token, write) = self.queue.pop_front()?;
+        let Write::Log { first, entries } = write else { return Some((token, write)) };
+        let mut joined = entries.to_vec();
+        while let Some((next_token, Write::Log { first: next, entries })) = self.queue.front()
+            && next.0 == first.0 + joined.len() as u64
+        {
+            token = *next_token;
+            joined.extend_from_slice(entries);
+            self.queue.pop_front();
+        }
+        Some((token, Write::Log { first, entries: joined.into_iter().collect() }))
+    }
+}
+
+fn append(file: &mut File, write: &Write) -> io::Result<()> {
+    let json = serde_json::to_string(write)?;
+    file.write_all(format!("{:08x} {json}\n", crc32fast::hash(json.as_bytes())).as_bytes())?;
+    file.sync_data()
+}
+
+/// Returns the JSON of a record that is complete and has the right checksum.
+fn intact(record: &[u8]) -> Option<&[u8]> {
+    let (checksum, json) = record.strip_suffix(b"\n")?.split_at_checked(9)?;
+    (checksum == format!("{:08x} ", crc32fast::hash(json)).as_bytes()).then_some(json)
+}
+
+/// Opens a server's file, and repeats its writes in memory.
+fn recover(folder: &Path, id: ServerId) -> io::Result<(File, Durable)> {
+    let mut file = File::options().read(true).append(true).create(true).open(folder.join(format!("{id}.disk")))?;
+    file.try_lock().map_err(|error| io::Error::other(format!("{id} seems to run already: {error}")))?;
+    let mut bytes = Vec::new();
+    file.read_to_end(&mut bytes)?;
+    let mut stored = Durable::new(Membership::of(SERVERS));
+    let mut length = 0;
+    let mut records = bytes.split_inclusive(|byte| *byte == b'\n');
+    for record in records.by_ref() {
+        let Some(json) = intact(record) else { break };
+        stored.write(&serde_json::from_slice(json)?);
+        length += record.len();
+    }
+    // The server has not acknowledged a torn last record. It may have acknowledged all others.
+    if records.any(|record| intact(record).is_some()) {
+        return Err(io::Error::other(format!("{id}.disk is damaged after byte {length}")));
+    }
+    file.set_len(length as u64)?;
+    // The last process may have ended before its `fsync`. A new file also needs its name on the disk.
+    file.sync_all()?;
+    if cfg!(unix) {
+        fs::canonicalize(folder)?.ancestors().take(2).try_for_each(|folder| File::open(folder)?.sync_all())?;
+    }
+    Ok((file, stored))
+}

@@ -1,0 +1,179 @@
+//! The incoming connections of clients and other servers.
+//!
+//! Their sockets never block, so the event loop serves them all, which costs far less than waking a thread for each. A
+//! connection is not read while its client waits for a reply, so TCP slows down a client that sends too much.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, BufRead, BufReader, ErrorKind, Write};
+use std::path::Path;
+use std::time::Duration;
+use std::{fs, mem};
+
+use mio::net::{TcpListener, TcpStream};
+use mio::{Events, Interest, Poll, Waker};
+use raft_core::{Envelope, ServerId};
+use serde::Serialize;
+
+use super::protocol::{Greeting, Reply, Request};
+use super::{SERVERS, random};
+
+/// The maximum length of a line in bytes.
+pub const MAX_LINE: usize = 8 << 20;
+
+/// The maximum size of a key and its value together. JSON makes up to 24 bytes of each, which must fit into a line.
+const MAX_PUT: usize = 256 * 1024;
+
+/// The number of lines that one connection can add to a turn of the event loop.
+const MAX_LINES_PER_TURN: usize = 64;
+
+/// The number of a connection. None is used twice, so a late reply cannot reach another client.
+pub type ConnectionId = mio::Token;
+
+const LISTENER: ConnectionId = mio::Token(0);
+const WAKER: ConnectionId = mio::Token(1);
+
+/// A server's port and its connections.
+pub struct Inbox {
+    id: ServerId,
+    greeting: Greeting,
+    poll: Poll,
+    events: Events,
+    listener: TcpListener,
+    connections: BTreeMap<ConnectionId, Incoming>,
+    last_connection: ConnectionId,
+    /// The connections that may have something to read or write. The system reports each change only once.
+    ready: BTreeSet<ConnectionId>,
+}
+
+impl Inbox {
+    /// Listens on a free port, and writes it to the folder.
+    pub fn open(folder: &Path, id: ServerId, poll: Poll) -> io::Result<Inbox> {
+        let mut listener = TcpListener::bind(([127, 0, 0, 1], 0).into())?;
+        poll.registry().register(&mut listener, LISTENER, Interest::READABLE)?;
+        let greeting = (listener.local_addr()?.port(), random());
+        fs::write(folder.join(format!("{id}.port")), serde_json::to_string(&greeting)?)?;
+        let (events, connections, ready) = (Events::with_capacity(1_024), BTreeMap::new(), BTreeSet::new());
+        Ok(Inbox { id, greeting, poll, events, listener, connections, last_connection: WAKER, ready })
+    }
+
+    /// Returns a handle with which another thread ends the wait of [`Inbox::receive`].
+    pub fn waker(poll: &Poll) -> io::Result<Waker> {
+        Waker::new(poll.registry(), WAKER)
+    }
+
+    /// Waits at most `wait`, and returns the valid requests that have arrived. Each put and get needs a reply.
+    pub fn receive(&mut self, wait: Duration) -> io::Result<Vec<(ConnectionId, Request)>> {
+        let wait = if self.ready.is_empty() { wait } else { Duration::ZERO };
+        match self.poll.poll(&mut self.events, Some(wait)) {
+            Err(error) if error.kind() != ErrorKind::Interrupted => return Err(error),
+            _ => self.ready.extend(self.events.iter().map(|event| event.token())),
+        }
+        if self.ready.remove(&LISTENER) {
+            // This ends when nobody else waits, or when the process has too many open files.
+            while let Ok((stream, _)) = self.listener.accept() {
+                _ = self.add(stream);
+            }
+        }
+        let mut requests = Vec::new();
+        for number in mem::take(&mut self.ready) {
+            let Some(connection) = self.connections.get_mut(&number) else { continue };
+            match connection.read_requests(self.id, |request| requests.push((number, request))) {
+                Ok(()) => _ = self.ready.insert(number),
+                Err(error) if error.kind() == ErrorKind::WouldBlock => {}
+                Err(_) => _ = self.connections.remove(&number),
+            }
+        }
+        Ok(requests)
+    }
+
+    /// Queues a reply, which the next [`Inbox::receive`] sends.
+    pub fn reply(&mut self, number: ConnectionId, reply: &Reply) -> io::Result<()> {
+        let Some(connection) = self.connections.get_mut(&number) else { return Ok(()) };
+        connection.awaits_reply = false;
+        self.ready.insert(number);
+        connection.queue(reply)
+    }
+
+    fn add(&mut self, mut stream: TcpStream) -> io::Result<()> {
+        self.last_connection.0 += 1;
+        self.poll.registry().register(&mut stream, self.last_connection, Interest::READABLE | Interest::WRITABLE)?;
+        stream.set_nodelay(true)?;
+        let stream = BufReader::new(stream);
+        let mut connection = Incoming { stream, line: Vec::new(), unsent: Vec::new(), awaits_reply: false };
+        connection.queue(&self.greeting)?;
+        self.connections.insert(self.last_connection, connection);
+        Ok(())
+    }
+}
+
+struct Incoming {
+    stream: BufReader<TcpStream>,
+    /// The part of the next line that has arrived.
+    line: Vec<u8>,
+    unsent: Vec<u8>,
+    awaits_reply: bool,
+}
+
+impl Incoming {
+    /// Sends what is queued, and reads requests. Fails with `WouldBlock` when it must wait for the socket or a reply.
+    fn read_requests(&mut self, id: ServerId, mut deliver: impl FnMut(Request)) -> io::Result<()> {
+        for _ in 0..MAX_LINES_PER_TURN {
+            while !self.unsent.is_empty() {
+                let sent = self.stream.get_mut().write(&self.unsent)?;
+                self.unsent.drain(..sent);
+            }
+            if self.awaits_reply {
+                return Err(ErrorKind::WouldBlock.into());
+            }
+            match parse(&self.read_line()?, id) {
+                Ok(request) => {
+                    self.awaits_reply = !matches!(request, Request::Raft(..));
+                    deliver(request);
+                }
+                Err(invalid) => self.queue(&Reply::Invalid { invalid })?,
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the next line. Of a longer line than `MAX_LINE`, it keeps only one byte more than that.
+    fn read_line(&mut self) -> io::Result<Vec<u8>> {
+        loop {
+            let arrived = self.stream.fill_buf()?;
+            if arrived.is_empty() && self.line.is_empty() {
+                return Err(ErrorKind::UnexpectedEof.into());
+            }
+            let end = arrived.iter().position(|byte| *byte == b'\n');
+            let is_complete = end.is_some() || arrived.is_empty();
+            let length = end.unwrap_or(arrived.len());
+            let room = MAX_LINE + 1 - self.line.len();
+            self.line.extend_from_slice(&arrived[..length.min(room)]);
+            self.stream.consume(end.map_or(length, |end| end + 1));
+            if is_complete {
+                return Ok(mem::take(&mut self.line));
+            }
+        }
+    }
+
+    fn queue(&mut self, value: &impl Serialize) -> io::Result<()> {
+        serde_json::to_writer(&mut self.unsent, value)?;
+        self.unsent.push(b'\n');
+        Ok(())
+    }
+}
+
+fn parse(line: &[u8], id: ServerId) -> Result<Request, String> {
+    if line.len() > MAX_LINE {
+        return Err(format!("the request has more than {MAX_LINE} bytes"));
+    }
+    match serde_json::from_slice(line) {
+        Ok(Request::Put(key, value)) if key.len() + value.len() > MAX_PUT => {
+            Err(format!("the key and the value have {} bytes: the limit is {MAX_PUT}", key.len() + value.len()))
+        }
+        Ok(Request::Raft(_, Envelope { from, to, .. })) if to != id || from == id || !SERVERS.contains(&from) => {
+            Err(format!("{id} takes no message from {from} to {to}"))
+        }
+        Ok(request) => Ok(request),
+        Err(error) => Err(format!(r#"{error}: write {{"Put":["KEY","VALUE"]}} or {{"Get":"KEY"}} on one line"#)),
+    }
+}

@@ -1,0 +1,155 @@
+//! The protocol, and the two kinds of callers: a client, and a server's link to another server.
+//!
+//! A connection carries one JSON value per line, and stays open for more requests.
+
+use std::io::{self, BufRead, BufReader, Write};
+use std::net::TcpStream;
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{self, SyncSender};
+use std::time::{Duration, Instant};
+use std::{fs, thread};
+
+use raft_core::{Envelope, ServerId};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::SERVERS;
+
+/// The time after which a silent server counts as unreachable.
+const TIMEOUT: Duration = Duration::from_secs(4);
+
+/// A client's pause after all servers have failed.
+const RETRY_PAUSE: Duration = Duration::from_millis(50);
+
+/// The length of the queue to another server.
+const MAX_UNSENT: usize = 256;
+
+/// A server's port and a random number. It writes them to its `.port` file, and as the first line of a connection.
+pub type Greeting = (u16, u64);
+
+/// A line to a server.
+#[derive(Serialize, Deserialize)]
+pub enum Request {
+    /// A message of another server, with its number in the trace. It has no reply.
+    Raft(u64, Envelope),
+    /// Sets a key to a value. Only the leader accepts it.
+    Put(String, String),
+    /// Reads a key.
+    Get(String),
+}
+
+/// A line to a client.
+#[derive(Serialize, Deserialize, PartialEq, Debug)]
+#[serde(untagged)]
+pub enum Reply {
+    /// The value that was written or read.
+    Value(Option<String>),
+    /// Another server or a later attempt may succeed. A put may still take effect.
+    Unavailable {
+        /// The reason.
+        unavailable: String,
+    },
+    /// No server accepts this request.
+    Invalid {
+        /// The reason.
+        invalid: String,
+    },
+}
+
+/// A client that stays with the server that last answered.
+pub struct Client {
+    folder: PathBuf,
+    connection: Option<Connection>,
+}
+
+impl Client {
+    /// Returns a client of the servers in a folder.
+    pub fn new(folder: &Path) -> Client {
+        Client { folder: folder.to_owned(), connection: None }
+    }
+
+    /// Asks the servers in turn until one answers.
+    pub fn call(&mut self, request: &Request, limit: Duration) -> io::Result<Option<String>> {
+        let start = Instant::now();
+        while start.elapsed() < limit {
+            let others = SERVERS.into_iter().filter_map(|server| Connection::open(&self.folder, server).ok());
+            for mut connection in self.connection.take().into_iter().chain(others) {
+                match connection.ask(request) {
+                    Ok(Reply::Value(value)) => {
+                        self.connection = Some(connection);
+                        return Ok(value);
+                    }
+                    Ok(Reply::Invalid { invalid }) => return Err(io::Error::other(invalid)),
+                    Ok(Reply::Unavailable { .. }) | Err(_) => {}
+                }
+            }
+            thread::sleep(RETRY_PAUSE);
+        }
+        Err(io::Error::other("no leader answers: a put may still take effect"))
+    }
+}
+
+/// The queue of messages to another server. It has its own thread, so that a slow server delays no other one.
+pub struct Link(SyncSender<Request>);
+
+impl Link {
+    /// Starts the thread. It connects for its first message, and again after each error.
+    pub fn new(folder: &Path, to: ServerId) -> Link {
+        let folder = folder.to_owned();
+        let (queue, messages) = mpsc::sync_channel(MAX_UNSENT);
+        thread::spawn(move || {
+            let mut connection = None;
+            while let Ok(first) = messages.recv() {
+                let ready: Vec<Request> = [first].into_iter().chain(messages.try_iter()).take(MAX_UNSENT).collect();
+                let open = connection.or_else(|| Connection::open(&folder, to).ok());
+                connection = open.filter(|open| open.send(&ready).is_ok());
+            }
+        });
+        Link(queue)
+    }
+
+    /// Sends a message. A full queue or a broken connection loses it, and Raft sends it again.
+    pub fn send(&self, number: u64, envelope: Envelope) {
+        _ = self.0.try_send(Request::Raft(number, envelope));
+    }
+}
+
+/// A blocking connection to one server.
+pub struct Connection(BufReader<TcpStream>);
+
+impl Connection {
+    /// Connects to the port that a server has written to the folder.
+    pub fn open(folder: &Path, to: ServerId) -> io::Result<Connection> {
+        let greeting: Greeting = serde_json::from_slice(&fs::read(folder.join(format!("{to}.port")))?)?;
+        let stream = TcpStream::connect_timeout(&([127, 0, 0, 1], greeting.0).into(), TIMEOUT)?;
+        stream.set_nodelay(true)?;
+        stream.set_read_timeout(Some(TIMEOUT))?;
+        stream.set_write_timeout(Some(TIMEOUT))?;
+        let mut connection = Connection(BufReader::new(stream));
+        // After a crash, another program can get the server's port.
+        let is_server = connection.receive::<Greeting>()? == greeting;
+        if is_server { Ok(connection) } else { Err(io::Error::other("another program has the port")) }
+    }
+
+    /// Sends a request and waits for its reply.
+    pub fn ask(&mut self, request: &Request) -> io::Result<Reply> {
+        self.send([request])?;
+        self.receive()
+    }
+
+    /// Sends requests with one system call.
+    fn send<'a>(&self, requests: impl IntoIterator<Item = &'a Request>) -> io::Result<()> {
+        let mut lines = Vec::new();
+        for request in requests {
+            serde_json::to_writer(&mut lines, request)?;
+            lines.push(b'\n');
+        }
+        self.0.get_ref().write_all(&lines)
+    }
+
+    fn receive<T: DeserializeOwned>(&mut self) -> io::Result<T> {
+        let mut line = String::new();
+        self.0.read_line(&mut line)?;
+        Ok(serde_json::from_str(&line)?)
+    }
+}
