@@ -308,7 +308,7 @@ impl Log {
     pub fn append_all(&mut self, entries: &Entries) {
         match &entries.0 {
             EntryRun::None => {}
-            EntryRun::One(entry) => self.entries.push_all(core::slice::from_ref(entry)),
+            EntryRun::One(entry) => self.entries.push(entry.clone()),
             EntryRun::Many(run) => self.entries.push_run(run),
         }
     }
