@@ -1,18 +1,26 @@
-//! `cargo xtask bench`: measures the core beside raft-rs, and the page in browsers. See docs/benchmarks.md.
+//! `cargo xtask bench`: measures the core beside raft-rs, the simulator and the example store beside etcd, and the
+//! page in browsers. See docs/benchmarks.md.
+
+use std::process::Command;
 
 use crate::engines::{FIREFOX, WEBKIT};
-use crate::run::{Outcome, command, command_line, run};
+use crate::run::{Outcome, cargo, command, command_line, find, run, target_dir, with_path};
 use crate::tools::{self, PAGE_TARGET};
 use crate::workspaces::{BENCH, built, cargo_for};
-use crate::{dist, node};
+use crate::{dist, etcd, node};
 
 /// Builds the benchmark and runs the named parts. Only the results go to the standard output.
 pub fn bench(arguments: &[String]) -> Outcome {
-    if let [first, rest @ ..] = arguments
-        && first == "page"
-    {
-        return page(rest);
+    match arguments.split_first() {
+        Some((first, rest)) if first == "page" => page(rest),
+        Some((first, options)) if first == "model" => model(options),
+        Some((first, options)) if first == "store" => store(options),
+        _ => in_process(arguments),
     }
+}
+
+/// Measures the core and the simulator in one process.
+fn in_process(arguments: &[String]) -> Outcome {
     build(&["--release", "--bin", "raft-bench"])?;
     let mut arguments = arguments.to_vec();
     let has = |name| arguments.iter().any(|argument| argument.trim_start_matches("--") == name);
@@ -34,7 +42,40 @@ pub fn bench(arguments: &[String]) -> Outcome {
         arguments.push(module.to_string_lossy().into_owned());
     }
     let program = built(BENCH).join("release").join(format!("raft-bench{}", std::env::consts::EXE_SUFFIX));
-    let status = command(program).args(arguments).status().map_err(|error| error.to_string())?;
+    measure(command(program).args(arguments))
+}
+
+/// Compares the simulator with etcd and with the paper.
+fn model(options: &[String]) -> Outcome {
+    if find("strace").is_none() {
+        return Err("strace is missing, which slows down etcd's disks: `sudo apt-get install strace`".into());
+    }
+    measure(beside_etcd()?.arg("model").args(options))
+}
+
+/// Compares the example `kv_store` with etcd, on the disk of the build folder.
+fn store(options: &[String]) -> Outcome {
+    let mut benchmark = beside_etcd()?;
+    let example = ["--package", "raft-core", "--features", "serde", "--example", "kv_store"];
+    run(cargo().args(["build", "--quiet", "--release"]).args(example))?;
+    let program = target_dir().join("release/examples/kv_store");
+    measure(benchmark.arg("store").arg(program).arg(built(BENCH).join("data")).args(options))
+}
+
+/// Returns the command of the benchmarks that start etcd.
+fn beside_etcd() -> Outcome<Command> {
+    if !cfg!(target_os = "linux") {
+        return Err("this benchmark runs only on Linux".into());
+    }
+    etcd::require()?;
+    build(&["--package", "raft-bench-servers", "--profile", "servers"])?;
+    let mut benchmark = command(built(BENCH).join("servers/raft-bench-servers"));
+    with_path(&mut benchmark, &[etcd::install()?]);
+    Ok(benchmark)
+}
+
+fn measure(benchmark: &mut Command) -> Outcome {
+    let status = benchmark.status().map_err(|error| error.to_string())?;
     if status.success() { Ok(()) } else { Err("the benchmark failed".into()) }
 }
 

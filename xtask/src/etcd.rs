@@ -1,4 +1,4 @@
-//! The server of etcd, for the test of `raftlab trace` with a real cluster.
+//! The server of etcd, for the test of `raftlab trace` and the benchmarks with a real cluster.
 
 use std::fs;
 use std::path::PathBuf;

@@ -140,7 +140,7 @@ enum Task {
         #[arg(value_name = "NAME")]
         names: Vec<String>,
     },
-    /// Measure the core and the simulator, or with `page` the page in browsers
+    /// Measure the core and the simulator; `model` and `store` compare with etcd, and `page` uses browsers
     Bench {
         /// The parts to measure, and options: see docs/benchmarks.md
         #[arg(value_name = "PART", trailing_var_arg = true, allow_hyphen_values = true)]

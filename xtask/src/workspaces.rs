@@ -6,7 +6,7 @@ use std::process::Command;
 use crate::native;
 use crate::run::{Outcome, cargo, run, target_dir};
 
-/// Measures the core beside raft-rs: see docs/benchmarks.md.
+/// Measures the project beside raft-rs and etcd: see docs/benchmarks.md.
 pub const BENCH: &str = "bench";
 /// Runs the tests of other implementations on the core: see docs/testing.md.
 const PEERS: &str = "tests/peers";
@@ -33,9 +33,11 @@ pub fn cargo_for(workspace: &str, command: &str) -> Command {
     cargo
 }
 
-/// Runs the tests of other implementations, and clippy on them.
+/// Runs clippy on these workspaces, and the tests of other implementations.
 pub fn peer_tests() -> Outcome {
-    run(cargo_for(PEERS, "clippy").args(["--all-targets", "--", "--deny", "warnings"]))?;
+    for workspace in ALL {
+        run(cargo_for(workspace, "clippy").args(["--workspace", "--all-targets", "--", "--deny", "warnings"]))?;
+    }
     // The output of these tests is the result, so it is shown.
     run(cargo_for(PEERS, "test").env("RAFTLAB", native::raftlab()?).args([
         "--no-fail-fast",
