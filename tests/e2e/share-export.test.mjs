@@ -164,7 +164,7 @@ test("a stretch becomes a GIF that the browser plays, with as many pictures as i
   await button(page, "Create the GIF").click();
   const link = page.getByRole("link", { name: "Save as a file" });
   await link.waitFor({ timeout: 60_000 });
-  await page.getByText(/^11 frames, \d+ kB$/).waitFor();
+  await page.getByText(/^11 frames, \d+ KB$/).waitFor();
   const { name, bytes } = await download(page, "Save as a file");
   assert.equal(name, "leader-crash-moving.gif");
   assert.ok(bytes.length < 400_000, `${bytes.length} bytes`);

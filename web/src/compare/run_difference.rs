@@ -96,7 +96,7 @@ mod tests {
         check_apart(Unit::Count, 7, 7, "=");
         check_apart(Unit::Count, 1_000_000, 1_000_001, "+1 %");
         check_apart(Unit::Count, 2, 25, "×12");
-        check_apart(Unit::Bytes, 0, 2_500, "+2.5 kB");
+        check_apart(Unit::Bytes, 0, 2_500, "+2.5 KB");
         check_apart(Unit::Count, u64::MAX, u64::MAX - 1, "−1 %");
         assert_eq!(difference(Unit::Time, [None, Some(3)]), "–");
     }

@@ -49,7 +49,7 @@ pub fn loss(from: ServerId, to: ServerId) -> Text {
 
 /// Returns the label of the bandwidth.
 pub fn bandwidth(from: ServerId, to: ServerId) -> Text {
-    text!("Bandwidth from {from} to {to} in kB/s (0 = unlimited)", from, to)
+    text!("Bandwidth from {from} to {to} in KB/s (0 = unlimited)", from, to)
 }
 
 /// Returns the name of a button that acts on a message.

@@ -106,6 +106,6 @@ mod tests {
     #[test]
     fn numbers_have_few_digits() {
         assert_eq!([short_number(9_999), short_number(15_400), short_number(12_000_000)], ["9999", "15 k", "12 M"]);
-        assert_eq!([bytes(999), bytes(1_250), bytes(15_000), bytes(2_500_000)], ["999 B", "1.2 kB", "15 kB", "2.5 MB"]);
+        assert_eq!([bytes(999), bytes(1_250), bytes(15_000), bytes(2_500_000)], ["999 B", "1.2 KB", "15 KB", "2.5 MB"]);
     }
 }

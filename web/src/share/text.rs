@@ -139,13 +139,13 @@ pub fn so_far(frames: u64, all: u64) -> Text {
 
 /// Returns the size of an animation.
 pub fn film(frames: u64, kilobytes: u64) -> Text {
-    text!("{n} frames, {size} kB", n = frames, size = kilobytes)
+    text!("{n} frames, {size} KB", n = frames, size = kilobytes)
 }
 
 /// Returns the message about an animation that was cut at its maximum size.
 pub fn ended_early(frames: u64, kilobytes: u64) -> Text {
     text!(
-        "{n} frames, {size} kB. The animation ends early, because it reached its maximum size.",
+        "{n} frames, {size} KB. The animation ends early, because it reached its maximum size.",
         n = frames,
         size = kilobytes
     )

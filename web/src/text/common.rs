@@ -47,7 +47,7 @@ pub const EARLIER_RULES: &str = "with the earlier rules";
 /// The button that undoes the last action.
 pub const UNDO: &str = "Undo";
 /// The unit of a bandwidth.
-pub const RATE: &str = " kB/s (0 = unlimited)";
+pub const RATE: &str = " KB/s (0 = unlimited)";
 
 /// Returns the number of other branches of a run.
 pub fn other_branches(n: usize) -> Text {
@@ -246,7 +246,7 @@ pub fn short_number(n: u64) -> String {
 pub fn bytes(n: u64) -> String {
     let (unit, name) = match n {
         n if n < 1_000 => return format!("{n} B"),
-        n if n < 1_000_000 => (1_000, "kB"),
+        n if n < 1_000_000 => (1_000, "KB"),
         n if n < 1_000_000_000 => (1_000_000, "MB"),
         _ => (1_000_000_000, "GB"),
     };
