@@ -287,7 +287,7 @@ async function why() {
     const text = `raft 1\nset latency ${latency}\nset ordered-links on\nset load 3000/s\nat 0ms timeout S1\n`;
     await opened({ text, stored: ["tools", "panel"] }, { at: 3 }, async (page) => {
       await command(page, "play");
-      await page.locator(".load-limits .why-slow").click();
+      await page.locator(".why-slow:visible").first().click();
       const before = await state(page);
       const began = performance.now();
       await page.waitForFunction(() => document.querySelector(".slow-changes"));

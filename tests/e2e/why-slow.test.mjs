@@ -26,6 +26,7 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
     .getByText(/^The cluster commits 50 of \d+ writes\/s\.$/)
     .waitFor(WAIT);
   assert.equal((await state(page)).playing, true);
+  assert.equal(await page.locator(".why-slow:visible").count(), 1);
   await axe(page);
 
   const batch = panel(page).getByRole("button", { name: /^\d+ entries per message/ });
@@ -71,6 +72,7 @@ test("without load the answer offers some, and then Ask and the charts lead to i
   await answer.waitFor(WAIT);
 
   await page.getByRole("tab", { name: "Events" }).click();
-  await page.locator(".load-limits").getByRole("button", { name: QUESTION }).click();
+  // Only one of the two places shows the link at a time.
+  await page.locator(".load-limits, .hint").getByRole("button", { name: QUESTION }).click();
   await answer.waitFor(WAIT);
 });

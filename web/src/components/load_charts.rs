@@ -68,7 +68,9 @@ pub fn LoadCharts() -> impl IntoView {
             <Charts />
             <p class="load-limits">
                 <SlowWritesLink />
-                {move || t(page.watch(|playback| limit(playback.world())))}
+                <span class:refusals=move || {
+                    page.watch(|playback| is_over_limit(playback.world()))
+                }>{move || t(page.watch(|playback| limit(playback.world())))}</span>
             </p>
         </When>
     }
@@ -77,13 +79,17 @@ pub fn LoadCharts() -> impl IntoView {
 /// Returns the limit of the model that matters most at this moment.
 fn limit(world: &World) -> Text {
     let recent = world.metrics().writes().map(Writes::recent).unwrap_or_default();
-    if recent.over_limit > 0 {
+    if is_over_limit(world) {
         text!("The simulator refuses writes beyond {limit} uncommitted entries.", limit = grouped(MAX_UNCOMMITTED))
     } else if recent.refused > 0 && world.is_full_of_entries() {
         text!("More entries would need too much memory. Snapshots keep the log short.")
     } else {
         text!("In this model, computation is free and each link has its own bandwidth.")
     }
+}
+
+fn is_over_limit(world: &World) -> bool {
+    world.metrics().writes().is_some_and(|writes| writes.recent().over_limit > 0)
 }
 
 #[component]
