@@ -132,3 +132,12 @@ test("a finger undoes a setting on a phone", async (t) => {
   await button(page, "Undo").tap();
   await settings.getByRole("button", { name: "Stop-and-wait", pressed: true }).waitFor();
 });
+
+test("on a tablet, a second tap on Write does not hit Undo", async (t) => {
+  const page = await openPage(t, { viewport: { width: 700, height: 900 }, hash: "#demo=leader-crash&at=585ms&in=tools" });
+  const write = page.locator(".pops").getByRole("button", { name: /^Write / });
+  const before = await write.boundingBox();
+  await write.click();
+  const undo = await page.locator("#undo").boundingBox();
+  assert.ok(before && undo && undo.x > before.x + before.width, JSON.stringify({ before, undo }));
+});
