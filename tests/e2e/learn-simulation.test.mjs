@@ -13,7 +13,7 @@ test("what is simplified and what was checked, and ten thousand histories again"
   await page.keyboard.press("?");
   await page.getByRole("button", { name: /What is simulated/ }).click();
   const dialog = page.getByRole("dialog", { name: /What is simulated/ });
-  for (const name of ["Simplifications", "What is implemented", "What is checked"]) {
+  for (const name of ["Simplifications", "Which figures to trust", "What is implemented", "What is checked"]) {
     await dialog.getByRole("heading", { name }).waitFor();
   }
   await dialog.getByText(/raft-core \d+\.\d+\.\d+/).waitFor();
