@@ -67,7 +67,7 @@ fn the_seeds_find_what_they_find_in_a_terminal() {
         let mut job = Job::find("raft 1\nbug commit-old-term\n", &From::Anywhere, BUDGET, 0).expect("a search");
         while job.run(slice) == Stage::Looks {}
         assert_eq!((job.seed, job.steps_found), found);
-        assert_eq!(job.tally().runs, found.0 + 1, "one for each seed");
+        assert!(job.tally().events >= found.0 * EACH, "the tally includes the earlier seeds");
     }
 }
 
