@@ -11,6 +11,9 @@ use crate::moment::returns_to_asker;
 /// The distance between the end of a line and the rim of its server.
 const CLEAR: f64 = 4.0;
 
+/// The room under a line that a dot on it needs.
+const DOT_ROOM: f64 = 6.0;
+
 /// The distance of the first trunk from the left edge.
 const FIRST_TRUNK: f64 = 12.0;
 
@@ -52,7 +55,9 @@ impl Seating {
                 let (_, card) = self.clients.iter().find(|(client, _)| *client == id)?;
                 self.client_line(*card, asked, track)
             }
-            Place::Server(id) if self.is_spread => self.across_ring(self.seat(id)?, asked).beside(track.aside),
+            Place::Server(id) if self.is_spread => {
+                self.moved_aside(self.across_ring(self.seat(id)?, asked), track.aside)
+            }
             Place::Server(id) => self.over_trunk(self.seat(id)?, asked, track),
         })
     }
@@ -100,6 +105,13 @@ impl Seating {
             line = Curve::through(&[self.rim(from, bend), bend, self.rim(to, bend)]);
         }
         line
+    }
+
+    /// Moves a line of the ring to its right. Between the lowest servers, it stops above the picture's edge.
+    fn moved_aside(&self, line: Curve, distance: f64) -> Curve {
+        let moved = line.beside(distance);
+        let overhang = moved.at(0.0).y.max(moved.end().y) + DOT_ROOM - self.height;
+        if overhang > 0.0 { line.beside(distance - overhang.min(distance.abs()).copysign(distance)) } else { moved }
     }
 
     /// Returns true if a line does not touch a server.
