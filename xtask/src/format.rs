@@ -19,5 +19,6 @@ fn format(options: &[&str]) -> Outcome {
     let workspace = run(cargo().args(["fmt", "--all"]).args(options));
     let views = run(tools::leptosfmt()?.args(["--quiet", "web/src"]).args(options));
     let other = |package| run(cargo().args(["fmt", "--manifest-path", &workspaces::manifest(package)]).args(options));
-    workspaces::ALL.into_iter().map(other).fold(workspace.and(views), Outcome::and)
+    // With `--all`, rustfmt would also check the main workspace again, on which these packages depend.
+    workspaces::ALL.into_iter().chain([workspaces::BENCH_SERVERS]).map(other).fold(workspace.and(views), Outcome::and)
 }

@@ -8,6 +8,8 @@ use crate::run::{Outcome, cargo, run, target_dir};
 
 /// Measures the project beside raft-rs and etcd: see docs/benchmarks.md.
 pub const BENCH: &str = "bench";
+/// The second package of that workspace.
+pub const BENCH_SERVERS: &str = "bench/servers";
 /// Runs the tests of other implementations on the core: see docs/testing.md.
 const PEERS: &str = "tests/peers";
 
