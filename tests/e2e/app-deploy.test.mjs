@@ -154,9 +154,10 @@ describe("a deploy", { skip: DRAFT }, () => {
   test("makes a used tab without an offline copy ask before it reloads, and keeps its run", async (t) => {
     const { host } = await publish(t);
     const page = await openPage(t, { url: host.url(CRASH), allow: GONE });
+    // The first click starts the download of the tools, so the deploy must come before it.
+    host.deploy(second);
     await button(page, "Crash leader").click();
     await settled(page);
-    host.deploy(second);
     await button(page, "Share").click();
     await update(page, "Reload the page");
   });

@@ -73,7 +73,8 @@ describe("the still of a story", { skip: DRAFT }, () => {
   async function openNotes(t, code, width, allow = /fetched from elsewhere/) {
     const site = await serveSite({ "/": `<!doctype html><title>Notes</title><main style="width:${width}px">${code}` });
     t.after(site.close);
-    const { page, arrive } = await openHeld(t, site.url(), { allow });
+    // A held script that the frame requests early would keep the page from its `load` event.
+    const { page, arrive } = await openHeld(t, site.url(), { allow, waitUntil: "domcontentloaded" });
     const frame = await (await page.locator("iframe").elementHandle()).contentFrame();
     await frame.locator(".boot-still").waitFor();
     return { frame, arrive };

@@ -21,6 +21,7 @@ import { chromium } from "playwright-core";
  * @property {string} [hash]
  * @property {string} [url] a whole URL, instead of these three parts
  * @property {string | null} [wait] the selector of an element that appears when the page is ready
+ * @property {"load" | "domcontentloaded"} [waitUntil] the event that ends the navigation
  * @property {RegExp | null} [allow] the problems that are expected
  * @property {import("playwright-core").BrowserContextOptions} [context]
  * @property {(page: Page) => Promise<unknown>} [prepare] runs before the page loads
@@ -77,7 +78,7 @@ export async function open(browser, server, options = {}, usedTab = null) {
   const problems = collectProblems(page, [server.origin, new URL(url).origin]);
   try {
     await prepare?.(page);
-    await page.goto(url);
+    await page.goto(url, { waitUntil: options.waitUntil });
     if (wait) await page.locator(wait).waitFor({ state: "attached" });
   } catch (error) {
     await context.close();
