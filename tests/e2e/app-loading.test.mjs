@@ -41,6 +41,7 @@ async function openCounting(t, { held = [], refused = new Set(), counted = [], .
 
 const loading = (page, words = "Loading …") => page.getByRole("status").filter({ hasText: words });
 const failure = (page) => page.getByRole("alert").filter({ hasText: "could not be loaded" });
+const hasLoad = (text) => /\bset load \d/.test(text);
 const ofCode = (fetched) => fetched.filter((name) => /^(course|game|board|details|tools)$/.test(name));
 
 describe("the first chunk", { skip: DRAFT }, () => {
@@ -91,12 +92,26 @@ describe("the first chunk", { skip: DRAFT }, () => {
   // The splitter cannot miss a function, so a sample is enough. The native tests play all scenarios.
   test("plays shipped scenarios by itself", LONG, async (t) => {
     const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
-    const plain = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text));
+    const plain = [...shippedScenarios()].filter(([, text]) => !/^goal /m.test(text) && !hasLoad(text));
     for (const [name, text] of sample(plain, 10)) {
       assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
       await hurried(page, "read");
       await hurried(page, "playTo", endOf(text), 4);
       assert.deepEqual(ofCode(fetched), [], name);
+    }
+  });
+
+  test("tells a story with load by itself, and then needs only the charts for its sandbox", LONG, async (t) => {
+    const stories = [...shippedScenarios()].filter(([, text]) => hasLoad(text));
+    assert.ok(stories.length > 0);
+    for (const [name, text] of sample(stories, 2)) {
+      const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, counted: SMALL_FILES });
+      assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
+      await hurried(page, "read");
+      assert.deepEqual(ofCode(fetched), [], name);
+      await hurried(page, "playTo", endOf(text), 4);
+      assert.deepEqual(ofCode(fetched), ["details"], name);
+      await page.close();
     }
   });
 
