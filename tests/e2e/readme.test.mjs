@@ -15,7 +15,9 @@ const PATIENCE = 60_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, crash, library, topic, next, ...untried] = [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label);
+  const [write, crash, library, topic, next, ...untried] = new Set(
+    [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
+  );
   assert.deepEqual(untried, []);
   const page = await openPage(t);
   const caption = (words) => page.locator("main .says", { hasText: words }).waitFor({ timeout: PATIENCE });
