@@ -14,6 +14,7 @@ mod elections;
 mod logs;
 mod paxos;
 mod answers;
+mod summaries;
 mod briefs;
 mod situations;
 mod observed;
@@ -256,9 +257,16 @@ impl Judge {
     ) -> Option<(Text, String)> {
         let answer = Answer::to(question, &moment.after, records);
         let facts = answer.reasons.iter().map(|reason| narration::why::fact(&reason.fact).0);
-        facts.chain(narration::why::premise(question, answer.so)).for_each(|text| self.see(&text));
+        let facts: Vec<Text> = facts.chain(narration::why::premise(question, answer.so)).collect();
+        facts.iter().for_each(|text| self.see(text));
         if let Some(text) = false_in_answer(&answer, moment, history, records) {
             return Some((text, question.to_string()));
+        }
+        for line in narration::answer::lines(&answer).into_iter().filter(|line| !facts.contains(&line.text)) {
+            self.see(&line.text);
+            if summaries::holds(&Sentence::of(&line.text), &answer, &moment.after) != Some(true) {
+                return Some((line.text, question.to_string()));
+            }
         }
         if self.mistakes.len() < former::MISTAKES {
             let all = former::answers_of(&answer, &moment.after).into_iter();
