@@ -10,6 +10,7 @@ use crate::geometry::Point;
 use crate::marks::Picture;
 use crate::moment::{MessageState, Moment};
 use crate::parts::Form;
+use crate::seating::Track;
 use crate::view::View;
 
 /// The places of the messages in the previous picture and at the coming stop.
@@ -28,11 +29,14 @@ pub(crate) static NO_MOTION: Motion = Motion { earlier: Vec::new(), goals: Vec::
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Spot {
     pub id: u64,
+    /// The first of the messages that shared the token.
+    pub first_of_token: u64,
+    pub track: Track,
     /// The share of the flight that had passed.
     pub flown: f64,
     /// The share of the whole line to the receiver.
     pub share: f64,
-    /// The distance from there to the token's centre, at a right angle to the line.
+    /// The distance from there to the token's centre.
     pub shift: Point,
     /// The token's size, from 0 for the smallest to 1.
     pub growth: f64,
@@ -47,6 +51,8 @@ impl Spot {
     /// The place of a message at the moment of its sending.
     pub const START: Spot = Spot {
         id: 0,
+        first_of_token: 0,
+        track: Track { trunk: 0, at_asker: 0.0, aside: 0.0 },
         flown: 0.0,
         share: 0.0,
         shift: Point { x: 0.0, y: 0.0 },

@@ -21,6 +21,22 @@ pub fn scale_of(growth: f64) -> f64 {
 }
 
 impl Placed<'_> {
+    /// Lets the token start from where it was, and glide to its line. Trunks move at once when another server starts or
+    /// stops asking, and the token would jump with them, even backwards.
+    pub fn lag_behind_moved_trunk(&mut self, sheet: &Sheet<'_>) {
+        let (message, track) = (self.queue.first(), self.queue.track);
+        let Some(earlier) = &mut self.earlier else { return };
+        let has_moved = (earlier.track.trunk, earlier.track.at_asker) != (track.trunk, track.at_asker);
+        if !has_moved || message.is_held || sheet.seating.is_spread {
+            return;
+        }
+        let from_asker = if message.asker() == message.from { earlier.share } else { 1.0 - earlier.share };
+        let place_on = |track| Some(sheet.seating.line(message.asker(), message.asked(), track)?.at(from_asker));
+        if let Some((before, now)) = place_on(earlier.track).zip(place_on(track)) {
+            earlier.shift = earlier.shift.plus(before.x - now.x, before.y - now.y);
+        }
+    }
+
     /// Puts the token where it is after a share of its flight.
     pub fn fly(&mut self, sheet: &Sheet<'_>, flown: f64) {
         let earlier = self.earlier.unwrap_or(Spot::START);

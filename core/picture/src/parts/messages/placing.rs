@@ -40,6 +40,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     all.retain(|placed| placed.way.opacity > 0.0);
     for placed in &mut all {
         if !placed.seeks_free_place(sheet) {
+            placed.lag_behind_moved_trunk(sheet);
             placed.fly(sheet, placed.flown());
         }
     }
@@ -110,6 +111,8 @@ impl<'m> Placed<'m> {
     /// Returns the place of each of its messages, for the next picture.
     pub fn spots(&self, sheet: &Sheet<'_>) -> impl Iterator<Item = Spot> {
         let spot = Spot {
+            first_of_token: self.queue.first().id,
+            track: self.queue.track,
             share: self.share * self.way.reach,
             shift: self.shift,
             growth: self.growth,

@@ -92,7 +92,7 @@ impl<'m> Queue<'m> {
             && let Some(own) = motion.earlier(message)
         {
             // A message that is under way stays with its token. Otherwise, it would jump to another one.
-            return motion.earlier(first).is_some_and(|ahead| (ahead.share - own.share).abs() < 0.001)
+            return motion.earlier(first).is_some_and(|ahead| ahead.first_of_token == own.first_of_token)
                 && first.has_words();
         }
         first.is_held || first.has_ended || first.has_words() && are_close(sheet, first, message)
