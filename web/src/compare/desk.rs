@@ -62,6 +62,8 @@ impl Desk {
     /// Starts the common clock, or stops it.
     pub fn toggle(self) {
         self.is_playing.update(|is_playing| *is_playing = !*is_playing);
+        // The texts lag while the clock runs, and must not catch up after it has stopped.
+        self.changed.notify();
         self.work();
     }
 
