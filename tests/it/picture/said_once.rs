@@ -76,6 +76,24 @@ fn each_stop_has_readable_terms_and_names_its_violation_once() {
     check_stops(&|_| true, &["a visible violation has its name once"]);
 }
 
+#[test]
+fn the_name_of_a_violation_does_not_touch_the_frames_of_two_leaders() {
+    let mut findings = Findings::default();
+    visit_stops(&|name| name == "demo=double-vote", &mut |stop| {
+        for size in SIZES.into_iter().chain([(880.0, 544.0)]) {
+            findings.place = format!("stop {}, {size:?}", stop.number);
+            let drawn = picture(&stop.moment, &stop.view(size));
+            let labels = drawn.labels();
+            let Some((_, name)) = labels.iter().find(|(label, _)| label.name == "violated") else { continue };
+            let shapes = reading::groups(&drawn).into_iter().flat_map(|(group, _)| reading::shapes(group));
+            for frame in shapes.filter(|shape| shape.name == "conflict").map(reading::area) {
+                findings.check("the name is clear of a frame", !frame.overlaps(*name), &(name, frame));
+            }
+        }
+    });
+    findings.conclude(&["the name is clear of a frame"]);
+}
+
 fn check_stops(is_wanted: &dyn Fn(&str) -> bool, more: &[&str]) {
     let mut findings = Findings::default();
     visit_stops(is_wanted, &mut |stop| {

@@ -131,8 +131,10 @@ pub fn draw_verdict(sheet: &mut Sheet<'_>, layer: Layer) {
     let area = |end: &Point| Rect::new(end.x - width - 26.0, end.y - 9.0, end.x, end.y + 9.0);
     // In the place of a rail's count, the warning sign would say that this majority has failed.
     let counts = super::rails::room_of_counts(sheet);
-    let beside_counts = places.clone().filter(|end| counts.is_none_or(|counts| !counts.overlaps(area(end))));
-    let Some(end) = beside_counts.chain(places).find(|end| sheet.claim(area(end))) else { return };
+    let framed = clash.facts.iter().filter_map(|(id, _)| seating.seat(*id));
+    let avoided: Vec<Rect> = framed.map(|seat| around_server(sheet, seat)).chain(counts).collect();
+    let clear = places.clone().filter(|end| !avoided.iter().any(|other| other.overlaps(area(end))));
+    let Some(end) = clear.chain(places).find(|end| sheet.claim(area(end))) else { return };
     let label = Label::new("violated", end.plus(-width, 0.0), words, font, Colour::Fault).anchored(Anchor::Start);
     let mut marks = Vec::from([label.into()]);
     glyphs::add_warning(&mut marks, end.plus(-width - 15.0, 0.0));
