@@ -8,6 +8,7 @@ export const shown = (page) =>
     const isBlank = (element) =>
       element.getAttribute("visibility") === "hidden" ||
       (element.localName === "path" && !element.getAttribute("d")) ||
+      (element.id === "message-targets" && !document.querySelector(".targets > *")) ||
       (element.localName === "rect" && element.getAttribute("width") === "0") ||
       (element.localName === "text" && !element.textContent);
     function describe(element) {
