@@ -15,7 +15,7 @@ const PATIENCE = 60_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, crash, library, topic, next, ...untried] = new Set(
+  const [write, crash, library, topic, next, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
@@ -40,4 +40,7 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await page.getByRole("heading", { name: "The leader crashes" }).first().waitFor();
   await button(page, next).click();
   await says(page, "The leader is down.");
+  await button(page, toEnd).click();
+  await page.getByRole("heading", { name: "The end" }).waitFor();
+  assert.ok(leader(await state(page)), "another server leads");
 });
