@@ -42,5 +42,5 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await says(page, "The leader is down.");
   await button(page, toEnd).click();
   await page.getByRole("heading", { name: "The end" }).waitFor();
-  assert.ok(leader(await state(page)), "another server leads");
+  await until(page, "the next leader", leader, PATIENCE);
 });
