@@ -51,3 +51,14 @@ test("the servers, the caption and the way on are in a low window together", asy
     }
   }
 });
+
+test("the bug of a story is whole beside the picture", async (t) => {
+  const page = await openPage(t, {
+    hash: "#demo=no-prev-check&stop=3",
+    viewport: { width: 740, height: 360 },
+    touch: true,
+  });
+  const bug = page.locator(".story-rule b");
+  await bug.getByText("and not its term").waitFor();
+  assert.ok(await bug.evaluate((words) => words.scrollHeight <= words.clientHeight + 1), "its last words are cut off");
+});
