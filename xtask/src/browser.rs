@@ -26,18 +26,71 @@ const LAB: &str = "lab";
 
 const TEST_RUNNER: [&str; 2] = ["--test", "--test-reporter=spec"];
 
-/// Runs all browser tests on the release folder, in Chromium. The error lists those that failed.
+/// The test files that run without `--thorough`: the main path of each feature, and the promises of the releases.
+const MAIN_FILES: &[&str] = &[
+    "app-accessibility",
+    "app-deploy",
+    "app-loading",
+    "app-offline",
+    "browsers",
+    "compare",
+    "controls",
+    "editor",
+    "embed-component",
+    "embed-messages",
+    "embed-ready",
+    "exam",
+    "game",
+    "grade",
+    "learn-first-minute",
+    "learn-quiz",
+    "program",
+    "readme",
+    "round-trip",
+    "saved",
+    "saved-released",
+    "share-link",
+    "share-one-file",
+    "trace",
+    "url-released",
+    "viewer",
+    "whiteboard",
+    "why-slow",
+];
+
+/// Runs the browser tests on the release folder, in Chromium. The error lists those that failed.
 pub fn tests() -> Outcome {
     let failures = target_dir().join("failed-browser-tests.txt");
     files::write(&failures, "")?;
+    let chosen = chosen_files();
     let mut tests = test_runner()?;
-    with_go(&mut tests)?.env("RAFTLAB", native::raftlab()?);
+    if chosen.contains(LAB) {
+        with_go(&mut tests)?;
+    }
+    tests.env("RAFTLAB", native::raftlab()?);
     tests.args(["--test-reporter-destination=stdout", "--test-reporter=./tests/e2e/lib/failures.mjs"]);
     tests.arg(format!("--test-reporter-destination={}", failures.display()));
-    run(tests.args(test_files().iter().map(path))).map_err(|error| match files::read(&failures) {
-        Ok(list) if !list.is_empty() => format!("the tests below failed\n{}", list.trim_end()),
+    run(tests.args(chosen.iter().map(path))).map_err(|error| match files::read(&failures) {
+        Ok(list) if !list.is_empty() => {
+            format!("the tests below failed; target/failures has screenshots\n{}", list.trim_end())
+        }
         _ => error,
     })
+}
+
+fn chosen_files() -> BTreeSet<String> {
+    let mut files = test_files();
+    if !native::is_thorough() {
+        files.retain(|file| MAIN_FILES.contains(&file.as_str()));
+    }
+    files
+}
+
+/// Returns a line for the summary if [`tests`] leaves out files.
+pub fn omission() -> Option<String> {
+    let all = test_files().len();
+    let left_out = all - chosen_files().len();
+    (left_out > 0).then(|| format!("{left_out} of {all} files were left out; `--thorough` runs them too"))
 }
 
 /// Runs the tests of the main paths in Chromium, on the page that trunk builds.
@@ -162,4 +215,17 @@ pub fn pictures(names: &[String]) -> Outcome {
         .env("PLAYGROUND_PAGE", serve::build()?)
         .arg("tests/e2e/pictures.mjs")
         .args(names))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_main_file_exists() {
+        let files = test_files();
+        for name in MAIN_FILES {
+            assert!(files.contains(*name), "{} is missing", path(name));
+        }
+    }
 }

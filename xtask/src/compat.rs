@@ -1,8 +1,8 @@
 //! `cargo xtask compat`: tests the programs, scenarios and links of earlier releases with the libraries of today.
 //!
-//! The list of the released API in `core/cli/tests/released` is compiled, and the command lines and tests of the
-//! releases are type-checked. If a public item is missing, has another type or has grown, the compiler names it. The
-//! `raftlab` of the native tests plays the files, so no library is built a second time.
+//! The command lines and tests of the releases are type-checked. If a public item is missing, has another type or has
+//! grown, the compiler names it. The `raftlab` of the native tests plays the files, so no library is built a second
+//! time. The list of the released API, `core/cli/tests/released`, belongs to the part `programs`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -79,9 +79,9 @@ const KINDS: [Kind; 3] = [
 pub fn compat() -> Outcome {
     let workspace = target_dir().join("compat/workspace");
     unpack(&workspace)?;
-    native::released_tests().and_then(|()| check_programs(&workspace)).map_err(|error| {
+    check_programs(&workspace).map_err(|error| {
         format!(
-            "{error}\na released program or file does not work with the libraries of today: \
+            "{error}\na released program does not work with the libraries of today: \
              keep the old names, in `compat.rs` of the library if they have moved, \
              and put new variants and fields into new types"
         )

@@ -26,6 +26,11 @@ pub fn test_thoroughly() {
     IS_THOROUGH.store(true, Ordering::Relaxed);
 }
 
+/// Returns true after [`test_thoroughly`].
+pub fn is_thorough() -> bool {
+    IS_THOROUGH.load(Ordering::Relaxed)
+}
+
 /// The profile of the parts that follow `--thorough`.
 pub fn profile() -> &'static str {
     Effort::chosen().profile()
@@ -40,7 +45,7 @@ enum Effort {
 
 impl Effort {
     fn chosen() -> Effort {
-        if IS_THOROUGH.load(Ordering::Relaxed) { Effort::Thorough } else { Effort::Quick }
+        if is_thorough() { Effort::Thorough } else { Effort::Quick }
     }
 
     fn profile(self) -> &'static str {
@@ -106,11 +111,6 @@ pub fn require_python() -> Outcome {
 pub fn long_tests() -> Outcome {
     let mut tests = Effort::Thorough.workspace_tests();
     run(tests.args(["--lib", "--bins", "--tests", "--", "--ignored", "--skip", REAL_ETCD, "--skip", LAB]))
-}
-
-/// Runs the tests of the released API and files.
-pub fn released_tests() -> Outcome {
-    run(Effort::chosen().workspace_tests().args(["--test", "released"]))
 }
 
 /// Runs the tests that need etcd.

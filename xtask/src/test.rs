@@ -16,7 +16,7 @@ pub struct Options {
     /// Run all parts, with `--thorough`
     #[arg(long, conflicts_with = "parts")]
     all: bool,
-    /// Make all random runs, in an optimised build, and complete the browser tests that take a sample
+    /// Make all random runs, in an optimised build, and run all browser tests with their whole sweeps
     #[arg(long)]
     thorough: bool,
     /// Test the folder `dist` as it is, without a new build
@@ -120,6 +120,9 @@ fn summarise(reports: &[Report], took: Duration) -> Outcome {
         };
         names.push(part.name);
         line(mark, part.name, *took, text);
+        if let Some(omission) = (part.omission)() {
+            println!("{:33}{omission}", "");
+        }
     }
     line("", "total", took, "");
     // The details come last, because a CI service may keep only the end of a log.

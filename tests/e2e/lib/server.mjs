@@ -13,7 +13,7 @@ export { STRICT_POLICY };
 export const DIST = process.env.PLAYGROUND_PAGE ?? fileURLToPath(new URL("../../../dist", import.meta.url));
 
 /** The reason to skip a test of files that only a release has, such as the service worker; else false. */
-export const DRAFT = Boolean(process.env.PLAYGROUND_PAGE) && "needs a release: cargo xtask test browser";
+export const DRAFT = Boolean(process.env.PLAYGROUND_PAGE) && "needs a release: cargo xtask test --thorough browser";
 
 /** The script with which `trunk serve` reloads the page. It is inline, so a strict policy refuses it. */
 const RELOAD = /<script>(?:(?!<\/script>)[^])*__TRUNK_ADDRESS__[^]*?<\/script>/;

@@ -15,6 +15,8 @@ pub struct Part {
     /// The tools that rustup and cargo cannot install.
     pub requirements: &'static [Requirement],
     pub run: fn() -> Outcome,
+    /// Returns a line for the summary if the part leaves out whole test files.
+    pub omission: fn() -> Option<String>,
 }
 
 /// The place of a part in a run. The quick parts come first. Then the release is built and tested in one lane, which
@@ -52,7 +54,7 @@ pub static PARTS: [Part; 22] = {
         part("lab", Source, &[go::require], native::lab_tests, "`raftlab test --lab` with two versions of Go, `gofmt` and `go vet`"),
         part("dist", Dist, &[CHROMIUM], dist::dist, "the release folder builds"),
         part("hosted", OnDist, &[CHROMIUM], browser::hosted, "a share link and an embed work on a host like GitHub Pages"),
-        part("browser", OnDist, &[CHROMIUM], browser::tests, "all browser tests of the release, in Chromium"),
+        Part { omission: browser::omission, ..part("browser", OnDist, &[CHROMIUM], browser::tests, "the browser tests of the release, in Chromium") },
         part("firefox", OnDist, &[|| FIREFOX.require(), CHROMIUM], browser::firefox, "the main paths in Firefox"),
         part("webkit", OnDist, &[|| WEBKIT.require(), CHROMIUM], browser::webkit, "the main paths in WebKit"),
         part("installed", OnDist, &[CHROMIUM], packages::installed, "an installed `raftlab` shows the page, and a release has its licences"),
@@ -69,7 +71,7 @@ const fn part(
     run: fn() -> Outcome,
     about: &'static str,
 ) -> Part {
-    Part { name, about, stage, requirements, run }
+    Part { name, about, stage, requirements, run, omission: || None }
 }
 
 #[cfg(test)]
