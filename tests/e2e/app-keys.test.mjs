@@ -7,6 +7,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { button, leader, state, until } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -98,10 +99,7 @@ test("each key of the table does something", async (t) => {
       await frames(page);
       const before = await seen(page);
       await page.keyboard.press(name);
-      for (let n = 0; (await seen(page)) === before; n += 1) {
-        assert.ok(n < 60, `nothing answers to ${name}`);
-        await page.waitForTimeout(50);
-      }
+      await poll(`an answer to ${name}`, () => seen(page), (now) => now !== before);
     });
   }
 });

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { launch, open } from "./lib/browser.mjs";
+import { pagesOf, saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { settled } from "./lib/place.mjs";
 import { button, pause, state, until } from "./lib/play.mjs";
 import { DIST, DRAFT, servePage } from "./lib/server.mjs";
@@ -21,6 +22,7 @@ describe("without a network", { skip: DRAFT }, () => {
     cpSync(DIST, folder, { recursive: true });
     [browser, server] = await Promise.all([launch(), servePage({ root: folder })]);
   });
+  saveEvidenceOfFailures(() => pagesOf(browser));
   after(async () => {
     await browser?.close();
     await server?.close();

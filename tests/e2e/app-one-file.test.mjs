@@ -9,6 +9,7 @@ import { after, before, describe, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { launch, open } from "./lib/browser.mjs";
+import { pagesOf, saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
 import { button, leader, pause, playFigure, raftlabPath, state, until } from "./lib/play.mjs";
 import { copyProgram, crashAndBranch, servePlay } from "./lib/program.mjs";
@@ -32,6 +33,7 @@ describe("the page as one file", { skip: DRAFT }, () => {
     raftlabPath();
     browser = await launch();
   });
+  saveEvidenceOfFailures(() => pagesOf(browser));
   after(async () => {
     await browser?.close();
     rmSync(folder, { recursive: true });

@@ -8,8 +8,10 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
 import { launch } from "./lib/drivers.mjs";
+import { saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
 import { leader, state, until } from "./lib/play.mjs";
+import { poll, readUntil } from "./lib/poll.mjs";
 import { DRAFT, servePage, serveSite, STRICT_POLICY } from "./lib/server.mjs";
 
 const PATIENCE = 60_000;
@@ -21,6 +23,7 @@ before(async () => {
   const policy = STRICT_POLICY.replace("img-src", "img-src blob:");
   [server, page] = await Promise.all([servePage({ policy }), launch(process.env.BROWSER ?? "chromium")]);
 });
+saveEvidenceOfFailures(() => [page]);
 after(async () => {
   await page?.close();
   await server?.close();
@@ -28,16 +31,10 @@ after(async () => {
 
 /** Waits until a function returns something in the page, and returns it. */
 async function found(what, code, given) {
-  const end = Date.now() + PATIENCE;
-  for (;;) {
-    const value = await page.evaluate(code, given);
-    if (value) return value;
-    if (Date.now() > end) {
-      const shown = await page.evaluate(() => `${location} shows: ${document.body?.innerText.slice(0, 500)}`);
-      assert.fail(`not within ${PATIENCE} ms: ${what}. ${shown}`);
-    }
-    await page.waitForTimeout(100);
-  }
+  const value = await readUntil(() => page.evaluate(code, given), Boolean, PATIENCE);
+  if (value) return value;
+  const shown = await page.evaluate(() => `${location} shows: ${document.body?.innerText.slice(0, 500)}`);
+  assert.fail(`not within ${PATIENCE} ms: ${what}. ${shown}`);
 }
 
 /** Opens the playground and waits until it accepts commands. */
@@ -160,8 +157,7 @@ test("embed: a figure plays in a page of another host", async (t) => {
   await found("the component", () => Boolean(customElements.get("raft-playground")));
   const ask = (method) => page.evaluate((method) => document.querySelector("raft-playground")[method](), method);
   await ask("play");
-  const end = Date.now() + PATIENCE;
-  while ((await ask("state")).t < 100_000) assert.ok(Date.now() < end, "the figure does not play");
+  await poll("the figure plays", () => ask("state"), (now) => now.t >= 100_000, PATIENCE);
 });
 
 test("file: the page in one file plays from a disk, and opens a link", { skip: DRAFT }, async (t) => {

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
 import { button, openSettings, state } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 
 const openPage = pages({ before, after });
 
@@ -21,17 +22,6 @@ const measured = (dialog, name) =>
     .getByRole("row", { name: new RegExp(`^${name}`) })
     .getByRole("cell")
     .allInnerTexts();
-
-/** Waits until what is read is so. */
-async function settled(page, what, read, holds) {
-  const end = Date.now() + 30_000;
-  for (;;) {
-    const now = await read();
-    if (holds(now)) return now;
-    if (Date.now() > end) throw new Error(`not: ${what}; it is ${JSON.stringify(now)}`);
-    await page.waitForTimeout(50);
-  }
-}
 
 const WORK = "raft 1\nservers 3\nset latency 20ms\nset bandwidth 1MB/s\nset entry-size 16KiB\nset load 40/s\nset batch 1\n";
 
@@ -62,15 +52,14 @@ test("two values are chosen, played on one clock and measured", async (t) => {
   const now = async () => Number(await clock.inputValue());
   await dialog.getByRole("combobox", { name: "Speed of all runs" }).selectOption("10×");
   await dialog.getByRole("button", { name: "Play" }).click();
-  await settled(page, "time runs", now, (at) => at > 1_000);
+  await poll("time runs", now, (at) => at > 1_000);
   await dialog.getByRole("button", { name: "Pause" }).click();
   await dialog.getByRole("button", { name: "Play" }).waitFor();
   await staysTheSame(page, now, "time stands still");
   await button(dialog, "First difference").click();
   await dialog.getByText(/^Identical for (one event|\d+ events)/).waitFor();
   await button(dialog, "More figures").click();
-  const [pipelined, streaming, apart] = await settled(
-    page,
+  const [pipelined, streaming, apart] = await poll(
     "heartbeats of streams are on time",
     () => measured(dialog, "heartbeat latency, p99"),
     ([, second]) => /^(19|20|21) ms$/.test(second.trim()),
@@ -97,7 +86,7 @@ test("a link opens the same comparison at the same moment", async (t) => {
   await dialog.getByRole("slider", { name: "Time in all runs" }).press("End");
   await button(dialog, "More figures").click();
   const rows = () => measured(dialog, "messages");
-  const here = await settled(page, "both are measured", rows, ([, , apart]) => /^\+[5-9]\d %$|^\+1\d\d %$/.test(apart));
+  const here = await poll("both are measured", rows, ([, , apart]) => /^\+[5-9]\d %$|^\+1\d\d %$/.test(apart));
   const five = dialog.getByRole("region", { name: "5 servers" }).getByRole("img", { name: /S5: \w+, term \d+, last index \d{3}, commit index \d{3}$/ });
   await five.waitFor();
   assert.deepEqual(await five.locator("text.name").allTextContents(), ["S1", "S2", "S3", "S4", "S5"]);
@@ -110,7 +99,7 @@ test("a link opens the same comparison at the same moment", async (t) => {
   assert.equal(await chosen(there, "Writes"), "100 writes/s");
   assert.equal(await there.getByRole("slider", { name: "Time in all runs" }).inputValue(), "5000");
   await button(there, "More figures").click();
-  await settled(other, "the same numbers", () => measured(there, "messages"), (row) => row.join() === here.join());
+  await poll("the same numbers", () => measured(there, "messages"), (row) => row.join() === here.join());
 });
 
 test("what makes no sense for one of the two is said", async (t) => {
@@ -143,10 +132,10 @@ test("Raft beside Paxos: seven numbers for one run and for 1,000 seeds, and the 
   await dialog.getByRole("combobox", { name: "Runs to compare" }).selectOption("Raft and Multi-Paxos");
   await button(dialog, "More figures").click();
   const inVotes = () => measured(dialog, "Entries sent to candidates");
-  await settled(page, "only votes of Paxos carry entries", inVotes, ([raft, paxos]) => Number(raft) === 0 && Number(paxos) > 0);
+  await poll("only votes of Paxos carry entries", inVotes, ([raft, paxos]) => Number(raft) === 0 && Number(paxos) > 0);
   assert.equal(await dialog.getByText(/^differs/).count(), 0, "other terms are no news between two protocols");
   const untilCommit = () => measured(dialog, "Longest time until the next commit");
-  await settled(page, "both wait for a commit", untilCommit, (cells) => cells.slice(0, 2).every((cell) => parseFloat(cell) > 0));
+  await poll("both wait for a commit", untilCommit, (cells) => cells.slice(0, 2).every((cell) => parseFloat(cell) > 0));
   assert.equal(await dialog.getByText(/some steps cannot happen/).count(), 0);
 
   await button(page, "Run both with 1,000 seeds").click();

@@ -9,6 +9,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { chooseSection } from "./lib/library.mjs";
 import { button, goTo, pause, state, until } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 
 const openPage = pages({ before, after });
 
@@ -22,15 +23,7 @@ const words = async (page) => (await options(page).locator("code").allInnerTexts
 const inStep = (page) => panel(page).getByText("The run matches this text.").waitFor();
 
 /** The text, once it is so. */
-async function text(page, holds, what) {
-  const end = Date.now() + 15_000;
-  for (;;) {
-    const now = await field(page).inputValue();
-    if (holds(now)) return now;
-    if (Date.now() > end) throw new Error(`not in time: ${what}; it is\n${now}`);
-    await page.waitForTimeout(40);
-  }
-}
+const text = (page, holds, what) => poll(what, () => field(page).inputValue(), holds);
 
 /** The editor, open on a text, with play paused. */
 async function open(t, start = START, more = {}) {

@@ -9,6 +9,7 @@ import { brotliCompressSync } from "node:zlib";
 import { axe, pages } from "./lib/browser.mjs";
 import { countWork, frames } from "./lib/frames.mjs";
 import { command, until } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 import { DIST, serveSite } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
@@ -211,14 +212,14 @@ describe("what the page around it keeps", () => {
     }
     const ran = async () => (await asked()).reduce((sum, count) => sum + count, 0);
     const start = await ran();
-    assert.ok(await grows(page, ran, start), "they play");
+    await poll("they play", ran, (now) => now > start + 5);
     await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
     await settles(page, ran);
     const away = await ran();
     await frames(page, 30);
     assert.equal(await ran(), away, "out of view, neither frames nor timers are asked for");
     await page.evaluate(() => scrollTo(0, 0));
-    assert.ok(await grows(page, ran, away), "they go on");
+    await poll("they go on", ran, (now) => now > away + 5);
     // One that stands still wants no frames either, in view or not.
     for (const place of [0, 1]) {
       await page.locator("raft-playground").nth(place).evaluate((figure) => figure.pause());
@@ -368,22 +369,10 @@ test("hosts that know nothing of the protocol hear its height in their own words
 
 /** Waits until a number stays the same for 30 frames. */
 async function settles(page, read) {
-  const end = Date.now() + 15_000;
-  for (let last = await read(); ; ) {
+  const readTwice = async () => {
+    const earlier = await read();
     await frames(page, 30);
-    const now = await read();
-    if (now === last) return;
-    assert.ok(Date.now() < end, `it does not come to rest: ${last}, ${now}`);
-    last = now;
-  }
-}
-
-/** Waits until a number is well above what it was. */
-async function grows(page, read, from) {
-  const end = Date.now() + 10_000;
-  while (Date.now() < end) {
-    if ((await read()) > from + 5) return true;
-    await page.waitForTimeout(50);
-  }
-  return false;
+    return [earlier, await read()];
+  };
+  await poll("it comes to rest", readTwice, ([earlier, later]) => earlier === later);
 }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./lib/browser.mjs";
+import { pagesOf, saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { button, playFigure, state, until } from "./lib/play.mjs";
 import { publicUrl } from "./lib/public-url.mjs";
 import { servePage, serveSite } from "./lib/server.mjs";
@@ -16,6 +17,7 @@ before(async () => {
   browser = await launch();
   server = await servePage({ prefix: "/raft/", policy: null, cached: true, brotli: false });
 });
+saveEvidenceOfFailures(() => pagesOf(browser));
 after(async () => {
   await browser?.close();
   await server?.close();

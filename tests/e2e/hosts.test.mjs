@@ -58,7 +58,9 @@ describe("the page opens, and a component and a frame play in a page of another 
       t.after(elsewhere.close);
       const visit = async (options, act) => {
         const { page, problems, close } = await open(openPage.browser, server, { allow, ...options });
-        await act(page).finally(close);
+        t.after(close);
+        await act(page);
+        await close();
         assert.deepEqual(await problems(), []);
       };
       for (const url of [...(sameHost ? [`${server.origin}/course.html`] : []), elsewhere.url()]) {

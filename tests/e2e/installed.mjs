@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { launch, open } from "./lib/browser.mjs";
+import { pagesOf, saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { button, leader, until } from "./lib/play.mjs";
 import { copyProgram, serveCommand } from "./lib/program.mjs";
 
@@ -21,6 +22,7 @@ before(async () => {
   folder = mkdtempSync(join(tmpdir(), "installed-"));
   browser = await launch();
 });
+saveEvidenceOfFailures(() => pagesOf(browser));
 after(async () => {
   await browser?.close();
   rmSync(folder, { recursive: true });

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 
 import { launch } from "./lib/browser.mjs";
+import { pagesOf, saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { leader, playFigure, until } from "./lib/play.mjs";
 import { servePage } from "./lib/server.mjs";
 
@@ -38,6 +39,7 @@ before(async () => {
   run("npm", "install", "--silent", "--ignore-scripts", "--no-audit", "--no-fund", PACKAGE, ...BUNDLERS);
   browser = await launch();
 });
+saveEvidenceOfFailures(() => pagesOf(browser));
 after(async () => {
   await browser?.close();
   rmSync(folder, { recursive: true });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { eventually } from "./lib/place.mjs";
 import { command, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
@@ -23,8 +24,7 @@ const lit = (page) =>
 
 /** Waits until exactly these servers are lit. */
 async function lights(page, servers) {
-  for (let n = 0; n < 100 && String(await lit(page)) !== String(servers); n += 1) await page.waitForTimeout(50);
-  assert.deepEqual(await lit(page), servers);
+  assert.deepEqual(await eventually(() => lit(page), servers), servers);
 }
 
 /** Checks that a sentence has the words of these servers, and that the picture lights them. */

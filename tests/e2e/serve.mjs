@@ -8,12 +8,12 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { setTimeout as wait } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { listen } from "../../xtask/built-page/server.mjs";
 import { pages } from "./lib/browser.mjs";
 import { button } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
 import { says } from "./lib/viewer.mjs";
 
@@ -43,11 +43,11 @@ async function serve(t) {
     if (server.exitCode === null) process.kill(-server.pid);
     await ended;
   });
-  const end = Date.now() + PATIENCE;
-  while (!(await fetch(probe.origin).catch(() => null))?.ok) {
-    assert.ok(server.exitCode === null && Date.now() < end, "`cargo xtask serve` does not answer");
-    await wait(500);
-  }
+  const answers = async () => {
+    assert.equal(server.exitCode, null, "`cargo xtask serve` has ended");
+    return (await fetch(probe.origin).catch(() => null))?.ok;
+  };
+  await poll("`cargo xtask serve` answers", answers, Boolean, PATIENCE);
   return `${probe.origin}/`;
 }
 

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { button, goTo, leader, pause, play, speed, state, until } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
 
 const openPage = pages({ before, after });
 
@@ -22,15 +23,7 @@ async function described(page) {
 }
 
 /** Waits until the description is like this. */
-async function describedAs(page, words) {
-  let now = "";
-  for (let n = 0; n < 60; n += 1) {
-    now = await described(page);
-    if (words.test(now)) return now;
-    await page.waitForTimeout(50);
-  }
-  throw new Error(`not ${words}, but ${now}`);
-}
+const describedAs = (page, words) => poll(String(words), () => described(page), (now) => words.test(now));
 
 test("the ring is described in sentences while time stands still, and they follow each step", async (t) => {
   const page = await openPage(t, { hash: `${RUN(["servers 5", "seed 3", "set latency 10ms", "at 0ms timeout S2"])}&at=100ms` });
@@ -59,11 +52,19 @@ test("Tab reaches the current line of the event list, and the arrow keys reach t
   assert.equal(await stops.count(), 1);
   assert.equal(await stops.getAttribute("aria-current"), "step");
   const now = (await state(page)).t;
+  const lines = page.locator(".story .line");
+  const focused = () => lines.evaluateAll((all) => all.indexOf(document.activeElement));
   await stops.focus();
-  await page.keyboard.press("ArrowUp");
+  const first = await focused();
+  for (const [key, line] of [["ArrowUp", first - 1], ["ArrowUp", first - 2], ["ArrowDown", first - 1]]) {
+    await page.keyboard.press(key);
+    await poll(`${key} focuses line ${line}`, focused, (index) => index === line);
+  }
+  const chosen = await lines.nth(first - 1).textContent();
   await page.keyboard.press("Enter");
-  assert.ok((await state(page)).t <= now);
-  assert.equal(await stops.count(), 1);
+  await until(page, "an earlier moment", (then) => then.t < now);
+  await poll("the chosen line is the current one", () => stops.textContent(), (text) => text === chosen);
+  assert.equal(await stops.getAttribute("aria-current"), "step");
 });
 
 test("after a branch, the story has no line of the other branch", async (t) => {

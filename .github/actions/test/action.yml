@@ -30,3 +30,10 @@ runs:
         cache-on-failure: true
     - shell: bash
       run: cargo xtask test --strict --built ${{ inputs.flags }} ${{ inputs.parts }}
+    - name: Keep the screenshots and URLs of failed browser tests
+      if: failure()
+      uses: actions/upload-artifact@v7
+      with:
+        name: failures of ${{ inputs.parts }}
+        path: target/failures
+        if-no-files-found: ignore

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
 import { launch, open as openBuilt } from "../../../xtask/built-page/browser.mjs";
+import { pagesOf, saveEvidence, saveEvidenceOfFailures } from "./evidence.mjs";
 import { command } from "./play.mjs";
 import { servePage } from "./server.mjs";
 
@@ -56,6 +57,7 @@ export function pages({ before, after }, { fresh = false } = {}) {
     await browser?.close();
     await server?.close();
   });
+  saveEvidenceOfFailures(() => pagesOf(browser));
   const openPage = async (t, options = {}) => {
     const shares = !fresh && Object.keys(options).every((name) => SHARED.includes(name));
     const choices = String(options.stored ?? []);
@@ -64,6 +66,7 @@ export function pages({ before, after }, { fresh = false } = {}) {
     const opened = await open(browser, server, options, shares ? spare.pop() : null);
     t.after(async () => {
       const found = await opened.problems();
+      if (found.length > 0 && !t.error) await saveEvidence(t, [opened.page]);
       if (shares && (await isEmptied(opened.tab, server.origin))) spare.push(opened.tab);
       else await opened.close();
       assert.deepEqual(found, [], "the page had problems");

@@ -16,6 +16,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { launch as launchChromium } from "./browser.mjs";
+import { poll } from "./poll.mjs";
 
 const VIEWPORT = { width: 1280, height: 800 };
 
@@ -27,7 +28,8 @@ export const BROWSERS = Object.keys(DRIVERS);
 /** Starts a browser with one empty page. */
 export async function launch(name) {
   const page = await DRIVERS[name]();
-  return { ...page, name, waitForTimeout: (time) => new Promise((over) => setTimeout(over, time)) };
+  const url = () => page.evaluate(() => location.href);
+  return { ...page, name, url, waitForTimeout: (time) => new Promise((over) => setTimeout(over, time)) };
 }
 
 async function chromium() {
@@ -38,6 +40,7 @@ async function chromium() {
     evaluate: (code, given) => page.evaluate(code, given),
     click: (x, y) => page.mouse.click(x, y),
     press: (key) => page.keyboard.press(key),
+    screenshot: () => page.screenshot(),
     close: () => browser.close(),
   };
 }
@@ -88,6 +91,7 @@ async function firefox() {
       },
       click: (x, y) => send("input.performActions", { context, actions: [clickAt(x, y)] }),
       press: (key) => send("input.performActions", { context, actions: [typed(key)] }),
+      screenshot: async () => Buffer.from((await send("browsingContext.captureScreenshot", { context })).data, "base64"),
       close,
     };
   } catch (error) {
@@ -153,6 +157,7 @@ async function webkit() {
       },
       click: (x, y) => send("/actions", { actions: [clickAt(x, y)] }),
       press: (key) => send("/actions", { actions: [typed(key)] }),
+      screenshot: async () => Buffer.from(await request("GET", `/${sessionId}/screenshot`), "base64"),
       close: async () => {
         await request("DELETE", `/${sessionId}`).catch(() => {});
         await close();
@@ -230,14 +235,9 @@ async function freePort() {
 }
 
 /** Repeats a request until the driver listens. */
-async function retried(request) {
-  const end = Date.now() + 30_000;
-  for (;;) {
-    try {
-      return await request();
-    } catch (error) {
-      if (error.cause?.code !== "ECONNREFUSED" || Date.now() > end) throw error;
-      await new Promise((over) => setTimeout(over, 100));
-    }
-  }
+function retried(request) {
+  const ignoreRefusal = (error) => {
+    if (error.cause?.code !== "ECONNREFUSED") throw error;
+  };
+  return poll("the driver listens", () => request().catch(ignoreRefusal));
 }

@@ -1,5 +1,7 @@
 // Course notes with embeds, in the markup that the Share dialog writes.
 
+import { poll } from "./poll.mjs";
+
 /** Returns a page with this content. */
 export const notes = (body) =>
   `<!doctype html><html lang="en"><meta charset="utf-8"><title>Notes</title><h1>Notes</h1>${body}`;
@@ -34,10 +36,6 @@ export async function readAll(page) {
     return ready.has((embed.shadowRoot?.querySelector("iframe") ?? embed).contentWindow);
   };
   for (let place = 0; place < 10; place++) {
-    const end = Date.now() + 90_000;
-    while (!(await page.evaluate(hasStarted, place))) {
-      if (Date.now() > end) throw new Error(`embed ${place + 1} does not start`);
-      await page.waitForTimeout(100);
-    }
+    await poll(`embed ${place + 1} starts`, () => page.evaluate(hasStarted, place), Boolean, 90_000);
   }
 }

@@ -1,6 +1,7 @@
 // The place that a page shows, as data that two pages or two versions can compare.
 
-import { state, TIMEOUT } from "./play.mjs";
+import { state } from "./play.mjs";
+import { readUntil } from "./poll.mjs";
 
 /**
  * Returns the layout, the name of what is open, the dialog, the notice, and the moment of the run.
@@ -28,14 +29,8 @@ export async function place(page) {
  * @param {() => Promise<T>} read
  * @param {T} expected
  */
-export async function eventually(read, expected) {
-  const end = Date.now() + TIMEOUT;
-  for (;;) {
-    const value = await read();
-    if (JSON.stringify(value) === JSON.stringify(expected) || Date.now() > end) return value;
-    await new Promise((next) => setTimeout(next, 40));
-  }
-}
+export const eventually = (read, expected) =>
+  readUntil(read, (value) => JSON.stringify(value) === JSON.stringify(expected));
 
 /**
  * Waits until the page has opened its URL, and the URL has followed the screen.

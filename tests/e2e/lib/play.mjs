@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import { TIMEOUT } from "../../../xtask/built-page/browser.mjs";
 import { command } from "../../../xtask/built-page/visitor.mjs";
+import { poll } from "./poll.mjs";
 
 export { command, TIMEOUT };
 
@@ -15,15 +16,7 @@ const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 export const state = async (page) => (await command(page, "get-state")).value;
 
 /** Waits until the state is so, and gives it. */
-export async function until(page, what, holds, timeout = TIMEOUT) {
-  const end = Date.now() + timeout;
-  for (;;) {
-    const now = await state(page);
-    if (holds(now)) return now;
-    if (Date.now() > end) throw new Error(`not within ${timeout} ms: ${what}; it is ${JSON.stringify(now)}`);
-    await page.waitForTimeout(40);
-  }
-}
+export const until = (page, what, holds, timeout) => poll(what, () => state(page), holds, timeout);
 
 /** The leader of the newest term: an old one may not know that it leads no more. */
 export const leader = (state) =>

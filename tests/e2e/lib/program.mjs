@@ -6,6 +6,7 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 
 import { button, command, leader, pause, play, speed, state, until } from "./play.mjs";
+import { poll } from "./poll.mjs";
 
 /** Opens the editor, with this code if there is one. */
 export async function write(page, code) {
@@ -61,15 +62,13 @@ export async function crashAndBranch(page) {
 
 /** Waits until the leader has so many entries after a second: a Raft without the empty entry has one less than the page's. */
 export async function expectEntries(page, count, what) {
-  const end = Date.now() + 60_000;
-  for (;;) {
+  const entries = async () => {
     await command(page, "pause");
     await command(page, "seek", { t: 1_000_000 });
     const now = await state(page);
-    const found = now.t === 1_000_000 ? leader(now)?.log.length : undefined;
-    if (found === count || Date.now() > end) return assert.equal(found, count, what);
-    await page.waitForTimeout(50);
-  }
+    return now.t === 1_000_000 ? leader(now)?.log.length : undefined;
+  };
+  await poll(`${count} entries with ${what}`, entries, (found) => found === count, 60_000);
 }
 
 /** Opens one of the library's first stories by its title. */
