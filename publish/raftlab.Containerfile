@@ -1,5 +1,5 @@
 # The command line alone, for searches on many machines (docs/cli.md):
-#   RAFTLAB_PAGE= cargo install --locked --path core/cli --root target/image
+#   RAFTLAB_PAGE=none cargo install --locked --path core/cli --root target/image
 #   podman build -f publish/raftlab.Containerfile -t raftlab target/image/bin
 # The image's C library must not be older than that of the machine which built the binary.
 FROM docker.io/library/debian:stable-slim

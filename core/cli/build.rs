@@ -1,6 +1,6 @@
 //! Puts the page into the program, for `raftlab open` and `raftlab play`. The first source that applies is used:
 //!
-//! 1. The file that `RAFTLAB_PAGE` names. If the variable is empty, the program has no page.
+//! 1. The file that `RAFTLAB_PAGE` names. If the variable is `none` or empty, the program has no page.
 //! 2. The built page in the package of `cargo xtask packages`.
 //! 3. In a release build, the sources of the repository, which this script compiles with cargo.
 //!
@@ -27,7 +27,10 @@ fn main() {
     let (page, reason) = match source(&folder) {
         Ok(file) => {
             let page = fs::read(&file).unwrap_or_else(|error| {
-                panic!("{}: {error}; RAFTLAB_PAGE needs the whole path of raft-playground.html", file.display())
+                panic!(
+                    "{}: {error}; RAFTLAB_PAGE needs the whole path of raft-playground.html, or `none`",
+                    file.display()
+                )
             });
             (page, "")
         }
@@ -41,7 +44,9 @@ fn main() {
 fn source(folder: &Path) -> Result<PathBuf, &'static str> {
     println!("cargo::rerun-if-env-changed=RAFTLAB_PAGE");
     if let Some(named) = env::var_os("RAFTLAB_PAGE") {
-        return if named.is_empty() { Err("unwanted") } else { Ok(watched(named.into())) };
+        // Older versions of PowerShell cannot set an empty variable.
+        let is_unwanted = named == "none" || named.is_empty();
+        return if is_unwanted { Err("unwanted") } else { Ok(watched(named.into())) };
     }
     let package = path_in("CARGO_MANIFEST_DIR");
     let root = package.join("../..");
@@ -74,7 +79,7 @@ fn build(root: &Path, folder: &Path) -> PathBuf {
     }
     // Cargo reads the standard output of this script as instructions.
     let is_built = cargo.stdout(std::io::stderr()).status().is_ok_and(|status| status.success());
-    assert!(is_built, "the page did not build, see above; with an empty RAFTLAB_PAGE, raftlab builds without it");
+    assert!(is_built, "the page did not build, see above; with RAFTLAB_PAGE=none, raftlab builds without it");
     file
 }
 

@@ -702,7 +702,7 @@ function beside(page, histories) {
 /** Returns the output of the released command line. Meanwhile, this process still listens to the browser. */
 async function raftlab(...words) {
   const cargo = ["run", "--quiet", "--release", "--package", "raftlab", "--", ...words];
-  const env = { ...process.env, RAFTLAB_PAGE: "" };
+  const env = { ...process.env, RAFTLAB_PAGE: "none" };
   return (await promisify(execFile)("cargo", cargo, { cwd: ROOT, env, maxBuffer: 1 << 26 })).stdout;
 }
 

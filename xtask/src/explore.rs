@@ -51,7 +51,7 @@ fn explore(options: &[&str]) -> Outcome<String> {
     let mut command: Command = cargo();
     command.args(["run", "--quiet", "--release", "--package", "raftlab", "--", "explore"]).args(options);
     // A search needs no page.
-    command.env("RAFTLAB_PAGE", "");
+    command.env("RAFTLAB_PAGE", "none");
     let output = command.output().map_err(|error| format!("cargo: {error}"))?;
     match output.status.code() {
         // Exit code 1: a search found a schedule.

@@ -22,7 +22,9 @@ fn explain(reason: &str, toolchain: Option<&str>, again: &str) -> String {
             format!("its compiler had no target for WebAssembly\nto get the page, type\n  {add}\n  {again}")
         }
         "debug" => format!("it is a debug build\nto get the page, type\n  {again}"),
-        "unwanted" => format!("RAFTLAB_PAGE was empty\nto get the page, remove this variable and type\n  {again}"),
+        "unwanted" => {
+            format!("RAFTLAB_PAGE was `none` or empty\nto get the page, remove this variable and type\n  {again}")
+        }
         _ => "its package has none\n`cargo xtask packages` writes a package with the page".into(),
     };
     format!("this raftlab contains no page: {why}\nif you have the file raft-playground.html, name it with --page")
