@@ -266,6 +266,13 @@ mod tests {
     }
 
     #[test]
+    fn the_readme_installs_our_version_of_trunk() {
+        let readme = fs::read_to_string(root().join("README.md")).expect("the file is part of the repository");
+        let installation = readme.lines().find(|line| line.starts_with("$ cargo install --locked trunk "));
+        assert_eq!(installation.and_then(version_in).as_deref(), Some(TRUNK.version));
+    }
+
+    #[test]
     fn the_toolchain_file_names_the_targets() {
         let file = root().join("rust-toolchain.toml");
         let toolchain = fs::read_to_string(file).expect("the file is part of the repository");
