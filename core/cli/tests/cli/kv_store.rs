@@ -5,6 +5,7 @@
 mod example;
 
 mod cluster;
+mod damaged_disk;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod faulty_disk;
 
@@ -152,17 +153,4 @@ fn a_full_server_refuses_a_call_at_once() {
     }
     let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into() };
     assert_eq!(calls.replies, [(mio::Token(MAX_CALLS), refusal)]);
-}
-
-#[test]
-fn a_server_does_not_start_from_a_disk_that_is_damaged_before_its_last_record() {
-    let cluster = Cluster::new("kv-store-damaged");
-    let json = r#"{"State":{"term":1,"voted_for":2}}"#;
-    let record = format!("{:08x} {json}\n", crc32fast::hash(json.as_bytes()));
-    fs::write(cluster.file(1, "disk"), record.replace(":2", ":3") + &record).expect("a disk");
-    let (result, ended) = mpsc::channel();
-    let folder = cluster.folder.to_str().expect("a path in UTF-8").to_owned();
-    thread::spawn(move || result.send(example::run(&[&folder, "serve", "1"])));
-    let error = ended.recv_timeout(LIMIT).expect("the server ends").expect_err("an error");
-    assert_eq!(error.to_string(), "S1.disk is damaged after byte 0");
 }

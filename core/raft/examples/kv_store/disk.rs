@@ -5,7 +5,7 @@
 
 use std::collections::VecDeque;
 use std::fs::{self, File};
-use std::io::{self, Read, Write as _};
+use std::io::{self, Read, Seek, SeekFrom, Write as _};
 use std::path::Path;
 use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::thread;
@@ -107,25 +107,41 @@ fn intact(record: &[u8]) -> Option<&[u8]> {
     (checksum == format!("{:08x} ", crc32fast::hash(json)).as_bytes()).then_some(json)
 }
 
+/// Returns true if one unfinished write explains these last bytes of a file.
+///
+/// Such a write lacks its end, or has zeros where a block did not reach the disk. A record never contains a zero byte.
+fn is_torn(tail: &[u8]) -> bool {
+    match tail.iter().position(|byte| *byte == b'\n') {
+        None => true,
+        Some(end) => end + 1 == tail.len() && tail.contains(&0),
+    }
+}
+
 /// Opens a server's file, and repeats its writes in memory.
 fn recover(folder: &Path, id: ServerId) -> io::Result<(File, Durable)> {
-    let mut file = File::options().read(true).append(true).create(true).open(folder.join(format!("{id}.disk")))?;
+    // Windows cannot shorten a file that is open for appending.
+    let path = folder.join(format!("{id}.disk"));
+    let mut file = File::options().read(true).write(true).create(true).truncate(false).open(path)?;
     file.try_lock().map_err(|error| io::Error::other(format!("{id} seems to run already: {error}")))?;
     let mut bytes = Vec::new();
     file.read_to_end(&mut bytes)?;
     let mut stored = Durable::new(Membership::of(SERVERS));
     let mut length = 0;
-    let mut records = bytes.split_inclusive(|byte| *byte == b'\n');
-    for record in records.by_ref() {
+    for record in bytes.split_inclusive(|byte| *byte == b'\n') {
         let Some(json) = intact(record) else { break };
         stored.write(&serde_json::from_slice(json)?);
         length += record.len();
     }
-    // The server has not acknowledged a torn last record. It may have acknowledged all others.
-    if records.any(|record| intact(record).is_some()) {
-        return Err(io::Error::other(format!("{id}.disk is damaged after byte {length}")));
+    let tail = &bytes[length..];
+    if !tail.is_empty() {
+        // The server has not acknowledged a torn last record. It may have acknowledged all others.
+        if !is_torn(tail) {
+            return Err(io::Error::other(format!("{id}.disk is damaged after byte {length}")));
+        }
+        file.set_len(length as u64)?;
+        file.seek(SeekFrom::End(0))?;
+        _ = writeln!(io::stderr(), "{id}.disk: cut an unfinished write of {} bytes after byte {length}", tail.len());
     }
-    file.set_len(length as u64)?;
     // The last process may have ended before its `fsync`. A new file also needs its name on the disk.
     file.sync_all()?;
     if cfg!(unix) {
