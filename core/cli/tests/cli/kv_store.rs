@@ -7,10 +7,9 @@ mod example;
 mod cluster;
 mod damaged_disk;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
-mod faulty_disk;
+mod faulty_system;
 
 use std::io::{BufRead, BufReader, Write};
-use std::net::TcpStream;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, mpsc};
@@ -20,7 +19,7 @@ use std::{fs, thread};
 use cluster::{Cluster, LIMIT};
 use example::calls::{Calls, MAX_CALLS};
 use example::inbox::MAX_LINE;
-use example::protocol::{Client, Greeting, Reply, Request};
+use example::protocol::{Client, Reply, Request};
 
 #[test]
 fn every_acknowledged_write_survives_sigkill_of_the_leader() {
@@ -110,9 +109,7 @@ fn a_bad_request_gets_an_error_and_leaves_the_connection_usable() {
     cluster.put("x", "1");
     cluster.read(1, &["x"]);
 
-    let (port, _): Greeting =
-        serde_json::from_slice(&fs::read(cluster.file(1, "port")).expect("a file")).expect("JSON");
-    let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("a connection");
+    let mut stream = cluster.socket(1);
     let mut replies = BufReader::new(stream.try_clone().expect("a socket")).lines().skip(1);
     let message = r#"{"Raft":[1,{"from":7,"to":1,"term":9,"message":{"AppendAccepted":{"matched":1,"round":1}}}]}"#;
     let large_put = format!(r#"{{"Put":["x","{}"]}}"#, "9".repeat(300_000));

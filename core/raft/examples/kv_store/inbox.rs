@@ -39,6 +39,9 @@ pub struct Inbox {
     poll: Poll,
     events: Events,
     listener: TcpListener,
+    /// True after an error such as too many open files. The system does not report the waiting connections again, so
+    /// each turn tries until none is left.
+    has_failed_to_accept: bool,
     connections: BTreeMap<ConnectionId, Incoming>,
     last_connection: ConnectionId,
     /// The connections that may have something to read or write. The system reports each change only once.
@@ -52,8 +55,17 @@ impl Inbox {
         poll.registry().register(&mut listener, LISTENER, Interest::READABLE)?;
         let greeting = (listener.local_addr()?.port(), random());
         fs::write(folder.join(format!("{id}.port")), serde_json::to_string(&greeting)?)?;
-        let (events, connections, ready) = (Events::with_capacity(1_024), BTreeMap::new(), BTreeSet::new());
-        Ok(Inbox { id, greeting, poll, events, listener, connections, last_connection: WAKER, ready })
+        Ok(Inbox {
+            id,
+            greeting,
+            poll,
+            events: Events::with_capacity(1_024),
+            listener,
+            has_failed_to_accept: false,
+            connections: BTreeMap::new(),
+            last_connection: WAKER,
+            ready: BTreeSet::new(),
+        })
     }
 
     /// Returns a handle with which another thread ends the wait of [`Inbox::receive`].
@@ -68,11 +80,8 @@ impl Inbox {
             Err(error) if error.kind() != ErrorKind::Interrupted => return Err(error),
             _ => self.ready.extend(self.events.iter().map(|event| event.token())),
         }
-        if self.ready.remove(&LISTENER) {
-            // This ends when nobody else waits, or when the process has too many open files.
-            while let Ok((stream, _)) = self.listener.accept() {
-                _ = self.add(stream);
-            }
+        if self.ready.remove(&LISTENER) || self.has_failed_to_accept {
+            self.accept_all();
         }
         let mut requests = Vec::new();
         for number in mem::take(&mut self.ready) {
@@ -92,6 +101,16 @@ impl Inbox {
         connection.awaits_reply = false;
         self.ready.insert(number);
         connection.queue(reply)
+    }
+
+    fn accept_all(&mut self) {
+        let error = loop {
+            match self.listener.accept() {
+                Ok((stream, _)) => _ = self.add(stream),
+                Err(error) => break error,
+            }
+        };
+        self.has_failed_to_accept = error.kind() != ErrorKind::WouldBlock;
     }
 
     fn add(&mut self, mut stream: TcpStream) -> io::Result<()> {

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::io::Write;
+use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{self, Child, Command, Stdio};
 use std::time::{Duration, Instant};
@@ -13,7 +14,7 @@ use raft_core::ServerId;
 use serde_json::Value;
 
 use super::example;
-use super::example::protocol::{Client, Connection, Reply, Request};
+use super::example::protocol::{Client, Connection, Greeting, Reply, Request};
 use crate::raftlab;
 
 /// The limit of each wait. Only a failing test reaches it.
@@ -49,7 +50,7 @@ impl Cluster {
         server.args(["--exact", SERVER_TEST]).env("KV_STORE_FOLDER", &self.folder);
         server.env("KV_STORE_COMMAND", format!("serve {id} {}", self.options));
         if let Some(library) = &self.preload {
-            server.env("LD_PRELOAD", library).env("FSYNC_CONTROL", self.folder.join(format!("S{id}")));
+            server.env("LD_PRELOAD", library).env("FAULT_CONTROL", self.folder.join(format!("S{id}")));
         }
         server.stdin(Stdio::piped()).stdout(Stdio::null());
         server.stderr(fs::File::create(self.file(id, "errors")).expect("a file"));
@@ -83,6 +84,15 @@ impl Cluster {
 
     pub fn connect(&self, id: u32) -> Connection {
         wait_for("a connection", || Connection::open(&self.folder, ServerId(id)).ok())
+    }
+
+    /// Connects to a server's port, and leaves its greeting unread.
+    pub fn socket(&self, id: u32) -> TcpStream {
+        let read_greeting = || serde_json::from_slice(&fs::read(self.file(id, "port")).ok()?).ok();
+        let (port, _): Greeting = wait_for("a port", read_greeting);
+        let stream = TcpStream::connect(("127.0.0.1", port)).expect("a connection");
+        stream.set_read_timeout(Some(LIMIT)).expect("a socket");
+        stream
     }
 
     pub fn put(&self, key: &str, value: &str) {

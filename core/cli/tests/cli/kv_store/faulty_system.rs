@@ -1,21 +1,27 @@
-//! The example on disks whose `fsync` waits or fails. The C library's function is replaced, so the example needs no
-//! switch for these tests, and cannot pass them without a real `fsync`.
+//! The example on a system whose `fsync` waits or fails, or whose `accept` fails. The C library's functions are
+//! replaced, so the example needs no switch for these tests, and cannot pass them without a real `fsync`.
 
 use std::fs;
+use std::io::Read;
 use std::process::Command;
 
 use super::cluster::{Cluster, wait_for};
 use super::example::protocol::{Reply, Request};
 
-/// Returns a running cluster that has committed a write.
-fn cluster(name: &str) -> Cluster {
+fn stopped_cluster(name: &str) -> Cluster {
     let mut cluster = Cluster::new(name);
-    let library = cluster.folder.join("faulty_fsync.so");
-    let source = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/kv_store/faulty_fsync.c");
+    let library = cluster.folder.join("faulty_system.so");
+    let source = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/kv_store/faulty_system.c");
     let mut compiler = Command::new("cc");
     compiler.args(["-shared", "-fPIC", "-Wall", "-Werror", source, "-o"]).arg(&library);
     assert!(compiler.status().expect("the C compiler that links Rust programs").success());
     cluster.preload = Some(library);
+    cluster
+}
+
+/// Returns a running cluster that has committed a write.
+fn cluster(name: &str) -> Cluster {
+    let mut cluster = stopped_cluster(name);
     cluster.start_all();
     cluster.put("x", "1");
     cluster
@@ -91,4 +97,16 @@ fn a_failed_fsync_stops_the_server() {
     assert!(errors.starts_with(&format!("cannot write S{leader}.disk: Input/output error")), "{errors}");
     cluster.put("x", "3");
     cluster.check_trace();
+}
+
+#[test]
+fn a_connection_is_accepted_after_accept_has_failed() {
+    // S1 runs alone, because the connection of another server would wake its listener.
+    let mut cluster = stopped_cluster("kv-store-full");
+    create(&cluster, 1, "full");
+    cluster.start(1);
+    let mut stream = cluster.socket(1);
+    wait_for("a failed accept", || cluster.file(1, "refused").exists().then_some(()));
+    fs::remove_file(cluster.file(1, "full")).expect("a file");
+    stream.read_exact(&mut [0]).expect("the start of the greeting");
 }
