@@ -9,7 +9,8 @@ mod damaged_disk;
 #[cfg(all(target_os = "linux", target_env = "gnu"))]
 mod faulty_system;
 
-use std::io::{BufRead, BufReader, Write};
+use std::io::{BufRead, BufReader, ErrorKind, Write};
+use std::net::TcpListener;
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, mpsc};
@@ -150,4 +151,27 @@ fn a_full_server_refuses_a_call_at_once() {
     }
     let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into() };
     assert_eq!(calls.replies, [(mio::Token(MAX_CALLS), refusal)]);
+}
+
+#[test]
+fn a_new_client_does_not_wait_for_a_frozen_server() {
+    let cluster = Cluster::new("kv-store-frozen");
+    let [frozen, leader] = [1, 2].map(|id| {
+        let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
+        let port = listener.local_addr().expect("an address").port();
+        fs::write(cluster.file(id, "port"), format!("[{port},0]\n")).expect("a file");
+        listener
+    });
+    thread::scope(|scope| {
+        let client = scope.spawn(|| cluster.put("x", "1"));
+        let (to_frozen, _) = frozen.accept().expect("the client");
+        let (mut to_leader, _) = leader.accept().expect("the client");
+        let greeting = fs::read_to_string(cluster.file(2, "port")).expect("a file");
+        writeln!(to_leader, r#"{greeting}"1""#).expect("an open connection");
+        client.join().expect("the write succeeds");
+
+        // A client that had waited for S1 until its timeout would have closed this connection.
+        to_frozen.set_nonblocking(true).expect("a socket");
+        assert_eq!(to_frozen.peek(&mut [0]).map_err(|error| error.kind()), Err(ErrorKind::WouldBlock));
+    });
 }

@@ -5,9 +5,9 @@
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
-use std::sync::mpsc::{self, SyncSender};
+use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::time::{Duration, Instant};
-use std::{fs, thread};
+use std::{fs, iter, thread};
 
 use raft_core::{Envelope, ServerId};
 use serde::de::DeserializeOwned;
@@ -72,7 +72,7 @@ impl Client {
     pub fn call(&mut self, request: &Request, limit: Duration) -> io::Result<Option<String>> {
         let start = Instant::now();
         while start.elapsed() < limit {
-            let others = SERVERS.into_iter().filter_map(|server| Connection::open(&self.folder, server).ok());
+            let others = iter::once_with(|| connect_to_all(&self.folder)).flatten();
             for mut connection in self.connection.take().into_iter().chain(others) {
                 match connection.ask(request) {
                     Ok(Reply::Value(value)) => {
@@ -87,6 +87,22 @@ impl Client {
         }
         Err(io::Error::other("no leader answers: a put may still take effect"))
     }
+}
+
+/// Connects to all servers at once, and yields each connection when its server greets. A frozen server still accepts
+/// connections, so it would delay the others if they came in a fixed order.
+fn connect_to_all(folder: &Path) -> Receiver<Connection> {
+    let (opened, connections) = mpsc::channel();
+    for server in SERVERS {
+        let folder = folder.to_owned();
+        let opened = opened.clone();
+        thread::spawn(move || {
+            if let Ok(connection) = Connection::open(&folder, server) {
+                _ = opened.send(connection);
+            }
+        });
+    }
+    connections
 }
 
 /// The queue of messages to another server. It has its own thread, so that a slow server delays no other one.
