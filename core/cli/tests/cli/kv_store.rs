@@ -18,7 +18,7 @@ use std::time::{Duration, SystemTime};
 use std::{fs, thread};
 
 use cluster::{Cluster, LIMIT};
-use example::calls::{Calls, MAX_CALLS};
+use example::calls::{Calls, MAX_BYTES, MAX_CALLS};
 use example::inbox::MAX_LINE;
 use example::protocol::{Client, Reply, Request};
 
@@ -114,13 +114,15 @@ fn a_bad_request_gets_an_error_and_leaves_the_connection_usable() {
     let mut replies = BufReader::new(stream.try_clone().expect("a socket")).lines().skip(1);
     let message = r#"{"Raft":[1,{"from":7,"to":1,"term":9,"message":{"AppendAccepted":{"matched":1,"round":1}}}]}"#;
     let large_put = format!(r#"{{"Put":["x","{}"]}}"#, "9".repeat(300_000));
-    let rows: [(&[u8], &str); 7] = [
+    let large_get = format!(r#"{{"Get":"{}"}}"#, "x".repeat(300_000));
+    let rows: [(&[u8], &str); 8] = [
         (b"put x 2", r#"expected value at line 1 column 1: write {"Put":["KEY","VALUE"]} or {"Get":"KEY"}"#),
         (br#"{"Delete":"x"}"#, "unknown variant `Delete`"),
         (b"{\"Get\":\"\xff\"}", "invalid unicode"),
         (b"", "EOF while parsing"),
         (message.as_bytes(), "S1 takes no message from S7 to S1"),
         (large_put.as_bytes(), "the key and the value have 300001 bytes: the limit is 262144"),
+        (large_get.as_bytes(), "the key has 300000 bytes: the limit is 262144"),
         (&vec![b' '; MAX_LINE + 100], "the request has more than 8388608 bytes"),
     ];
     for (line, error) in rows {
@@ -145,12 +147,14 @@ fn a_bad_request_gets_an_error_and_leaves_the_connection_usable() {
 
 #[test]
 fn a_full_server_refuses_a_call_at_once() {
-    let mut calls = Calls::default();
-    for client in 0..=MAX_CALLS {
-        calls.accept(mio::Token(client), "x".into(), Some("1".into()));
+    for (value_bytes, capacity) in [(1, MAX_CALLS), (MAX_BYTES / 16 - 1, 16)] {
+        let mut calls = Calls::default();
+        for client in 0..=capacity {
+            calls.accept(mio::Token(client), "x".into(), Some("1".repeat(value_bytes)));
+        }
+        let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into() };
+        assert_eq!(calls.replies, [(mio::Token(capacity), refusal)]);
     }
-    let refusal = Reply::Unavailable { unavailable: "this server is overloaded".into() };
-    assert_eq!(calls.replies, [(mio::Token(MAX_CALLS), refusal)]);
 }
 
 #[test]

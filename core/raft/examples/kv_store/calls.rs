@@ -18,6 +18,9 @@ const MAX_WAIT: Duration = Duration::from_secs(2);
 /// The number of calls that a server holds. Beyond it, a quick refusal serves a client better than a long wait.
 pub const MAX_CALLS: usize = 1_000;
 
+/// The size of the keys and values of all calls that a server holds.
+pub const MAX_BYTES: usize = 4 << 20;
+
 /// A put or a get.
 struct Call {
     client: ConnectionId,
@@ -28,6 +31,10 @@ struct Call {
 }
 
 impl Call {
+    fn bytes(&self) -> usize {
+        self.key.len() + self.value.as_ref().map_or(0, String::len)
+    }
+
     fn refusal(self, reason: &str) -> (ConnectionId, Reply) {
         (self.client, Reply::Unavailable { unavailable: reason.into() })
     }
@@ -56,14 +63,21 @@ impl Calls {
     /// Adds a call to the next batch, or refuses it if the server is full.
     pub fn accept(&mut self, client: ConnectionId, key: String, value: Option<String>) {
         let call = Call { client, key, value, deadline: Instant::now() + MAX_WAIT };
-        let submitted: usize = self.submitted.values().map(Vec::len).sum();
-        if self.new_puts.len() + self.new_gets.len() + submitted + self.waiting.len() >= MAX_CALLS {
+        if !self.has_room_for(&call) {
             self.replies.push(call.refusal("this server is overloaded"));
         } else if call.value.is_some() {
             self.new_puts.push(call);
         } else {
             self.new_gets.push(call);
         }
+    }
+
+    fn has_room_for(&self, call: &Call) -> bool {
+        let new = self.new_puts.iter().chain(&self.new_gets);
+        let waiting = self.waiting.iter().map(|waiting| &waiting.call);
+        let held = new.chain(self.submitted.values().flatten()).chain(waiting);
+        let bytes: usize = held.clone().map(Call::bytes).sum();
+        held.count() < MAX_CALLS && bytes + call.bytes() <= MAX_BYTES
     }
 
     /// Makes the new puts the batch `number`, and returns their commands.

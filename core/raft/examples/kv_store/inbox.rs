@@ -189,6 +189,9 @@ fn parse(line: &[u8], id: ServerId) -> Result<Request, String> {
         Ok(Request::Put(key, value)) if key.len() + value.len() > MAX_PUT => {
             Err(format!("the key and the value have {} bytes: the limit is {MAX_PUT}", key.len() + value.len()))
         }
+        Ok(Request::Get(key)) if key.len() > MAX_PUT => {
+            Err(format!("the key has {} bytes: the limit is {MAX_PUT}", key.len()))
+        }
         Ok(Request::Raft(_, Envelope { from, to, .. })) if to != id || from == id || !SERVERS.contains(&from) => {
             Err(format!("{id} takes no message from {from} to {to}"))
         }
