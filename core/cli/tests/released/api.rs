@@ -7,6 +7,7 @@ mod v0_1_3;
 mod v0_1_4;
 mod v0_1_5;
 mod v0_1_6;
+mod v0_1_7;
 
 use std::fmt::{Debug, Display};
 use std::hash::Hash;

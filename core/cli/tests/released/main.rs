@@ -1,4 +1,4 @@
-//! Versions 0.1.2 to 0.1.6: their API, and links and files that they wrote.
+//! Versions 0.1.2 to 0.1.7: their API, and links and files that they wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
@@ -10,6 +10,7 @@ mod items;
 #[allow(deprecated, unused, clippy::all, reason = "it names each item, and never runs")]
 mod api;
 mod urls;
+mod why;
 
 use std::fs;
 use std::path::Path;
@@ -118,8 +119,14 @@ fn a_link_to_a_lesson_keeps_its_choices() {
 
 #[test]
 fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
-    for name in ["story-with-pointers", "story-with-messages", "lesson-with-price", "lesson-with-control", "own-level"]
-    {
+    for name in [
+        "story-with-pointers",
+        "story-with-messages",
+        "story-in-flight",
+        "lesson-with-price",
+        "lesson-with-control",
+        "own-level",
+    ] {
         let link = format!("tests/released/files/{name}.txt");
         let text = fs::read_to_string(Path::new(&link).with_extension("raft")).expect(name);
         assert_eq!(raftlab(["text", &link]), text);

@@ -1,8 +1,8 @@
-//! The forms of URLs that versions 0.1.5 and 0.1.6 wrote.
+//! The forms of URLs that versions 0.1.5 to 0.1.7 wrote.
 
 use raft_library::stories::TOPICS;
 use raft_library::trials::Trial;
-use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
+use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route, Workload};
 use serde_json::Value;
 
 use super::raftlab;
@@ -31,6 +31,32 @@ fn a_url_has_the_same_route() {
         (saved_story.as_str(), Route { frame: Some(Frame::Board), saved_story: Some("1f3a".into()), ..story }),
     ] {
         assert_eq!(Route::parse(url), Ok(route), "{url}");
+    }
+}
+
+#[test]
+fn each_comparison_keeps_its_url() {
+    for (name, overlay) in [
+        ("compare-settings", Overlay::CompareSettings),
+        ("compare-branch", Overlay::CompareBranch),
+        ("compare-program", Overlay::CompareProgram),
+        ("modes", Overlay::CompareModes(Workload::SingleWrites)),
+        ("modes-batches", Overlay::CompareModes(Workload::Batches)),
+        ("modes-large-entries", Overlay::CompareModes(Workload::LargeEntries)),
+        ("modes-snapshot", Overlay::CompareModes(Workload::Snapshot)),
+    ] {
+        assert_eq!(Route::parse(&format!("#sandbox&dialog={name}")).expect(name).overlay, Some(overlay));
+    }
+    for contrast in [
+        "replication.stop-and-wait.pipelined",
+        "replication.pipelined.streaming.1000",
+        "pre-vote.off.on",
+        "check-quorum.off.on",
+        "servers.3.7.20",
+        "protocol.raft.multi-paxos",
+    ] {
+        let route = Route::parse(&format!("#sandbox&compare={contrast}&dialog=compare-settings")).expect(contrast);
+        assert_eq!(route.view.compare.expect(contrast).to_string(), contrast);
     }
 }
 

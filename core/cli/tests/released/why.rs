@@ -1,0 +1,34 @@
+//! The JSON of `raftlab why` in version 0.1.7. Its sentences and figures may improve, but its keys and types stay.
+
+use serde_json::Value;
+
+use super::raftlab;
+
+#[test]
+fn the_answer_about_slow_writes_keeps_its_keys_and_their_types() {
+    let printed = raftlab(["why", "tests/released/files/slow-writes.raft", "Why are writes slow?", "--json"]);
+    let answer: Value = serde_json::from_str(&printed).expect("JSON");
+    let released = serde_json::from_str(include_str!("files/slow-writes.json")).expect("JSON");
+    check_shape(&answer, &released, "answer");
+    assert_eq!(answer["load"], 200);
+    assert_eq!(answer["keeps_up"], false);
+}
+
+/// Checks that a value has all keys of the released one, with the same types. Of a list, the first item counts.
+fn check_shape(value: &Value, released: &Value, path: &str) {
+    match released {
+        Value::Object(fields) => {
+            for (key, field) in fields {
+                let path = format!("{path}.{key}");
+                check_shape(value.get(key).unwrap_or_else(|| panic!("{path} is missing")), field, &path);
+            }
+        }
+        Value::Array(items) => check_shape(&value[0], &items[0], &format!("{path}[0]")),
+        // The key is optional, and the sample does not show its type.
+        Value::Null => {}
+        Value::Bool(_) => assert!(value.is_boolean(), "{path} is {value}"),
+        Value::Number(number) if number.is_u64() => assert!(value.is_u64(), "{path} is {value}"),
+        Value::Number(_) => assert!(value.is_number(), "{path} is {value}"),
+        Value::String(_) => assert!(value.is_string(), "{path} is {value}"),
+    }
+}
