@@ -37,6 +37,7 @@ impl Moment<'_> {
                 message.share = after_waiting(message.share);
                 message.cut_at = message.cut_at.map(after_waiting);
             }
+            message.is_repeat = is_repeat(world, &flight.trip(), since_sent);
             if let Some(index) = message.acknowledged
                 && let Some(is_routine) = answers_heartbeat(world, flight, index, searched)
             {
@@ -44,7 +45,7 @@ impl Moment<'_> {
             }
         }
         let flight_time = world.settings().all().latency.end;
-        self.latest_request = latest_request(world, within(world, records, Time(flight_time.0 * REQUEST_STAYS)));
+        self.latest_request = latest_request(world, records, Time(flight_time.0 * REQUEST_STAYS));
         if !self.has_load && self.protocol == Protocol::Raft {
             self.checks = unanswered_checks(within(world, records, flight_time));
         }
@@ -73,6 +74,22 @@ impl ConsistencyCheck {
         }
         None
     }
+}
+
+/// Returns true if the records prove that a request with entries is a heartbeat. A leader sends new entries as soon as
+/// it can, so a heartbeat has entries only if they are still unacknowledged.
+pub fn is_repeat(world: &World, trip: &Trip, records: &[Record]) -> bool {
+    // The writes of a load leave no records.
+    let is_recorded = world.settings().all().load == 0 && world.protocol() == Protocol::Raft && !world.has_programs();
+    if trip.kind != MessageKind::Append || !is_recorded {
+        return false;
+    }
+    let since_sent = &records[records.partition_point(|record| record.at < trip.sent)..];
+    let then = since_sent.iter().take_while(|record| record.at == trip.sent);
+    let mut causes = then.filter(|record| record.what.subject() == Some(trip.from)).peekable();
+    let is_of_timer = causes.peek().is_some() && causes.all(|record| matches!(record.what, What::Heartbeats(_)));
+    // A release shifts the time of sending, which can then meet a heartbeat by chance.
+    is_of_timer && !since_sent.iter().any(|record| matches!(record.what, What::Released(it) if it.id == trip.id))
 }
 
 /// Returns the share of its flight that a message had covered when its link was cut.
@@ -138,8 +155,8 @@ fn within<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] 
     &records[records.len() - count..]
 }
 
-fn latest_request(world: &World, records: &[Record]) -> Option<MessageState<'static>> {
-    let trip = records.iter().rev().find_map(|record| {
+fn latest_request(world: &World, records: &[Record], span: Time) -> Option<MessageState<'static>> {
+    let trip = within(world, records, span).iter().rev().find_map(|record| {
         let What::Arrived(trip) = &record.what else { return None };
         // The messages of clients and of programs have no term.
         let is_of_raft = trip.gist.term().0 > 0;
@@ -149,6 +166,7 @@ fn latest_request(world: &World, records: &[Record]) -> Option<MessageState<'sta
     let mut request = MessageState::new(trip.id, trip.kind, trip.from, trip.to);
     request.term = trip.gist.term();
     request.has_ended = true;
+    request.is_repeat = is_repeat(world, trip, records);
     if let Some(first) = trip.gist.first() {
         request.load = Load::Range(first, last.index);
         let log = world.server(trip.from.server()?)?.log();

@@ -36,6 +36,8 @@ pub struct MessageState<'a> {
     pub(crate) refuses_operation: bool,
     /// True for a heartbeat, and for the reply that accepts it.
     pub is_routine: bool,
+    /// True for a heartbeat that repeats unacknowledged entries.
+    pub(crate) is_repeat: bool,
     /// True if it is held.
     pub is_held: bool,
     /// True if it will be lost.
@@ -75,6 +77,7 @@ impl MessageState<'_> {
             agrees: None,
             refuses_operation: false,
             is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
+            is_repeat: false,
             is_held: false,
             is_lost: false,
             is_aside: false,

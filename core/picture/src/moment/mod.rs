@@ -31,7 +31,7 @@ use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 use crate::mechanisms::{Mechanism, Mechanisms};
 use crate::subjects::captions_name;
 #[doc(hidden)]
-pub use exchanges::EXCHANGE_RECORDS;
+pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;
 pub(crate) use from_world::message_state;
 pub(crate) use lag::Lag;

@@ -198,6 +198,9 @@ fn with_content(sheet: &Sheet<'_>, exchange: &[&MessageState<'_>], from: &Text) 
         (MessageKind::Vote | MessageKind::PreVote, _) => {
             text!("{from}: last entry {index}, of term {term}", from, index, term)
         }
+        _ if exchange.iter().any(|it| it.is_repeat) => {
+            text!("{from}: {entries}, repeated by a heartbeat", from, entries = entries?)
+        }
         (_, Index(0)) => text!("{from}: {entries}", from, entries = entries?),
         _ => text!("{from}: {entries}, after entry {index} of term {term}", from, entries = entries?, index, term),
     })
