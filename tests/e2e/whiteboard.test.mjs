@@ -43,7 +43,7 @@ test("the switch alone changes nothing, and messages in flight become cards", as
   const moved = await state(page);
   assert.deepEqual([moved.t, moved.servers.map(({ vote }) => vote)], [2_000, ["S1", null, "S1"]]);
   await page.reload();
-  assert.match(await card(page), /S3 replies true/);
+  assert.match(await card(page), /S3 .*restarts its timer, and replies true/);
   assert.equal((await state(page)).digest, moved.digest);
   await button(page, /^Remove move 1/).click();
   assert.equal((await state(page)).digest, run.digest);

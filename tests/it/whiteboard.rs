@@ -59,7 +59,7 @@ fn check_card(card: &MessageFacts, flight: &Flight, before: &World, after: &Worl
         assert_eq!(passes, reply, "{card:#?}");
     } else if card.name.to_string().ends_with("reply") {
         assert_eq!(says("is the leader of"), new.leads() && !old.leads(), "{card:#?}");
-        let commits = says(&format!("commits up to entry {}.", new.commit()));
+        let commits = says(" commits entr") && says(&format!(" {}", new.commit()));
         assert_eq!(commits, new.commit() > old.commit() && old.leads(), "{card:#?}");
         assert!(!says("stays the leader") || new.leads(), "{card:#?}");
         assert!(!says("steps down") || !new.leads(), "{card:#?}");

@@ -3,23 +3,26 @@
 //! This module decides nothing. It gives the message to a copy of the receiver, watches the rules that this copy asks,
 //! and puts their answers into words. A broken rule therefore shows as broken.
 
+mod delivery;
 mod replies;
 mod requests;
 
 use alloc::vec::Vec;
 
-use raft_core::{Effect, Envelope, Input, Message, Node, Note, Outbox, ServerId, Term};
+use raft_core::{Effect, Envelope, Input, Message, Node, Note, Outbox, RoleName, ServerId, Term, Timer};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::{Record, Trace, What};
-use raft_sim_engine::world::network::{Flight, Parcel};
+use raft_sim_engine::world::event_log::{Trace, What};
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::card::{Check, MessageFacts};
 use raft_sim_scenario::rule::{AskedRule, Value, WatchedRules};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Select, Which};
+use raft_sim_scenario::{Action, Protocol, Select, Which};
 
+pub(crate) use self::delivery::{Delivery, MoveLog};
+pub use self::replies::pipelining_note;
+pub(crate) use self::replies::progress;
 use crate::message;
-use crate::narration::line;
 
 /// Returns the card of a message before its delivery.
 pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
@@ -29,23 +32,35 @@ pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
     card.fields = message::fields(world, flight).into_iter().map(|field| (field.name, field.value)).collect();
     if let Parcel::Raft(envelope) = &flight.parcel {
         card.term = envelope.term;
+        if world.protocol() == Protocol::Raft {
+            mark_additions(&mut card, &envelope.message);
+        }
     }
     card
 }
 
+/// Marks what a reader cannot look up in Figure 2.
+fn mark_additions(card: &mut MessageFacts, message: &Message) {
+    let note = match message {
+        Message::AppendEntries { .. } | Message::RequestVote { .. } | Message::RequestVoteReply { .. } => return,
+        Message::AppendAccepted { .. } => text!("* Not in Figure 2: it says which entries this acknowledges."),
+        Message::AppendRefused { .. } => {
+            text!("* Not in Figure 2: the last entry that can match, and the end of the follower's log.")
+        }
+        _ => return card.notes.push(text!("Figure 2 does not have this message.")),
+    };
+    card.marked =
+        card.fields.iter().map(|(name, _)| *name).filter(|name| !["term", "success"].contains(name)).collect();
+    card.notes.push(note);
+}
+
 /// Returns the card of a message with what happens if it arrives now.
 pub fn on_arrival(world: &World, flight: &Flight) -> MessageFacts {
-    let (mut card, mut trace) = (fields(world, flight), Trace::new());
-    let has_acted =
-        world.select(flight.id).is_some_and(|it| world.clone().act(&Action::Deliver(it), &mut trace).is_ok());
-    let records: Vec<Record> = trace.drain().collect();
-    let has_arrived = has_acted && records.first().is_some_and(|record| matches!(record.what, What::Arrived(_)));
-    if let Some(arrival) = Arrival::of(world, flight).filter(|_| has_arrived) {
-        arrival.explain(&mut card);
-    }
-    if card.verdict.is_empty() {
-        let decision = records.iter().rfind(|record| matches!(record.what, What::Decided(..)));
-        card.verdict = decision.or(records.first()).map(|record| line(record).text).unwrap_or_default();
+    let mut card = fields(world, flight);
+    let Some(select) = world.select(flight.id) else { return card };
+    let mut after = world.clone();
+    if let Some(log) = MoveLog::of(|trace| after.act(&Action::Deliver(select), trace).is_ok()) {
+        Delivery { flight, before: world, after: &after, log: &log }.explain(&mut card);
     }
     card
 }
@@ -77,28 +92,47 @@ struct Arrival<'a> {
     after: Node,
     notes: Vec<Note>,
     asked: Vec<AskedRule>,
+    restarts_timer: bool,
 }
 
 impl<'a> Arrival<'a> {
     /// Returns `None` unless the receiver runs the Raft of this project.
     fn of(world: &'a World, flight: &'a Flight) -> Option<Arrival<'a>> {
         let Parcel::Raft(envelope) = &flight.parcel else { return None };
-        let before = world.server(envelope.to)?.process()?.node.raft()?;
-        let (mut after, mut outbox) = (before.clone(), Outbox::default());
+        let before = node(world, envelope.to)?;
+        let mut after = before.clone();
+        let mut outbox = Outbox::default();
         let rules = WatchedRules::new(&world.in_force().rules);
         after.step(Input::Message(envelope.clone()), &rules, &mut outbox);
-        let notes = outbox.drain().filter_map(|effect| if let Effect::Note(note) = effect { Some(note) } else { None });
-        Some(Arrival { envelope, before, after, notes: notes.collect(), asked: rules.into_answers() })
+        let mut notes = Vec::new();
+        let mut restarts_timer = false;
+        for effect in outbox.drain() {
+            match effect {
+                Effect::Note(note) => notes.push(note),
+                Effect::Arm(Timer::Election, _) => restarts_timer = true,
+                _ => {}
+            }
+        }
+        Some(Arrival { envelope, before, after, notes, asked: rules.into_answers(), restarts_timer })
     }
 
-    fn explain(&self, card: &mut MessageFacts) {
+    /// Adds the checks and the verdict. `clients` are those that the receiver answers in this step.
+    fn explain(&self, card: &mut MessageFacts, clients: &[Place]) {
         match &self.envelope.message {
-            Message::AppendEntries { previous, commit, .. } => self.append_entries(card, *previous, *commit),
+            Message::AppendEntries { previous, entries, commit, .. } => {
+                self.append_entries(card, *previous, entries, *commit);
+            }
             Message::RequestVote { last, .. } => self.request_vote(card, *last),
-            Message::RequestVoteReply { refused } => self.vote_reply(card, refused.is_none()),
-            Message::AppendAccepted { .. } => self.append_reply(card, true),
-            Message::AppendRefused { .. } => self.append_reply(card, false),
+            Message::RequestVoteReply { refused } => self.vote_reply(card, *refused),
+            Message::AppendAccepted { .. } => self.append_reply(card, true, clients),
+            Message::AppendRefused { .. } => self.append_reply(card, false, clients),
             _ => {}
+        }
+        // If no entry has decided, the step at which the receiver stopped has.
+        if !card.checks.iter().any(|check| check.decides)
+            && let Some(last) = card.checks.iter_mut().rfind(|check| check.passes.is_some())
+        {
+            last.decides = true;
         }
     }
 
@@ -131,6 +165,11 @@ impl<'a> Arrival<'a> {
         check
     }
 
+    fn step_down(&self) -> Option<Text> {
+        let steps_down = self.before.role() != RoleName::Follower && self.after.role() == RoleName::Follower;
+        steps_down.then(|| text!("{server} steps down.", server = self.receiver()))
+    }
+
     /// Returns the comparison of the message's term with the receiver's.
     fn terms(&self) -> Text {
         let (term, own, server) = (self.envelope.term, self.own_term(), self.receiver());
@@ -143,6 +182,11 @@ impl<'a> Arrival<'a> {
             _ => text!("{term} is newer than {own}.", term, own),
         }
     }
+}
+
+/// Returns the Raft of a server; `None` if it is down, or runs another implementation.
+pub(crate) fn node(world: &World, id: ServerId) -> Option<&Node> {
+    world.server(id)?.process()?.node.raft()
 }
 
 fn unreached(question: Text) -> Check {

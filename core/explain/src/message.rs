@@ -1,10 +1,9 @@
-//! The fields of a message under the names of Figure 2, for its card and for the Details panel.
+//! The fields of a message under the names of Figure 2, for its card.
 
-use alloc::string::ToString;
 use alloc::vec::Vec;
 use alloc::{format, vec};
 
-use raft_core::{Entry, Envelope, Message, Position, ServerId, VoteRefusal};
+use raft_core::{Entry, Envelope, Index, Message, Payload, Position, Term};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::Outcome;
 use raft_sim_engine::world::network::{Flight, Parcel, Reply};
@@ -13,10 +12,10 @@ use raft_sim_scenario::Protocol;
 use raft_sim_scenario::programs::contract;
 use raft_sim_scenario::text::Text;
 
-use crate::narration::{kind, vote_refusal};
+use crate::narration::kind;
 
 /// The number of entries that a field lists.
-const LISTED_ENTRIES: usize = 6;
+const LISTED_ENTRIES: usize = 3;
 
 /// A field of a message or of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,7 +25,7 @@ pub struct Field {
     pub name: &'static str,
     /// Its value.
     pub value: Text,
-    /// An explanation, for which a card has no room; may be empty.
+    /// An explanation; may be empty.
     pub meaning: Text,
 }
 
@@ -99,23 +98,23 @@ fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Fiel
     let last_log_term = |last: &Position| field("lastLogTerm", last.term, "");
     let next_term = |next| field("nextTerm", next, "the term of the election it would start");
     let success = |is_true: bool| field("success", Text::verbatim(is_true), "");
+    let vote_granted = |is_true: bool| field("voteGranted", Text::verbatim(is_true), "");
     match message {
         Message::RequestVote { last, .. } => {
             vec![field("candidateId", from, ""), last_log_index(last), last_log_term(last)]
         }
-        Message::RequestVoteReply { refused } => vec![vote_granted(*from, *refused)],
+        Message::RequestVoteReply { refused } => vec![vote_granted(refused.is_none())],
         Message::RequestPreVote { next, last } => vec![next_term(next), last_log_index(last), last_log_term(last)],
-        Message::PreVoteReply { next, refused } => vec![next_term(next), vote_granted(*from, *refused)],
+        Message::PreVoteReply { next, refused } => vec![next_term(next), vote_granted(refused.is_none())],
         Message::TimeoutNow => vec![field("leaderId", from, "asks for an election at once")],
         Message::AppendEntries { previous, entries, commit, .. }
         | Message::StreamEntries { previous, entries, commit, .. } => vec![
             field("leaderId", from, ""),
+            field("leaderCommit", commit, ""),
             field("prevLogIndex", previous.index, "the entry before the new ones"),
             field("prevLogTerm", previous.term, ""),
-            listed(world, entries),
-            field("leaderCommit", commit, ""),
+            listed(world, previous.index.next(), entries),
         ],
-        // Figure 2 lacks the fields after `success`, which spare the leader from remembering its request.
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
             vec![success(true), field("matchIndex", matched, "the last entry that it acknowledges")]
         }
@@ -165,13 +164,13 @@ fn of_paxos(world: &World, message: &Message, flight: &Flight) -> Option<Vec<Fie
                 field("voteGranted", Text::verbatim(true), "Paxos calls it \"promise\""),
                 field("snapshot", snapshot.unwrap_or("none".into()), ""),
                 field("firstIndex", vote.first, if vote.is_last { "" } else { "more follow" }),
-                listed(world, &vote.entries),
+                listed(world, vote.first, &vote.entries),
             ]
         }
         (Message::RequestVote { last, .. }, _) => vec![field("wantsAfter", last.index, "Paxos calls it \"prepare\"")],
         (Message::AppendEntries { previous, entries, commit, .. }, _) => vec![
             field("firstIndex", previous.index.next(), "Paxos calls it \"accept\""),
-            listed(world, entries),
+            listed(world, previous.index.next(), entries),
             field("leaderCommit", commit, ""),
         ],
         (Message::AppendRefused { previous, last, .. }, _) if last < previous => {
@@ -185,22 +184,25 @@ fn of_paxos(world: &World, message: &Message, flight: &Flight) -> Option<Vec<Fie
     })
 }
 
-fn vote_granted(voter: ServerId, refused: Option<VoteRefusal>) -> Field {
-    let meaning = refused.map(|reason| vote_refusal(voter, &reason).0).unwrap_or_default();
-    Field { name: "voteGranted", value: Text::verbatim(refused.is_none()), meaning }
+/// Returns the entries from the index `first` on. Of many, it lists only the first and the last.
+fn listed(world: &World, first: Index, entries: &[Entry]) -> Field {
+    let nth = |n: usize| entry_in_words(world, Index(first.0 + n as u64), &entries[n]);
+    let items = match entries.len() {
+        count @ ..=LISTED_ENTRIES => (0..count).map(nth).collect(),
+        count => vec![nth(0), Text::verbatim("…"), nth(count - 1)],
+    };
+    let list = items.into_iter().reduce(|list, entry| text!("{list}; {entry}", list, entry));
+    field("entries", list.unwrap_or("none".into()), "")
 }
 
-/// Returns the terms of the first entries, and as their meaning the commands.
-fn listed(world: &World, entries: &[Entry]) -> Field {
-    let (first, rest) = entries.split_at(entries.len().min(LISTED_ENTRIES));
-    let terms: Vec<_> = first.iter().map(|entry| entry.term.to_string()).collect();
-    let value = Text::verbatim(format!("[{}{}]", terms.join(" "), if rest.is_empty() { "" } else { " …" }));
-    let rules = Some(&world.in_force().rules);
-    let commands = first.iter().map(|entry| caption_under(entry, rules)).filter(|command| !command.is_empty());
-    let meaning = match (commands.reduce(|list, s| text!("{list}, {s}", list, s)), rest.len()) {
-        (None, _) => Text::default(),
-        (Some(list), 0) => text!("their terms; they hold {list}", list),
-        (Some(list), n) => text!("their terms; they hold {list} and {n} more", list, n),
-    };
-    Field { name: "entries", value, meaning }
+fn entry_in_words(world: &World, index: Index, entry: &Entry) -> Text {
+    let term = entry.term;
+    let command = caption_under(entry, Some(&world.in_force().rules));
+    // An entry that an author has only drawn shows no command in the picture either.
+    let is_drawn = entry.payload == Payload::Noop && Term(0) < term && term <= world.given_term();
+    if is_drawn || command.is_empty() {
+        text!("{index}: term {term}", index, term)
+    } else {
+        text!("{index}: {command}, term {term}", index, command, term)
+    }
 }

@@ -33,6 +33,10 @@ pub struct MessageFacts {
     pub is_accepted: Option<bool>,
     /// The entry that decided.
     pub deciding: Option<DecidingEntry>,
+    /// The names of the fields that Figure 2 lacks. They get a star, which one of the notes explains.
+    pub marked: Vec<&'static str>,
+    /// The footnotes.
+    pub notes: Vec<Text>,
 }
 
 /// A step of the receiver.
@@ -47,7 +51,7 @@ pub struct Check {
     pub passes: Option<bool>,
     /// True if a broken rule has answered otherwise than the paper's.
     pub is_broken: bool,
-    /// True if it is about [`MessageFacts::deciding`].
+    /// True for the step that decided. If there is a [`MessageFacts::deciding`] entry, this step is about it.
     pub decides: bool,
 }
 

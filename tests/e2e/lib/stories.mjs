@@ -21,7 +21,7 @@ const backUp = (log) => ({
     await author.press("Heartbeat: S2");
     await author.keep("S2 sends prevLogTerm 6.");
     await author.pile(2, 1, "Deliver");
-    assert.match(await card(author.page), /prevLogIndex 4 prevLogTerm 6 .* S1 replies false/);
+    assert.match(await card(author.page), /prevLogIndex 4 prevLogTerm 6 .* S1 restarts its timer, and replies false/);
     await author.keep("S1 rejects.");
     await author.press("Deliver the reply");
     assert.match(await card(author.page), /hintIndex \d hintTerm \d .* nextIndex goes from 5 to 2/);
@@ -77,7 +77,7 @@ export const STORIES = {
       await author.pile(2, 1, "Deliver");
       assert.match(
         await card(author.page),
-        /prevLogIndex 9 .* entries \[\] leaderCommit 11 .* The rule follower-commit is broken here/,
+        /leaderCommit 11 prevLogIndex 9 .* entries none .* The rule follower-commit is broken here/,
       );
       await author.keep("A commits its own entry 10.");
     },
@@ -185,7 +185,7 @@ export const STORIES = {
       await author.menu("B", "Disk and clock", "Take a snapshot");
       await author.press("Heartbeat: A");
       await author.pile(1, 2, "Deliver");
-      assert.match(await card(author.page), /prevLogIndex 10 .* It is in the snapshot.* B replies true/);
+      assert.match(await card(author.page), /prevLogIndex 10 .* It is in the snapshot.* B restarts its timer, and replies true/);
       await author.keep("Correct Raft accepts it.");
     },
     ends: ({ servers, violations }) => assert.deepEqual([servers[1].commit, violations], [11, []]),

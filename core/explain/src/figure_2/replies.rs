@@ -2,16 +2,26 @@
 
 use alloc::vec;
 
-use raft_core::{Index, Node, NotYet, Note, RoleName, ServerId};
+use raft_core::{Index, Node, NotYet, Note, Progress, RoleName, ServerId, State, VoteRefusal};
+use raft_sim_engine::world::network::Place;
 use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text::Text;
 
 use super::{Arrival, answered, in_order};
+use crate::narration::{entries, vote_refusal};
 
 impl Arrival<'_> {
-    pub(super) fn vote_reply(&self, card: &mut MessageFacts, is_granted: bool) {
+    pub(super) fn vote_reply(&self, card: &mut MessageFacts, refused: Option<VoteRefusal>) {
         let (server, term) = (self.receiver(), self.after.brief().term);
-        let granted = self.check(text!("Is voteGranted true?"), answered(is_granted, Text::default()), is_granted, &[]);
+        let is_granted = refused.is_none();
+        let reason =
+            refused.map(|reason| text!("{fact}.", fact = vote_refusal(self.envelope.from, &reason).0.capital()));
+        let granted = self.check(
+            text!("Is voteGranted true?"),
+            answered(is_granted, reason.unwrap_or_default()),
+            is_granted,
+            &[],
+        );
         let wins = self.before.role() != RoleName::Leader && self.after.role() == RoleName::Leader;
         let count = self.note(|note| match *note {
             Note::CountsVote { have, need, .. } => Some(text!("Votes: {have}. Needed: {need}.", have, need)),
@@ -32,33 +42,98 @@ impl Arrival<'_> {
             if wins { text!("{server} is the leader of term {term}.", server, term) } else { self.role_after() };
     }
 
-    pub(super) fn append_reply(&self, card: &mut MessageFacts, is_success: bool) {
-        let (server, follower) = (self.receiver(), self.envelope.from);
-        let (before, after) = (progress(self.before, follower), progress(&self.after, follower));
-        let facts = match (before, after) {
-            (Some((next, _)), Some((to, matched))) if next != to && !is_success => {
-                text!("nextIndex goes from {next} to {to}, and matchIndex is {matched}.", next, to, matched)
-            }
-            (_, Some((next, matched))) => text!("nextIndex is {next}, and matchIndex is {matched}.", next, matched),
-            (_, None) => Text::default(),
-        };
-        let (committed, commit) = (self.before.brief().commit, self.after.brief().commit);
-        let goes_on = is_success || commit > committed;
-        let success =
-            self.check(text!("Is success true?"), answered(is_success, facts), goes_on, &["match-after-rejection"]);
-        let (index, facts) = self.copies().unwrap_or((Index(0), text!("commitIndex stays {commit}.", commit)));
+    pub(super) fn append_reply(&self, card: &mut MessageFacts, is_success: bool, clients: &[Place]) {
+        let commit = self.after.brief().commit;
+        let commits = commit > self.before.brief().commit;
+        let facts = answered(is_success, self.progress_change(is_success).unwrap_or_default());
+        let success = self.check(text!("Is success true?"), facts, is_success || commits, &["match-after-rejection"]);
+        let (index, facts) =
+            self.copies().unwrap_or((Index(0), answered(false, text!("commitIndex stays {commit}.", commit))));
         let question = text!("Does a majority have a new entry of this term?");
         let rules = ["majority", "joint-majority", "counts-for-commit"];
-        let mut majority = self.check(question, facts, commit > committed, &rules);
-        card.deciding = DecidingEntry::at(server, index, commit > committed);
+        let mut majority = self.check(question, facts, commits, &rules);
+        // A broken rule commits although the answer is no.
+        if commits && is_success && !majority.is_broken {
+            majority.answer = answered(true, majority.answer);
+        }
+        card.deciding = DecidingEntry::at(self.receiver(), index, commits);
         majority.decides = card.deciding.is_some();
         card.checks = in_order(vec![self.same_term(), self.has_role(RoleName::Leader), success, majority]);
-        card.verdict = match self.note(|note| if let Note::Backtracks { next, .. } = note { Some(*next) } else { None })
-        {
-            _ if commit > committed => text!("{server} commits up to entry {commit}.", server, commit),
-            Some(next) => text!("{server} tries again from entry {next}.", server, next),
-            None => self.role_after(),
+        card.verdict = self.append_verdict(clients);
+        if self.envelope.term == self.own_term() {
+            card.notes.extend(progress(self.before, self.envelope.from).and_then(pipelining_note));
+        }
+    }
+
+    /// Returns the change of the leader's `nextIndex` and `matchIndex` for the sender.
+    fn progress_change(&self, is_success: bool) -> Option<Text> {
+        let follower = self.envelope.from;
+        let before = progress(self.before, follower)?;
+        let &Progress { next, matched, .. } = progress(&self.after, follower)?;
+        Some(if matched != before.matched {
+            let old = before.matched;
+            text!(
+                "matchIndex of {follower} goes from {old} to {matched}, and nextIndex is {next}.",
+                follower,
+                old,
+                matched,
+                next
+            )
+        } else if next != before.next && !is_success {
+            text!(
+                "nextIndex goes from {next} to {to}, and matchIndex is {matched}.",
+                next = before.next,
+                to = next,
+                matched
+            )
+        } else {
+            text!("nextIndex is {next}, and matchIndex is {matched}.", next, matched)
+        })
+    }
+
+    fn append_verdict(&self, clients: &[Place]) -> Text {
+        let server = self.receiver();
+        let committed = self.before.brief().commit;
+        let commit = self.after.brief().commit;
+        let entries = entries(committed.next(), commit);
+        let clients = Text::list(clients.iter().copied());
+        let result = match (commit > committed, clients.is_empty()) {
+            (true, true) => Some(text!("{server} commits {entries}.", server, entries)),
+            (true, false) => {
+                Some(text!("{server} commits {entries}, and answers {clients}.", server, entries, clients))
+            }
+            (false, true) => self.result_without_commit(),
+            // The reply has confirmed a read.
+            (false, false) => {
+                let answer = text!("{server} answers {clients}.", server, clients);
+                Some(Text::sentences(self.result_without_commit().into_iter().chain([answer])))
+            }
         };
+        match result {
+            // A leader that commits its own removal steps down.
+            Some(result) => Text::sentences([result].into_iter().chain(self.step_down())),
+            None if self.after.role() == RoleName::Leader => text!("{server} has nothing new to commit.", server),
+            None => self.role_after(),
+        }
+    }
+
+    fn result_without_commit(&self) -> Option<Text> {
+        let server = self.receiver();
+        self.note(|note| {
+            Some(match *note {
+                Note::Backtracks { next, .. } => text!("{server} tries again from entry {next}.", server, next),
+                Note::FindsLoss { follower, .. } => {
+                    text!("{server} finds that {follower} has lost entries.", server, follower)
+                }
+                Note::NotCommitted { at, .. } => {
+                    text!("{server} cannot commit entry {index} yet.", server, index = at.index)
+                }
+                Note::IgnoresLate { .. } | Note::IgnoresStale { .. } => {
+                    text!("{server} ignores this outdated reply.", server)
+                }
+                _ => return None,
+            })
+        })
     }
 
     /// Returns the entry whose copies the leader has counted, and the result.
@@ -66,16 +141,22 @@ impl Arrival<'_> {
         self.note(|note| match *note {
             Note::Commits { index, copies, of } => {
                 let term = self.after.log().term(index)?;
-                Some((
+                // More servers can have the entry than the leader knows of.
+                let facts = text!(
+                    "{server} counts entry {index} of term {term} on {copies} of {of} servers.",
+                    server = self.receiver(),
                     index,
-                    text!("Entry {index} of term {term} is on {copies} of {of} servers.", index, term, copies, of),
-                ))
+                    term,
+                    copies,
+                    of
+                );
+                Some((index, facts))
             }
             Note::NotCommitted { at, why } => {
                 let index = at.index;
                 let facts = match why {
                     NotYet::TooFewCopies { have, need } => {
-                        text!("Copies of entry {index}: {have}. Needed: {need}.", index, have, need)
+                        text!("Known copies of entry {index}: {have}. Needed: {need}.", index, have, need)
                     }
                     NotYet::NoJointMajority { .. } => text!("Entry {index} needs both majorities.", index),
                     NotYet::OldTerm { entry, current } => {
@@ -104,16 +185,21 @@ impl Arrival<'_> {
 
     fn role_after(&self) -> Text {
         let server = self.receiver();
-        match (self.before.role(), self.after.role()) {
-            (RoleName::Leader | RoleName::Candidate, RoleName::Follower) => text!("{server} steps down.", server),
-            (_, RoleName::Leader) => text!("{server} stays the leader.", server),
-            (_, RoleName::Candidate) => text!("{server} stays a candidate.", server),
+        self.step_down().unwrap_or_else(|| match self.after.role() {
+            RoleName::Leader => text!("{server} stays the leader.", server),
+            RoleName::Candidate => text!("{server} stays a candidate.", server),
             _ => text!("{server} does not use this reply.", server),
-        }
+        })
     }
 }
 
-/// Returns the `nextIndex` and `matchIndex` that a leader has for a follower.
-fn progress(leader: &Node, follower: ServerId) -> Option<(Index, Index)> {
-    leader.view().followers.iter().find(|it| it.server == follower).map(|it| (it.next, it.matched))
+/// Returns a leader's knowledge of a follower.
+pub(crate) fn progress(leader: &Node, follower: ServerId) -> Option<&Progress> {
+    leader.view().followers.iter().find(|progress| progress.server == follower)
+}
+
+/// Returns the remark that belongs beside a follower's `nextIndex`, if that does not behave as in Figure 2.
+pub fn pipelining_note(progress: &Progress) -> Option<Text> {
+    let is_pipelined = matches!(progress.state, State::Replicate { .. } | State::Stream { .. });
+    is_pipelined.then(|| text!("This leader pipelines: unlike in Figure 2, nextIndex rises before the reply arrives."))
 }

@@ -2,14 +2,21 @@
 
 use alloc::vec;
 
-use raft_core::{AppendRefusal, Index, Note, Position, VoteRefusal};
+use raft_core::{AppendRefusal, Entry, Index, Note, Position, VoteRefusal};
 use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text::Text;
 
 use super::{Arrival, answered, in_order};
+use crate::narration::entries;
 
 impl Arrival<'_> {
-    pub(super) fn append_entries(&self, card: &mut MessageFacts, previous: Position, leader_commit: Index) {
+    pub(super) fn append_entries(
+        &self,
+        card: &mut MessageFacts,
+        previous: Position,
+        carried: &[Entry],
+        leader_commit: Index,
+    ) {
         let server = self.receiver();
         let Some(is_current) = self.answer("accepts-leader") else { return };
         let term =
@@ -38,7 +45,14 @@ impl Arrival<'_> {
         let mut conflicts = self.check(text!("Delete conflicting entries"), facts, true, &["conflicts"]);
         let stored =
             self.note(|note| if let Note::Stores { first, last } = *note { Some(entries(first, last)) } else { None });
-        let facts = stored.map_or(text!("Nothing is appended."), |entries| text!("Appended: {entries}.", entries));
+        let facts = match stored {
+            Some(entries) => text!("Appended: {entries}.", entries),
+            None if carried.is_empty() || conflicts.is_broken => text!("Nothing is appended."),
+            None => {
+                let entries = entries(previous.index.next(), Index(previous.index.0 + carried.len() as u64));
+                text!("Nothing is appended: {server} already has {entries}.", server, entries)
+            }
+        };
         let append = self.check(text!("Append new entries"), facts, true, &[]);
         let (before, after) = (self.before.brief().commit, self.after.brief().commit);
         let facts = match before == after {
@@ -52,7 +66,7 @@ impl Arrival<'_> {
             None => (&mut log, previous.index),
         };
         card.deciding = DecidingEntry::at(server, index, matches == Some(true)).filter(|_| is_current);
-        deciding.decides = card.deciding.is_some();
+        deciding.decides = is_current;
         card.checks = in_order(vec![term, log, conflicts, append, commit]);
         let refusal =
             self.note(|note| if let Note::RefusesAppend { reason, .. } = note { Some(*reason) } else { None });
@@ -132,14 +146,18 @@ impl Arrival<'_> {
 
     fn conclude(&self, card: &mut MessageFacts, reply: Option<bool>) {
         let server = self.receiver();
-        card.is_accepted = reply;
-        card.verdict = match reply {
-            Some(value) => text!("{server} replies {value}.", server, value = Text::verbatim(value)),
-            None => text!("{server} sends no reply.", server),
+        let vote = self.note(|note| if let Note::GrantsVote { to, .. } = note { Some(*to) } else { None });
+        let result = match (reply.map(Text::verbatim), vote) {
+            (Some(_), Some(candidate)) if self.restarts_timer => {
+                text!("{server} votes for {candidate}, restarts its timer, and replies true.", server, candidate)
+            }
+            (Some(value), _) if self.restarts_timer => {
+                text!("{server} restarts its timer, and replies {value}.", server, value)
+            }
+            (Some(value), _) => text!("{server} replies {value}.", server, value),
+            (None, _) => text!("{server} sends no reply.", server),
         };
+        card.is_accepted = reply;
+        card.verdict = Text::sentences(self.step_down().into_iter().chain([result]));
     }
-}
-
-fn entries(first: Index, last: Index) -> Text {
-    if first >= last { text!("entry {index}", index = first) } else { text!("entries {first} to {last}", first, last) }
 }

@@ -71,7 +71,7 @@ pub fn duration(time: Time) -> String {
 }
 
 /// Returns `entry 3` or `entries 3 to 5`.
-pub(super) fn entries(first: Index, last: Index) -> Text {
+pub(crate) fn entries(first: Index, last: Index) -> Text {
     if first == last { text!("entry {index}", index = first) } else { text!("entries {first} to {last}", first, last) }
 }
 
