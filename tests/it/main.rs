@@ -11,6 +11,7 @@ mod paper;
 mod digests;
 mod docs;
 mod documents;
+mod exchange;
 mod exercises;
 mod explore;
 mod features;

@@ -4,6 +4,7 @@
 //! - [`why`]: the answers to "Why?". It finds facts in the current state and in past events, and tries short sequences
 //!   of steps on copies of the world.
 //! - [`knowledge`]: what one server knows; [`intervals`]: the intervals of the space-time diagram.
+//! - `figure_2`: the fields of a message and its receiver's checks; `exchange`: its way to its effect and its reply.
 //! - `storyboard`: the stops of a run, and the moves between them.
 //! - [`state`]: a moment as plain data; [`export`]: pictures, diagrams, transcripts and reports.
 //!
@@ -21,6 +22,8 @@ pub mod situation;
 pub mod message;
 #[doc(hidden)]
 pub mod figure_2;
+#[doc(hidden)]
+pub mod exchange;
 pub mod why;
 pub mod knowledge;
 pub mod intervals;
