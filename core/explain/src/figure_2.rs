@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use raft_core::{Effect, Envelope, Input, Message, Node, Note, Outbox, RoleName, ServerId, Term, Timer};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Trace, What};
-use raft_sim_engine::world::network::{Flight, Parcel, Place};
+use raft_sim_engine::world::network::{Flight, Parcel};
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::card::{Check, MessageFacts};
 use raft_sim_scenario::rule::{AskedRule, Value, WatchedRules};
@@ -116,16 +116,16 @@ impl<'a> Arrival<'a> {
         Some(Arrival { envelope, before, after, notes, asked: rules.into_answers(), restarts_timer })
     }
 
-    /// Adds the checks and the verdict. `clients` are those that the receiver answers in this step.
-    fn explain(&self, card: &mut MessageFacts, clients: &[Place]) {
+    /// Adds the checks and the verdict.
+    fn explain(&self, card: &mut MessageFacts, delivery: &Delivery<'_>) {
         match &self.envelope.message {
             Message::AppendEntries { previous, entries, commit, .. } => {
                 self.append_entries(card, *previous, entries, *commit);
             }
             Message::RequestVote { last, .. } => self.request_vote(card, *last),
             Message::RequestVoteReply { refused } => self.vote_reply(card, *refused),
-            Message::AppendAccepted { .. } => self.append_reply(card, true, clients),
-            Message::AppendRefused { .. } => self.append_reply(card, false, clients),
+            Message::AppendAccepted { .. } => self.append_reply(card, true, delivery),
+            Message::AppendRefused { .. } => self.append_reply(card, false, delivery),
             _ => {}
         }
         // If no entry has decided, the step at which the receiver stopped has.

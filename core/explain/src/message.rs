@@ -191,7 +191,7 @@ fn listed(world: &World, first: Index, entries: &[Entry]) -> Field {
         count @ ..=LISTED_ENTRIES => (0..count).map(nth).collect(),
         count => vec![nth(0), Text::verbatim("…"), nth(count - 1)],
     };
-    let list = items.into_iter().reduce(|list, entry| text!("{list}; {entry}", list, entry));
+    let list = items.into_iter().reduce(|a, b| text!("{a}; {b}", a, b));
     field("entries", list.unwrap_or("none".into()), "")
 }
 

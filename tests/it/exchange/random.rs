@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use raft_core::{Index, Message, RoleName};
 use raft_sim::explain::exchange::{Fate, Followed, Leg, NextKind, follow};
 use raft_sim::explore::Chance;
+use raft_sim::explore::draw::{self, Idle};
+use raft_sim::scenario::{Scenario, format_action, parse};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
 use raft_sim::world::broken_rules::Bug;
@@ -15,8 +17,8 @@ use raft_sim::world::node_host::Server;
 use super::words;
 use crate::chaos;
 
-/// The number of events of each run.
-const EVENTS: u64 = 2_500;
+/// The most events of a run.
+const EVENTS: u64 = 1_500;
 
 /// Phrases that the thorough test must have met.
 const RARE: [&str; 12] = [
@@ -37,7 +39,7 @@ const RARE: [&str; 12] = [
 #[test]
 fn each_card_is_true_each_reply_is_its_own_and_the_run_is_unchanged() {
     let mut met = BTreeMap::new();
-    for seed in 0..effort::runs(400) {
+    for seed in 0..effort::runs(300) {
         follow_in_random_run(seed, &mut met);
     }
     println!("{met:#?}");
@@ -47,9 +49,21 @@ fn each_card_is_true_each_reply_is_its_own_and_the_run_is_unchanged() {
     }
 }
 
+/// Returns a small cluster whose faults come so often that they meet messages in flight and replies behind a disk.
+fn frequent_faults(seed: u64, chance: &mut Chance) -> Scenario {
+    let mut lines = vec![format!("raft 1\nservers 3\nclients 6\nseed {seed}\nset loss 5%\nset duplicate 15%")];
+    lines.extend(draw::settings(&["replication", "backtrack", "batch"], chance));
+    lines.push(format!("set fsync {}ms\nset disk-blocks {}", chance.pick(&[0, 5, 30]), chance.pick(&["on", "off"])));
+    let mut idle = Idle::default();
+    for step in 1..100 {
+        lines.push(format!("at {}ms {}", 70 * step, format_action(&draw::fault(chance, 3, &["x1"], &mut idle))));
+    }
+    parse(&lines.join("\n")).unwrap().scenario
+}
+
 fn follow_in_random_run(seed: u64, met: &mut BTreeMap<&str, usize>) {
     let mut chance = Chance::new(seed);
-    let mut scenario = chaos::scenario(seed);
+    let mut scenario = if seed % 4 == 1 { chaos::scenario(seed) } else { frequent_faults(seed, &mut chance) };
     if seed % 3 == 2 {
         scenario.bugs.push(*chance.pick(&Bug::all().collect::<Vec<_>>()));
     }
@@ -57,7 +71,7 @@ fn follow_in_random_run(seed: u64, met: &mut BTreeMap<&str, usize>) {
     let mut replies = BTreeSet::new();
     let mut followed = 0;
     let mut receiver = None;
-    while timeline.events() < EVENTS && timeline.step() {
+    while timeline.events() < EVENTS && !timeline.run().is_over() && timeline.step() {
         let world = timeline.run().world();
         // For a while, all messages to one server are followed, so that two of them could claim the same reply.
         if chance.below(50) == 0 {
@@ -130,6 +144,7 @@ fn check_end(timeline: &Timeline, leg: &Leg, card: &str) {
         Message::RequestVoteReply { .. } => {}
         _ => {
             change.check_progress(leg.flight.from);
+            change.check_retry(&before, after);
             change.check_commit(&before, after);
         }
     }
@@ -210,7 +225,17 @@ impl Change<'_> {
         assert_eq!(self.numbers("matchIndex of"), change, "{card}");
         assert!(self.numbers("nextIndex goes from").is_none_or(|said| said == [old_next, next, matched]), "{card}");
         assert!(self.numbers(". nextIndex is").is_none_or(|said| said == [next, matched]), "{card}");
-        assert!(self.numbers("tries again from").is_none_or(|said| said == [next]), "{card}");
+    }
+
+    fn check_retry(&self, before: &World, after: &World) {
+        let Some((first, _)) = self.range("tries again from") else { return };
+        let retry = after.flights().into_iter().find(|it| it.id > before.flights_sent()).expect(self.card);
+        let begins_there = match message(retry) {
+            Message::AppendEntries { previous, .. } => previous.index.next() == first,
+            Message::InstallSnapshot { last, .. } => first <= last.index,
+            _ => false,
+        };
+        assert!(begins_there, "{}", self.card);
     }
 
     fn check_commit(&self, before: &World, after: &World) {

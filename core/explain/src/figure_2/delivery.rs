@@ -62,14 +62,15 @@ impl Delivery<'_> {
             return;
         }
         if let Some(arrival) = Arrival::of(self.before, self.flight) {
-            arrival.explain(card, &self.answered_clients());
+            arrival.explain(card, self);
         }
         if card.verdict.is_empty() {
             card.verdict = self.main_lines().unwrap_or_else(|| self.sentence(What::Arrived(self.flight.trip())));
         }
     }
 
-    fn answered_clients(&self) -> Vec<Place> {
+    /// Returns the clients that the receiver has answered in this move.
+    pub(super) fn answered_clients(&self) -> Vec<Place> {
         let mut clients = Vec::new();
         // On a manual network, an answer arrives at once.
         for sent in self.after.flights().into_iter().chain(self.log.ended.iter().map(|flight| &**flight)) {

@@ -3,11 +3,11 @@
 use alloc::vec;
 
 use raft_core::{Index, Node, NotYet, Note, Progress, RoleName, ServerId, State, VoteRefusal};
-use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text::Text;
 
-use super::{Arrival, answered, in_order};
+use super::{Arrival, Delivery, answered, in_order};
 use crate::narration::{entries, vote_refusal};
 
 impl Arrival<'_> {
@@ -42,7 +42,7 @@ impl Arrival<'_> {
             if wins { text!("{server} is the leader of term {term}.", server, term) } else { self.role_after() };
     }
 
-    pub(super) fn append_reply(&self, card: &mut MessageFacts, is_success: bool, clients: &[Place]) {
+    pub(super) fn append_reply(&self, card: &mut MessageFacts, is_success: bool, delivery: &Delivery<'_>) {
         let commit = self.after.brief().commit;
         let commits = commit > self.before.brief().commit;
         let facts = answered(is_success, self.progress_change(is_success).unwrap_or_default());
@@ -59,7 +59,7 @@ impl Arrival<'_> {
         card.deciding = DecidingEntry::at(self.receiver(), index, commits);
         majority.decides = card.deciding.is_some();
         card.checks = in_order(vec![self.same_term(), self.has_role(RoleName::Leader), success, majority]);
-        card.verdict = self.append_verdict(clients);
+        card.verdict = self.append_verdict(delivery);
         if self.envelope.term == self.own_term() {
             card.notes.extend(progress(self.before, self.envelope.from).and_then(pipelining_note));
         }
@@ -91,12 +91,13 @@ impl Arrival<'_> {
         })
     }
 
-    fn append_verdict(&self, clients: &[Place]) -> Text {
+    fn append_verdict(&self, delivery: &Delivery<'_>) -> Text {
         let server = self.receiver();
         let committed = self.before.brief().commit;
-        let commit = self.after.brief().commit;
+        // A commit can end joint consensus, and the smaller majority can then commit more in the same move.
+        let commit = delivery.after.server(server).map_or(committed, Server::commit);
         let entries = entries(committed.next(), commit);
-        let clients = Text::list(clients.iter().copied());
+        let clients = Text::list(delivery.answered_clients());
         let result = match (commit > committed, clients.is_empty()) {
             (true, true) => Some(text!("{server} commits {entries}.", server, entries)),
             (true, false) => {
