@@ -10,6 +10,7 @@ mod mechanisms;
 mod exchanges;
 mod entries;
 mod said_once;
+mod colours;
 mod crowd;
 mod clutter;
 mod room;

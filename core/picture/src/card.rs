@@ -84,8 +84,8 @@ impl MessageFacts {
         let fitting = sizes.iter().position(|sheet| sheet.y <= area.bottom).unwrap_or(sizes.len() - 1);
         let CardSheet { marks, y, head, deciding, .. } = sizes[fitting].clone();
         let plate = |bottom| Shape::plate(Rect { bottom, ..area }, 12.0);
-        let frame = plate(y).lined(Pen::new(Colour::of(self.term), 2.0));
-        let ground = [plate(head).filled(Colour::tint_of(self.term)).into(), frame.into()];
+        let frame = plate(y).lined(Pen::new(view.colour_of(self.term), 2.0));
+        let ground = [plate(head).filled(view.tint_of(self.term)).into(), frame.into()];
         (ground.into_iter().chain(marks).collect(), deciding.map(|y| point(area.right, y)))
     }
 
@@ -94,7 +94,7 @@ impl MessageFacts {
         let mut sheet = CardSheet { y: area.top + 8.0, ..CardSheet::default() };
         let (regular, bold) = (Font::regular(size), Font::bold(size));
         let title = [view.say(&self.name), view.say(&self.route)].join(" · ");
-        sheet.write(&title, left, width, Font::bold(size + 1.0), Colour::of(self.term));
+        sheet.write(&title, left, width, Font::bold(size + 1.0), view.colour_of(self.term));
         // Two fields share a line only if both fit, because the values are what the checks compare.
         let mut free = None;
         for (name, value) in &self.fields {

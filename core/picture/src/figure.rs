@@ -40,7 +40,7 @@ pub fn figure(
     labels: &Labels,
     translate: fn(Text) -> String,
 ) -> String {
-    let view = View { labels, translate, ..View::new(MAX_WIDTH, 0.0, Arrangement::Logs) };
+    let view = View { labels, translate, ..View::new(MAX_WIDTH, 0.0, Arrangement::Logs).with_eight_hues() };
     let grid = Grid::of(panels, &view);
     let (per_row, panel_width) = arrange(panels, grid.width());
     let captions = lettered(panels, labels);

@@ -140,7 +140,8 @@ impl SlidePicture {
         let area = if style.has_no_text { Rect { bottom: 676.0, ..PICTURE } } else { PICTURE };
         let view = |scale: f64| {
             let arrangement = if style.is_ring { Arrangement::Ring } else { Arrangement::Rows };
-            let mut view = View::new((area.width() - beside) / scale, area.height() / scale, arrangement);
+            let mut view =
+                View::new((area.width() - beside) / scale, area.height() / scale, arrangement).with_eight_hues();
             view.has_facts = !is_asked && card.is_none() && (!style.is_whiteboard || moment.has_lost_entry());
             // Without idle clients, the servers would jump at the first request.
             (view.has_idle_clients, view.is_slide) = (!style.is_whiteboard, true);

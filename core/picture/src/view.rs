@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Term};
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::text::Text;
@@ -11,6 +11,7 @@ use crate::caption::Caption;
 use crate::card::DecidingEntry;
 use crate::extent::Extent;
 use crate::lettering::Font;
+use crate::marks::{Colour, hue, hue_of_eight};
 use crate::mentions::Mention;
 use crate::moment::{Moment, RaftPart, ServerState};
 use crate::motion::{Motion, NO_MOTION};
@@ -96,6 +97,8 @@ pub struct View<'a> {
     pub links: &'a [(Place, Place)],
     /// Returns a text in the reader's language.
     pub translate: fn(Text) -> String,
+    /// True if terms have eight colours, and not six.
+    pub(crate) has_eight_hues: bool,
 }
 
 impl View<'_> {
@@ -136,7 +139,28 @@ impl View<'_> {
             circled: &[],
             links: &[],
             translate: String::from,
+            has_eight_hues: false,
         }
+    }
+
+    /// Returns the view with the eight colours for terms that the page and the exports have.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_eight_hues(self) -> Self {
+        View { has_eight_hues: true, ..self }
+    }
+
+    /// Returns the number of a term's colour.
+    pub(crate) fn hue(&self, term: Term) -> u8 {
+        if self.has_eight_hues { hue_of_eight(term) } else { hue(term) }
+    }
+
+    pub(crate) fn colour_of(&self, term: Term) -> Colour {
+        Colour::Term(self.hue(term))
+    }
+
+    pub(crate) fn tint_of(&self, term: Term) -> Colour {
+        Colour::Tint(self.hue(term))
     }
 
     /// Returns the size of the smallest text.

@@ -175,5 +175,5 @@ fn is_term(words: &str, term: Term) -> bool {
 
 /// Returns the number of a term's colour.
 fn hue(term: Term) -> u8 {
-    if term == Term(0) { 0 } else { [8, 1, 2, 3, 4, 5, 6, 7][term.0 as usize % 8] }
+    if term == Term(0) { 0 } else { [6, 1, 2, 3, 4, 5][term.0 as usize % 6] }
 }

@@ -131,7 +131,7 @@ fn draw(page: Page, printout: &Printout) {
     }
     let reader = printout.reader();
     let story = reader.walk().story();
-    let mut view = View::new(0.0, 0.0, page.arrangement());
+    let mut view = View::new(0.0, 0.0, page.arrangement()).with_eight_hues();
     view.has_key = page.embed_options.shows(Part::Legend);
     view.has_facts = !reader.has_open_question();
     view.is_whiteboard = story.is_drawn();

@@ -89,7 +89,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
 /// Returns the parts of the picture that the page shows now.
 fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
     let layout = page.layout.get_untracked();
-    let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement()));
+    let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement())).with_eight_hues();
     // An embed with rows is as calm as a lesson, unless it asks for the logs by name.
     let is_calm = view.arrangement == Arrangement::Rows && !page.embed_options.shows(Part::Logs);
     let has_tools = layout == Layout::Tools && !is_calm;

@@ -91,7 +91,8 @@ fn draw(comparison: &Comparison, side: usize, width: f64, is_moving: bool) -> Pi
     let differs = |id| found.iter().flatten().any(|found| found.of == Some(Owner::Server(id)));
     let differing = moment.servers.iter().filter(|server| differs(server.id));
     let notes: Vec<_> = differing.map(|server| (server.id, translated(texts::DIFFERS.into()))).collect();
-    let mut view = View::new(width, HEIGHT, if is_of_modes { Arrangement::Ring } else { Arrangement::Rows });
+    let mut view =
+        View::new(width, HEIGHT, if is_of_modes { Arrangement::Ring } else { Arrangement::Rows }).with_eight_hues();
     view.labels = &comparison.labels;
     view.server_notes = &notes;
     view.translate = translated;

@@ -7,7 +7,7 @@ use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::card::DecidingEntry;
 use raft_sim_picture::geometry::Rect;
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_picture::seating::BoardRow;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -154,7 +154,7 @@ fn PileButton(pile: WaitingPile, actions: PileActions, is_new: bool) -> impl Int
     let (page, message, older) = (use_page(), pile.messages.last()?.clone(), pile.messages.len() - 1);
     let (from, to, pile) = (pile.from, pile.to, StoredValue::new(pile));
     let ask = move |question: fn(Page, &WaitingPile) -> bool| pile.with_value(|pile| question(page, pile));
-    let (class, is_reply) = (format!("pile hue{}", hue(message.card.term)), message.card.is_reply);
+    let (class, is_reply) = (format!("pile hue{}", hue_of_eight(message.card.term)), message.card.is_reply);
     let sign = message.agrees.map_or("", |agrees| if agrees { "✓" } else { "✕" });
     Some(view! {
         <button
@@ -207,7 +207,7 @@ fn FlyingCard(pile: WaitingPile) -> impl IntoView {
     let (start, end) = (from.server, to.inbox.centre());
     Some(view! {
         <span
-            class=format!("flying-card hue{}", hue(card.term))
+            class=format!("flying-card hue{}", hue_of_eight(card.term))
             aria-hidden="true"
             data-reply=card.is_reply
             data-name=t(card.name)

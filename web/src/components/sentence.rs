@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use leptos::prelude::*;
 use raft_core::Term;
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_picture::mentions::{Look, Mention, mentions, stressed};
 use raft_sim_picture::moment::ShownParts;
 
@@ -184,5 +184,5 @@ fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
         }
         _ => return None,
     };
-    Some((format!("word word-{kind} is-{state} hue{}", hue(term)), fact))
+    Some((format!("word word-{kind} is-{state} hue{}", hue_of_eight(term)), fact))
 }

@@ -38,5 +38,5 @@ pub(crate) fn translated(text: raft_sim_scenario::text::Text) -> String {
 /// Returns the number of the style for a term's colour. The colours repeat, and the number of the term
 /// distinguishes terms of the same colour.
 pub fn tint(term: Term) -> u64 {
-    raft_sim_picture::marks::hue(term).into()
+    raft_sim_picture::marks::hue_of_eight(term).into()
 }

@@ -63,7 +63,7 @@ pub fn said(text: &str) -> String {
 
 fn draw(walk: &Walk, width: f64) -> Picture {
     let moment = moment(walk);
-    let mut view = View::new(width.max(MIN_WIDTH), HEIGHT, Arrangement::Rows);
+    let mut view = View::new(width.max(MIN_WIDTH), HEIGHT, Arrangement::Rows).with_eight_hues();
     view.has_key = false;
     view.has_facts = false;
     view.translate = in_language;

@@ -5,7 +5,7 @@ use raft_core::ServerId;
 use raft_sim_classroom::game::{Handling, Move};
 use raft_sim_classroom::whiteboard::{WaitingMessage, WaitingPile};
 use raft_sim_engine::world::network::Place;
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text::Text;
 
 use super::board_view::play;
@@ -86,7 +86,7 @@ fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl In
     let message = |(place, message): (usize, WaitingMessage)| {
         let moves =
             Handling::ALL.map(|how| button(Move::Message { how, from, to, place }, texts::handling(how).into()));
-        let (class, is_reply) = (format!("message hue{}", hue(message.card.term)), message.card.is_reply);
+        let (class, is_reply) = (format!("message hue{}", hue_of_eight(message.card.term)), message.card.is_reply);
         view! {
             <div class=class data-reply=is_reply role="group" aria-label=t(texts::message(place + 1, all))>
                 <MessageWords message from=Place::Server(from) to=Place::Server(to) older=0 />

@@ -135,7 +135,8 @@ pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
     if !has_rows {
         moment.hide_values();
     }
-    let mut view = View::new(400.0, 300.0, if has_rows { Arrangement::Rows } else { Arrangement::Ring });
+    let mut view =
+        View::new(400.0, 300.0, if has_rows { Arrangement::Rows } else { Arrangement::Ring }).with_eight_hues();
     view.has_key = false;
     view.translate = translate;
     // The card shrinks a picture with many rows, which therefore gets the width to match.

@@ -81,7 +81,8 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
 
 fn draw(excerpt: &Excerpt, story: &Labelled, width: f64, has_logs: bool) -> Picture {
     let moment = excerpt.moment();
-    let mut view = View::new(width, HEIGHT, if has_logs { Arrangement::Rows } else { Arrangement::Ring });
+    let mut view =
+        View::new(width, HEIGHT, if has_logs { Arrangement::Rows } else { Arrangement::Ring }).with_eight_hues();
     view.labels = &story.labels;
     view.translate = in_language;
     view.height = Seating::of(&moment, &view).height;

@@ -153,7 +153,7 @@ fn present(page: Page, playback: &Playback) -> (Picture, Text) {
 
 fn draw(page: Page, moment: &Moment<'_>) -> Picture {
     let labels = page.labels();
-    let mut view = View::new(440.0, 280.0, Arrangement::Rows);
+    let mut view = View::new(440.0, 280.0, Arrangement::Rows).with_eight_hues();
     view.labels = &labels;
     view.translate = translated;
     view.has_key = false;

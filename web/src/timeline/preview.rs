@@ -107,7 +107,7 @@ pub fn picture(playback: &Playback, at: Time, translate: fn(Text) -> String) -> 
     let mut moment = Moment::of(run.world(), &[]);
     moment.read_scenario(run.scenario());
     (moment.clients, moment.messages) = (Vec::new(), Vec::new());
-    let mut view = View::new(RING.0, RING.1, Arrangement::Ring);
+    let mut view = View::new(RING.0, RING.1, Arrangement::Ring).with_eight_hues();
     (view.has_key, view.translate) = (false, translate);
     view.labels = playback.labels();
     Some(raft_sim_picture::picture(&moment, &view))

@@ -289,7 +289,7 @@ impl Walk {
     pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
         let rows = self.servers.len() as f64 * if self.servers.len() <= FEW { ROW.0 } else { ROW.1 };
         let arrangement = if self.is_recording() { Arrangement::Rows } else { Arrangement::Logs };
-        let mut view = View::new(width, AROUND_ROWS + rows, arrangement);
+        let mut view = View::new(width, AROUND_ROWS + rows, arrangement).with_eight_hues();
         view.translate = translate;
         picture(&self.moment(), &view)
     }

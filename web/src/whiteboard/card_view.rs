@@ -5,7 +5,7 @@ use raft_sim_classroom::whiteboard::WaitingPile;
 use raft_sim_engine::world::network::{Flight, Loss, Place};
 use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Select, Step, Who, text};
 
@@ -114,7 +114,7 @@ fn MessageCard(card: MessageFacts, children: Children) -> impl IntoView {
     };
     view! {
         <section
-            class=format!("message-card hue{}", hue(card.term))
+            class=format!("message-card hue{}", hue_of_eight(card.term))
             role="dialog"
             aria-labelledby="card-title"
             tabindex="0"

@@ -5,7 +5,7 @@ use leptos::web_sys::{Event, FocusEvent, HtmlInputElement, KeyboardEvent};
 use raft_core::Index;
 use raft_sim_classroom::possible_logs::{Cell, MOST_TERMS};
 use raft_sim_classroom::whiteboard::read_write;
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 
 use super::draft::{draft, edit, number, set_start, with_row};
 use super::text as texts;
@@ -122,7 +122,7 @@ pub(super) fn EntryField(row: usize, index: Signal<usize>, selected: RwSignal<Op
     };
     view! {
         <span
-            class=move || format!("setup-entry hue{}", entry.get().map_or(0, |(term, _)| hue(term)))
+            class=move || format!("setup-entry hue{}", entry.get().map_or(0, |(term, _)| hue_of_eight(term)))
             data-new=move || entry.with(Option::is_none)
             data-committed=is_committed
             data-selected=is_selected

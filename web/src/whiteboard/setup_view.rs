@@ -5,7 +5,7 @@ use leptos::web_sys::{Event, HtmlInputElement};
 use raft_core::Term;
 use raft_sim_classroom::possible_logs::{MOST_TERMS, PastedQuestion};
 use raft_sim_classroom::whiteboard::{MAX_FIRST_INDEX, Setup, SetupRole, TEMPLATES};
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -205,7 +205,7 @@ fn ServerRow(row: usize, first: Memo<usize>, selected: RwSignal<Option<SelectedE
     };
     view! {
         <div
-            class=move || format!("setup-row hue{}", hue(term()))
+            class=move || format!("setup-row hue{}", hue_of_eight(term()))
             data-leader=move || role() == Some(SetupRole::Leader)
             role="group"
             tabindex="-1"

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{StripStop, Thumbnail, ThumbnailRow};
-use raft_sim_picture::marks::hue;
+use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::{Action, Step, Trigger};
 
 use super::caption_view::StopCaption;
@@ -147,10 +147,10 @@ fn Stops() -> impl IntoView {
 #[component]
 fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
     let row = |ThumbnailRow { leads, is_up, terms, .. }| {
-        let entry = |term| view! { <i class=format!("hue{}", hue(term)) /> };
+        let entry = |term| view! { <i class=format!("hue{}", hue_of_eight(term)) /> };
         view! {
             <span>
-                <u class=leads.map(|term| format!("leads hue{}", hue(term))) data-down=!is_up />
+                <u class=leads.map(|term| format!("leads hue{}", hue_of_eight(term))) data-down=!is_up />
                 {terms.into_iter().map(entry).collect_view()}
             </span>
         }

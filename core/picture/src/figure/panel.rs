@@ -11,7 +11,7 @@ use raft_sim_scenario::text::Text;
 
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape, hue};
+use crate::marks::{Anchor, Colour, EntryState, Label, Mark, Pen, Shape};
 use crate::mentions::{Mention, stressed};
 use crate::moment::{MessageState, Moment, Pointed, ServerState, TermRun, sides};
 use crate::parts::glyphs::PAUSE;
@@ -306,7 +306,7 @@ impl PanelSheet<'_> {
         }
         for (run, words) in self.terms.clone() {
             let line = Rect::new(self.cell(run.first, 0.0).left, top - 1.0, self.cell(run.last, 0.0).right, top - 1.0);
-            add_term_heading(&mut self.marks, run, words, SMALL, line);
+            add_term_heading(&mut self.marks, self.grid.view.colour_of(run.term), words, SMALL, line);
             self.signs.insert(Sign::TermAbove);
         }
     }
@@ -314,7 +314,7 @@ impl PanelSheet<'_> {
     fn server(&mut self, server: &ServerState<'_>, y: f64) {
         let centre = point(self.grid.names + CELL / 2.0, y);
         let circle = |centre, size| Shape::plate(Rect::around(centre, size, size), size / 2.0);
-        let colour = Colour::of(server.term);
+        let colour = self.grid.view.colour_of(server.term);
         let pen = Pen::new(colour, 1.6);
         let is_voteless = self.panel.moment.members_for(server).is_some_and(|members| !members.votes(server.id));
         let (fill, pen, sign) = match server.role {
@@ -407,8 +407,12 @@ impl PanelSheet<'_> {
                 (EntryState::Stored, None)
             };
             let is_loud = self.panel.is_loud(index, entry, self.indexes.clone());
-            let ink = if is_loud && state == EntryState::Committed { Colour::On } else { Colour::of(entry.term) };
-            self.shape(plate(area, hue(entry.term), state, is_loud), sign);
+            let ink = if is_loud && state == EntryState::Committed {
+                Colour::On
+            } else {
+                self.grid.view.colour_of(entry.term)
+            };
+            self.shape(plate(area, self.grid.view.hue(entry.term), state, is_loud), sign);
             let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
             if pointed.is_some_and(|at| at.index.0 == index && at.term == entry.term) {
                 self.shape(ring(area.grown(1.5), 6.0), None);

@@ -12,7 +12,7 @@ use raft_sim_engine::world::node_host::Condition;
 use super::{Layer, Sheet, entries};
 use crate::geometry::{Rect, bounded, draw as add_steps, path, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{Lag, ServerState};
 use crate::text;
 
@@ -131,7 +131,7 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
         marks.push(Shape::path(path(&[("M", scale.bar.left)], " 0l7-4v8z")).filled(ink).into());
         area = Rect { left: scale.bar.left + 11.0, ..hit };
     } else {
-        marks.extend(bar(scale, server));
+        marks.extend(bar(sheet, scale, server));
         wording.long = wording.short.clone();
     }
     let mut font = Font { size: sheet.view.smallest(), is_bold: is_leader || is_off_scale };
@@ -146,7 +146,7 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
 }
 
 /// Returns a log as one long entry, which is filled as far as its server knows that it is committed.
-fn bar(scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
+fn bar(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
     let last = server.last();
     let mut marks = Vec::new();
     for (name, end, state) in
@@ -155,7 +155,7 @@ fn bar(scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
         let distance = scale.distance(end.0);
         if end.0 > 0 && distance >= -REACH {
             let area = Rect { right: scale.x(distance), ..scale.bar }.grown(0.75);
-            let mut plate = entries::plate(area, hue(last.term), state, false).named(name);
+            let mut plate = entries::plate(area, sheet.view.hue(last.term), state, false).named(name);
             plate.pen = plate.pen.map(|pen| Pen { width: 1.3, ..pen.pale(false) });
             marks.push(plate.into());
         }

@@ -10,7 +10,7 @@ use super::columns::{Grid, TWO_LINES};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::RaftPart;
 use crate::text;
 
@@ -65,7 +65,8 @@ impl Cell<'_> {
     /// Returns its marks. `caption` is its content, if the columns show that.
     pub fn draw(&self, caption: Caption<'_>) -> Group {
         let face = Rect::around(Point::default(), self.grid.width, self.area.height());
-        let mut marks = Vec::from([plate(face, hue(self.shown_term()), self.state, self.is_lit).into()]);
+        let mut marks =
+            Vec::from([plate(face, self.sheet.view.hue(self.shown_term()), self.state, self.is_lit).into()]);
         marks.extend(self.labels(caption).into_iter().map(Mark::from));
         Group::new(Subject::Entry(self.at, self.state), self.area.centre(), marks)
     }
@@ -216,7 +217,11 @@ impl Cell<'_> {
     }
 
     fn ink(&self) -> Colour {
-        if self.is_lit && self.state == EntryState::Committed { Colour::On } else { Colour::of(self.shown_term()) }
+        if self.is_lit && self.state == EntryState::Committed {
+            Colour::On
+        } else {
+            self.sheet.view.colour_of(self.shown_term())
+        }
     }
 }
 

@@ -130,7 +130,7 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, Held { holder
     let Some(members) = holder.members.or(moment.members) else { return };
     let (copies, standing) = moment.standing(members, at.index, entry);
     let font = Font::bold(view.smallest());
-    let colour = Colour::of(moment.parts.term_of_entry(at.term));
+    let colour = view.colour_of(moment.parts.term_of_entry(at.term));
     let mut line = Line::default();
     // The band names the entry, unless its column has several or cuts their content.
     let has_rival = servers_in(moment, island).any(|it| it.entry(at.index.0).is_some_and(|other| other != entry));

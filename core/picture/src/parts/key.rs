@@ -13,7 +13,7 @@ use super::messages::{Dots, held_sign};
 use super::{Layer, Line, Sheet, checks, entries, logs, network, servers};
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
-use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
+use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{RaftPart, ServerState};
 use crate::text;
 use crate::view::Arrangement;
@@ -93,7 +93,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
         };
         let Some((gap, words)) = lengths.iter().find_map(place) else { continue };
         let at = line.make_room(gap, sign.width());
-        sign.add(&mut line.marks, at, sheet.moment.leader().map_or(Term(0), |leader| leader.term));
+        sign.add(&mut line.marks, at, sheet.moment.leader().map_or(0, |leader| sheet.view.hue(leader.term)));
         line.add_text(5.0, Label::new("", Point::default(), words, font, Colour::Soft));
     }
     sheet.add(Layer::Ground, Group::new(Subject::Part("legend"), point(14.0, y), line.marks).into());
@@ -247,7 +247,7 @@ impl Sign {
         }
     }
 
-    fn add(self, marks: &mut Vec<Mark>, at: Point, leader: Term) {
+    fn add(self, marks: &mut Vec<Mark>, at: Point, leader_hue: u8) {
         let small = |x: f64, width| Rect::around(at.plus(x, 0.0), width, 13.0);
         match self {
             Sign::Nothing => {}
@@ -277,12 +277,12 @@ impl Sign {
             }
             Sign::Timer => {
                 let follower = ServerState { timer: Some(0.65), ..ServerState::new(ServerId(0)) };
-                let body = servers::body(&follower, point(8.0, 8.0), false, true).split_off(1);
+                let body = servers::body(&follower, 0, point(8.0, 8.0), false, true).split_off(1);
                 marks.push(Group::new(Subject::Part(""), at, body).into());
             }
             Sign::Stream => {
                 let line = Shape::path(path(&[("M", at.x - 5.0), (" ", at.y)], "h10"));
-                marks.push(line.lined(Pen::new(Colour::tint_of(leader), 7.0)).into());
+                marks.push(line.lined(Pen::new(Colour::Tint(leader_hue), 7.0)).into());
             }
             Sign::BlockedStream => {
                 let pipe = Shape::plate(small(0.0, 16.0), 6.0).filled(Colour::FaultTint);
@@ -292,7 +292,7 @@ impl Sign {
                 let mut signs = String::new();
                 logs::trace_match(&mut signs, at.plus(-3.0, 0.0), 5.0);
                 logs::trace_next(&mut signs, at.plus(-2.0, 0.0));
-                marks.push(Shape::path(signs).lined(Pen::new(Colour::of(leader), 1.6)).into());
+                marks.push(Shape::path(signs).lined(Pen::new(Colour::Term(leader_hue), 1.6)).into());
             }
         }
     }
@@ -303,17 +303,17 @@ pub fn samples() -> Vec<(Vec<Mark>, Text)> {
     let (origin, term) = (Point::default(), Term(1));
     let server = |role, condition, is_voteless, sign: Option<Mark>| {
         let state = ServerState { role, condition, term, timer: Some(0.65), ..ServerState::new(ServerId(0)) };
-        servers::body(&state, point(14.0, 14.0), is_voteless, true).into_iter().skip(1).chain(sign).collect()
+        servers::body(&state, hue(term), point(14.0, 14.0), is_voteless, true).into_iter().skip(1).chain(sign).collect()
     };
     let entry = |state| Vec::from([entries::plate(Rect::around(origin, 36.0, 24.0), 1, state, true).into()]);
     let committed = |x, is_lit| {
         Mark::from(entries::plate(Rect::around(point(x, 0.0), 26.0, 24.0), 1, EntryState::Committed, is_lit))
     };
-    let colour = Colour::of(term);
+    let colour = Colour::Term(hue(term));
     let token_area = |x| Rect::around(point(x, 0.0), 24.0, 16.0);
     let token = |x, fill| Mark::from(Shape::plate(token_area(x), 8.0).filled(fill).lined(Pen::new(colour, 1.6)));
     let (mut pips, mut fault) = (Vec::new(), Vec::new());
-    glyphs::add_pips(&mut pips, origin, Tally { have: 2, need: 3, of: 5, agreed: false }, 10.0, Colour::of(term));
+    glyphs::add_pips(&mut pips, origin, Tally { have: 2, need: 3, of: 5, agreed: false }, 10.0, colour);
     glyphs::add_fault(&mut fault, origin);
     let wall = Shape::path("M-24-4l12 8 12-8 12 8 12-8".into()).lined(Pen::new(Colour::Fault, 2.5));
     let marks: [Vec<Mark>; text::SAMPLES.len()] = [

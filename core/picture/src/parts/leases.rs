@@ -77,16 +77,28 @@ pub fn draw(sheet: &mut Sheet<'_>) {
         let ink = if span.left > Time::ZERO { Colour::Ink } else { Colour::Soft };
         labels.push(Label { name: "lease-holder", ..label(now - 8.0, y, view.say(&span.words), ink, Anchor::End) });
         let bar = Rect::new(now, y - 5.0, x(span.left), y + 5.0);
-        let (name, fill) =
-            if span.is_lease { ("lease", Colour::of(span.term)) } else { ("promise", Colour::tint_of(span.term)) };
-        marks.push(Shape::plate(bar, 2.0).named(name).filled(fill).lined(Pen::new(Colour::of(span.term), 1.2)).into());
+        let (name, fill) = if span.is_lease {
+            ("lease", sheet.view.colour_of(span.term))
+        } else {
+            ("promise", sheet.view.tint_of(span.term))
+        };
+        marks.push(
+            Shape::plate(bar, 2.0)
+                .named(name)
+                .filled(fill)
+                .lined(Pen::new(sheet.view.colour_of(span.term), 1.2))
+                .into(),
+        );
         sheet.taken.push(bar);
         if span.is_lease {
             let time = view.say(span.time());
             let end = (bar.right + font.width(&time) / 2.0).min(seating.width - 6.0);
             labels.insert(
                 0,
-                Label { name: "lease-left", ..label(end, bottom + 9.0, time, Colour::of(span.term), Anchor::End) },
+                Label {
+                    name: "lease-left",
+                    ..label(end, bottom + 9.0, time, sheet.view.colour_of(span.term), Anchor::End)
+                },
             );
         }
         if let Some(safe) = leases.unsafe_from(span).filter(|_| has_verdict) {

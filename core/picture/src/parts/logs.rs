@@ -13,7 +13,7 @@ use super::{Layer, Sheet, entries, removed, snapshots, terms};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
 use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
+use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
 use crate::moment::{Moment, ServerState};
 use crate::subjects::LoudEntries;
 use crate::text;
@@ -190,7 +190,7 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
     }
     let mut after = base.index.0;
     for (last, term) in stripes(sheet.moment, server, log, log.last_index().0.min(grid.columns.first - 1)) {
-        let (area, colour) = (area(after, last), term.map_or(0, hue));
+        let (area, colour) = (area(after, last), term.map_or(0, |term| view.hue(term)));
         marks.push(entries::plate(area, colour, state_at(server, last), false).into());
         if let Some(term) = term
             && !grid.has_term_above(last)
@@ -289,7 +289,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
         let is_free = next > server.last().index && server.replaced.is_none();
         trace_next(&mut path, point(x, if is_free { 0.0 } else { -grid.height / 2.0 }));
     }
-    Some(Shape::path(path).named("next").lined(Pen::new(Colour::of(sheet.moment.leader()?.term), 1.6)).into())
+    Some(Shape::path(path).named("next").lined(Pen::new(sheet.view.colour_of(sheet.moment.leader()?.term), 1.6)).into())
 }
 
 /// Returns a flag before the column of a `nextIndex` that has a label.

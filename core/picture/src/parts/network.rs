@@ -198,7 +198,7 @@ fn draw_streams(sheet: &mut Sheet<'_>) {
     if streams.is_empty() {
         return;
     }
-    let colour = Colour::of(leader.term);
+    let colour = sheet.view.colour_of(leader.term);
     let asker = Place::Server(leader.id);
     let track = sheet.track_beside_stream(asker);
     let beside = traced(&mut streams.iter().filter_map(|(_, to)| sheet.seating.line(asker, Place::Server(*to), track)));
@@ -206,7 +206,7 @@ fn draw_streams(sheet: &mut Sheet<'_>) {
     // A stream is a pipe: two walls in the colour of its term.
     let pipes = traced(&mut streams.iter().filter_map(|(from, to)| sheet.link(*from, *to)));
     sheet.add(Layer::Links, pipes.clone().lined(Pen::new(colour, 13.0)).into());
-    sheet.add(Layer::Links, pipes.named("stream").lined(Pen::new(Colour::tint_of(leader.term), 10.0)).into());
+    sheet.add(Layer::Links, pipes.named("stream").lined(Pen::new(sheet.view.tint_of(leader.term), 10.0)).into());
     for (from, to) in blocked_streams(sheet) {
         let pipe = traced(&mut sheet.link(from, to).into_iter());
         sheet.add(Layer::Links, pipe.clone().lined(Pen::new(Colour::Fault, 13.0)).into());

@@ -116,7 +116,7 @@ fn track(sheet: &Sheet<'_>, rail: &Rail, x: f64, has_count: bool) -> Vec<Mark> {
         }
     }
     let pen = Pen::new(Colour::Edge, 1.2);
-    let colour = if rail.need.is_some() { Colour::of(rail.term) } else { Colour::Edge };
+    let colour = if rail.need.is_some() { sheet.view.colour_of(rail.term) } else { Colour::Edge };
     let mut marks = Vec::from([Shape::path(line).lined(pen).into()]);
     marks
         .extend(capsules.into_iter().map(|area| Mark::from(Shape::plate(area, 11.0).filled(Colour::Faint).lined(pen))));

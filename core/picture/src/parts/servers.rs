@@ -29,7 +29,13 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     for (server, seat) in moment.servers.iter().zip(&seating.servers) {
         let is_lit = sheet.subjects.stresses_server(server);
         let place = moment.members_for(server).and_then(|members| text::seat(server.id, members));
-        let mut marks = body(server, seating.half, matches!(place, Some("learner" | "outside")), is_lit);
+        let mut marks = body(
+            server,
+            sheet.view.hue(server.term),
+            seating.half,
+            matches!(place, Some("learner" | "outside")),
+            is_lit,
+        );
         let mut lines = Vec::new();
         if seating.is_compact {
             add_name_and_state(&mut marks, sheet, server, is_lit);
@@ -73,8 +79,8 @@ fn pointer_targets(sheet: &Sheet<'_>, seat: &Seat) -> [Mark; 2] {
 }
 
 /// Returns the shapes of a server around the origin. `half` is half of its size.
-pub fn body(server: &ServerState<'_>, half: Point, is_voteless: bool, is_lit: bool) -> Vec<Mark> {
-    let (colour, tint) = (Colour::of(server.term), Colour::tint_of(server.term));
+pub fn body(server: &ServerState<'_>, hue: u8, half: Point, is_voteless: bool, is_lit: bool) -> Vec<Mark> {
+    let (colour, tint) = (Colour::Term(hue), Colour::Tint(hue));
     let thick = if half.y > 30.0 { 4.5 } else { 2.5 + half.y / 30.0 };
     let area = Rect::around(Point::default(), 2.0 * half.x, 2.0 * half.y);
     let (fill, pen) = match (server.condition, server.role) {
@@ -273,7 +279,7 @@ enum Words {
 
 /// Returns the lines beside a server, from the top. Where the room is short, the least important ones go.
 fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str>, is_lit: bool) -> Vec<Words> {
-    let (view, colour) = (sheet.view, if is_lit { Colour::of(server.term) } else { Colour::Soft });
+    let (view, colour) = (sheet.view, if is_lit { sheet.view.colour_of(server.term) } else { Colour::Soft });
     let plain = |name, words, colour| Words::Text { name, words, colour, is_bold: false, sign: None };
     let is_fault = server.condition != Condition::Up;
     let is_follower = server.role == RoleName::Follower && !is_fault;
@@ -298,7 +304,7 @@ fn words(sheet: &Sheet<'_>, server: &ServerState<'_>, place: Option<&'static str
     // The pips of a winner never take the place of its role.
     let won = mechanisms.election.winners.iter().find(|(id, _)| *id == server.id && room_for_lines > 2);
     let votes = server.votes.or(won.map(|(_, votes)| *votes)).map(|votes| match votes.of {
-        ..=MOST_PIPS => Words::Votes { votes, refusals, colour: Colour::of(server.term), term: None },
+        ..=MOST_PIPS => Words::Votes { votes, refusals, colour: sheet.view.colour_of(server.term), term: None },
         _ => {
             let words =
                 Some(view.say(text::tally(votes))).filter(|it| Font::regular(view.smallest()).width(it) <= 60.0);

@@ -56,15 +56,15 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     let y = sheet.heading_height() - ABOVE_INDEXES;
     let mut marks = Vec::new();
     for TermHeading { run, words, left, right, .. } in &grid.terms {
-        let label = add_heading(&mut marks, *run, words.clone(), font(sheet), Rect::new(*left, y, *right, y));
+        let colour = sheet.view.colour_of(run.term);
+        let label = add_heading(&mut marks, colour, words.clone(), font(sheet), Rect::new(*left, y, *right, y));
         sheet.taken.push(Rect::new(*left, label.top, right.max(label.right), y + 1.0));
     }
     sheet.add(Layer::Facts, Group::part("terms", marks).into());
 }
 
 /// Adds the line of a run with its words above its left end, and returns the area of these words.
-pub fn add_heading(marks: &mut Vec<Mark>, run: TermRun, words: String, font: Font, line: Rect) -> Rect {
-    let colour = Colour::of(run.term);
+pub fn add_heading(marks: &mut Vec<Mark>, colour: Colour, words: String, font: Font, line: Rect) -> Rect {
     let at = point(line.left, line.top - 1.5 - font.height() / 2.0);
     let label = Label::new("run-term", at, words, font, colour).anchored(Anchor::Start);
     let area = label.area();

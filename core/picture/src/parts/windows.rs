@@ -42,7 +42,9 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         let sent = sheet.fitting(&[text!("sent")], font, grid.width - 10.0);
         for index in first.max(stored + 1)..=last {
             let pill = Rect::around(point(grid.middle(index), y), (grid.width - 4.0).min(60.0), grid.height.min(20.0));
-            marks.push(Shape::plate(pill, pill.width().min(20.0) / 2.0).filled(Colour::of(leader.term)).into());
+            marks.push(
+                Shape::plate(pill, pill.width().min(20.0) / 2.0).filled(sheet.view.colour_of(leader.term)).into(),
+            );
             marks.push(match &sent {
                 Some(words) => Label::new("", pill.centre(), words.clone(), font, Colour::On).into(),
                 None => MORE.lined(pill.centre(), Colour::On, 1.6),

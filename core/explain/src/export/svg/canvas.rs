@@ -7,7 +7,7 @@ use core::fmt::Write;
 
 use raft_core::{Term, Time};
 use raft_sim_engine::world::event_log::{Record, Trip};
-use raft_sim_picture::marks::{Colour, hue};
+use raft_sim_picture::marks::{Colour, hue_of_eight};
 use raft_sim_picture::svg::{escaped, light};
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::characters::in_direction_of;
@@ -128,7 +128,7 @@ fn story(excerpt: &Excerpt) -> String {
 
 /// Returns the colour of a term.
 pub(super) fn colour(term: Term) -> &'static str {
-    nth(hue(term))
+    nth(hue_of_eight(term))
 }
 
 /// `1250.5 ms`

@@ -59,11 +59,11 @@ pub fn log(excerpt: &Excerpt) -> String {
 }
 
 pub(super) fn ring_view() -> View<'static> {
-    View::new(RING.0.into(), RING.1.into(), Arrangement::Ring)
+    View::new(RING.0.into(), RING.1.into(), Arrangement::Ring).with_eight_hues()
 }
 
 pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, has_messages: bool) -> View<'static> {
-    svg::roomy_rows_from(moment, has_messages, excerpt.labels().first_index())
+    svg::roomy_rows_from(moment, has_messages, excerpt.labels().first_index()).with_eight_hues()
 }
 
 fn still<'e>(excerpt: &'e Excerpt, what: &str, mut view: View<'e>) -> String {

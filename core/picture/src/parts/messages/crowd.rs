@@ -13,7 +13,7 @@ use super::queue;
 use super::token::Dots;
 use super::way::Way;
 use crate::geometry::{Curve, Rect, point};
-use crate::marks::{Colour, Group, Pen, Shape};
+use crate::marks::{Group, Pen, Shape};
 use crate::moment::{MessageState, request_of};
 use crate::parts::{Layer, Sheet};
 use crate::seating::Track;
@@ -39,7 +39,7 @@ pub fn draw_specks(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec
         let area = inside(sheet, way.curve.at(way.time_at(message.share)), point(SPECK, SPECK));
         let is_alone = messages.len() <= OVERLAPPING || squares.take(area);
         if is_alone && !sheet.is_behind_solid(area) {
-            dots.add(area.centre(), Colour::of(message.term), message.is_reply());
+            dots.add(area.centre(), sheet.view.colour_of(message.term), message.is_reply());
         }
         areas.push((message.id, area));
     }
@@ -119,7 +119,7 @@ pub fn flows(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
 pub fn draw_flows(sheet: &mut Sheet<'_>) {
     for (leader, follower) in flows(sheet) {
         let Some((leader, link)) = sheet.moment.server(leader).zip(sheet.link(leader, follower)) else { continue };
-        let colour = Colour::of(leader.term);
+        let colour = sheet.view.colour_of(leader.term);
         let mut line = String::new();
         link.until(1.0 - 8.0 / link.length()).trace(&mut line);
         let mut tip = String::new();

@@ -53,8 +53,9 @@ fn line(sheet: &Sheet<'_>, titles: &[Title], shortening: usize) -> Line {
         let name = bold.fit(sheet.view.say(&title.name), 180.0);
         let width = bold.width(&name) + 12.0;
         let at = line.make_room(if line.marks.is_empty() { 0.0 } else { GAP }, width);
-        line.marks
-            .push(Shape::plate(Rect::around(at, width, HEIGHT), HEIGHT / 2.0).filled(Colour::of(title.term)).into());
+        line.marks.push(
+            Shape::plate(Rect::around(at, width, HEIGHT), HEIGHT / 2.0).filled(sheet.view.colour_of(title.term)).into(),
+        );
         line.marks.push(Label::new("exchange", at, name, bold, Colour::On).into());
         if let Some(detail) = title.details.get(shortening) {
             let words = sheet.view.say(detail);

@@ -34,6 +34,8 @@ pub struct Queue<'m> {
     pub direction_gap: Option<DirectionGap>,
     /// True if it is grey and has a thin arrow: it plays no part in the story, or its link has been cut since.
     pub is_faded: bool,
+    /// The number of its term's colour.
+    hue: u8,
 }
 
 /// The distance between the two lines of a link.
@@ -47,7 +49,8 @@ pub struct DirectionGap {
 impl<'m> Queue<'m> {
     pub fn of_one(sheet: &Sheet<'_>, message: &'m MessageState<'m>) -> Queue<'m> {
         let is_faded = message.is_aside || has_passed_cut(sheet, message);
-        Queue { messages: Vec::from([message]), track: track(sheet, message), direction_gap: None, is_faded }
+        let hue = sheet.view.hue(message.term);
+        Queue { messages: Vec::from([message]), track: track(sheet, message), direction_gap: None, is_faded, hue }
     }
 
     pub fn first(&self) -> &'m MessageState<'m> {
@@ -55,7 +58,7 @@ impl<'m> Queue<'m> {
     }
 
     pub fn colour(&self) -> Colour {
-        if self.is_faded { Colour::Soft } else { Colour::of(self.first().term) }
+        if self.is_faded { Colour::Soft } else { Colour::Term(self.hue) }
     }
 
     /// Returns true if both queues travel on the same line, in the same direction.
