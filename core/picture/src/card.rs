@@ -4,9 +4,10 @@
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
-use raft_core::{Index, ServerId, Term};
+use raft_core::Term;
 use raft_sim_scenario::text::Text;
 
+pub use crate::deciding::DecidingEntry;
 use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::{Font, wrapped};
 use crate::marks::{Anchor, Colour, Label, Mark, Pen, Shape};
@@ -53,25 +54,6 @@ pub struct Check {
     pub is_broken: bool,
     /// True for the step that decided. If there is a [`MessageFacts::deciding`] entry, this step is about it.
     pub decides: bool,
-}
-
-/// A place in a log that decided about a message. The log can end before it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct DecidingEntry {
-    /// The owner of the log.
-    pub server: ServerId,
-    /// The index.
-    pub index: Index,
-    /// False if the message was rejected because of it.
-    pub passes: bool,
-}
-
-impl DecidingEntry {
-    /// Returns the place; `None` for index 0, which has no entry.
-    pub fn at(server: ServerId, index: Index, passes: bool) -> Option<DecidingEntry> {
-        (index > Index(0)).then_some(DecidingEntry { server, index, passes })
-    }
 }
 
 /// The space between the edge of a card and its text.

@@ -87,6 +87,10 @@ pub mod link;
 pub mod geometry;
 pub mod lettering;
 pub mod text;
+mod basic_text;
+mod colour;
+mod deciding;
+mod obstacles;
 mod wording;
 mod caption;
 

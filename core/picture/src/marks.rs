@@ -3,9 +3,12 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Position, ServerId, Term};
+use raft_core::{Index, Position, ServerId};
 use raft_sim_engine::world::kv_store::ClientId;
 
+pub use crate::colour::{Colour, hue};
+#[doc(hidden)]
+pub use crate::colour::{TERM_COLOURS, hue_of_eight};
 use crate::geometry::{Point, Rect, point};
 use crate::lettering::Font;
 use crate::seating::Seating;
@@ -23,7 +26,7 @@ pub struct Picture {
     /// The indexes that have a column.
     pub columns: Columns,
     /// The areas that its messages had to avoid.
-    pub(crate) obstacles: crate::parts::Obstacles,
+    pub(crate) obstacles: crate::obstacles::Obstacles,
     /// The places of its messages in flight, from which the next picture goes on.
     pub(crate) spots: Vec<crate::motion::Spot>,
 }
@@ -321,51 +324,4 @@ impl From<Label> for Mark {
     fn from(label: Label) -> Mark {
         Mark::Label(label)
     }
-}
-
-/// A colour by its meaning. A theme gives it a value.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub enum Colour {
-    /// The ground of the servers.
-    Card,
-    /// An area that stands out a little.
-    Faint,
-    /// A line that only guides the eye.
-    Line,
-    /// A line that means something.
-    Edge,
-    /// A text of second rank.
-    Soft,
-    /// A text.
-    Ink,
-    /// A text on a filled shape.
-    On,
-    /// A fault or its harm.
-    Fault,
-    /// The ground of a fault.
-    FaultTint,
-    /// A term, by its [`hue`].
-    Term(u8),
-    /// The ground of a term, by its [`hue`].
-    Tint(u8),
-}
-
-/// The number of colours for terms on the page and in exports, which is enough for the eight terms of Figure 7.
-#[doc(hidden)]
-pub const TERM_COLOURS: u8 = 8;
-
-/// Returns the number of a term's colour, from 0 to 6: six colours repeat, and term 0 is grey.
-pub fn hue(term: Term) -> u8 {
-    hue_among(6, term)
-}
-
-/// Returns the number of a term's colour on the page and in exports. The palettes of other programs end at 6.
-#[doc(hidden)]
-pub fn hue_of_eight(term: Term) -> u8 {
-    hue_among(TERM_COLOURS, term)
-}
-
-fn hue_among(colours: u8, term: Term) -> u8 {
-    if term.0 == 0 { 0 } else { ((term.0 - 1) % u64::from(colours) + 1) as u8 }
 }

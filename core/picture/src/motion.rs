@@ -7,19 +7,15 @@
 use alloc::vec::Vec;
 
 use crate::geometry::Point;
-use crate::marks::Picture;
 use crate::moment::{MessageState, Moment};
-use crate::parts::Form;
-use crate::seating::Track;
-use crate::view::View;
 
 /// The places of the messages in the previous picture and at the coming stop.
 #[derive(Clone, Debug, Default)]
 pub struct Motion {
     earlier: Vec<Spot>,
-    goals: Vec<Spot>,
+    pub(crate) goals: Vec<Spot>,
     /// The caller's number for the coming stop.
-    destination: Option<u64>,
+    pub(crate) destination: Option<u64>,
 }
 
 /// The motion of a picture that follows no other one.
@@ -63,25 +59,47 @@ impl Spot {
     };
 }
 
-impl Motion {
-    /// Keeps the places in the picture of a moment. A message that is hidden there keeps its older place.
-    pub fn remember(&mut self, moment: &Moment<'_>, picture: &Picture) {
-        self.forget_ended(moment);
-        picture.spots.iter().for_each(|spot| self.set(*spot));
-    }
+/// The offsets that keep a line apart from others between the same rows.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub(crate) struct Track {
+    /// The number of its trunk, from the left.
+    pub trunk: usize,
+    /// In straight rows, its distance below the middle of the server that asks.
+    pub at_asker: f64,
+    /// The same at the other server. In a ring, the distance to the right of the direct line.
+    pub aside: f64,
+}
 
+/// The amount that a token says, the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Form {
+    /// The name of its exchange, and its load.
+    Named,
+    /// Only what differs.
+    Short,
+    /// The same in a few letters.
+    Brief,
+    /// No words, except for the tick or cross of a reply.
+    Sign,
+    /// Nothing.
+    Dot,
+}
+
+impl Form {
+    pub fn smaller(self) -> Form {
+        match self {
+            Form::Named => Form::Short,
+            Form::Short => Form::Brief,
+            Form::Brief => Form::Sign,
+            Form::Sign | Form::Dot => Form::Dot,
+        }
+    }
+}
+
+impl Motion {
     /// Returns the number that [`Motion::head_for`] has got for the coming stop.
     pub fn destination(&self) -> Option<u64> {
         self.destination
-    }
-
-    /// Lets the messages head for their places in the still of a stop.
-    pub fn head_for(&mut self, destination: u64, stop: &Moment<'_>, view: &View<'_>) {
-        self.end_heading();
-        self.destination = Some(destination);
-        if stop.messages.iter().any(|message| !message.has_ended) {
-            self.goals = crate::picture(stop, &View { is_moving: false, ..*view }).spots;
-        }
     }
 
     /// Forgets the coming stop.

@@ -24,7 +24,6 @@ use crate::view::{Arrangement, View};
 pub use board::BoardRow;
 pub(crate) use clients::ClientPlace;
 use reserved::Reserved;
-pub(crate) use routes::Track;
 use widths::LogRoom;
 
 /// The size of a picture, and the places in it.

@@ -5,14 +5,16 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Membership, Payload, RoleName, RuleSet as _, ServerId, Tally, Term};
+use raft_core::{Entry, Index, Membership, Payload, ServerId, Tally, Term};
 use raft_sim_engine::world::client::Verdict;
-use raft_sim_engine::world::kv_store::{self, Operation, Outcome, Request};
-use raft_sim_engine::world::node_host::Condition;
+use raft_sim_engine::world::kv_store::{Operation, Outcome, Request};
 use raft_sim_scenario::MessageKind;
-use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 
+#[doc(hidden)]
+pub use crate::basic_text::caption_under;
+pub(crate) use crate::basic_text::{NO_OP, entry, only_announces_change, term, vote};
+pub use crate::basic_text::{caption, grouped, payload, role};
 use crate::moment::{ClientState, Counted, RaftPart, ShownParts, Standing, request_of};
 use crate::wording::Wording;
 
@@ -23,7 +25,6 @@ pub(crate) const OPEN_LINKS: &str = "only these links work";
 pub(crate) const NO_LOG: &str = "log: not reported";
 pub(crate) const SNAPSHOT: &str = "snapshot";
 pub(crate) const REPLACED: &str = "replaced";
-pub(crate) const NO_OP: &str = "no-op";
 pub(crate) const HEARTBEAT: &str = "heartbeat";
 
 // The sets of voters in joint consensus.
@@ -39,7 +40,6 @@ pub(crate) const DISK: &str = "its disk";
 pub(crate) const WRITING: &str = "still writing";
 pub(crate) const EMPTY_DISK: &str = "no value";
 pub(crate) const DESTROYED: &str = "destroyed";
-pub(crate) const GONE: &str = "gone";
 
 // The key.
 pub(crate) const STORED: &str = "stored";
@@ -57,23 +57,6 @@ pub(crate) fn known(parts: ShownParts) -> Wording {
     }
 }
 
-/// Returns the word for a server's role, or for its fault.
-pub fn role(role: RoleName, condition: Condition) -> &'static str {
-    match (condition, role) {
-        (Condition::Down, _) => "crashed",
-        (Condition::Paused, _) => "paused",
-        (Condition::Up, RoleName::Leader) => "leader",
-        (Condition::Up, RoleName::PreCandidate) => "pre-vote",
-        (Condition::Up, RoleName::Candidate) => "candidate",
-        (Condition::Up, RoleName::Follower) => "follower",
-    }
-}
-
-/// Returns the words for the vote of a server in its term.
-pub(crate) fn vote(candidate: Option<ServerId>) -> Text {
-    candidate.map_or("not voted".into(), |candidate| text!("voted {candidate}", candidate))
-}
-
 /// Returns the words for a server's place in a configuration, unless it is an ordinary voter (§6).
 pub fn seat(id: ServerId, members: &Membership) -> Option<&'static str> {
     match (members.voters.contains(&id), members.outgoing.contains(&id)) {
@@ -84,10 +67,6 @@ pub fn seat(id: ServerId, members: &Membership) -> Option<&'static str> {
         (false, false) if members.listens(id) => Some("learner"),
         (false, false) => Some("outside"),
     }
-}
-
-pub(crate) fn term(term: Term) -> Text {
-    text!("term {term}", term)
 }
 
 /// Returns a term beside other content, where a bare number would look like a part of that.
@@ -108,48 +87,6 @@ pub fn value(key: &str, value: Option<&str>) -> Text {
         Some(value) => Text::verbatim([key, "=", value].concat()),
         None => text!("no {key}", key = Text::verbatim(key)),
     }
-}
-
-/// Returns the text of an entry's content; it is empty if the content is unknown.
-pub fn payload(payload: &Payload) -> Text {
-    match payload {
-        Payload::Noop => NO_OP.into(),
-        Payload::Membership(members) if members.is_joint() => "old + new".into(),
-        Payload::Membership(members) if members.voters.len() == 1 => "1 voter".into(),
-        Payload::Membership(members) => text!("{n} voters", n = members.voters.len()),
-        Payload::Command(_) => match kv_store::caption(payload) {
-            unknown if unknown == "?" || unknown == "_=_" => Text::default(),
-            caption => Text::verbatim(caption),
-        },
-    }
-}
-
-/// Returns the text of an entry under the rules of its run; `None` stands for those of the paper.
-#[doc(hidden)]
-pub fn caption_under(entry: &Entry, rules: Option<&RuleTable>) -> Text {
-    if only_announces_change(entry, rules) { text!("plan") } else { caption(entry) }
-}
-
-/// Returns true for the first entry of a change if a rule lets only the old voters count, so that nothing is joint.
-pub(crate) fn only_announces_change(entry: &Entry, rules: Option<&RuleTable>) -> bool {
-    matches!(&entry.payload, Payload::Membership(members) if members.is_joint())
-        && rules.is_some_and(|rules| rules.joint_agreement(false, true) && !rules.joint_agreement(true, false))
-}
-
-/// Returns the text of an entry. In Multi-Paxos, a log has term 0 where its server has accepted nothing yet.
-pub fn caption(entry: &Entry) -> Text {
-    match &entry.payload {
-        Payload::Noop if entry.term == Term(0) => "hole".into(),
-        // Otherwise the entry that adds a learner would look like no change.
-        Payload::Membership(members) if shows_learner(members) => {
-            text!("{n} voters + {learner}", n = members.voters.len(), learner = members.learners[0])
-        }
-        other => payload(other),
-    }
-}
-
-fn shows_learner(members: &Membership) -> bool {
-    !members.is_joint() && members.voters.len() > 1 && members.learners.len() == 1
 }
 
 /// Returns the short forms of an entry's [`caption`], the best one first.
@@ -213,10 +150,6 @@ pub(crate) fn short_logged_value(logged: &str) -> Vec<Text> {
         _ => return Vec::new(),
     };
     [short].into()
-}
-
-pub(crate) fn entry(index: u64) -> Text {
-    text!("entry {index}", index)
 }
 
 /// Returns a range of indexes.
@@ -365,8 +298,3 @@ pub(crate) const SAMPLES: [&str; 14] = [
     "cut link, or the place where a message is lost",
     "partition: no message crosses this wall",
 ];
-
-/// Returns a number with its thousands separated: `14,084`.
-pub fn grouped(number: u64) -> String {
-    if number < 1_000 { format!("{number}") } else { format!("{},{:03}", grouped(number / 1_000), number % 1_000) }
-}

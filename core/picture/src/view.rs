@@ -8,10 +8,10 @@ use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::text::Text;
 
 use crate::caption::Caption;
-use crate::card::DecidingEntry;
+use crate::colour::{Colour, hue, hue_of_eight};
+use crate::deciding::DecidingEntry;
 use crate::extent::Extent;
 use crate::lettering::Font;
-use crate::marks::{Colour, hue, hue_of_eight};
 use crate::mentions::Mention;
 use crate::moment::{Moment, RaftPart, ServerState};
 use crate::motion::{Motion, NO_MOTION};

@@ -1,6 +1,7 @@
 //! The mechanisms of Raft beyond roles and logs, read from a world: votes, quorums, disks, windows, sessions, leases
 //! and violations. These modules know no position; `parts` draws them.
 
+pub(crate) mod keywords;
 mod set;
 pub(crate) mod remark;
 pub(crate) mod violation;

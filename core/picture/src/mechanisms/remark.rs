@@ -76,7 +76,7 @@ pub fn duration(time: Time) -> Text {
 /// Returns a short write by its content, and any other entry by its index.
 pub fn entry_name(index: Index, entry: Option<&Entry>) -> Text {
     let command = entry.filter(|entry| matches!(entry.payload, Payload::Command(_)));
-    let caption = command.map(|entry| crate::text::payload(&entry.payload));
+    let caption = command.map(|entry| crate::basic_text::payload(&entry.payload));
     let short = caption.filter(|words| words.len() <= 8 && words.contains('='));
-    short.unwrap_or_else(|| crate::text::entry(index.0))
+    short.unwrap_or_else(|| crate::basic_text::entry(index.0))
 }

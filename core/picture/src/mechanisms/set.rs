@@ -8,7 +8,7 @@ use raft_sim_scenario::document::PICTURE_MECHANISMS;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::{Action, Change, Network, Protocol, Reads, Replication, Scenario, Scope, Set};
 
-use crate::subjects::mechanisms_named_in;
+use super::keywords::mechanisms_named_in;
 
 /// The time of a disk write from which a reader can see it.
 const VISIBLE_WRITE: Time = Time::millis(5);

@@ -31,7 +31,7 @@ pub struct Disk {
 impl Disk {
     /// Returns its term and its vote.
     pub fn lines(&self) -> [Text; 2] {
-        [crate::text::term(self.state.term), crate::text::vote(self.state.voted_for)]
+        [crate::basic_text::term(self.state.term), crate::basic_text::vote(self.state.voted_for)]
     }
 
     pub fn in_words(&self) -> Text {

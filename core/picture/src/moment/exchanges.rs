@@ -9,8 +9,7 @@ use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::{MessageKind, Protocol};
 
-use super::from_world::share;
-use super::{ConsistencyCheck, Load, MessageState, Moment, request_of};
+use super::{ConsistencyCheck, Load, MessageState, Moment, request_of, share};
 use crate::geometry::mix;
 
 /// The number of records that a search looks at. It covers a write to nine servers.

@@ -15,7 +15,7 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::operation::FILLER;
 
 use super::clients::client_state;
-use super::{Load, MessageState, Moment, Replaced, ServerState, is_slow_link};
+use super::{Load, MessageState, Moment, Replaced, ServerState, is_slow_link, share};
 use crate::mechanisms::replication::link_speed;
 use crate::mechanisms::votes::electoral_view;
 use crate::mechanisms::{Mechanism, MechanismSet, Mechanisms};
@@ -143,11 +143,6 @@ impl<'a> Moment<'a> {
             }
         }
     }
-}
-
-/// Returns the share of a whole time that has passed, at most 1.
-pub(super) fn share(part: Time, whole: Time) -> f64 {
-    (part.0 as f64 / whole.0.max(1) as f64).min(1.0)
 }
 
 /// Returns the configuration of the leader. Without a leader, it is that of the running server with the latest log.

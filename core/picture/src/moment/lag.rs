@@ -5,7 +5,7 @@ use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
 use super::{Moment, ServerState};
-use crate::text::grouped;
+use crate::basic_text::grouped;
 use crate::wording::Wording;
 
 /// The work that a server has left.

@@ -8,7 +8,7 @@ use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::programs::contract;
 
-use super::from_world;
+use super::share;
 
 /// A message in flight, or one that a stop looks back on.
 #[derive(Clone, Copy, Debug)]
@@ -92,7 +92,7 @@ impl MessageState<'_> {
     /// Puts it on its way between two shares of its flight, after a part of the time for that.
     #[doc(hidden)]
     pub fn travel(&mut self, shares: core::ops::Range<f64>, passed: Time, whole: Time) {
-        self.share = crate::geometry::mix(shares.start, shares.end, from_world::share(passed, whole));
+        self.share = crate::geometry::mix(shares.start, shares.end, share(passed, whole));
         self.is_held = false;
     }
 

@@ -28,8 +28,9 @@ use raft_sim_scenario::rule::RuleTable;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 
+use crate::basic_text;
+use crate::mechanisms::keywords::captions_name;
 use crate::mechanisms::{Mechanism, Mechanisms};
-use crate::subjects::captions_name;
 #[doc(hidden)]
 pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;
@@ -189,12 +190,12 @@ impl ServerState<'_> {
 
     /// Lets its timer run out in the time `left`, if this is less than `span`.
     pub fn shorten_timer(&mut self, left: Time, span: Time) {
-        self.timer = self.timer.map(|timer| timer * from_world::share(left, span));
+        self.timer = self.timer.map(|timer| timer * share(left, span));
     }
 
     /// Returns the word for its role or its fault.
     pub(crate) fn role_word(&self) -> &'static str {
-        if self.is_destroyed { crate::text::GONE } else { crate::text::role(self.role, self.condition) }
+        if self.is_destroyed { basic_text::GONE } else { basic_text::role(self.role, self.condition) }
     }
 
     /// Returns true if it is the leader of its term, running or paused.
@@ -311,19 +312,19 @@ impl<'a> Moment<'a> {
     pub fn is_drawn(&self, entry: &Entry) -> bool {
         match &entry.payload {
             Payload::Noop => Term(0) < entry.term && entry.term <= self.given_term,
-            Payload::Command(_) => self.caption.is_none() && crate::text::payload(&entry.payload).is_empty(),
+            Payload::Command(_) => self.caption.is_none() && basic_text::payload(&entry.payload).is_empty(),
             Payload::Membership(_) => false,
         }
     }
 
     /// Returns the text inside an entry; empty if it has only a term.
     pub fn caption_of(&self, entry: &Entry) -> Text {
-        if self.is_drawn(entry) { Text::default() } else { crate::text::caption_under(entry, self.rules) }
+        if self.is_drawn(entry) { Text::default() } else { basic_text::caption_under(entry, self.rules) }
     }
 
     /// Returns the words for an entry in a sentence: its content, or else its index.
     pub fn name_of(&self, index: Index, entry: &Entry) -> Text {
-        if self.is_drawn(entry) { crate::text::entry(index.0) } else { self.caption_of(entry) }
+        if self.is_drawn(entry) { basic_text::entry(index.0) } else { self.caption_of(entry) }
     }
 
     /// Returns true if an entry was committed, and no server has it any more.
@@ -384,4 +385,9 @@ pub fn sides(cuts: &[(ServerId, ServerId)], servers: &[ServerId]) -> Vec<Vec<Ser
         sides.push(servers.iter().copied().filter(|server| side.contains(server)).collect());
     }
     sides
+}
+
+/// Returns the share of a whole time that has passed, at most 1.
+fn share(part: Time, whole: Time) -> f64 {
+    (part.0 as f64 / whole.0.max(1) as f64).min(1.0)
 }

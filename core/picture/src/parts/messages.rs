@@ -20,11 +20,12 @@ use super::{Layer, Sheet};
 use crate::geometry::{Rect, point};
 use crate::marks::{Group, Mark, Subject};
 use crate::moment::{MessageState, RaftPart};
+use crate::motion::Form;
 use arrows::Arrows;
 pub use flight::{Flight, Pose};
 use placing::Placed;
 use token::DOT;
-pub use token::{Dots, Form, held_sign};
+pub use token::{Dots, held_sign};
 pub use way::place_of_cut;
 pub use words::name_of_message;
 

@@ -29,6 +29,7 @@ mod key;
 mod messages;
 mod tracks;
 mod pointer;
+mod steering;
 pub(crate) mod glyphs;
 
 use alloc::string::String;
@@ -42,6 +43,7 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Group, Label, Mark, Picture};
 use crate::moment::{Moment, RaftPart};
 use crate::motion::Spot;
+use crate::obstacles::{Obstacles, Solid};
 use crate::seating::Seating;
 use crate::subjects::Subjects;
 use crate::view::{Arrangement, View};
@@ -49,7 +51,7 @@ use crate::wording::Wording;
 
 pub(crate) use entries::plate;
 pub use key::samples;
-pub(crate) use messages::{Flight, Form, Pose, name_of_message};
+pub(crate) use messages::{Flight, Pose, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::{STRIP, struck_out};
 pub(crate) use terms::add_heading as add_term_heading;
@@ -184,13 +186,6 @@ pub fn move_crowd(moment: &Moment<'_>, view: &View<'_>, picture: &mut Picture) -
     Some(core::mem::replace(picture.marks.get_mut(at)?, layer.into()))
 }
 
-/// The areas of a [`Sheet`] before its messages.
-#[derive(Clone, PartialEq, Debug, Default)]
-pub(crate) struct Obstacles {
-    solid: Vec<Solid>,
-    taken: Vec<Rect>,
-}
-
 /// A picture in the making.
 struct Sheet<'s> {
     moment: &'s Moment<'s>,
@@ -212,30 +207,6 @@ struct Sheet<'s> {
     /// The places of the messages in flight.
     spots: Vec<Spot>,
     layers: [Vec<Mark>; Layer::ALL.len()],
-}
-
-/// An area that no message may cover.
-#[derive(Clone, PartialEq, Debug)]
-struct Solid {
-    area: Rect,
-    /// The radius of its corners.
-    corner: f64,
-}
-
-impl Solid {
-    /// Returns true if it shares an area with a token, whose ends are round.
-    fn touches(&self, token: Rect) -> bool {
-        if !self.area.overlaps(token) {
-            return false;
-        }
-        // Each shape is a core with a margin of its radius.
-        let radius = token.height().min(token.width()) / 2.0;
-        let (own, other) = (self.area.grown(-self.corner), token.grown(-radius));
-        let across = (own.left - other.right).max(other.left - own.right).max(0.0);
-        let down = (own.top - other.bottom).max(other.top - own.bottom).max(0.0);
-        // The texts of a token reach into its corners, so it keeps off other texts with its whole box.
-        self.corner == 0.0 || libm::sqrt(across * across + down * down) < self.corner + radius
-    }
 }
 
 impl<'s> Sheet<'s> {

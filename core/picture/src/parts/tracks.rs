@@ -8,7 +8,7 @@ use raft_sim_engine::world::network::Place;
 use super::Sheet;
 use crate::geometry::Curve;
 use crate::moment::Moment;
-use crate::seating::Track;
+use crate::motion::Track;
 
 /// The distance between two branches of one row, which is the height of a token.
 const BRANCH_GAP: f64 = 24.0;

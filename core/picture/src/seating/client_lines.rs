@@ -2,8 +2,9 @@
 //! picture, where it would pass for a frame.
 
 use super::clients::{ClientPlace, ROOM_FOR_TOKEN};
-use super::{Seat, Seating, Track};
+use super::{Seat, Seating};
 use crate::geometry::{Curve, Point, Rect, bounded, mix, point};
+use crate::motion::Track;
 use crate::view::Arrangement;
 
 /// The distance between the corner of a card and a line that leaves through its upper or lower edge.

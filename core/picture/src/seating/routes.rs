@@ -7,6 +7,7 @@ use raft_sim_engine::world::network::Place;
 use super::{Seat, Seating};
 use crate::geometry::{Curve, Point, Rect, point};
 use crate::moment::returns_to_asker;
+use crate::motion::Track;
 
 /// The distance between the end of a line and the rim of its server.
 const CLEAR: f64 = 4.0;
@@ -25,17 +26,6 @@ const HALF_WORDS: f64 = 16.0;
 
 /// The distance up to which a mark seems to belong to the words on its right.
 const NEAR_WORDS: f64 = 100.0;
-
-/// The offsets that keep a line apart from others between the same rows.
-#[derive(Clone, Copy, PartialEq, Debug, Default)]
-pub(crate) struct Track {
-    /// The number of its trunk, from the left.
-    pub trunk: usize,
-    /// In straight rows, its distance below the middle of the server that asks.
-    pub at_asker: f64,
-    /// The same at the other server. In a ring, the distance to the right of the direct line.
-    pub aside: f64,
-}
 
 impl Seating {
     /// Returns the curve of a message; `None` if one of its ends is not in the picture.

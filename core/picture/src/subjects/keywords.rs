@@ -1,21 +1,10 @@
-//! The words with which a caption names a mechanism or the logs.
+//! The words with which a caption speaks of the logs.
 
 use raft_sim_scenario::{Action, Remark, Scenario};
 
 use super::entries::is_about_entries;
 use crate::mechanisms::{Mechanism, MechanismSet};
 use crate::mentions::mentions;
-
-const KEYWORDS: [(&str, Mechanism); 8] = [
-    ("nextIndex", Mechanism::NextIndex),
-    ("matchIndex", Mechanism::NextIndex),
-    ("commitIndex", Mechanism::CommitIndex),
-    ("lastApplied", Mechanism::CommitIndex),
-    ("serial number", Mechanism::Sessions),
-    ("CheckQuorum", Mechanism::CheckQuorum),
-    ("session", Mechanism::Sessions),
-    ("snapshot", Mechanism::Snapshots),
-];
 
 /// The starts of the English words that speak of entries without naming one.
 const WORDS_OF_LOGS: [&str; 5] = ["entr", "commit", "uncommit", "snapshot", "configuration"];
@@ -46,15 +35,4 @@ fn speaks_of_entries(text: &str) -> bool {
     };
     text.split(|letter: char| !letter.is_ascii_alphabetic()).any(is_of_logs)
         || mentions(text).iter().any(|(_, mention)| is_about_entries(mention))
-}
-
-/// Returns the mechanisms that a text calls by their names.
-pub fn mechanisms_named_in(text: &str) -> impl Iterator<Item = Mechanism> {
-    KEYWORDS.into_iter().filter(|(word, _)| text.contains(word)).map(|(_, mechanism)| mechanism)
-}
-
-/// Returns true if a caption of a scenario names a mechanism.
-pub fn captions_name(scenario: &Scenario, mechanism: Mechanism) -> bool {
-    let captions = scenario.steps.iter().flat_map(|step| &step.actions).filter_map(Action::caption);
-    captions.flat_map(mechanisms_named_in).any(|named| named == mechanism)
 }

@@ -12,7 +12,7 @@ use crate::mentions::{Look, Mention};
 use crate::moment::{ClientState, Moment, ServerState};
 use crate::view::{Arrangement, View};
 pub use entries::Held;
-pub use keywords::{captions_name, is_told_without_logs, mechanisms_named_in};
+pub use keywords::is_told_without_logs;
 pub use loud_entries::LoudEntries;
 
 /// The subjects of a moment in a view.

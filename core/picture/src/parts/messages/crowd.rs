@@ -15,8 +15,8 @@ use super::way::Way;
 use crate::geometry::{Curve, Rect, point};
 use crate::marks::{Group, Pen, Shape};
 use crate::moment::{MessageState, request_of};
+use crate::motion::Track;
 use crate::parts::{Layer, Sheet};
-use crate::seating::Track;
 
 /// The diameter of a speck.
 const SPECK: f64 = 6.5;

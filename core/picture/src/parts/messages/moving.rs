@@ -4,9 +4,8 @@
 use alloc::vec::Vec;
 
 use super::placing::Placed;
-use super::token::Form;
 use crate::geometry::{Point, Rect, bounded, mix, point};
-use crate::motion::Spot;
+use crate::motion::{Form, Spot};
 use crate::parts::Sheet;
 
 /// The least scale of a token.

@@ -5,11 +5,11 @@ use alloc::vec::Vec;
 use raft_sim_scenario::MessageKind;
 
 use super::queue::Queue;
-use super::token::{Form, Token};
+use super::token::Token;
 use super::way::{Way, wall_ahead};
 use super::{moving, resting};
 use crate::geometry::{Point, Rect, bounded, point};
-use crate::motion::Spot;
+use crate::motion::{Form, Spot};
 use crate::parts::Sheet;
 use crate::view::Arrangement;
 

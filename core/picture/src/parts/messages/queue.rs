@@ -9,8 +9,8 @@ use raft_sim_scenario::MessageKind;
 use super::way::{has_passed_cut, is_link_cut};
 use crate::marks::Colour;
 use crate::moment::{MessageState, request_of};
+use crate::motion::Track;
 use crate::parts::Sheet;
-use crate::seating::Track;
 
 /// The distance that two messages on one line need for tokens of their own, if they flew at a steady speed.
 const TOKEN_DISTANCE: f64 = 90.0;

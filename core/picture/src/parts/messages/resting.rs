@@ -7,9 +7,10 @@ use raft_sim_engine::world::network::Place;
 
 use super::placing::{Placed, inside};
 use super::queue::is_same_broadcast;
-use super::token::{Form, Token};
+use super::token::Token;
 use super::way::CROSS;
 use crate::geometry::{Rect, bounded, point};
+use crate::motion::Form;
 use crate::parts::Sheet;
 
 /// The distance between the places that a token tries.

@@ -9,37 +9,12 @@ use super::words;
 use crate::geometry::{Point, Rect, draw, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
+use crate::motion::Form;
 use crate::parts::glyphs::{NO, YES};
 use crate::parts::{Line, Sheet};
 
 /// The diameter of a message without words.
 pub const DOT: f64 = 10.0;
-
-/// The amount that a token says, the most first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Form {
-    /// The name of its exchange, and its load.
-    Named,
-    /// Only what differs.
-    Short,
-    /// The same in a few letters.
-    Brief,
-    /// No words, except for the tick or cross of a reply.
-    Sign,
-    /// Nothing.
-    Dot,
-}
-
-impl Form {
-    pub fn smaller(self) -> Form {
-        match self {
-            Form::Named => Form::Short,
-            Form::Short => Form::Brief,
-            Form::Brief => Form::Sign,
-            Form::Sign | Form::Dot => Form::Dot,
-        }
-    }
-}
 
 /// A message, or a queue of them.
 pub struct Token {

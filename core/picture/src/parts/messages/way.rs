@@ -6,9 +6,9 @@ use raft_sim_engine::world::network::Place;
 
 use crate::geometry::{Curve, Point, Rect, bounded, mix};
 use crate::moment::MessageState;
-use crate::motion::Spot;
+use crate::motion::{Spot, Track};
 use crate::parts::Sheet;
-use crate::seating::{Track, WALL};
+use crate::seating::WALL;
 
 /// The share of a line, from the server that asks, over which the lines of a broadcast are too close for tokens.
 const CROWDED: f64 = 0.42;

@@ -7,10 +7,10 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
 use super::queue::Queue;
-use super::token::Form;
 use crate::caption::Caption;
 use crate::lettering::Font;
 use crate::moment::{Load, MessageState, RaftPart, ShownParts, request_of};
+use crate::motion::Form;
 use crate::parts::Sheet;
 use crate::seating::ClientPlace;
 use crate::text;
