@@ -165,6 +165,18 @@ const WIDE: f64 = 900.0;
 /// The width below which everything moves closer together.
 const TIGHT: f64 = 480.0;
 
+/// The most servers whose lines stay apart in a ring beside logs.
+const MAX_RING_BESIDE_LOGS: usize = 7;
+
+/// The same for an author who has asked for the ring, and accepts closer lines.
+const MAX_REQUESTED_RING: usize = 9;
+
+/// The height of two lines of text.
+const TWO_LINES: f64 = 32.0;
+
+/// The size of the words beside a large server.
+const LARGE_WORDS: f64 = 15.0;
+
 impl Seating {
     /// Returns the places for a moment.
     pub fn of(moment: &Moment<'_>, view: &View<'_>) -> Seating {
@@ -190,7 +202,11 @@ impl Seating {
     /// Returns the places of the servers on a ring beside their logs, if both have room.
     fn ring_beside_logs(moment: &Moment<'_>, view: &View<'_>) -> Option<Seating> {
         let seats = seat_count(moment, view);
-        let can_fit = if view.insists_on_ring { seats <= 9 } else { seats <= 7 && view.width >= TIGHT };
+        let can_fit = if view.insists_on_ring {
+            seats <= MAX_REQUESTED_RING
+        } else {
+            seats <= MAX_RING_BESIDE_LOGS && view.width >= TIGHT
+        };
         if view.arrangement != Arrangement::Rows || view.is_board || seats < 3 || !can_fit {
             return None;
         }
@@ -270,18 +286,19 @@ impl Seating {
     /// Returns the right edge of the room for the heading. In a low picture, it shares its line with the indexes.
     pub(crate) fn heading_end(&self) -> f64 {
         let terms = if self.has_term_line { heights::TERM_LINE } else { 0.0 };
-        let has_own_line = self.arrangement == Arrangement::Ring || self.rows_top() - terms - self.heading.y >= 32.0;
+        let has_own_line =
+            self.arrangement == Arrangement::Ring || self.rows_top() - terms - self.heading.y >= TWO_LINES;
         if has_own_line { self.width - 8.0 } else { self.logs.0 - self.reserved.before_logs() - 4.0 }
     }
 
     /// Returns true if the term and the role of a server stand side by side.
     pub(crate) fn has_one_line(&self) -> bool {
-        self.words.y < 32.0
+        self.words.y < TWO_LINES
     }
 
     /// Returns the distance between a server and its words.
     pub(crate) fn word_gap(&self) -> f64 {
-        if self.word_size < 15.0 { 6.0 } else { 12.0 }
+        if self.word_size < LARGE_WORDS { 6.0 } else { 12.0 }
     }
 
     /// Returns the place of a server.

@@ -11,6 +11,12 @@ use crate::view::View;
 /// The height of a row above its messages, in a narrow picture.
 const SERVER_ROW: f64 = 62.0;
 
+/// The width from which a whiteboard has room for buttons beside its rows, and for a client who has yet to ask.
+pub(super) const ROOMY_WHITEBOARD: f64 = 640.0;
+
+/// The width from which its logs can spare a wide inbox.
+const WIDE_WHITEBOARD: f64 = 1_100.0;
+
 /// The free areas of a server's row.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
@@ -40,7 +46,7 @@ impl Seating {
     /// Returns the width for the messages left of the rows.
     pub(super) fn inbox_width(&self, view: &View<'_>, column: f64) -> f64 {
         if view.is_whiteboard {
-            return bounded(self.width * 0.2, 72.0, if self.width < 1_100.0 { 156.0 } else { 190.0 });
+            return bounded(self.width * 0.2, 72.0, if self.width < WIDE_WHITEBOARD { 156.0 } else { 190.0 });
         }
         if self.width < View::WIDE_BOARD { 0.0 } else { bounded(self.width - column - 610.0, 270.0, 440.0) }
     }
@@ -50,7 +56,7 @@ impl Seating {
         match (view.is_board, view.is_whiteboard) {
             (false, _) => 0.0,
             // A narrow whiteboard has all moves in the menu of a server.
-            (_, true) if self.width < 640.0 => 0.0,
+            (_, true) if self.width < ROOMY_WHITEBOARD => 0.0,
             (_, true) => 124.0,
             _ if self.width < TIGHT => 96.0,
             _ => 150.0,

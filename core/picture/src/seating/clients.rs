@@ -2,6 +2,7 @@
 
 use alloc::vec::Vec;
 
+use super::board::ROOMY_WHITEBOARD;
 use super::{Seating, WALL};
 use crate::geometry::{Rect, bounded, point};
 use crate::moment::{ClientState, Moment};
@@ -109,7 +110,8 @@ impl Seating {
         if self.client_place != ClientPlace::Above {
             return 0.0;
         }
-        let awaits_client = view.is_whiteboard && view.arrangement != Arrangement::Logs && self.width >= 640.0;
+        let awaits_client =
+            view.is_whiteboard && view.arrangement != Arrangement::Logs && self.width >= ROOMY_WHITEBOARD;
         let count = card_count(moment, view).max(usize::from(awaits_client));
         count.div_ceil(per_line(self.width)) as f64 * (LOW_CARD + GAP)
     }

@@ -34,6 +34,30 @@ const DISC_ROW: f64 = 56.0;
 /// ring, so a disc can be higher than its row.
 const RING_DISC: f64 = 0.7;
 
+/// The height that a row keeps before the key, the terms or a second line of facts get room.
+const READABLE_ROW: f64 = 40.0;
+
+/// The height of a row from which an entry has its term under its content.
+const TWO_LINE_ENTRY_ROW: f64 = 39.0;
+
+/// The height of a row from which a server has its term under its role.
+const TWO_LINE_WORDS_ROW: f64 = 33.0;
+
+/// The width that two servers need side by side, with their words.
+pub(super) const TWO_ABREAST: f64 = 340.0;
+
+/// The most servers that overlap in height. More would touch near the poles of the ring.
+const MAX_STAGGERED: f64 = 9.0;
+
+/// The width from which the clients above a ring share the line of the heading.
+const CARDS_BESIDE_HEADING: f64 = 560.0;
+
+/// The width from which a ring beside logs has long enough lines between large discs.
+const LARGE_DISCS_BESIDE_LOGS: f64 = 760.0;
+
+/// The width from which the key fits left of the facts under the logs.
+const KEY_BESIDE_FACTS: f64 = 1_100.0;
+
 /// The heights of everything but the rows.
 #[derive(Clone, Copy)]
 pub(super) struct Frame {
@@ -133,7 +157,7 @@ impl Seating {
             has_term_line: false,
         };
         let can_share_line = !self.cards_fill_their_line(moment, view);
-        if !has_rows && strip > 0.0 && can_share_line && self.width >= 560.0 {
+        if !has_rows && strip > 0.0 && can_share_line && self.width >= CARDS_BESIDE_HEADING {
             frame.head = strip + 14.0;
             frame.has_own_heading = false;
         }
@@ -142,7 +166,7 @@ impl Seating {
         // walls must not cost a story its discs either.
         let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view) && !self.is_compact;
         let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height(frame) >= DISC_ROW;
-        let lowest_row = if keeps_discs { DISC_ROW } else { 40.0 };
+        let lowest_row = if keeps_discs { DISC_ROW } else { READABLE_ROW };
         // The heading must not be in the way of the clients' lines, and has no room left of compact logs.
         if self.shows_messages_in_rows(view) && (!can_share_line || self.is_compact) {
             frame.head += OWN_HEADING;
@@ -150,7 +174,8 @@ impl Seating {
         }
         // Rows that are too low for two lines anyway gain the most if their entries need no term.
         let with_terms = Frame { head: frame.head + TERM_LINE, has_term_line: true, ..frame };
-        let lowest_with_terms = if row_height(frame) < 39.0 && self.width >= TIGHT { 33.0 } else { lowest_row };
+        let has_flat_entries = row_height(frame) < TWO_LINE_ENTRY_ROW && self.width >= TIGHT;
+        let lowest_with_terms = if has_flat_entries { TWO_LINE_WORDS_ROW } else { lowest_row };
         if view.shares_terms(moment) && row_height(with_terms) >= lowest_with_terms {
             frame = with_terms;
         }
@@ -172,7 +197,7 @@ impl Seating {
 
     /// Returns true if the key stands in the last foot, left of the logs.
     fn has_key_in_foot(&self, frame: Frame) -> bool {
-        frame.leases == 0.0 && self.width >= 1_100.0 && self.arrangement == Arrangement::Rows
+        frame.leases == 0.0 && self.width >= KEY_BESIDE_FACTS && self.arrangement == Arrangement::Rows
     }
 
     /// Returns true for wide rows without logs, which have room for larger servers and disks.
@@ -199,7 +224,7 @@ impl Seating {
             if self.is_spread { 46.0 } else { 64.0 }
         } else if self.is_spread {
             // Smaller discs leave longer lines for the messages.
-            if self.width_without_clients() < 760.0 { 26.0 } else { 33.0 }
+            if self.width_without_clients() < LARGE_DISCS_BESIDE_LOGS { 26.0 } else { 33.0 }
         } else if view.is_whiteboard {
             33.0
         } else {
@@ -218,13 +243,13 @@ impl Seating {
         let islands = frame.islands as f64;
         let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
         let mut radius = self.pitch / 2.0 - gap;
-        if self.is_spread && rows > islands && rows < 10.0 && self.width >= 340.0 {
+        if self.is_spread && rows > islands && self.can_stagger(rows) {
             // The overhang takes height from the logs.
             let overhanging = (room / ((rows - islands) / RING_DISC + 2.0 * islands)).min(SMALLEST_DISC);
             radius = radius.max(overhanging).min(self.width / (rows + 7.0));
         }
         // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
-        self.is_round = radius >= if view.is_whiteboard { 17.0 } else { SMALLEST_DISC };
+        self.is_round = radius >= smallest_disc(view);
         self.half.y = if self.is_round {
             radius.min(self.largest_radius(moment, view))
         } else {
@@ -235,6 +260,11 @@ impl Seating {
         }
         self.pitch = (room - 2.0 * islands * self.half.y) / (rows - islands);
         self.half.y - self.pitch / 2.0
+    }
+
+    /// Returns true if servers that take turns on the two sides of a ring are far enough apart to overlap in height.
+    pub(super) fn can_stagger(&self, seats: f64) -> bool {
+        seats <= MAX_STAGGERED && self.width >= TWO_ABREAST
     }
 
     /// Gives each server its row, from the top.
@@ -266,6 +296,11 @@ impl Seating {
             y = rows_bottom + foot + WALL + UNDER_WALL;
         }
     }
+}
+
+/// Returns the radius below which a server is a pill.
+pub(super) fn smallest_disc(view: &View<'_>) -> f64 {
+    if view.is_whiteboard { COMPACT_DISC } else { SMALLEST_DISC }
 }
 
 fn row_count(moment: &Moment<'_>, view: &View<'_>, islands: usize) -> f64 {

@@ -13,6 +13,12 @@ pub const LEASE_ROW: f64 = 17.0;
 /// The width that the logs keep in any case.
 const NARROWEST_LOGS: f64 = 80.0;
 
+/// The width from which the logs can spare margins and long remarks.
+const ROOMY_LOGS: f64 = 300.0;
+
+/// The height from which five rows stay readable above five bars.
+const HEIGHT_FOR_FIVE_LEASES: f64 = 480.0;
+
 /// The widths beside the logs; 0 for a mechanism that is left out.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Reserved {
@@ -34,7 +40,8 @@ impl Reserved {
         if set.is_empty() || view.is_whiteboard || !moment.parts.has(RaftPart::Logs) {
             return Reserved::default();
         }
-        let (mut left, is_roomy) = (room - NARROWEST_LOGS, room >= 300.0);
+        let mut left = room - NARROWEST_LOGS;
+        let is_roomy = room >= ROOMY_LOGS;
         let mut take = |is_wanted: bool, width: f64| {
             let taken = if is_wanted && width <= left { width } else { 0.0 };
             left -= taken;
@@ -69,7 +76,7 @@ pub fn counts_on_rails(moment: &Moment<'_>) -> bool {
 /// Returns the number of bars for leases: one for each server, or only the two that decide.
 pub fn lease_rows(moment: &Moment<'_>, view: &View<'_>) -> usize {
     let servers = moment.servers.len();
-    if servers <= 3 || servers <= 5 && view.height >= 480.0 { servers } else { 2 }
+    if servers <= 3 || servers <= 5 && view.height >= HEIGHT_FOR_FIVE_LEASES { servers } else { 2 }
 }
 
 /// Returns the height for the leases, under the rows or the ring.

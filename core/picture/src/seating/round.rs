@@ -7,7 +7,7 @@ use core::f64::consts::{FRAC_PI_2, PI};
 use raft_core::ServerId;
 
 use super::clients::{self, ClientPlace};
-use super::heights::{Rows, SMALLEST_DISC};
+use super::heights::{Rows, SMALLEST_DISC, TWO_ABREAST, smallest_disc};
 use super::{Island, Seat, Seating, TIGHT, seat_count};
 use crate::geometry::{Rect, bounded, mix, point};
 use crate::moment::Moment;
@@ -21,6 +21,27 @@ const BESIDE_LIFTED_WORDS: f64 = 45.0;
 
 /// The height of three lines of words above or under a server.
 const LIFTED_WORDS: f64 = 46.0;
+
+/// The width that two servers need side by side if their words include notes.
+const TWO_ABREAST_WITH_NOTES: f64 = 420.0;
+
+/// The distance between two levels whose servers are on different sides, in radii of a disc.
+const CLOSE_SPACING: f64 = 1.5;
+
+/// The same for servers above each other, which need a gap.
+const WIDE_SPACING: f64 = 2.15;
+
+/// The ratio of width to height that a ring must keep beside a column of clients.
+const ROUND_ENOUGH: f64 = 0.8;
+
+/// The height beyond which a ring claims no further width from the clients.
+const AMPLE_RING: f64 = 400.0;
+
+/// The ratio of width to height below which a ring is stretched to an ellipse.
+const NARROW_RING: f64 = 0.7;
+
+/// The most servers that a phone shows as large discs.
+const MAX_LARGE_ON_PHONE: f64 = 5.0;
 
 /// One or two servers at the same height.
 struct Level {
@@ -62,7 +83,7 @@ impl Room {
 /// Returns the number of servers on a full level. A site's band needs levels of its own, and a narrow picture has no
 /// room for two servers with their words.
 pub(super) fn per_level(moment: &Moment<'_>, view: &View<'_>) -> usize {
-    let narrowest = if view.server_notes.is_empty() { 340.0 } else { 420.0 };
+    let narrowest = if view.server_notes.is_empty() { TWO_ABREAST } else { TWO_ABREAST_WITH_NOTES };
     if moment.sites.is_empty() && view.width >= narrowest { 2 } else { 1 }
 }
 
@@ -83,7 +104,7 @@ impl Seating {
             (seating, rows)
         };
         let leaves_ring = |(seating, rows): &(Seating, Rows)| {
-            seating.is_round && 2.0 * seating.reach_with_words_beside() >= 0.8 * rows.room.min(400.0)
+            seating.is_round && 2.0 * seating.reach_with_words_beside() >= ROUND_ENOUGH * rows.room.min(AMPLE_RING)
         };
         let beside = clients::allows(ClientPlace::Column, moment, view).then(|| sized(ClientPlace::Column));
         let (mut seating, rows) = beside.filter(leaves_ring).unwrap_or_else(|| sized(ClientPlace::Above));
@@ -113,13 +134,14 @@ impl Seating {
         let per_level = per_level(moment, view) as f64;
         let steps = rows.count - islands;
         // Single servers take turns on the two sides, so their discs can be higher than their levels.
-        let radii_per_step = if per_level == 1.0 && seats < 10.0 && self.width >= 340.0 { 1.5 } else { 2.15 };
+        let is_staggered = per_level == 1.0 && self.can_stagger(seats);
+        let radii_per_step = if is_staggered { CLOSE_SPACING } else { WIDE_SPACING };
         let fitting = (rows.room / (steps * radii_per_step + 2.0 * islands)).min(self.width / (seats + 5.0));
-        self.is_round = fitting >= if view.is_whiteboard { 17.0 } else { SMALLEST_DISC };
+        self.is_round = fitting >= smallest_disc(view);
         self.half.y = if self.is_round {
             // Smaller discs leave longer lines for the messages.
             let largest = match self.width < TIGHT {
-                true if seats > 5.0 => SMALLEST_DISC,
+                true if seats > MAX_LARGE_ON_PHONE => SMALLEST_DISC,
                 true => 29.0,
                 false => 46.0,
             };
@@ -151,12 +173,12 @@ impl Seating {
         radius = radius.min(reach / levels.iter().map(|level| sine(level.cosine)).fold(0.1, f64::max));
 
         // The lines of a narrow ring get their length from its height.
-        let is_narrow = !lifts_words && 2.0 * reach < room.height() * 0.7;
+        let is_narrow = !lifts_words && 2.0 * reach < room.height() * NARROW_RING;
         let least_step = self.least_step(levels) + if is_narrow { 36.0 } else { 0.0 };
         let gap = 2.0 * self.half.y + rows.frame.divider();
         let walls = rows.groups.len() - 1;
         let lowest = (levels.len() - 1 - walls) as f64 * least_step + walls as f64 * gap.max(least_step);
-        let lowest = if is_narrow { lowest.max(0.7 * room.height()) } else { lowest };
+        let lowest = if is_narrow { lowest.max(NARROW_RING * room.height()) } else { lowest };
         let height = if levels.len() > 1 { (radius * span).max(lowest).min(room.height()) } else { 0.0 };
         let depths = self.depths(levels, height, gap);
         let half_height = height / span;

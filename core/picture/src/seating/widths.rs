@@ -6,7 +6,7 @@ use raft_sim_engine::world::node_host::Condition;
 
 use super::clients::{ClientPlace, ROOM_FOR_TOKEN};
 use super::reserved::Reserved;
-use super::{Seating, TERM_COLUMN, TIGHT, seat_count};
+use super::{LARGE_WORDS, Seating, TERM_COLUMN, TIGHT, seat_count};
 use crate::geometry::{Rect, bounded};
 use crate::lettering::Font;
 use crate::moment::{Moment, RaftPart};
@@ -30,6 +30,18 @@ const FOLDED_LOGS: f64 = 96.0;
 
 /// Half the width of a usual token.
 const HALF_TOKEN: f64 = 36.0;
+
+/// The width from which the logs can spare a column for long names.
+const NAMES_BESIDE_LOGS: f64 = 560.0;
+
+/// The width from which the servers and their words get more than their least room.
+const MEDIUM: f64 = 600.0;
+
+/// The width from which the logs can spare a full margin, and those of a board a column for names.
+const ROOMY: f64 = 760.0;
+
+/// The radius from which a disc is as high as three lines of large words.
+const LARGE_DISC: f64 = 32.0;
 
 /// The least that a ring leaves to the logs beside it.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -61,19 +73,19 @@ impl Seating {
             self.half.y
         } else if self.width < TIGHT || self.has_ring_beside_logs() {
             40.0
-        } else if !has_rows && self.width < 600.0 {
+        } else if !has_rows && self.width < MEDIUM {
             48.0
         } else {
             52.0
         };
         let width_for_large_words = match (has_rows, view.is_whiteboard) {
-            (false, _) => 600.0,
+            (false, _) => MEDIUM,
             (true, true) => 700.0,
             (true, false) => 800.0,
         };
-        let has_high_rows = if has_rows { 2.0 * self.half.y + 6.0 <= self.pitch } else { self.half.y >= 32.0 };
+        let has_high_rows = if has_rows { 2.0 * self.half.y + 6.0 <= self.pitch } else { self.half.y >= LARGE_DISC };
         let is_large = self.is_round && has_high_rows && self.width_without_clients() >= width_for_large_words;
-        self.word_size = if is_large { 15.0 } else { view.smallest() };
+        self.word_size = if is_large { LARGE_WORDS } else { view.smallest() };
         self.words.y =
             if has_rows { self.pitch - 1.0 } else { bounded(2.0 * self.pitch - 4.0, 33.0, 2.0 * self.half.y + 14.0) };
 
@@ -88,7 +100,7 @@ impl Seating {
         if self.has_one_line() {
             self.words.x += TERM_COLUMN;
         }
-        if has_rows && self.width >= 600.0 && !moment.mechanisms.set.is_empty() && !view.is_whiteboard {
+        if has_rows && self.width >= MEDIUM && !moment.mechanisms.set.is_empty() && !view.is_whiteboard {
             self.words.x += LONGER_WORDS;
         }
         self.name_width = self.width_for_names(moment, view);
@@ -99,7 +111,8 @@ impl Seating {
         let names = moment.servers.iter().map(|it| view.name_of(it));
         let longest = names.map(|name| Font::bold(self.word_size).width(&name)).fold(0.0, f64::max);
         let is_cut = longest > if self.is_round { 1.5 * self.half.x } else { 0.8 * self.half.x };
-        let has_room = self.arrangement != Arrangement::Ring && self.width >= if view.is_board { 760.0 } else { 560.0 };
+        let least_width = if view.is_board { ROOMY } else { NAMES_BESIDE_LOGS };
+        let has_room = self.arrangement != Arrangement::Ring && self.width >= least_width;
         if is_cut && (has_room || self.has_ring_beside_logs()) { longest.min(self.width / 7.0) + 8.0 } else { 0.0 }
     }
 
@@ -111,7 +124,7 @@ impl Seating {
     fn right_edge(&self) -> f64 {
         let margin = match self.width {
             ..TIGHT => 6.0,
-            ..760.0 if self.buttons == 0.0 => 10.0,
+            ..ROOMY if self.buttons == 0.0 => 10.0,
             _ => 20.0,
         };
         self.width - self.buttons - margin
