@@ -51,20 +51,20 @@ test("Tab reaches the current line of the event list, and the arrow keys reach t
   const stops = page.locator(".story .line[tabindex='0']");
   assert.equal(await stops.count(), 1);
   assert.equal(await stops.getAttribute("aria-current"), "step");
-  const now = (await state(page)).t;
   const lines = page.locator(".story .line");
   const focused = () => lines.evaluateAll((all) => all.indexOf(document.activeElement));
   await stops.focus();
-  const first = await focused();
-  for (const [key, line] of [["ArrowUp", first - 1], ["ArrowUp", first - 2], ["ArrowDown", first - 1]]) {
+  let line = await focused();
+  for (const key of [...Array(5).fill("ArrowUp"), "ArrowDown"]) {
     await page.keyboard.press(key);
+    line += key === "ArrowUp" ? -1 : 1;
     await poll(`${key} focuses line ${line}`, focused, (index) => index === line);
   }
-  const chosen = await lines.nth(first - 1).textContent();
+  assert.match(await stops.innerText(), /S1 votes for S4/);
   await page.keyboard.press("Enter");
-  await until(page, "an earlier moment", (then) => then.t < now);
-  await poll("the chosen line is the current one", () => stops.textContent(), (text) => text === chosen);
-  assert.equal(await stops.getAttribute("aria-current"), "step");
+  await until(page, "the moment of that vote", (then) => Math.floor(then.t / 100) === 5654);
+  await page.locator(".story .line[aria-current=step]:focus").waitFor();
+  assert.equal(await stops.count(), 1);
 });
 
 test("after a branch, the story has no line of the other branch", async (t) => {
