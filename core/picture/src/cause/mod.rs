@@ -93,6 +93,30 @@ impl<'a> Moment<'a> {
         self.checks.retain(|check| self.messages.iter().any(|it| checker_of(it) == Some(Place::Server(check.server))));
     }
 
+    /// Adds a message that has just reached its receiver.
+    #[doc(hidden)]
+    pub fn show_arrived(&mut self, world: &World, flight: &'a Flight) {
+        let state = message_state(world, flight);
+        self.messages.retain(|message| message.id != flight.id);
+        self.insert_message(MessageState { share: 1.0, has_ended: true, is_held: false, cut_at: None, ..state });
+    }
+
+    /// Lets one message stand out, if the moment has it. The others become grey dots.
+    #[doc(hidden)]
+    pub fn single_out(&mut self, id: u64) {
+        if self.messages.iter().all(|message| message.id != id) {
+            return;
+        }
+        for message in &mut self.messages {
+            message.is_followed = message.id == id;
+            message.is_cause = message.is_followed;
+            message.is_aside = !message.is_followed;
+            message.is_muted = !message.is_followed;
+        }
+        self.latest_request = None;
+        self.checks.clear();
+    }
+
     /// Hides some messages until the reader asks for them.
     #[doc(hidden)]
     pub fn tuck_away(&mut self, is_other: &dyn Fn(&MessageState<'_>) -> bool) {

@@ -45,6 +45,10 @@ pub struct MessageState<'a> {
     /// True if it plays no part in the story, so that it is only a sign without words.
     #[doc(hidden)]
     pub is_aside: bool,
+    /// True if the reader follows it, so that it rests at its receiver once it has arrived.
+    pub(crate) is_followed: bool,
+    /// True if the reader follows another message, so that this one is only a dot.
+    pub(crate) is_muted: bool,
     /// True if the stop is about it, so that it has words even if it is routine.
     #[doc(hidden)]
     pub is_cause: bool,
@@ -81,6 +85,8 @@ impl MessageState<'_> {
             is_held: false,
             is_lost: false,
             is_aside: false,
+            is_followed: false,
+            is_muted: false,
             is_cause: false,
             has_ended: false,
             position: None,
@@ -119,7 +125,7 @@ impl MessageState<'_> {
 
     /// Returns false for a message that is only a dot.
     pub(crate) fn has_words(&self) -> bool {
-        !self.is_routine || self.is_cause
+        !(self.is_routine || self.is_muted) || self.is_cause
     }
 
     /// Returns the type in its JSON, if a program has sent it.

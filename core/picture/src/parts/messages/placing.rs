@@ -74,7 +74,7 @@ impl<'m> Placed<'m> {
     /// Returns the share of the flight that the token stands for. An arrived message is the label of its whole arrow.
     pub fn flown(&self) -> f64 {
         let message = self.queue.first();
-        if message.has_ended { 0.5 } else { message.share }
+        if message.has_ended && !message.is_followed { 0.5 } else { message.share }
     }
 
     pub fn rests(&self, sheet: &Sheet<'_>) -> bool {
