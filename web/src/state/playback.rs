@@ -17,6 +17,8 @@ mod load;
 mod reading;
 mod seeking;
 mod changes;
+mod glide;
+mod following;
 
 // The input of the picture.
 mod moment;
@@ -60,6 +62,7 @@ use crate::drawing::history::History;
 
 use auto_pace::AutoPace;
 use drive::Drive;
+use following::Following;
 use halts::Halts;
 use load::Speedometer;
 use pace::FixedClock;
@@ -108,6 +111,7 @@ pub struct Playback {
     reading: Option<Reading>,
     /// A search for a moment of the run, which continues in the next frame.
     search: Option<Search>,
+    following: Option<Following>,
 
     halts: Halts,
     at_script_end: AtScriptEnd,
@@ -151,6 +155,7 @@ impl Playback {
             at_script_end: AtScriptEnd::PlaysOn,
             reading: None,
             search: None,
+            following: None,
             halts: Halts::default(),
             has_live_program: false,
             is_recording: false,
@@ -239,6 +244,7 @@ impl Playback {
     fn sync_history(&mut self) {
         let scenario = self.timeline.scenario();
         let replaced = self.version.update(scenario);
+        let has_changed = replaced.is_some();
         if let Some(previous) = replaced
             && self.is_by_hand()
         {
@@ -246,6 +252,9 @@ impl Playback {
             self.labels = Labelled::new(previous, self.labels.clone()).with_scenario(scenario.clone()).labels;
             // Undo in the sandbox would take back all moves of the whiteboard at once.
             self.undo = UndoHistory::default();
+        }
+        if has_changed {
+            self.cancel_glide();
         }
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
     }

@@ -29,6 +29,7 @@ impl Playback {
         let first_new_record = self.record_count();
         let before = self.now();
         self.simulate_until(&target, has_time);
+        self.end_glide_at_goal();
         let keeps_up_with_load = self.steady_pace().is_some() && self.world().is_under_heavy_load();
         self.shortfall = if keeps_up_with_load { target.time.since(self.now()) } else { Time::ZERO };
         self.speedometer.add_frame(self.steady_pace(), self.now().since(before), real_micros);
@@ -71,6 +72,9 @@ impl Playback {
 
     /// Advances the fixed or the automatic pace by a frame, and returns how far that frame goes.
     fn frame_target(&mut self, real_micros: u64) -> Target {
+        if let Some(glide) = self.transport.glide() {
+            return Target { time: glide.time_after(self.now(), real_micros), last_event: Some(glide.goal.event) };
+        }
         if let Some(pace) = self.steady_pace() {
             let step = self.fixed_clock.advance(pace, real_micros);
             // A frame makes up for the one before it, but no more, so that the run never races.

@@ -45,6 +45,7 @@ impl Playback {
         moment.read_labelled(self.scenario(), labels);
         let mechanisms = MechanismSet::used_by(self.scenario(), labels, self.world());
         moment.show_mechanisms(self.world(), self.records(), mechanisms);
+        self.show_followed(&mut moment);
         moment
     }
 }

@@ -18,6 +18,7 @@ const MAX_SKIPPED_SECONDS: u64 = 10;
 impl Playback {
     /// Goes to a time without waiting for the user on the way. Returns false if this needs more frames.
     pub fn seek(&mut self, to: Time) -> bool {
+        self.cancel_glide();
         self.halts.clear();
         let has_arrived = self.timeline.approach(to, MAX_EVENTS_PER_SEEK);
         self.sync_history();

@@ -1,5 +1,8 @@
 //! Play and pause. Only this file changes whether time runs, and the other modules ask for one of its transitions.
 
+use raft_sim_explain::exchange::EventTime;
+
+use super::glide::Glide;
 use super::pace::FixedClock;
 use super::{Autoplay, Playback};
 
@@ -7,6 +10,14 @@ use super::{Autoplay, Playback};
 #[derive(Default)]
 pub(super) struct Transport {
     is_playing: bool,
+    /// The goal of a run that plays only up to one event.
+    glide: Option<Glide>,
+}
+
+impl Transport {
+    pub fn glide(&self) -> Option<Glide> {
+        self.glide
+    }
 }
 
 impl Playback {
@@ -21,11 +32,24 @@ impl Playback {
             self.autoplay(Autoplay::Notes);
             return;
         }
+        if let Some(following) = &mut self.following {
+            following.resumes = false;
+        }
+        self.start(None);
+    }
+
+    /// Plays like [`Playback::play`], and pauses at an event.
+    pub(super) fn glide_to(&mut self, goal: EventTime) {
+        self.start(Some(Glide::new(self.now(), goal)));
+    }
+
+    fn start(&mut self, glide: Option<Glide>) {
         // These two depend on the halt that the user is leaving, so they come first.
         self.count_note_as_read();
         self.decline_choice();
         self.halts.show_next();
-        self.transport.is_playing = self.halt().is_none() && !self.is_by_hand();
+        let can_play = self.halt().is_none() && !self.is_by_hand();
+        self.transport = if can_play { Transport { is_playing: true, glide } } else { Transport::default() };
         self.fixed_clock = FixedClock::default();
     }
 
@@ -39,11 +63,11 @@ impl Playback {
 
     /// Pauses at exactly this event, unlike [`Playback::pause`].
     pub fn stand_still(&mut self) {
-        self.transport.is_playing = false;
+        self.transport = Transport::default();
     }
 
     /// Lets a lesson or the viewer move or wait. They have stops of their own, so no halt is involved.
     pub(super) fn drive_on(&mut self, moves: bool) {
-        self.transport.is_playing = moves;
+        self.transport = Transport { is_playing: moves, glide: None };
     }
 }

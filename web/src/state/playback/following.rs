@@ -1,0 +1,182 @@
+//! Following a message: from the click on it to its arrival, then its reply, and then the next request of a repair.
+//!
+//! Each of these messages is a *leg*. Following only moves in time, so the run keeps its steps and its future.
+//! Finding a leg needs a replay whose code loads with the card, so opening the card only notes the message.
+
+use raft_core::Time;
+use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Leg};
+use raft_sim_picture::Moment;
+
+use super::{Drive, Playback};
+
+/// The message whose card is open, and the way that has led to it.
+pub(super) struct Following {
+    message: Followed,
+    /// The leg of `message`, with the version of the run in which it was found.
+    leg: Option<(Leg, u64)>,
+    /// The messages before it, each with the moment of its arrival.
+    earlier: Vec<(Followed, EventTime)>,
+    /// The moment at which the card was opened.
+    start: EventTime,
+    /// True if opening the card paused the run, and the user has not played it since.
+    pub resumes: bool,
+}
+
+impl Playback {
+    /// Returns true if the clock moves this run. Stories, chapters, levels and the whiteboard have their own steps.
+    pub fn can_follow(&self) -> bool {
+        matches!(self.drive, Drive::Clock { .. })
+    }
+
+    /// Pauses, and opens the card of a message.
+    pub fn open_card(&mut self, id: u64) {
+        let was_playing = self.is_playing() && !self.is_gliding();
+        let resumes = was_playing || self.following.as_ref().is_some_and(|following| following.resumes);
+        let since = self.timeline.events();
+        self.pause();
+        match &mut self.following {
+            Some(following) if following.message.id == id => following.resumes = resumes,
+            _ => {
+                let message = Followed::new(id, since);
+                let start = EventTime { event: self.timeline.events(), time: self.now() };
+                self.following = Some(Following { message, leg: None, earlier: Vec::new(), start, resumes });
+            }
+        }
+    }
+
+    /// Closes the card, and resumes the run if opening the card paused it.
+    pub fn close_card(&mut self) {
+        let resumes = self.following.as_ref().is_some_and(|following| following.resumes);
+        self.forget_card();
+        if resumes && self.halt().is_none() {
+            self.play();
+        }
+    }
+
+    /// Closes the card without resuming the run.
+    pub fn forget_card(&mut self) {
+        self.following = None;
+        self.cancel_glide();
+    }
+
+    /// Returns the number of the message whose card is open.
+    pub fn followed_message(&self) -> Option<u64> {
+        if self.can_follow() { Some(self.following.as_ref()?.message.id) } else { None }
+    }
+
+    /// Returns its leg, if [`Playback::find_leg`] has found it in this version of the run.
+    pub fn leg(&self) -> Option<&Leg> {
+        let (leg, version) = self.following.as_ref()?.leg.as_ref()?;
+        (*version == self.version()).then_some(leg)
+    }
+
+    /// Finds the leg after a click, an action or a rewind, and closes the card if the run no longer has its message.
+    /// Returns false if it was known already.
+    pub fn find_leg(&mut self) -> bool {
+        let events = self.timeline.events();
+        let version = self.version();
+        let Some(following) = &mut self.following else { return false };
+        // Before its arrival, a request has no reply.
+        while let Some((message, _)) = following.earlier.pop_if(|(_, arrival)| events < arrival.event) {
+            following.message = message;
+            following.leg = None;
+        }
+        if following.leg.as_ref().is_some_and(|(_, known)| *known == version) {
+            return false;
+        }
+        let previous = following.leg.take();
+        if previous.is_some() && self.timeline.now() < following.start.time {
+            // The user has rewound and acted, so this run no longer has the moment of the click.
+            following.start = EventTime { event: events.saturating_sub(1), time: self.timeline.now() };
+        }
+        match exchange::follow(&self.timeline, following.message) {
+            Some(leg) if previous.is_none_or(|(old, _)| is_same_message(&old, &leg)) => {
+                following.leg = Some((leg, version));
+            }
+            _ => self.forget_card(),
+        }
+        true
+    }
+
+    /// Plays to the end of the message or, if it has ended, to the end of the next one. A second call hurries there.
+    pub fn follow(&mut self, animates: bool) {
+        let hurries = self.is_gliding() || !animates;
+        self.turn_to_next_leg();
+        let Some(end) = self.leg().and_then(|leg| leg.end) else { return };
+        if end.event <= self.timeline.events() {
+            return self.go_to_event(end);
+        }
+        self.glide_to(end);
+        if hurries {
+            self.finish_glide();
+        }
+    }
+
+    fn turn_to_next_leg(&mut self) {
+        let ended = self.leg().filter(|leg| leg.has_ended(self.world()));
+        if let Some((next, arrival)) = ended.and_then(|leg| leg.next.zip(leg.end))
+            && let Some(following) = &mut self.following
+        {
+            following.earlier.push((following.message, arrival));
+            following.message = next.message;
+            following.leg = None;
+            self.find_leg();
+        }
+    }
+
+    /// Returns true if the card has shown something else before.
+    pub fn can_follow_back(&self) -> bool {
+        self.following.as_ref().is_some_and(|following| !following.earlier.is_empty())
+            || self.leg().is_some_and(|leg| leg.has_ended(self.world()))
+    }
+
+    /// Returns to the latest arrival before this moment, or to the moment of the click.
+    pub fn follow_back(&mut self) {
+        if let Some(end) = self.passed_end() {
+            return self.go_to_event(end);
+        }
+        let Some(following) = &mut self.following else { return };
+        let mut target = following.start;
+        if let Some((message, arrival)) = following.earlier.pop() {
+            following.message = message;
+            following.leg = None;
+            target = arrival;
+        }
+        self.go_to_event(target);
+        self.find_leg();
+    }
+
+    /// Returns the time at which the message ended, if the run has moved on since.
+    pub fn time_of_passed_end(&self) -> Option<Time> {
+        self.passed_end().map(|end| end.time)
+    }
+
+    fn passed_end(&self) -> Option<EventTime> {
+        self.leg()?.end.filter(|end| end.event < self.timeline.events() || end.time < self.now())
+    }
+
+    fn go_to_event(&mut self, target: EventTime) {
+        // A seek to the present event would leave the clock where it is.
+        self.timeline.seek_event(target.event.saturating_sub(1));
+        self.seek_event(target.event);
+        self.timeline.pass_time(target.time);
+    }
+
+    /// Lets the followed message stand out, up to the moment of its end.
+    pub(super) fn show_followed<'a>(&'a self, moment: &mut Moment<'a>) {
+        let Some(leg) = self.leg() else { return };
+        let world = self.world();
+        if self.passed_end().is_some() {
+            return;
+        }
+        if leg.has_ended(world) && matches!(leg.fate, Fate::Arrives) {
+            moment.show_arrived(world, &leg.flight);
+        }
+        moment.single_out(leg.flight.id);
+    }
+}
+
+/// Returns false if a change of the run has given the number of a message to another one.
+fn is_same_message(old: &Leg, new: &Leg) -> bool {
+    (old.flight.from, old.flight.to, &old.flight.parcel) == (new.flight.from, new.flight.to, &new.flight.parcel)
+}
