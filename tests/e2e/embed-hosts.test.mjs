@@ -114,8 +114,9 @@ test("a figure like RaftScope plays by itself, and has the menus and keys of Raf
   assert.equal(await up(), 5);
   // Three requests are three entries, as in RaftScope, also before the first has its answer.
   for (const key of "ccc") await page.keyboard.press(key);
-  const message = await open(/^Request, from C1/);
-  assert.deepEqual(message.items, ["Drop"]);
+  await page.getByRole("button", { name: /^Request, from C1/ }).first().click({ button: "right" });
+  await page.locator(".message-moves").waitFor();
+  assert.deepEqual(await page.locator(".message-moves button").allInnerTexts(), ["Drop"]);
   await page.keyboard.press("Escape");
   await command(page, "seek", { t: 420_000 });
   assert.equal(leader(await state(page)).log.length, first.log.length + 3);

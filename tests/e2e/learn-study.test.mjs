@@ -56,7 +56,7 @@ test("Continue, Learn and the contents return to the stop of a chapter, and a st
 
 test("a chapter pauses between two stops, shows what it has introduced, and replays", async (t) => {
   const page = await openPage(t, { hash: "#lesson=old-leader&stop=3" });
-  const card = page.locator(".story-card");
+  const card = page.locator(".message-card");
   const atStop = await state(page);
   await page.locator("#picture-summary", { hasText: "S1 is isolated." }).waitFor({ state: "attached" });
   await command(page, "speed", { value: 0.001 });

@@ -59,8 +59,10 @@ const TASKS = {
     await press(/^Drop/);
     assert.equal(await eventually(() => messages.count(), before - 1), before - 1);
     await messages.last().press("Enter");
-    await press("Show details");
-    await page.getByRole("tabpanel").getByText("RequestVote").first().waitFor();
+    await page
+      .getByRole("dialog", { name: /^RequestVote from/ })
+      .getByText("lastLogIndex")
+      .waitFor();
   },
   async "an overwritten entry"(page, press) {
     await press(/^S3 /, "Cut all its links", /^S3 /, /^Send a write to it/);

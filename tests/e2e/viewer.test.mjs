@@ -184,7 +184,7 @@ test("a question hides the later headings until it is skipped, and a message sho
   await says(page, "The right answer is");
   await last.getByText("votes again").waitFor();
   await button(page, /from S3 to S2/).press("Enter");
-  await page.locator(".story-card .check[data-broken]").waitFor();
+  await page.locator(".message-card .check[data-broken]").waitFor();
   await axe(page);
 });
 
@@ -285,7 +285,7 @@ test("a stop shows the messages that caused it, and the keyboard reaches the oth
   await shows(2);
   await page.locator("#picture-summary").getByText("Vote, from S2 to S1, arrived.").waitFor({ state: "attached" });
   await page.getByRole("button", { name: "from S2 to S1, arrived" }).click();
-  await page.locator(".story-card").getByText("voteGranted").waitFor();
+  await page.locator(".message-card").getByText("voteGranted").waitFor();
   await page.getByRole("button", { name: "Show 2 other messages" }).press("Enter");
   await shows(4);
   await page.getByRole("button", { name: "Hide other messages" }).press("Space");

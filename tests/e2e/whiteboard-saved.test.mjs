@@ -60,7 +60,7 @@ test("two stories survive closing the tab, with a pointer, a half-typed caption 
   assert.deepEqual(await savedNames(later.page), ["Lost", "Vote (copy)", "Vote"]);
   await later.page.setViewportSize({ width: 390, height: 844 });
   await later.press("Read from the start", "Show the message");
-  assert.match(await later.page.locator(".story-card").innerText(), /lastLogIndex/);
+  assert.match(await later.page.locator(".message-card").innerText(), /lastLogIndex/);
 });
 
 test("two tabs that edit one story lose neither version", async (t) => {

@@ -194,17 +194,6 @@ test("with a slow disk, the board offers to let time pass", async (t) => {
   await page.locator("#pile-1-2").waitFor();
 });
 
-test("in Auto, a selected message has the same checks", async (t) => {
-  const page = await openPage(t, {
-    hash: `${text("start S2 log 1", "at 0ms timeout S1")}&at=5ms`,
-    reducedMotion: "reduce",
-  });
-  await page.locator(".flight").first().click();
-  await button(page, "Show details").click();
-  await page.locator(".inspect .check").filter({ hasText: "Is term at least currentTerm?" }).waitFor();
-  await page.locator(".inspect dt", { hasText: "lastLogIndex" }).waitFor();
-});
-
 test("the proposed caption tells all moves since the previous still", async (t) => {
   const [page, author] = await atBoard(t, { hash: `${text("set network manual", "at 0ms stop One.")}&in=board` });
   await author.menu("S1", "Time out");
@@ -234,9 +223,9 @@ test("a low card scrolls to the check that decided, and the line starts there", 
   const hash = `${text("set network manual", ...moves)}&event=5&in=board`;
   const [page] = await atBoard(t, { hash, query: "?embed=1", viewport: { width: 800, height: 460 } });
   await page.waitForFunction(() => {
-    const parts = [".check.decides", ".message-card footer", ".line-to-entry path"];
+    const parts = [".check.decides", ".check-verdict", ".line-to-entry path"];
     const [check, verdict, line] = parts.map((part) => document.querySelector(part)?.getBoundingClientRect());
-    const hasScrolled = document.querySelector(".message-card")?.scrollTop > 0;
+    const hasScrolled = document.querySelector(".card-body")?.scrollTop > 0;
     return hasScrolled && check.bottom <= verdict.top && line.top < check.bottom && line.bottom > check.top;
   });
 });

@@ -88,6 +88,7 @@ pub mod timeline;
 pub mod spacetime;
 pub mod event_list;
 pub mod viewer;
+pub mod following;
 pub mod inspector;
 pub mod metrics;
 pub mod highlights;

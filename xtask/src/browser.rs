@@ -44,6 +44,7 @@ const MAIN_FILES: &[&str] = &[
     "grade",
     "learn-first-minute",
     "learn-quiz",
+    "message-card",
     "program",
     "readme",
     "round-trip",

@@ -23,7 +23,7 @@ use crate::dom::loading::split_functions;
 use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
 use crate::library::chunks::LibraryTools;
 use crate::state::library_texts::LibraryTexts;
-use crate::{answers, compare, course, game, grade, highlights, inspector, rules, whiteboard};
+use crate::{answers, compare, course, following, game, grade, highlights, inspector, rules, whiteboard};
 
 split_functions! {
     TOOLS: Tools {
@@ -82,6 +82,7 @@ split_functions! {
 split_functions! {
     DETAILS: Details {
         panel = inspector::view::PANEL.view;
+        message = || following::view::FollowedMessage().into_any();
         load_charts = || LoadCharts().into_any();
         impossible_start = || rules::violation_card::ImpossibleStartCard().into_any();
         repair = url::repair::repair;

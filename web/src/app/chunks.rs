@@ -85,9 +85,10 @@ split_points! {
 }
 
 split_points! {
-    /// The Details panel, the charts of a load, the check of given logs, and the repairs of a text.
+    /// The Details panel, the followed message, the charts of a load, the check of given logs, and a text's repairs.
     pub(super) static DETAILS: Details in Details {
         panel: fn() -> AnyView;
+        message: fn() -> AnyView;
         load_charts: fn() -> AnyView;
         impossible_start: fn() -> AnyView;
         repair: fn(Page, &str) -> Option<String>;

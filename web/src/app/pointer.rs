@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
-use crate::cluster_view::view::NEAR_MESSAGE;
+use crate::cluster_view::view::{NEAR_MESSAGE, message_under};
 use crate::cluster_view::{log_keys, wall_gesture};
 use crate::dom::browser::{self, closest};
 use crate::dom::events;
@@ -51,9 +51,17 @@ pub fn listen(page: Page, root: &Element) {
 
 fn handle_event(page: Page, event: &Event) {
     let Some(target) = browser::target(event) else { return };
+    if matches!(event.type_().as_str(), "pointerup" | "pointercancel" | "pointerleave" | "keydown") {
+        release_message(page);
+    }
     match event.type_().as_str() {
         "pointermove" => {
             let event: &PointerEvent = event.unchecked_ref();
+            // A hand that chases a message still moves during its click, and means no wall.
+            if stays_on_pressed_message(page, &target, event) {
+                return;
+            }
+            release_message(page);
             if wall_gesture::advance(page, event) {
                 return;
             }
@@ -67,7 +75,10 @@ fn handle_event(page: Page, event: &Event) {
         }
         "pointerdown" => {
             if let Some(picture) = picture_outside_servers(&target) {
-                wall_gesture::begin(page, &picture, event.unchecked_ref());
+                let event: &PointerEvent = event.unchecked_ref();
+                let message = if event.button() == 0 { message_under(page, &picture, event) } else { None };
+                page.update(|model| model.pressed_message = message);
+                wall_gesture::begin(page, &picture, event);
             }
         }
         "pointerup" | "pointercancel" => wall_gesture::end(page, event.unchecked_ref()),
@@ -92,6 +103,15 @@ fn handle_event(page: Page, event: &Event) {
             page.point(None);
         }
     }
+}
+
+fn stays_on_pressed_message(page: Page, target: &Element, event: &MouseEvent) -> bool {
+    let Some(pressed) = page.with(|model| model.pressed_message) else { return false };
+    closest(target, ".picture").is_some_and(|picture| message_under(page, &picture, event) == Some(pressed))
+}
+
+fn release_message(page: Page) {
+    page.update(|model| model.pressed_message = None);
 }
 
 /// Keeps the clicked fact emphasized. A click on an empty part of a picture ends the emphasis.

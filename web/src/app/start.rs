@@ -5,6 +5,7 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
+use super::followed_card::CardPlace;
 use super::main_area::PictureArea;
 use super::text as texts;
 use crate::components::place_link::PlaceLink;
@@ -23,6 +24,7 @@ pub fn HomePage() -> impl IntoView {
     view! {
         <Purpose />
         <Demonstration />
+        <CardPlace />
         <HomeLinks />
     }
 }

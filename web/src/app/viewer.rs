@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 
 use super::chunks::TOOLS;
+use super::followed_card::CardPlace;
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
 use super::main_area::PictureArea;
 use super::{presentation, text as texts};
@@ -22,8 +23,8 @@ use crate::text::common;
 use crate::text::language::{authored, t};
 use crate::timeline::transport::PlaygroundLink;
 use crate::viewer::caption_view::StoryCaption;
-use crate::viewer::card_view::ChecksCard;
-use crate::viewer::contents_view::{EndChoices, StopList, StoryHead};
+use crate::viewer::card_view::StoryMargin;
+use crate::viewer::contents_view::{EndChoices, StoryHead};
 use crate::viewer::controls_view::StoryControls;
 
 /// The header, the picture, and the parts of a story or an answer around it.
@@ -31,17 +32,18 @@ use crate::viewer::controls_view::StoryControls;
 pub fn ViewerParts(layout: Layout) -> impl IntoView {
     let page = use_page();
     let parts = match layout {
-        Layout::Answer => TOOLS.view(|tools| (tools.answer_parts)()),
+        Layout::Answer => view! {
+            {TOOLS.view(|tools| (tools.answer_parts)())}
+            <CardPlace />
+        }
+        .into_any(),
         _ => view! {
             <StoryCaption question=StoryQuestion />
             <StoryControls />
             <EndChoices>
                 <RelatedCards />
             </EndChoices>
-            <div class="story-margin">
-                <StopList />
-                <ChecksCard />
-            </div>
+            <StoryMargin />
         }
         .into_any(),
     };

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 
+use super::followed_card::CardPlace;
 use super::main_area::PictureArea;
 use super::text as texts;
 use crate::course::rule_course_view::RuleStepCard;
@@ -20,6 +21,7 @@ pub fn WriteRaftParts() -> impl IntoView {
         <main class="stage write-raft" aria-label=t(texts::CLUSTER)>
             <RuleStepCard />
             <PictureArea />
+            <CardPlace />
             <div class="notes" tabindex="0">
                 <When holds=move || page.halt.with(Option::is_none)>
                     <CaptionLine />

@@ -42,6 +42,10 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     if playback.is_lesson() && !mentions.is_empty() && !mentions.iter().any(is_entry) {
         mentions.push(Mention::Entries(1, u64::MAX, None));
     }
+    // The card compares whole logs, whichever entries the caption names.
+    if playback.followed_message().is_some() {
+        mentions.clear();
+    }
     let (links, message_notes) = (links(emphasis, chosen, *pointed_link), message_notes(playback, chosen, focus));
     let mut view = choices(page, playback);
     (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
@@ -52,7 +56,8 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         (view.width, view.height) = cluster_screen.size;
         view.is_phone = cluster_screen.is_phone;
         view.is_board = playback.is_board(view.width);
-        if playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
+        let has_card = playback.followed_message().is_some();
+        if has_card || playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
             cluster_screen.shrink_to_fit(&moment, &mut view);
         }
         steer(motion, playback, &view, &|stop| page.adjust_moment(playback, stop));

@@ -5,23 +5,23 @@ use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, MouseEvent};
 use leptos::{html, svg};
 use raft_sim_picture::Arrangement;
-use raft_sim_picture::geometry::tenths;
+use raft_sim_picture::geometry::{Rect, tenths};
 use raft_sim_scenario::text;
 
 use super::menu::ActionMenu;
 use super::{server_middles, text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, Each};
 use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
-use crate::dom::signal::react;
+use crate::dom::signal::{WithSome as _, react};
 use crate::drawing::canvas::Access;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
 use crate::state::activity::Layout;
-use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, Target, use_page};
+use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, use_page};
 use crate::state::embed_options::Part;
 use crate::text::common;
 use crate::text::language::{authored, t};
@@ -29,7 +29,10 @@ use crate::text::language::{authored, t};
 /// The greatest distance between a click and the edge of its message.
 pub const NEAR_MESSAGE: f64 = 10.0;
 
-/// The picture, with the menu of the selected server or message. Its children follow these in the same box.
+/// The same while time runs, because the hand lags behind a moving target.
+const NEAR_MOVING_MESSAGE: f64 = 24.0;
+
+/// The picture, with the menu of the selected server. Its children follow these in the same box.
 #[component]
 pub fn ClusterPicture(children: Children) -> impl IntoView {
     let page = use_page();
@@ -108,18 +111,24 @@ fn server_of(event: &Event) -> Option<Selection> {
     }
 }
 
-/// Opens the menu of the server or message under the pointer. A click beside everything clears the selection.
+/// Opens the menu or the card of what is under the pointer. A click beside everything clears the selection.
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
-    let at = point_in(&svg, event.client_x(), event.client_y());
-    let message =
-        || page.with(|model| model.cluster_screen.picture.message_at(at, NEAR_MESSAGE)).map(Selection::Message);
+    let message = || message_under(page, &svg, event).map(Selection::Message);
     match server_of(event).or_else(message) {
         _ if wall_gesture::drawn(page) => {}
         Some(chosen) => open_menu(page, chosen, event),
         None if event.type_() == "click" && !is_on_logs(event) => page.clear_selection(),
         None => {}
     }
+}
+
+/// Returns the message that a press in the picture hits.
+pub fn message_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<u64> {
+    let at = point_in(svg, event.client_x(), event.client_y());
+    let is_on_client = browser::target(event).is_some_and(|target| browser::closest(&target, ".client").is_some());
+    let reach = if page.playing.get_untracked() && !is_on_client { NEAR_MOVING_MESSAGE } else { NEAR_MESSAGE };
+    page.with(|model| model.cluster_screen.picture.message_at(at, reach))
 }
 
 fn is_on_logs(event: &Event) -> bool {
@@ -165,32 +174,12 @@ fn walk(page: Page, here: Selection, all: &[Selection], event: &Event) {
 #[component]
 fn MessageTargets() -> impl IntoView {
     let page = use_page();
-    // The elements stay and get new attributes, so that a message keeps the focus when it is selected.
-    let targets = move || {
-        let (all, chosen) = (page.targets.get(), page.selection.get().and_then(Selection::message));
-        // Tab reaches one message, and the arrow keys reach the others.
-        let reached = chosen.filter(|id| all.iter().any(|it| it.id == *id)).or(all.first().map(|first| first.id));
-        let target = |Target { id, name, area }| {
-            let area = area.grown((24.0 - area.height()).max(0.0) / 2.0);
-            view! {
-                <rect
-                    class=if chosen == Some(id) { "flight selected" } else { "flight" }.to_owned()
-                    id=format!("flight-{id}")
-                    data-fact=Fact::Message(id).to_string()
-                    role="button"
-                    tabindex=if reached == Some(id) { "0" } else { "-1" }.to_owned()
-                    aria-haspopup="dialog"
-                    aria-label=t(name)
-                    x=tenths(area.left)
-                    y=tenths(area.top)
-                    width=tenths(area.width())
-                    height=tenths(area.height())
-                    rx=tenths(area.height() / 2.0)
-                />
-            }
-        };
-        all.into_iter().map(target).collect_view()
-    };
+    let ids = move || page.targets.with(|all| all.iter().map(|target| target.id).collect::<Vec<_>>());
+    // Tab reaches one message, and the arrow keys reach the others.
+    let reached = Memo::new(move |_| {
+        let ids = ids();
+        page.chosen_message().filter(|id| ids.contains(id)).or(ids.first().copied())
+    });
     let message = |event: &Event| match fact_of(&browser::target(event)?)? {
         Fact::Message(id) => Some(Selection::Message(id)),
         _ => None,
@@ -206,8 +195,33 @@ fn MessageTargets() -> impl IntoView {
             <path id=server_middles::CLIP_SHAPE d=server_middles::WITHOUT_HOLES clip-rule="evenodd" />
         </clipPath>
         <g class="targets" clip-path="url(#message-targets)" on:click=open on:contextmenu=open on:keydown=key>
-            {targets}
+            <Each items=ids children=move |id| view! { <MessageTarget id reached /> } />
         </g>
+    }
+}
+
+/// The control of one message. It keeps its element, and so the focus, when a card changes the size of the picture.
+#[component]
+fn MessageTarget(id: u64, reached: Memo<Option<u64>>) -> impl IntoView {
+    let page = use_page();
+    let target = Memo::new(move |_| page.targets.with(|all| all.iter().find(|target| target.id == id).cloned()));
+    let area = move || target.with_some(|target| target.area.grown((24.0 - target.area.height()).max(0.0) / 2.0));
+    let length = move |of: fn(Rect) -> f64| move || tenths(of(area()));
+    view! {
+        <rect
+            class=move || if page.chosen_message() == Some(id) { "flight selected" } else { "flight" }
+            id=format!("flight-{id}")
+            data-fact=Fact::Message(id).to_string()
+            role="button"
+            tabindex=move || if reached.get() == Some(id) { "0" } else { "-1" }
+            aria-haspopup="dialog"
+            aria-label=move || t(target.with_some(|target| target.name.clone()))
+            x=length(|area| area.left)
+            y=length(|area| area.top)
+            width=length(|area| area.width())
+            height=length(|area| area.height())
+            rx=length(|area| area.height() / 2.0)
+        />
     }
 }
 

@@ -2,9 +2,9 @@
 
 pub(crate) mod board;
 pub(crate) mod done_sign;
-pub(crate) mod facts_card;
 pub(crate) mod link_notice;
 pub(crate) mod load_charts;
+pub(crate) mod message_card;
 pub(crate) mod modal;
 pub(crate) mod mode_switch;
 pub(crate) mod move_leader;

@@ -12,7 +12,7 @@ use raft_sim_scenario::text::Text;
 use super::inspection::{of_message, of_server};
 use super::navigation::{close_card, toggle_motion};
 use crate::components::board::pixels;
-use crate::components::facts_card::FactsCard;
+use crate::components::message_card::MessageCard;
 use crate::dom::flow::{Anew, Each};
 use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::WithSome as _;
@@ -71,7 +71,7 @@ pub fn InspectTargets() -> impl IntoView {
         let press = move |_| {
             page.selection.set(if untrack(is_open) { None } else { Some(selection) });
             page.change(Playback::stand_still);
-            scheduler::soon(|| browser::find(".story-card").iter().for_each(browser::focus_in_place));
+            scheduler::soon(|| browser::find(".message-card").iter().for_each(browser::focus_in_place));
         };
         view! {
             <button
@@ -126,10 +126,13 @@ pub fn InspectCard() -> impl IntoView {
         })
     });
     let close = Callback::new(move |()| close_card(page));
-    let card = move || facts.get().map(|facts| view! { <FactsCard facts is_open=true close /> });
-    view! {
-        <div class="story-margin">
-            <Anew view=card />
-        </div>
-    }
+    let card = move || {
+        let facts = facts.get()?;
+        Some(view! {
+            <div class="card-place">
+                <MessageCard facts close=Some(close) />
+            </div>
+        })
+    };
+    view! { <Anew view=card /> }
 }

@@ -25,7 +25,7 @@ pub enum Chunk {
     Game,
     /// The whiteboard.
     Whiteboard,
-    /// The Details panel, the charts of a load, the glossary, and the repairs of a text that the parser refuses.
+    /// The Details panel, the followed message, the charts of a load, the glossary, and the repairs of a text.
     Details,
     /// Everything else, with the texts of all scenarios. The other chunks arrive before it.
     Tools,

@@ -22,8 +22,6 @@ pub(crate) mod canvas;
 pub(crate) mod screen;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod still;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod checks;
 
 use raft_core::Term;
 

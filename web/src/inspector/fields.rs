@@ -1,14 +1,12 @@
-//! The fields of a server or a message, each with its name, its value and its meaning.
+//! The fields of a server, each with its name, its value and its meaning.
 
 use raft_core::{Index, RoleName, ServerId, State, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
-use raft_sim_engine::world::network::{Flight, Loss};
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_explain::message::{self, Field, field};
+use raft_sim_explain::message::{Field, field};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
-use raft_sim_suite::readable::readable_value;
 
 use super::program_fields;
 use crate::text::common;
@@ -107,35 +105,4 @@ pub fn followers(server: &Server) -> Vec<[Text; 4]> {
         [p.server.into(), p.next.into(), p.matched.into(), open]
     });
     rows.collect()
-}
-
-/// Returns the headline and the fields of a message.
-pub fn of_message(world: &World, flight: &Flight, now: Time) -> (Text, Vec<Field>) {
-    let head = text!(
-        "{message} {from} → {to}",
-        message = Text::from(common::kind(flight.kind())).capital(),
-        from = flight.from,
-        to = flight.to
-    );
-    let mut fields = vec![field("sent", common::moment(flight.sent), "")];
-    let fate = match (flight.lost, flight.held) {
-        (Some(Loss::Chance), _) => ("never", "the network loses it"),
-        (Some(Loss::Cut), _) => ("never", "the link is partitioned"),
-        (Some(Loss::Down), _) => ("never", "the receiver has crashed"),
-        (Some(Loss::Dropped), _) => ("never", "it was dropped"),
-        (None, Some(_)) => ("when it is released", "held"),
-        (None, None) => ("", ""),
-    };
-    if fate.0.is_empty() {
-        fields.push(field("arrives", text!("in {time}", time = common::length(flight.due.since(now))), ""));
-    } else {
-        fields.push(field("arrives", fate.0, fate.1));
-    }
-    fields.push(field("size", text!("{n} bytes", n = flight.size()), "about"));
-    let mut content = message::fields(world, flight);
-    if let (Some(body), [whole]) = (flight.parcel.of_program(), &mut content[..]) {
-        whole.value = Text::verbatim(readable_value(body));
-    }
-    fields.extend(content);
-    (head, fields)
 }

@@ -1,4 +1,4 @@
-//! The details of a selected server, message or client.
+//! The details of a selected server, link or client.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod link_panel;

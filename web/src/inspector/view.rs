@@ -1,9 +1,8 @@
-//! The inspector: all fields of the selected server or message. Their menu has the actions.
+//! The inspector: all fields of the selected server. Its menu has the actions.
 
 use leptos::prelude::*;
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_explain::figure_2;
 use raft_sim_explain::message::Field;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -13,10 +12,8 @@ use super::fields;
 use super::link_panel::LinkCard;
 use super::overview::ServerOverview;
 use super::program_view::ProgramVariables;
-use crate::components::board::mark_deciding;
 use crate::dom::flow::{Anew, Repeat, When};
 use crate::dom::signal::WithSome as _;
-use crate::drawing::checks::CheckList;
 use crate::drawing::{ServerState, tint};
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::side_panel::{DETAILS, Panel, scroll_to_top};
@@ -27,7 +24,7 @@ use crate::text::language::t;
 pub const PANEL: Panel =
     Panel { id: DETAILS, title: "Details", view: || view! { <Inspector /> }.into_any(), open: |_| (), needs: None };
 
-/// The details of the selected server, message, client or link.
+/// The details of the selected server, client or link.
 #[component]
 fn Inspector() -> impl IntoView {
     let page = use_page();
@@ -42,11 +39,10 @@ fn Inspector() -> impl IntoView {
     });
     view! {
         <div class="inspect">
-            <When holds=move || page.selection.get().is_none()>
+            <When holds=move || matches!(page.selection.get(), None | Some(Selection::Message(_)))>
                 <ServerOverview />
             </When>
             <ServerCard />
-            <MessageCard />
             <When holds=move || client.with(Option::is_some)>
                 <ClientCard chosen=client />
             </When>
@@ -165,46 +161,5 @@ fn FollowerTable(followers: Memo<Vec<[Text; 4]>>) -> impl IntoView {
                 </Repeat>
             </tbody>
         </table>
-    }
-}
-
-/// The card for a selected message.
-#[component]
-fn MessageCard() -> impl IntoView {
-    let page = use_page();
-    let chosen = Memo::new(move |_| page.selection.get().and_then(Selection::message));
-    let facts = Memo::new(move |_| {
-        let id = chosen.get()?;
-        page.watch(|playback| {
-            let flight = playback.world().flights().into_iter().find(|flight| flight.id == id)?;
-            Some(fields::of_message(playback.world(), flight, playback.now()))
-        })
-    });
-    let arrival = Memo::new(move |_| {
-        let id = chosen.get().filter(|_| !page.embed_options.exam && !page.playing.get())?;
-        page.watch(|playback| {
-            let flight = playback.world().flights().into_iter().find(|flight| flight.id == id)?;
-            Some(figure_2::on_arrival(playback.world(), flight)).filter(|card| !card.checks.is_empty())
-        })
-    });
-    mark_deciding(page, move || arrival.with(|card| card.as_ref()?.deciding));
-    let checks = move || {
-        let card = arrival.get()?;
-        Some(view! {
-            <h4>{t("If it arrives now (Figure 2)")}</h4>
-            <CheckList checks=card.checks />
-            <p class="check-verdict">{t(card.verdict)}</p>
-        })
-    };
-    let listed = Memo::new(move |_| facts.with_some(|(_, facts)| facts.clone()));
-    view! {
-        <When holds=move || chosen.with(Option::is_some) && facts.with(Option::is_none)>
-            <p class="empty">{t("This message is no longer in flight. Step back to see it again.")}</p>
-        </When>
-        <When holds=move || facts.with(Option::is_some)>
-            <h3>{move || t(facts.with_some(|(head, _)| head.clone()))}</h3>
-            <FieldList facts=listed />
-            <Anew view=checks />
-        </When>
     }
 }

@@ -1,6 +1,8 @@
-//! The content of the card that stories and chapters show for a message or a server.
+//! The content of the card of a message, which a chapter also shows for a server.
 
+use raft_core::Term;
 use raft_sim_picture::card::{Check, MessageFacts};
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 /// The content of a card.
@@ -10,6 +12,8 @@ pub struct Facts {
     pub name: Text,
     /// The route of a message, or the role of a server.
     pub detail: Text,
+    /// The term that gives the card its colour.
+    pub term: Term,
     /// The names and values.
     pub fields: Vec<(Text, Text)>,
     /// The line above the checks; may be empty.
@@ -18,17 +22,30 @@ pub struct Facts {
     pub checks: Vec<Check>,
     /// Their result; may be empty.
     pub verdict: Text,
+    /// The footnotes.
+    pub notes: Vec<Text>,
 }
 
 impl From<MessageFacts> for Facts {
     fn from(card: MessageFacts) -> Facts {
+        let field = |(name, value): (&'static str, Text)| {
+            let value = if card.marked.contains(&name) { text!("{value} *", value) } else { value };
+            (Text::verbatim(name), value)
+        };
         Facts {
             name: card.name,
             detail: card.route,
-            fields: card.fields.into_iter().map(|(name, value)| (Text::verbatim(name), value)).collect(),
+            term: card.term,
+            fields: card.fields.into_iter().map(field).collect(),
             condition: Text::default(),
             checks: card.checks,
             verdict: card.verdict,
+            notes: card.notes,
         }
     }
+}
+
+/// Returns the index of the check that a card stresses: the one about the marked entry, or else the last one reached.
+pub fn deciding_check(checks: &[Check]) -> Option<usize> {
+    checks.iter().position(|check| check.decides).or_else(|| checks.iter().rposition(|check| check.passes.is_some()))
 }

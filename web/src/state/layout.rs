@@ -77,7 +77,8 @@ impl Page {
 
     /// Opens or closes the side panel, now and at the next visit.
     pub fn toggle_side_panel(&self) {
-        let opens = !self.is_panel_open.get_untracked();
+        // The card of a message covers the panel.
+        let opens = !self.is_panel_open.get_untracked() || self.followed.get_untracked().is_some();
         browser::store(PANEL_KEY, if opens { "open" } else { "" });
         if opens { self.open_side_panel() } else { self.is_panel_open.set(false) }
     }

@@ -12,6 +12,7 @@ use raft_sim_scenario::text::Text;
 
 use super::app_state::Page;
 use super::highlight::Highlight;
+use super::playback::Playback;
 use super::quiz::Halt;
 use super::side_panel::{DETAILS, SETTINGS};
 use super::tasks::Task;
@@ -84,6 +85,7 @@ impl Page {
         match selection {
             Selection::Server(id) if self.use_as_input(id, menu) => return,
             Selection::Server(_) => {}
+            Selection::Message(id) if self.read(Playback::can_follow) => return self.open_card(id, menu),
             // A moving message is hard to select, so the run pauses.
             Selection::Message(_) => self.pause(),
             // These have no menu, so only the side panel shows them.
@@ -97,6 +99,40 @@ impl Page {
         }
         self.is_menu_open.set(menu == Menu::Open && self.has_menu(selection));
         self.refresh();
+    }
+
+    fn open_card(&self, id: u64, menu: Menu) {
+        self.poster.set(false);
+        self.card_wants_focus.set(menu == Menu::Open);
+        self.change(|playback| playback.open_card(id));
+        self.clear_selection();
+    }
+
+    /// Closes the card of the followed message, and returns the focus to the picture.
+    pub fn close_card(&self) {
+        let Some(id) = self.followed.get_untracked() else { return };
+        let server = self.read(|playback| {
+            let flight = &playback.leg()?.flight;
+            flight.to.server().or(flight.from.server())
+        });
+        self.change(Playback::close_card);
+        let has_target = self.targets.with_untracked(|all| all.iter().any(|target| target.id == id));
+        let next = if has_target { Some(Selection::Message(id)) } else { server.map(Selection::Server) };
+        if let Some(next) = next {
+            next.focus();
+        }
+    }
+
+    /// Closes that card because something else needs its place, or because the run is replaced.
+    pub fn forget_card(&self) {
+        self.update(|model| model.playback.forget_card());
+        self.redraw_soon();
+        self.followed.set(None);
+    }
+
+    /// Returns the message whose card is open, and subscribes to it.
+    pub fn chosen_message(&self) -> Option<u64> {
+        self.followed.get().or(self.selection.get().and_then(Selection::message))
     }
 
     /// Gives a server to the open highlight or question. Returns false if neither takes it.
@@ -118,11 +154,7 @@ impl Page {
         if self.poster.get_untracked() || self.embed_options.readonly {
             return false;
         }
-        // The viewer shows the checks of a message instead.
-        if self.is_in_viewer() && selection.message().is_some() {
-            return false;
-        }
-        self.area_of(selection).is_some()
+        selection.server().is_some() && self.area_of(selection).is_some()
     }
 
     /// Returns the area of a server or message in the picture.
@@ -157,6 +189,7 @@ impl Page {
 
     /// Clears everything that points into the run, because its target may not exist in the next one.
     pub(crate) fn reset_selections(&self) {
+        self.forget_card();
         self.selection.set(None);
         self.is_menu_open.set(false);
         self.focus.set(Focus::default());

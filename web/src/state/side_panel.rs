@@ -75,7 +75,8 @@ pub fn scroll_to_top() {
 impl Page {
     /// Returns true if the side panel is open with this panel.
     pub fn shows_panel(&self, id: PanelId) -> bool {
-        self.is_panel_open.get_untracked() && self.panel.get_untracked() == id
+        let is_covered = self.followed.get_untracked().is_some();
+        self.is_panel_open.get_untracked() && !is_covered && self.panel.get_untracked() == id
     }
 
     /// Opens the side panel with this panel.
@@ -87,6 +88,7 @@ impl Page {
 
     /// Opens the side panel. On a narrow page it is below the picture, so the page scrolls there.
     pub fn open_side_panel(&self) {
+        self.forget_card();
         if !self.is_panel_open.get_untracked() {
             self.is_menu_open.set(false);
             self.is_panel_open.set(true);

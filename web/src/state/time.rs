@@ -139,6 +139,9 @@ impl Page {
                 has_arrived = !model.is_seeking();
                 return true;
             }
+            if model.pressed_message.is_some() {
+                return false;
+            }
             if model.playback.reader().is_some() {
                 let moved = model.playback.tick_story(real_micros, &mut scheduler::time(VIEWER_FRAME_BUDGET));
                 has_arrived = moved && !model.playback.is_playing();

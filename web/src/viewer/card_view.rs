@@ -7,32 +7,36 @@ use leptos::prelude::*;
 use raft_sim_explain::figure_2::{fields, on_arrival};
 use raft_sim_scenario::text;
 
-use super::contents_view::read_story;
+use super::contents_view::{StopList, read_story};
 use crate::components::board::mark_deciding;
-use crate::components::facts_card::FactsCard;
-use crate::dom::flow::Anew;
+use crate::components::message_card::MessageCard;
+use crate::dom::flow::When;
 use crate::dom::signal::react;
+use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Selection, use_page};
 use crate::state::facts::Facts;
 use crate::text::language::t;
 
-/// The card of a message. On a narrow page, a button opens it, unless the user has selected the message.
+/// The list of stops, and the card of a message. Without room for a margin, a button opens the card.
 #[component]
-pub fn ChecksCard() -> impl IntoView {
+pub fn StoryMargin() -> impl IntoView {
     let page = use_page();
     let selected = Memo::new(move |_| {
         let id = page.selection.get().and_then(Selection::message)?;
         if page.playing.get() {
             return None;
         }
+        page.halt.track();
         page.watch(|playback| {
-            let walk = playback.reader()?.walk();
+            let reader = playback.reader()?;
+            let walk = reader.walk();
             let world = walk.world();
             if let Some(flight) = walk.cause().and_then(|cause| cause.ended_flight(id)) {
                 return Some(fields(world, flight));
             }
             let flight = world.flights().into_iter().find(|flight| flight.id == id)?;
-            Some(on_arrival(world, flight))
+            let hides_checks = reader.has_open_question() || page.embed_options.exam;
+            Some(if hides_checks { fields(world, flight) } else { on_arrival(world, flight) })
         })
     });
     let card = Memo::new(move |_| {
@@ -57,23 +61,39 @@ pub fn ChecksCard() -> impl IntoView {
         // The close button disappears, so the focus returns to the picture.
         if let Some(selection) = page.selection.get_untracked() {
             selection.focus();
+        } else {
+            browser::focus_soon("show-checks");
         }
         is_open.set(false);
         page.pin(None);
         page.clear_selection();
     });
-    let content = move || {
-        let mut facts = Facts::from(card.get()?);
+    let facts = Memo::new(move |_| {
+        let mut facts = Facts::from(card.get().unwrap_or_default());
         if is_forecast() {
-            facts.condition = text!("If it arrives now (Figure 2)");
+            facts.condition = text!("If it arrives now:");
         }
-        let words = if facts.checks.is_empty() { t("Show the message") } else { t("Show the checks") };
-        Some(view! {
-            <button class="small show-checks" hidden=move || is_open.get() on:click=move |_| is_open.set(true)>
-                {words}
-            </button>
-            <FactsCard facts is_open close />
-        })
+        facts
+    });
+    let has_checks = move || facts.with(|facts| !facts.checks.is_empty());
+    let open = move |_| {
+        is_open.set(true);
+        scheduler::soon(|| browser::find(".message-card").iter().for_each(browser::focus_in_place));
     };
-    view! { <Anew view=content /> }
+    view! {
+        <div class="story-margin">
+            <StopList />
+            <When holds=move || card.with(Option::is_some) && !is_open.get()>
+                <button id="show-checks" class="small show-checks" on:click=open>
+                    {move || if has_checks() { t("Show the checks") } else { t("Show the message") }}
+                </button>
+                <MessageCard facts />
+            </When>
+        </div>
+        <When holds=move || is_open.get()>
+            <div class="card-place">
+                <MessageCard facts close=Some(close) />
+            </div>
+        </When>
+    }
 }

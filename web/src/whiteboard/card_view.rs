@@ -5,21 +5,18 @@ use raft_sim_classroom::whiteboard::WaitingPile;
 use raft_sim_engine::world::network::{Flight, Loss, Place};
 use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
-use raft_sim_picture::marks::hue_of_eight;
-use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Select, Step, Who, text};
 
-use super::decision_view::reveal_deciding_check;
 use super::story::{OpenCard, close_card, neighbour, story};
 use super::{draft, session, text as texts};
-use crate::components::board::{BoardState, mark_deciding};
+use crate::components::board::mark_deciding;
+use crate::components::message_card::MessageCard;
+use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
-use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, scheduler};
-use crate::drawing::checks::CheckList;
 use crate::state::app_state::{Page, use_page};
+use crate::state::facts::Facts;
 use crate::state::playback::Playback;
-use crate::text::language::{t, verbatim};
+use crate::text::language::t;
 
 /// The content of the card.
 #[derive(Clone, PartialEq)]
@@ -61,72 +58,27 @@ pub(super) fn MessagePanel() -> impl IntoView {
     mark_deciding(page, move || {
         content.with(|it| if let Shown::Delivered(card, _) = it { card.deciding } else { None })
     });
+    let close = Some(Callback::new(move |()| close_card(page)));
     let card = move || match content.get() {
         Shown::Waiting(card, id, pile) => view! {
-            <MessageCard card>
+            <MessageCard facts=Facts::from(card) close>
                 <WaitingMoves id pile />
             </MessageCard>
         }
         .into_any(),
-        Shown::Delivered(card, reply) => {
-            let (checks, verdict) = (card.checks.clone(), card.verdict.clone());
-            let reply = reply.filter(|_| !page.embed_options.readonly);
-            scheduler::soon(reveal_deciding_check);
-            view! {
-                <MessageCard card>
-                    <CheckList checks />
-                    <footer>
-                        <p class="check-verdict" role="status">
-                            {t(verdict)}
-                        </p>
-                        {reply
-                            .map(|id| {
-                                view! {
-                                    <MoveButton id words="Deliver the reply" action=Action::Deliver class="first" />
-                                }
-                            })}
-                    </footer>
-                </MessageCard>
-            }
-            .into_any()
+        Shown::Delivered(card, Some(id)) if !page.embed_options.readonly => view! {
+            <MessageCard facts=Facts::from(card) close>
+                <MoveButton id words="Deliver the reply" action=Action::Deliver class="first" />
+            </MessageCard>
         }
+        .into_any(),
+        Shown::Delivered(card, _) => view! { <MessageCard facts=Facts::from(card) close /> }.into_any(),
         Shown::Nothing => view! { <Advice /> }.into_any(),
     };
     view! {
         <div class="message-panel">
             <Anew view=card />
         </div>
-    }
-}
-
-/// The name and the fields of a message, above its children.
-#[component]
-fn MessageCard(card: MessageFacts, children: Children) -> impl IntoView {
-    let page = use_page();
-    let move_line = move |_| page.state::<BoardState>().deciding.notify();
-    let field = |(name, value): (&'static str, Text)| {
-        view! {
-            <div>
-                <dt>{verbatim(name)}</dt>
-                <dd>{t(value)}</dd>
-            </div>
-        }
-    };
-    view! {
-        <section
-            class=format!("message-card hue{}", hue_of_eight(card.term))
-            role="dialog"
-            aria-labelledby="card-title"
-            tabindex="0"
-            on:scroll=move_line
-        >
-            <div class="message-head">
-                <h3 id="card-title">{t(card.name)} " " <small>{t(card.route)}</small></h3>
-                <CloseButton name="Close" close=move || close_card(page) />
-                <dl>{card.fields.into_iter().map(field).collect_view()}</dl>
-            </div>
-            {children()}
-        </section>
     }
 }
 

@@ -1,4 +1,4 @@
-//! The check that decided about a message: its place in the card, and its line to the entry in the picture.
+//! The line from the check that decided about a message to its entry in the picture.
 
 use leptos::prelude::*;
 use raft_sim_picture::geometry::path;
@@ -11,17 +11,9 @@ use crate::state::app_state::use_page;
 
 const CARD: &str = ".message-card";
 const CHECK: &str = ".check.decides";
-const VERDICT: &str = ".message-card footer";
 
 fn area(selector: &str) -> Option<DomRect> {
     browser::find(selector).map(|element| element.get_bounding_client_rect())
-}
-
-/// Scrolls a low card until its deciding check appears above the verdict. The page around an embed does not scroll.
-pub(super) fn reveal_deciding_check() {
-    if let (Some(card), Some(check), Some(verdict)) = (browser::find(CARD), area(CHECK), area(VERDICT)) {
-        card.set_scroll_top((check.bottom() + 4.0 - verdict.top()) as i32);
-    }
 }
 
 /// The line from the deciding check to its entry. The card and the picture are separate boxes, so it measures both.

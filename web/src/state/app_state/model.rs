@@ -34,6 +34,8 @@ pub struct Model {
     pub(crate) is_stale: bool,
     /// The network link under the pointer.
     pub(crate) pointed_link: Option<(ServerId, ServerId)>,
+    /// The message on which the pointer is down. Time waits, so that it is still there for the click.
+    pub(crate) pressed_message: Option<u64>,
     /// Writes the moving parts directly to their elements.
     pub(crate) painter: Painter,
     /// The places where the fact under the pointer appears.

@@ -1,0 +1,139 @@
+//! The card of a message: its fields, the checks of Figure 2 that its receiver makes, and their result.
+//!
+//! Each part of the page supplies the buttons. `www/styles/message-card.css` folds the card where its place is low.
+
+use leptos::prelude::*;
+use raft_sim_picture::card::Check;
+use raft_sim_scenario::text::Text;
+
+use super::board::BoardState;
+use crate::dom::flow::Anew;
+use crate::dom::signal::react;
+use crate::dom::widgets::{CloseButton, Expander};
+use crate::dom::{browser, scheduler};
+use crate::drawing::tint;
+use crate::state::app_state::use_page;
+use crate::state::facts::{Facts, deciding_check};
+use crate::text::language::t;
+
+/// The number of characters above which a value needs a row of its own.
+const LONG_VALUE: usize = 17;
+
+/// The card. Its elements stay while the facts change, so a button keeps the focus.
+#[component]
+pub fn MessageCard(
+    #[prop(into)] facts: Signal<Facts>,
+    /// Closes a card that the user has opened. Without it, the card is a fixed part of the page.
+    #[prop(optional_no_strip)]
+    close: Option<Callback<()>>,
+    /// The content between the verdict and the notes.
+    #[prop(optional)]
+    more: Option<AnyView>,
+    /// The buttons.
+    #[prop(optional)]
+    children: Option<Children>,
+) -> impl IntoView {
+    let page = use_page();
+    let is_unfolded = RwSignal::new(false);
+    let text = move |of: fn(&Facts) -> &Text| move || facts.with(|facts| t(of(facts).clone()));
+    let fields_and_checks = move || {
+        let Facts { fields, condition, checks, .. } = facts.get();
+        view! {
+            <CardFields fields />
+            <p class="card-condition" hidden=condition.is_empty()>
+                {t(condition.clone())}
+            </p>
+            <CheckList checks />
+        }
+    };
+    let notes = move || facts.get().notes.into_iter().map(|note| view! { <p>{t(note)}</p> }).collect_view();
+    react(move || {
+        facts.track();
+        scheduler::soon(reveal_deciding_check);
+    });
+    // The whiteboard draws a line from the deciding check, which must follow it.
+    let report_scrolling = move |_| page.state::<BoardState>().deciding.notify();
+    view! {
+        <section
+            class=move || format!("message-card hue{}", facts.with(|facts| tint(facts.term)))
+            role=close.map(|_| "dialog")
+            aria-labelledby="card-title"
+            tabindex="-1"
+            data-folded=move || !is_unfolded.get()
+        >
+            <div class="message-head">
+                <h2 id="card-title">{text(|facts| &facts.name)} " " <small>{text(|facts| &facts.detail)}</small></h2>
+                <Expander name="Show all" open=is_unfolded class="card-fold" />
+                {close.map(|close| view! { <CloseButton name="Close" close=move || close.run(()) /> })}
+            </div>
+            <div class="card-body" tabindex="0" on:scroll=report_scrolling>
+                <Anew view=fields_and_checks />
+                <p class="check-verdict" role="status" data-empty=move || facts.with(|facts| facts.verdict.is_empty())>
+                    {text(|facts| &facts.verdict)}
+                </p>
+                {more}
+                <div class="card-notes">
+                    <Anew view=notes />
+                </div>
+            </div>
+            {children.map(|buttons| view! { <div class="card-buttons">{buttons()}</div> })}
+        </section>
+    }
+}
+
+/// Names and values, on the tint of the surrounding term.
+#[component]
+pub fn CardFields(fields: Vec<(Text, Text)>) -> impl IntoView {
+    let field = |(name, value): (Text, Text)| {
+        let value = t(value);
+        let is_long = value.chars().count() > LONG_VALUE;
+        view! {
+            <div data-long=is_long>
+                <dt>{t(name)}</dt>
+                <dd>{value}</dd>
+            </div>
+        }
+    };
+    view! { <dl class="card-fields">{fields.into_iter().map(field).collect_view()}</dl> }
+}
+
+/// The steps of a receiver, each with its answer. The sign of a step says what the server did.
+#[component]
+pub fn CheckList(checks: Vec<Check>) -> impl IntoView {
+    let deciding = deciding_check(&checks);
+    let row = move |(index, check): (usize, Check)| {
+        let (sign, words) = match check.passes {
+            Some(true) => ("✓", "passed"),
+            Some(false) => ("✕", "failed"),
+            None => ("", "not reached"),
+        };
+        view! {
+            <li
+                class="check"
+                class:decides=deciding == Some(index)
+                data-number=index + 1
+                data-broken=check.is_broken
+                data-reached=check.passes.is_some()
+            >
+                <span>{t(check.question)}</span>
+                " "
+                <b>{t(check.answer)}</b>
+                <i role="img" aria-label=t(words)>
+                    {sign}
+                </i>
+            </li>
+        }
+    };
+    (!checks.is_empty())
+        .then(|| view! { <ol class="checks">{checks.into_iter().enumerate().map(row).collect_view()}</ol> })
+}
+
+/// Scrolls a low card until its deciding check appears above the verdict. The page around an embed does not scroll.
+fn reveal_deciding_check() {
+    let Some(body) = browser::find(".card-body") else { return };
+    body.set_scroll_top(0);
+    let area = |selector| browser::find(selector).map(|element| element.get_bounding_client_rect());
+    if let Some((check, verdict)) = area(".card-body > .checks > .decides").zip(area(".card-body > .check-verdict")) {
+        body.set_scroll_top((check.bottom() - verdict.top()).ceil() as i32);
+    }
+}

@@ -1,0 +1,138 @@
+//! The card of a message in a run that the clock moves, with which the user steps through Figure 2.
+//!
+//! This file decides what the card says and offers. `state/playback/following.rs` moves the run.
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod view;
+
+#[cfg(test)]
+mod tests;
+
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::network::Flight;
+use raft_sim_explain::exchange::{Fate, Leg, NextKind};
+use raft_sim_explain::{figure_2, message};
+use raft_sim_picture::card::{DecidingEntry, MessageFacts};
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
+use raft_sim_suite::readable::readable_value;
+
+use crate::state::embed_options::{Control, EmbedOptions};
+use crate::state::facts::Facts;
+use crate::state::keymap::Command;
+use crate::state::playback::Playback;
+use crate::state::quiz::Halt;
+use crate::text::common;
+
+/// The content of the card at one moment.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct FollowedCard {
+    /// The fields, and after the arrival the checks.
+    pub facts: Facts,
+    /// The entry that the picture marks.
+    pub deciding: Option<DecidingEntry>,
+    /// The sentence about the time of the arrival; may be empty.
+    pub timing: Text,
+    /// The checks that the receiver would make now.
+    pub forecast: Option<MessageFacts>,
+    /// The meanings of the fields, and the size.
+    pub explanations: Vec<Text>,
+    /// The actions on the message, with their labels.
+    pub moves: Vec<(Command, Text)>,
+    /// True if it offers to go back.
+    pub has_back: bool,
+    /// The main button.
+    pub onward: Option<Onward>,
+}
+
+/// The effect of the main button.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Onward {
+    /// It plays to the next arrival, and has this label.
+    Follow(Text),
+    /// It closes the card, and plays.
+    PlayOn,
+}
+
+impl FollowedCard {
+    /// Returns the card of the followed message.
+    pub fn of(playback: &Playback, options: EmbedOptions) -> Option<FollowedCard> {
+        let leg = playback.leg()?;
+        let world = playback.world();
+        let has_ended = leg.has_ended(world);
+        let flight = world.flights().into_iter().find(|flight| flight.id == leg.flight.id && flight.lost.is_none());
+        let mut card = FollowedCard { facts: facts(leg, &leg.sent), ..FollowedCard::default() };
+        if let Some(flight) = flight
+            && !playback.is_gliding()
+        {
+            card.moves = moves(flight, options);
+        }
+        // Anything but the fields could be the answer to a question.
+        if options.exam || matches!(playback.halt(), Some(Halt::Asked(_))) {
+            return Some(card);
+        }
+        if has_ended {
+            card.facts = facts(leg, &leg.ended);
+            match playback.time_of_passed_end() {
+                Some(time) => card.facts.condition = text!("Earlier, at {time}:", time = common::moment(time)),
+                None => card.deciding = leg.ended.deciding,
+            }
+        } else {
+            card.timing = leg.outlook(world);
+            // A forecast copies the world, which is too slow for each frame.
+            if !playback.is_playing() {
+                let forecast = flight.map(|flight| figure_2::on_arrival(world, flight));
+                card.forecast = forecast.filter(|forecast| !forecast.checks.is_empty());
+                card.explanations = explanations(world, &leg.flight);
+            }
+        }
+        if options.has(Control::Play) || options.has(Control::Step) {
+            card.has_back = playback.can_follow_back();
+            let play_on = options.has(Control::Play).then_some(Onward::PlayOn);
+            card.onward = follow_label(leg, has_ended).map(Onward::Follow).or(play_on);
+        }
+        Some(card)
+    }
+}
+
+fn facts(leg: &Leg, message: &MessageFacts) -> Facts {
+    let mut facts = Facts::from(message.clone());
+    if let (Some(body), [(_, value)]) = (leg.flight.parcel.of_program(), &mut facts.fields[..]) {
+        *value = Text::verbatim(readable_value(body));
+    }
+    facts
+}
+
+fn explanations(world: &World, flight: &Flight) -> Vec<Text> {
+    let explained = message::fields(world, flight).into_iter().filter(|field| !field.meaning.is_empty());
+    let mut lines: Vec<Text> = explained
+        .map(|field| text!("{field}: {meaning}", field = Text::verbatim(field.name), meaning = field.meaning))
+        .collect();
+    lines.push(text!("Sent at {time}, about {n} bytes.", time = common::moment(flight.sent), n = flight.size()));
+    lines
+}
+
+fn moves(flight: &Flight, options: EmbedOptions) -> Vec<(Command, Text)> {
+    let mut moves = vec![(Command::Drop, text!("Drop"))];
+    if !options.raftscope {
+        moves.push((Command::Hold, if flight.held.is_some() { text!("Release") } else { text!("Hold") }));
+        moves.push((Command::Duplicate, text!("Duplicate")));
+        moves.push((Command::Deliver, text!("Deliver now")));
+    }
+    moves.retain(|(command, _)| options.allows(*command));
+    moves
+}
+
+/// Returns `None` if there is nothing left to follow.
+fn follow_label(leg: &Leg, has_ended: bool) -> Option<Text> {
+    if has_ended {
+        return leg.next.map(|next| match next.kind {
+            NextKind::Reply => text!("Follow the reply →"),
+            NextKind::Retry => text!("Follow the next request →"),
+        });
+    }
+    leg.end.map(|_| match leg.fate {
+        Fate::Lost => text!("Follow it →"),
+        _ => text!("Follow it to {receiver} →", receiver = leg.flight.to),
+    })
+}

@@ -1,0 +1,143 @@
+//! The card of the followed message, with its buttons.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+
+use super::{FollowedCard, Onward};
+use crate::components::board::mark_deciding;
+use crate::components::message_card::{CheckList, MessageCard};
+use crate::dom::flow::{Anew, Each, When};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::widgets::Expander;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::{Page, use_page};
+use crate::state::keymap::{self, Command};
+use crate::state::playback::Playback;
+use crate::text::language::t;
+
+/// The card in its place.
+#[component]
+pub fn FollowedMessage() -> impl IntoView {
+    let page = use_page();
+    let card = present_card(page);
+    let facts = Memo::new(move |_| card.with(|card| card.facts.clone()));
+    let close = Callback::new(move |()| page.close_card());
+    let more = view! { <BeforeArrival card /> }.into_any();
+    react(move || {
+        if page.card_wants_focus.get() {
+            page.card_wants_focus.update_untracked(|wants| *wants = false);
+            scheduler::soon(focus_card);
+        }
+    });
+    view! {
+        <div class="card-place">
+            <MessageCard facts close=Some(close) more>
+                <CardButtons card />
+            </MessageCard>
+        </div>
+    }
+}
+
+/// Returns the content of the card, which follows the run.
+fn present_card(page: Page) -> RwSignal<FollowedCard> {
+    let card = RwSignal::new(FollowedCard::default());
+    react(move || {
+        page.followed.track();
+        page.moment.track();
+        page.playing.track();
+        page.halt.track();
+        if page.update(|model| model.playback.find_leg()) {
+            page.redraw_soon();
+        }
+        if let Some(content) = page.read(|playback| FollowedCard::of(playback, page.embed_options)) {
+            // The button that has the focus may not be part of the new content.
+            if browser::find(".message-card:focus-within").is_some() {
+                scheduler::soon(restore_focus);
+            }
+            card.set_if_new(content);
+        }
+    });
+    card
+}
+
+fn focus_card() {
+    if let Some(target) = browser::find(".message-card .first").or_else(|| browser::find(".message-card")) {
+        browser::focus_on(&target);
+    }
+}
+
+fn restore_focus() {
+    if browser::find(":focus").is_none() {
+        focus_card();
+    }
+}
+
+/// The time until the arrival, and two folded parts: the checks that the receiver would make now, and the meanings.
+#[component]
+fn BeforeArrival(card: RwSignal<FollowedCard>) -> impl IntoView {
+    let shows_forecast = RwSignal::new(false);
+    let shows_explanations = RwSignal::new(false);
+    let forecast = move || if shows_forecast.get() { card.with(|card| card.forecast.clone()) } else { None };
+    mark_deciding(use_page(), move || card.with(|card| card.deciding).or_else(|| forecast()?.deciding));
+    let checks = move || {
+        let forecast = forecast()?;
+        Some(view! {
+            <CheckList checks=forecast.checks />
+            <p class="check-verdict">{t(forecast.verdict)}</p>
+        })
+    };
+    let explanations = move || if shows_explanations.get() { card.get().explanations } else { Vec::new() };
+    view! {
+        <p class="card-timing" hidden=move || card.with(|card| card.timing.is_empty())>
+            {move || t(card.with(|card| card.timing.clone()))}
+        </p>
+        <div class="card-extra" hidden=move || card.with(|card| card.forecast.is_none())>
+            <Expander name="If it arrived now" open=shows_forecast />
+            <Anew view=checks />
+        </div>
+        <div class="card-extra" hidden=move || card.with(|card| card.explanations.is_empty())>
+            <Expander name="About its fields" open=shows_explanations />
+            <Each items=explanations children=|line: Text| view! { <p>{t(line)}</p> } />
+        </div>
+    }
+}
+
+#[component]
+fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
+    let page = use_page();
+    let move_button = move |(command, label): (Command, Text)| {
+        view! {
+            <button on:click=move |_| {
+                _ = page.command(command);
+            }>{t(label)} {(!page.is_embed).then(|| view! { <kbd>{t(keymap::shown(command))}</kbd> })}</button>
+        }
+    };
+    let label = move || match card.with(|card| card.onward.clone()) {
+        Some(Onward::Follow(label)) => t(label),
+        _ => t("Play on"),
+    };
+    let go_on = move |_| {
+        // The layout of an answer has no controls for time.
+        page.experiment_here();
+        if card.with_untracked(|card| card.onward == Some(Onward::PlayOn)) {
+            page.close_card();
+            page.play();
+        } else {
+            page.is_menu_open.set_if_new(false);
+            page.change(|playback| playback.follow(!browser::reduced_motion()));
+        }
+    };
+    view! {
+        <div class="message-moves" hidden=move || card.with(|card| card.moves.is_empty())>
+            <Each items=move || card.with(|card| card.moves.clone()) children=move_button />
+        </div>
+        <When holds=move || card.with(|card| card.has_back)>
+            <button on:click=move |_| page.change(Playback::follow_back)>{t("← Back")}</button>
+        </When>
+        <When holds=move || card.with(|card| card.onward.is_some())>
+            <button class="primary first" on:click=go_on>
+                {label}
+            </button>
+        </When>
+    }
+}
