@@ -35,14 +35,14 @@ test("a link from the share dialog replays the run to the same moment", async (t
 test("golden links give the digest that they carry, in wasm as natively", async (t) => {
   const folder = fileURLToPath(new URL("../links", import.meta.url));
   const names = ["v1", "v2"].flatMap((form) => readdirSync(`${folder}/${form}`).map((name) => `${form}/${name}`));
-  const rows = readFileSync(`${folder}/corrected.txt`, "utf8").matchAll(/^(v\d\/\S+) (\w+)$/gm);
+  const rows = readFileSync(`${folder}/corrected.txt`, "utf8").matchAll(/^tests\/links\/(\S+) (\w+)$/gm);
   const corrected = new Map([...rows].map(([, ...row]) => row));
   const page = await openPage(t);
   for (const name of names) {
     await t.test(name, async () => {
       const link = readFileSync(`${folder}/${name}`, "utf8").trim();
       await openLink(page, link);
-      const right = corrected.get(name.replace(".txt", ""));
+      const right = corrected.get(name);
       const digest = right ?? /digest=([0-9a-f]{16})/.exec(link)[1];
       const { violations } = await until(page, "the digest", (now) => now.digest === digest);
       // A promise that broke is said, and nothing else.

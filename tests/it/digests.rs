@@ -84,7 +84,7 @@ fn golden_links_replay_to_the_digest_that_they_carry() {
             let link = decode(link).expect("a link that opens");
             let Source::Scenario(scenario, _) = link.source else { panic!("{form}/{name} holds no scenario") };
             let digest = digest_at(&scenario, link.view.at.expect("a moment"));
-            let name = format!("{form}/{name}");
+            let name = format!("tests/links/{form}/{name}.txt");
             if Some(&digest) != corrected.get(&name).or(link.view.digest.as_ref()) {
                 wrong.push(format!("{name} {digest:016x}"));
             }

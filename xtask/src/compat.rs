@@ -46,26 +46,8 @@ const fn version(number: &'static str, commit: &'static str) -> Version {
     Version { number, commit, programs: &["core/cli", "tests"], scenarios: "core/library/scenarios", documents: &[] }
 }
 
-/// The released files whose result a correction of the protocol changes, each with the reason:
-/// `("tests/links/v2/figure-8.txt", "a leader commits no entry of an earlier term by counting (§5.4.2)")`.
-const CORRECTED: &[(&str, &str)] = &[
-    ("tests/links/v1/removed-server.txt", REMOVED),
-    ("tests/links/v2/chaos-0.txt", REMOVED),
-    ("tests/links/v2/chaos-1.txt", LEARNER),
-    ("tests/links/v2/chaos-3.txt", REMOVED),
-    ("tests/links/v2/removed-server.txt", REMOVED),
-    ("www/scenarios/removed-server.raft", REMOVED),
-    ("www/scenarios/bugs/lease-not-checked.raft", ANSWERS),
-    ("www/scenarios/bugs/read-before-current-term-commit.raft", ANSWERS),
-    ("www/scenarios/bugs/read-without-quorum.raft", ANSWERS),
-    ("www/scenarios/bugs/vote-ignores-lease.raft", ANSWERS),
-];
-
-const LEARNER: &str = "a voter that became a learner remembers it after a restart (§6)";
-/// The bug of the scenario leads to an old answer.
-const ANSWERS: &str = "since version 0.1.1, `raftlab check` also judges the answers to clients (§8)";
-
-const REMOVED: &str = "a removed server learns of its removal, and unseats no leader (§6)";
+/// The list of the released files whose result a correction has changed.
+const CORRECTED: &str = "tests/links/corrected.txt";
 
 /// A kind of file, with the result that each file keeps, and its test.
 type Kind = (&'static str, &'static str, fn(&Release, &str) -> Outcome);
@@ -103,7 +85,7 @@ pub fn compat() -> Outcome {
                 files.extend(files_with_ending(&release.folder, &release.folder.join(folder), ending)?);
             }
             // A list of differences is no link.
-            files.retain(|file| !file.ends_with("corrected.txt"));
+            files.retain(|file| file != CORRECTED);
             // A file that did not change is tested once.
             files.retain(|file| release.read(file).is_ok_and(|text| known.insert((kind, text))));
             let found = differing(&files, |file| test(&release, file));
@@ -111,7 +93,21 @@ pub fn compat() -> Outcome {
             differences.extend(found);
         }
     }
-    judge(&differences, CORRECTED)
+    judge(&differences, &corrections(&files::read(&root().join(CORRECTED))?))
+}
+
+/// Returns each file of the list with its reason, which is the last comment above it.
+fn corrections(list: &str) -> Vec<(&str, &str)> {
+    let mut rows = vec![];
+    let mut reason = "";
+    for line in list.lines() {
+        if let Some(comment) = line.strip_prefix('#') {
+            reason = comment.trim();
+        } else if let Some(file) = line.split_whitespace().next() {
+            rows.push((file, reason));
+        }
+    }
+    rows
 }
 
 /// Fails without the git history, which has the files of the releases.
@@ -139,7 +135,7 @@ fn judge(differences: &BTreeMap<String, String>, corrected: &[(&str, &str)]) -> 
         }
     }
     let outdated = corrected.iter().filter(|(file, _)| !differences.contains_key(*file));
-    wrong.extend(outdated.map(|(file, _)| format!("{file}: has the same result: delete its row in `CORRECTED`")));
+    wrong.extend(outdated.map(|(file, _)| format!("{file}: has the same result: delete its row in {CORRECTED}")));
     if wrong.is_empty() {
         return Ok(());
     }
@@ -297,6 +293,12 @@ mod tests {
         assert!(unexpected.contains("a.raft: line 3: S2 is leader"), "{unexpected}");
         let outdated = judge(&BTreeMap::new(), &[("a.raft", "S2 has the longer log")]).expect_err("no difference");
         assert!(outdated.contains("delete its row"), "{outdated}");
+    }
+
+    #[test]
+    fn a_corrected_file_has_the_reason_above_it() {
+        let list = "# The list.\n\n# votes\na.txt 1f\nb.raft\n\n# terms\nc.raft\n";
+        assert_eq!(corrections(list), [("a.txt", "votes"), ("b.raft", "votes"), ("c.raft", "terms")]);
     }
 
     #[test]
