@@ -236,14 +236,12 @@ fn a_run_with_a_backlog_from_earlier_settings_is_still_recovering() {
 
 #[test]
 fn a_run_that_never_reaches_the_speed_of_its_restart_is_cured_as_it_is() {
-    // Each heartbeat starts a new probe just before the reply to the last one arrives.
-    let text = format!(
-        "raft 1\nservers 3\nset latency 25ms\nset replication pipelined\nset window 4\nset batch 8\nset load 500/s\n\
-         {FOR_LOAD}at 0ms timeout S1\n"
-    );
-    let run = run_until(&text, ASKED_AT);
+    // Both streams wait behind a few very slow batches, while heartbeats keep the leader in office.
+    let text = "raft 1\nservers 3\nset latency 10ms\nset replication streaming\nset load 500/s\n\
+        at 0ms timeout S1\nat 1s set latency 100s\nat 1010ms set latency 10ms\n";
+    let run = run_until(text, ASKED_AT);
     let report = answer(&run);
-    assert_eq!(report.headline(), "The cluster commits 80 of 500 writes/s.");
+    assert_eq!(report.headline(), "The cluster commits none of its 500 writes/s.");
     assert!(report.is_stuck && report.lag.is_none());
     assert!(is_within_a_tenth(after_applying(&run, &report.suggestions[0]).committed_per_second(), 500));
 }

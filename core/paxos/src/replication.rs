@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 
 use raft_core::{
     Answer, Batch, Command, Effect, Entries, Index, Message, Note, Position, Progress, ProposalId, Replication,
-    ServerId, Sink, State, Window,
+    ServerId, Sink, State,
 };
 
 use crate::node::Node;
@@ -79,7 +79,7 @@ impl Node {
             return self.send_snapshot(follower, round, out);
         };
         let is_old = matches!(&self.role, Role::Leader(leader) if follower.next <= leader.taken);
-        let entries = self.log().entries_from(follower.next, if is_old { self.old_batch() } else { self.config.batch });
+        let entries = follower.next_entries(self.log(), if is_old { self.old_batch() } else { self.config.batch });
         follower.sent(&entries, round);
         self.send(follower.server, Message::AppendEntries { previous, entries, commit: self.commit, round }, out);
     }
@@ -100,8 +100,8 @@ impl Node {
         if follower.answered(round, round) {
             out.note(|| Note::ProbesAgain { follower: from, next: follower.next });
         }
-        if is_pipelined && follower.has_agreed() {
-            follower.state = State::Replicate { window: Window::default() };
+        if is_pipelined {
+            follower.begin_pipelining();
         }
     }
 

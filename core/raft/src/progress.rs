@@ -7,7 +7,7 @@
 use alloc::collections::VecDeque;
 
 use crate::ids::{Index, ServerId};
-use crate::log::Entry;
+use crate::log::{Batch, Entries, Entry, Log};
 use crate::node::Config;
 use crate::snapshot::Snapshot;
 
@@ -91,6 +91,9 @@ pub struct Sent {
     bytes: usize,
     /// The number of heartbeats that were sent before it.
     heartbeats: u64,
+    /// True if the follower has acknowledged only its first entries. A heartbeat repeats a probe together with newer
+    /// entries, so this happens whenever the reply to the shorter probe was still on its way.
+    is_partly_acknowledged: bool,
 }
 
 impl Sent {
@@ -156,11 +159,10 @@ impl Progress {
     /// Records an acknowledged index. Returns true if it is new.
     pub fn acknowledge(&mut self, matched: Index) -> bool {
         match &mut self.state {
-            State::Probe { in_flight } => {
-                if in_flight.is_some_and(|sent| matched >= sent.last) {
-                    *in_flight = None;
-                }
-            }
+            State::Probe { in_flight } => match in_flight {
+                Some(sent) if matched < sent.last => sent.is_partly_acknowledged |= matched >= self.next,
+                _ => *in_flight = None,
+            },
             State::Replicate { window } | State::Stream { window, .. } => window.remove_acknowledged(matched),
             // A follower with all entries of the snapshot receives entries again (§7).
             State::Snapshot { snapshot, .. } if matched >= snapshot.last.index => self.probe(),
@@ -190,14 +192,35 @@ impl Progress {
         }
     }
 
+    /// Returns the entries of the next message.
+    #[doc(hidden)]
+    #[inline]
+    pub fn next_entries(&self, log: &Log, batch: Batch) -> Entries {
+        let entries = log.entries_from(self.next, batch);
+        // If a probe grows with each heartbeat, no reply ever completes it, and only heartbeats send entries. That is
+        // too slow once more than a batch waits.
+        if let State::Probe { in_flight: Some(probe) } = self.state
+            && probe.is_partly_acknowledged
+            && self.next.0 + entries.len() as u64 <= log.last_index().0
+        {
+            let unacknowledged = probe.last.next().0.saturating_sub(self.next.0) as usize;
+            return log.entries_from(self.next, Batch { entries: unacknowledged.min(batch.entries), ..batch });
+        }
+        entries
+    }
+
     /// Records that entries were sent.
     pub fn sent(&mut self, entries: &[Entry], heartbeats: u64) {
         if entries.is_empty() {
             return;
         }
         let last = Index(self.next.0 + (entries.len() - 1) as u64);
-        let sent = Sent { last, bytes: entries.iter().map(|entry| entry.payload.len()).sum(), heartbeats };
+        let bytes = entries.iter().map(|entry| entry.payload.len()).sum();
+        let sent = Sent { last, bytes, heartbeats, is_partly_acknowledged: false };
         match &mut self.state {
+            State::Probe { in_flight: Some(probe) } => {
+                *probe = Sent { is_partly_acknowledged: probe.is_partly_acknowledged, ..sent };
+            }
             State::Probe { in_flight } => *in_flight = Some(sent),
             State::Replicate { window } | State::Stream { window, .. } => {
                 window.send(sent);
@@ -211,6 +234,23 @@ impl Progress {
     /// Returns true if the last matching entry is known, so that several messages can be in flight.
     pub fn has_agreed(&self) -> bool {
         matches!(self.state, State::Probe { in_flight: None }) && self.matched.next() == self.next
+    }
+
+    /// Allows several messages in flight if the search for the last matching entry is over.
+    #[doc(hidden)]
+    #[inline]
+    pub fn begin_pipelining(&mut self) {
+        if self.has_agreed() {
+            self.state = State::Replicate { window: Window::default() };
+        } else if let State::Probe { in_flight: Some(probe) } = self.state
+            && probe.is_partly_acknowledged
+        {
+            // The rest of the probe is still in flight. In the window, its loss is noticed like any other.
+            let mut window = Window::default();
+            window.send(probe);
+            self.next = probe.last.next();
+            self.state = State::Replicate { window };
+        }
     }
 
     /// Returns to one message at a time.
@@ -322,11 +362,13 @@ mod tests {
         assert_eq!(progress.matched, Index(7));
     }
 
+    fn sent(last: u64, bytes: usize, heartbeats: u64) -> Sent {
+        Sent { last: Index(last), bytes, heartbeats, is_partly_acknowledged: false }
+    }
+
     fn replicating() -> Progress {
         let mut window = Window::default();
-        [(5, 1), (6, 1), (7, 2)]
-            .into_iter()
-            .for_each(|(last, heartbeats)| window.send(Sent { last: Index(last), bytes: 10, heartbeats }));
+        [(5, 1), (6, 1), (7, 2)].into_iter().for_each(|(last, heartbeats)| window.send(sent(last, 10, heartbeats)));
         let state = State::Replicate { window };
         Progress { next: Index(8), matched: Index(4), state, ..Progress::new(ServerId(2), Index(0)) }
     }
@@ -369,8 +411,21 @@ mod tests {
     }
 
     fn probing(bytes: usize, heartbeats: u64) -> Progress {
-        let state = State::Probe { in_flight: Some(Sent { last: Index(5), bytes, heartbeats }) };
+        let state = State::Probe { in_flight: Some(sent(5, bytes, heartbeats)) };
         Progress { next: Index(5), matched: Index(3), state, ..Progress::new(ServerId(2), Index(0)) }
+    }
+
+    #[test]
+    fn pipelining_begins_when_any_entry_of_the_probe_is_acknowledged() {
+        let mut progress = Progress { next: Index(4), ..probing(10, 1) };
+        progress.acknowledge(Index(3));
+        progress.begin_pipelining();
+        assert!(!progress.is_pipelined());
+        progress.acknowledge(Index(4));
+        progress.begin_pipelining();
+        assert_eq!((progress.is_pipelined(), progress.matched, progress.next), (true, Index(4), Index(6)));
+        assert!(progress.answered(3, 3), "the rest of the probe is lost");
+        assert_eq!(progress.next, Index(5));
     }
 
     /// A long message may still be on its way, so it is lost only if a later heartbeat was answered.

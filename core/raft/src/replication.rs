@@ -24,7 +24,7 @@ use crate::log::{Command, Entries, Payload};
 use crate::message::{Message, NO_ROUND};
 use crate::node::{Backtrack, Node, Replication, Role};
 use crate::note::Note;
-use crate::progress::{Progress, State, Window};
+use crate::progress::{Progress, State};
 use crate::rules::RuleSet;
 use crate::step::{Answer, Effect, ProposalId, Sink, Timer};
 
@@ -198,7 +198,7 @@ impl Node {
         let next = progress.next;
         let log = self.storage.log();
         let Some(previous) = log.position(next.previous()) else { return self.send_snapshot(slot, out) };
-        let entries = log.entries_from(next, self.config.batch);
+        let entries = progress.next_entries(log, self.config.batch);
         progress.sent(&entries, heartbeats);
         progress.told = commit.min(progress.next.previous());
         let message = match progress.state {
@@ -239,9 +239,8 @@ impl Node {
         let pipelined = matches!(self.config.replication, Replication::Pipelined(_));
         if let Some(progress) = self.follower_mut(slot)
             && pipelined
-            && progress.has_agreed()
         {
-            progress.state = State::Replicate { window: Window::default() };
+            progress.begin_pipelining();
         }
         self.replicate_after_reply(slot, out);
         self.continue_transfer(from, rules, out);
