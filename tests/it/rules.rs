@@ -105,9 +105,10 @@ fn a_flood_of_messages_ends_with_a_message_in_the_story() {
     let snapshots = "set snapshot-every 1\nat 0ms crash S3\nat 1s restart S3\nat 2s partition S1 | S2 S3\n";
     check(&format!("rule snapshot-base = (last.index - 1)@last.term\n{snapshots}"), false);
     check(&format!("rule snapshot-base = 1000000000000@1\n{snapshots}"), false);
-    // Each message on a stream causes more messages if no entry matches, with or without time between them.
+    // If no entry matches, each stream breaks and opens the next, as fast as the links allow.
     let streams = "set replication streaming\nrule previous-matches = false\nat 0ms timeout S1\nat 1s write x=1\n";
-    check(streams, true);
+    check(streams, false);
+    check(&format!("set latency 10us\n{streams}"), true);
     check(&format!("set latency 0ms\n{streams}"), true);
 }
 

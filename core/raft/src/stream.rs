@@ -330,6 +330,10 @@ impl Node {
             return self.reopen_stream(out);
         }
         let Ok(matched) = self.accept_entries(previous, entries, commit, rules, out) else {
+            // After one loss, the whole window of the old stream fails here, and its successor is already requested.
+            if own_epoch != epoch {
+                return out.note(|| Note::IgnoresLate { from });
+            }
             out.note(|| Note::StreamBreaks { missing: previous.index });
             return self.reopen_stream(out);
         };
@@ -346,7 +350,7 @@ impl Node {
         self.storage.send_when_durable(reply, out);
     }
 
-    /// Closes the stream after a snapshot has replaced the log (§7). The next heartbeat opens a new one.
+    /// Closes the stream, as when a snapshot has replaced the log (§7). The next heartbeat opens a new one.
     pub(crate) fn close_stream(&mut self, out: &mut impl Sink) {
         if self.stream_stage() != StreamStage::Closed {
             self.set_stream_stage(StreamStage::Closed);
