@@ -183,6 +183,10 @@ impl Node {
     /// Changes the settings of a running server. A timer uses them when it is started again.
     pub fn configure(&mut self, config: Config, out: &mut impl Sink) {
         let had_check_quorum = self.config.check_quorum;
+        // The leader has dropped an earlier stream without telling this follower.
+        if config.streams() && !self.config.streams() {
+            self.close_stream(out);
+        }
         self.config = config;
         self.end_read_leases();
         if self.is_leader() && !had_check_quorum {
