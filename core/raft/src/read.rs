@@ -92,11 +92,12 @@ impl LeaderReads {
         self.heartbeats
     }
 
-    /// Returns the number of heartbeats that were sent up to a round, or 0 if that is too long ago.
+    /// Returns the number of heartbeats that were sent up to a round, or a lower bound if that is long ago.
     pub(crate) fn heartbeats_at(&self, round: u64) -> u64 {
         match self.heartbeat_rounds.iter().rev().position(|begun| *begun <= round) {
             Some(later) => self.heartbeats - later as u64,
-            None => 0,
+            // Too high a count would declare messages lost, so assume that all rounds for reads came before this one.
+            None => round.saturating_sub(self.round - self.heartbeats),
         }
     }
 
@@ -307,6 +308,7 @@ mod tests {
         assert_eq!([0, 1, 2, 3, 4, 5].map(|round| reads.heartbeats_at(round)), [0, 1, 1, 2, 3, 3]);
         (0..2 * KEPT_HEARTBEATS).for_each(|_| _ = reads.begin_round(RoundCause::Heartbeat));
         assert_eq!(reads.heartbeat_rounds.len(), KEPT_HEARTBEATS);
-        assert_eq!((reads.heartbeats_at(5), reads.heartbeats_at(reads.round() - 1)), (0, reads.heartbeats() - 1));
+        assert_eq!((reads.heartbeats_at(5), reads.heartbeats_at(reads.round() - 1)), (3, reads.heartbeats() - 1));
+        assert_eq!([0, 1, 2, 3, 4].map(|round| reads.heartbeats_at(round)), [0, 0, 0, 1, 2]);
     }
 }
