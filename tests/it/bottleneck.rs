@@ -274,7 +274,7 @@ fn a_change_after_which_the_present_elections_go_on_comes_last_and_has_a_warning
         "raft 1\nseed 26\nset latency 20ms..24ms\nset replication pipelined\nset window 64\nset load 228/s\n{FOR_LOAD}\
          at 0ms timeout S1\nat 1s set entry-size 2KB; set window-bytes 16KB; set bandwidth 319KB/s\n"
     );
-    let report = answer(&run_until(&text, ASKED_AT));
+    let report = answer(&run_until(&text, Time::seconds(3)));
     let [first, .., last] = &report.suggestions[..] else { panic!("{report:?}") };
     assert!(last.name == "Twice the bandwidth", "{:?}", names(&report));
     assert!(last.figures.tenths_per_second > first.figures.tenths_per_second);

@@ -7,5 +7,5 @@ pub const MOST_IN_FLIGHT: usize = 20_000;
 /// even at one instant.
 pub const MOST_IN_SPAN: u64 = 10_000;
 
-/// The same after the limit was reached once. The cluster no longer works, but its run has to end.
+/// The same during a flood. The cluster no longer works, but its run has to end.
 pub const MOST_IN_SPAN_LATER: u64 = 1_000;

@@ -101,7 +101,7 @@ fn caps() -> String {
         ("Messages in flight", format!("{MOST_IN_FLIGHT}")),
         (
             "Messages per 100 ms, excluding `load`",
-            format!("{MOST_IN_SPAN}; once exceeded, {MOST_IN_SPAN_LATER} for the rest of the run"),
+            format!("{MOST_IN_SPAN}; once exceeded, {MOST_IN_SPAN_LATER} until none is dropped for a second"),
         ),
         ("Simulated time", format!("{} hours", MAX_TIME.0 / Time::seconds(3_600).0)),
     ];

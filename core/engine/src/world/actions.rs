@@ -165,6 +165,7 @@ impl World {
     fn set(&mut self, set: &Set, action: &Action, trace: &mut Trace) {
         Arc::make_mut(&mut self.settings).apply(set);
         self.set_load();
+        self.speed_up_links();
         for id in self.ids().collect::<Vec<_>>() {
             let config = self.config_of(id);
             if let Some(process) = self.process_mut(id) {

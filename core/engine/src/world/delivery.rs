@@ -4,32 +4,22 @@
 //! the page can show it. Cuts are checked again on arrival, along with the state of the receiver.
 
 use alloc::sync::Arc;
+use alloc::vec::Vec;
 
 use raft_core::{Input, Time};
 use raft_paxos::Vote;
-use raft_sim_scenario::network_limits::{MOST_IN_FLIGHT, MOST_IN_SPAN, MOST_IN_SPAN_LATER};
+use raft_sim_scenario::network_limits::MOST_IN_FLIGHT;
 use raft_sim_scenario::programs::contract::Input::Message;
 use raft_sim_scenario::{self as scenario, MessageKind, Settings};
 
 use super::event_log::{MessageSummary, Trace, Trip, What};
 use super::event_queue::Event;
 use super::kv_store::{Operation, Request};
-use super::network::{Flight, Full, Loss, Parcel, Place};
+use super::lane_queue::Transmission;
+use super::network::{Flight, Full, Lane, Loss, Parcel, Place};
 use super::node_host::{Host, Server};
 use super::rng::Purpose;
 use crate::world::World;
-
-/// The time over which the network counts messages.
-pub(super) const SPAN: Time = Time::millis(100);
-
-/// The most messages in this time that a write of the load can cause for each server.
-const MAX_MESSAGES_PER_WRITE: u64 = 10;
-
-/// So many messages in this time are certainly not too many.
-const FEW: u64 = 100;
-
-/// A message with more entries counts as several.
-const ENTRIES_PER_MESSAGE: usize = 64;
 
 /// Delivery of messages.
 impl World {
@@ -89,9 +79,7 @@ impl World {
         } else {
             self.setup.random.happens(percent, Purpose::Loss, random_key, self.now, nth).then_some(Loss::Chance)
         };
-        let departure = self.transmit(from, to, &parcel, vote.as_deref());
-        let is_ordered = self.settings_between(from, to).ordered_links;
-        let due = self.network.in_order(from, to, parcel.lane(), is_ordered, departure + travel_time);
+        let due = self.transmit(id, from, to, &parcel, vote.as_deref(), travel_time);
         // A held message stops halfway along its link.
         let half = self.now + Time(due.since(self.now).0 / 2);
         let by_hand = manual && between_servers && lost.is_none();
@@ -117,21 +105,7 @@ impl World {
         if self.queue.arriving() + self.network.held.len() >= MOST_IN_FLIGHT {
             return true;
         }
-        let sent = self.network.count_sent(self.now, 1);
-        if sent <= FEW {
-            return false;
-        }
-        // Only a busy network pays for weighing each message by its entries.
-        let sent = self.network.count_sent(self.now, (parcel.entries() / ENTRIES_PER_MESSAGE) as u64);
-        if sent <= MOST_IN_SPAN_LATER {
-            return false;
-        }
-        // The load is a number of writes per second.
-        let of_load = u64::from(self.settings.all().load) * SPAN.0 / 1_000_000 * MAX_MESSAGES_PER_WRITE;
-        let limit = MOST_IN_SPAN + of_load * self.servers.len() as u64;
-        // The flag is never reset: after one flood, the lower limit above applies, so that the run ends soon.
-        self.network.is_flooded |= sent > limit;
-        self.network.is_flooded
+        self.network.flood_guard.drops(self.now, parcel.entries(), self.settings.all().load, self.servers.len())
     }
 
     fn travel_time(&self, from: Place, to: Place, nth: u64) -> Time {
@@ -146,18 +120,48 @@ impl World {
         random.time(&settings.latency, Purpose::Latency, random_key, self.now, nth)
     }
 
-    /// Returns the time at which the last byte of a message has left. A link transmits one message after another.
-    fn transmit(&mut self, from: Place, to: Place, parcel: &Parcel, vote: Option<&Vote>) -> Time {
-        let rate = match (from.server(), to.server()) {
-            (Some(from), Some(to)) => self.settings.bandwidth(from, to),
-            _ => 0,
+    /// Puts a message on its link, and returns its arrival.
+    fn transmit(
+        &mut self,
+        flight: u64,
+        from: Place,
+        to: Place,
+        parcel: &Parcel,
+        vote: Option<&Vote>,
+        latency: Time,
+    ) -> Time {
+        let rate = self.bandwidth(from, to);
+        let lane = parcel.lane();
+        let is_ordered = lane == Lane::Stream || self.settings_between(from, to).ordered_links;
+        let duration = match rate {
+            0 if !is_ordered => return self.now + latency,
+            0 => Time::ZERO,
+            // This cannot overflow: every message is far smaller than a terabyte.
+            _ => Time(vote.map_or_else(|| parcel.size(), Vote::size) as u64 * 1_000_000 / u64::from(rate)),
         };
-        let size = vote.map_or_else(|| parcel.size(), Vote::size) as u64;
-        // This cannot overflow: every message is far smaller than a terabyte.
-        match (size * 1_000_000).checked_div(rate.into()) {
-            Some(micros) => self.network.queue_up(from, to, parcel.lane(), self.now, Time(micros)),
-            // A rate of 0 means unlimited bandwidth.
-            None => self.now,
+        let transmission = Transmission { flight, rate, duration, latency, is_ordered };
+        self.network.lanes.get_or_default((from, to, lane)).send(self.now, transmission)
+    }
+
+    /// Returns the bytes per second of a link; 0 means unlimited.
+    fn bandwidth(&self, from: Place, to: Place) -> u32 {
+        match (from, to) {
+            (Place::Server(from), Place::Server(to)) => self.settings.bandwidth(from, to),
+            _ => 0,
+        }
+    }
+
+    /// Applies a higher bandwidth to the messages that have not left yet. Held messages stay as they are.
+    pub(super) fn speed_up_links(&mut self) {
+        let lanes: Vec<_> = self.network.lanes.iter().map(|(key, _)| *key).collect();
+        for (from, to, lane) in lanes {
+            let rate = self.bandwidth(from, to);
+            for (id, due) in self.network.lanes.get_or_default((from, to, lane)).speed_up(self.now, rate) {
+                let Some(mut flight) = self.queue.take_arrival(id) else { continue };
+                Arc::make_mut(&mut flight).due = due;
+                // A lost message may now be past the point at which it disappears.
+                self.schedule(flight.ends().max(self.now), Event::Arrival(flight));
+            }
         }
     }
 

@@ -71,6 +71,9 @@ impl World {
         if let Some(next) = self.load.next.take() {
             self.queue.remove(&next);
         }
+        if rate < self.load.rate {
+            self.network.flood_guard.restart_count();
+        }
         self.load = Load { rate, since: self.now, nth: 0, is_draining: self.is_under_heavy_load(), ..self.load };
         self.metrics.start_writes(self.now);
         self.next_load();

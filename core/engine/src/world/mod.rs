@@ -16,6 +16,8 @@
 
 pub mod rng;
 pub mod network;
+mod lane_queue;
+mod flood_guard;
 pub(crate) mod message_summary;
 pub mod kv_store;
 pub mod kv_snapshot;

@@ -11,8 +11,9 @@ use raft_core::{Envelope, Message, ServerId, Time, clone_by_field};
 use raft_paxos::Vote;
 use raft_sim_scenario::MessageKind;
 
-use super::delivery::SPAN;
+use super::flood_guard::FloodGuard;
 use super::kv_store::{ClientId, Operation, Outcome};
+use super::lane_queue::LaneQueue;
 
 /// An end of a link.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -213,19 +214,13 @@ pub struct Network {
     pub holds: Vec<Hold>,
     /// The held messages in sending order.
     pub held: Vec<Arc<Flight>>,
-    /// The time until which a lane of a link is busy with earlier messages.
-    busy: SortedMap<(Place, Place, Lane), Time>,
-    /// The arrival of the last message on each lane that keeps its order.
-    last_arrivals: SortedMap<(Place, Place, Lane), Time>,
+    /// The lanes that have had a limited bandwidth or ordered messages.
+    pub(super) lanes: SortedMap<(Place, Place, Lane), LaneQueue>,
     /// The time of the last messages, with the number of messages on each link at that time. It gives several messages
     /// on one link at one time different random numbers.
     sent_at: Time,
     sent_now: Vec<((Place, Place), u64)>,
-    /// The end of the current [`SPAN`], in which messages are counted to detect a flood.
-    span_end: Time,
-    sent_in_span: u64,
-    /// True if the servers once sent more messages than the network carries.
-    pub(crate) is_flooded: bool,
+    pub(super) flood_guard: FloodGuard,
     /// The first message that was dropped because there were too many.
     pub(crate) full: Option<Full>,
 }
@@ -238,19 +233,7 @@ pub(crate) struct Full {
     pub(crate) is_reported: bool,
 }
 
-clone_by_field!(Network {
-    cuts,
-    holds,
-    held,
-    busy,
-    last_arrivals,
-    sent_at,
-    sent_now,
-    span_end,
-    sent_in_span,
-    is_flooded,
-    full
-});
+clone_by_field!(Network { cuts, holds, held, lanes, sent_at, sent_now, flood_guard, full });
 
 impl Network {
     /// Returns true if a link is cut in this direction.
@@ -266,38 +249,9 @@ impl Network {
         !self.holds.is_empty() || !self.held.is_empty()
     }
 
-    /// Reserves a lane for the duration `takes`, after all earlier messages. Returns the end of the transmission.
-    pub(crate) fn queue_up(&mut self, from: Place, to: Place, lane: Lane, now: Time, takes: Time) -> Time {
-        let free = self.busy.get_or_default((from, to, lane));
-        *free = now.max(*free) + takes;
-        *free
-    }
-
     /// Returns the remaining time of the longest queue in front of a link.
     pub(crate) fn longest_queue(&self, now: Time) -> Time {
-        self.busy.values().map(|free| free.since(now)).max().unwrap_or(Time::ZERO)
-    }
-
-    /// Returns the arrival of a message that would arrive at `due`. On an ordered link, and on a stream, a message
-    /// arrives after the one before it. Other messages can overtake each other.
-    pub(crate) fn in_order(&mut self, from: Place, to: Place, lane: Lane, is_ordered: bool, due: Time) -> Time {
-        if !is_ordered && lane != Lane::Stream {
-            return due;
-        }
-        let last = self.last_arrivals.get_or_default((from, to, lane));
-        *last = due.max(*last);
-        *last
-    }
-
-    /// Counts messages, and returns their number in the current [`SPAN`].
-    #[inline]
-    pub(crate) fn count_sent(&mut self, now: Time, messages: u64) -> u64 {
-        if now >= self.span_end {
-            self.span_end = now + SPAN;
-            self.sent_in_span = 0;
-        }
-        self.sent_in_span += messages;
-        self.sent_in_span
+        self.lanes.values().map(|lane| lane.backlog(now)).max().unwrap_or(Time::ZERO)
     }
 
     /// Counts the messages of one link at one instant, from 0.
