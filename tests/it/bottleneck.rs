@@ -257,14 +257,15 @@ fn a_change_that_leaves_a_growing_disk_queue_does_not_come_first() {
 }
 
 #[test]
-fn group_commit_over_a_long_disk_queue_has_a_warning() {
-    let lines =
-        "servers 3, set latency 1ms, set fsync 10ms, set replication pipelined, set load 200/s, at 0ms timeout S1";
+fn a_change_that_deposes_the_leader_has_a_warning() {
+    // The near follower is cut off, and raises its term with each timeout.
+    let lines = "servers 3, set latency 1ms, set latency 30ms on S1-S2, set replication pipelined, set load 50/s, \
+        at 0ms timeout S1, at 200ms isolate S3";
     let warning = |millis| {
         let report = answer_to(lines, millis);
-        report.suggestions.into_iter().find(|it| it.name == "Group commit").expect("the cure").warning
+        report.suggestions.into_iter().find(|it| it.name == "Heal all links").expect("the cure").warning
     };
-    assert_eq!(warning(0), None);
+    assert_eq!(warning(210), None);
     assert_eq!(warning(2_000).as_deref(), Some("Tried on the present run, this deposed the leader S1."));
 }
 

@@ -163,10 +163,15 @@ impl World {
 
     /// Changes a setting, and passes the new configuration to every server that is up.
     fn set(&mut self, set: &Set, action: &Action, trace: &mut Trace) {
+        let before = self.settings.clone();
         Arc::make_mut(&mut self.settings).apply(set);
         self.set_load();
         self.speed_up_links();
         for id in self.ids().collect::<Vec<_>>() {
+            // With group commit, no queue builds up in front of the disk.
+            if !before.of_server(id).disk_blocks {
+                self.speed_up_disk(id);
+            }
             let config = self.config_of(id);
             if let Some(process) = self.process_mut(id) {
                 process.node.configure(config, &mut trace.outbox);

@@ -18,17 +18,17 @@ use super::rng::Purpose;
 use crate::world::World;
 
 impl World {
-    /// Returns the duration of a disk write that starts now.
-    fn write_time(&self, id: ServerId) -> Time {
+    /// Returns the duration of a disk write that a server issues at a time.
+    fn write_time(&self, id: ServerId, issued: Time) -> Time {
         let settings = self.settings.of_server(id);
         let random_key = [u64::from(id.0), 0];
         let random = self.setup.random;
         if settings.fsync_slow > Time::ZERO
-            && random.happens(settings.slow_share, Purpose::SlowWrite, random_key, self.now, 0)
+            && random.happens(settings.slow_share, Purpose::SlowWrite, random_key, issued, 0)
         {
             return settings.fsync_slow;
         }
-        settings.fsync + random.time(&(Time::ZERO..settings.fsync_jitter), Purpose::WriteTime, random_key, self.now, 0)
+        settings.fsync + random.time(&(Time::ZERO..settings.fsync_jitter), Purpose::WriteTime, random_key, issued, 0)
     }
 
     /// Starts a disk write. Returns its token if the server may treat it as complete at once: the write takes no time,
@@ -40,7 +40,7 @@ impl World {
         write: Write,
         recorder: &mut Recorder,
     ) -> Option<Token> {
-        let duration = self.write_time(id);
+        let duration = self.write_time(id, self.now);
         let now = self.now;
         let habits = self.setup.in_force.habits;
         let blocks = self.settings.of_server(id).disk_blocks;
@@ -72,6 +72,30 @@ impl World {
         process.disk.unsynced.push_back(Unsynced { token, write, since: now, due, key });
         self.measure_block(id);
         early.then_some(token)
+    }
+
+    /// Applies a faster disk, or group commit, to the writes that wait behind the one in progress.
+    pub(super) fn speed_up_disk(&mut self, id: ServerId) {
+        let shares_flush = self.settings.of_server(id).disk_blocks;
+        let Some(process) = self.process_mut(id) else { return };
+        let Some(mut old_start) = process.disk.unsynced.front().map(|first| first.due) else { return };
+        let mut writes = core::mem::take(&mut process.disk.unsynced);
+        let mut due = old_start;
+        for (position, write) in writes.iter_mut().skip(1).enumerate() {
+            if position == 0 || !shares_flush {
+                due = due + self.write_time(id, write.since).min(write.due.since(old_start));
+            }
+            old_start = write.due;
+            if due < write.due
+                && let Some(event) = self.queue.remove(&(write.due, write.key))
+            {
+                write.due = due;
+                write.key = self.schedule(due, event);
+            }
+        }
+        if let Some(process) = self.process_mut(id) {
+            process.disk.unsynced = writes;
+        }
     }
 
     /// A disk write is complete.
