@@ -5,15 +5,9 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, Scope, Set, Step, text};
 
-use super::remarks::disk_queue;
-
 /// Returns the settings that suit a load, except those that the run has set itself.
 pub fn companions(run: &Run) -> Vec<Set> {
-    let mut unset = companions::unset(run.scenario(), past_steps(run));
-    // A leader that had to wait for its whole queue would be deposed.
-    if disk_queue(run.world()).is_some() {
-        unset.retain(|companion| companion.change != GROUP_COMMIT);
-    }
+    let unset = companions::unset(run.scenario(), past_steps(run));
     unset.into_iter().map(|companion| Set { change: companion.change, on: Scope::All }).collect()
 }
 

@@ -115,24 +115,19 @@ fn other_values(world: &World, setting: &Setting, scopes: &[Scope]) -> Option<Te
     Some(text!("Set separately: {values}.", values))
 }
 
-/// Describes the queued work, which keeps its due time when the setting changes.
+/// Describes the queued work, which delays the effect of a change.
 fn queue(world: &World, setting: &Setting) -> Option<Text> {
     match setting.name {
         "fsync" => {
             let (server, wait) = disk_queue(world)?;
             let time = common::length(wait);
-            Some(text!(
-                "The disk of {server} is busy for another {time}. A change affects only new writes.",
-                server,
-                time
-            ))
+            Some(text!("The disk of {server} is busy for another {time}.", server, time))
         }
-        "disk-blocks" if !world.settings().all().disk_blocks => {
-            let (server, wait) = disk_queue(world)?;
-            let time = common::length(wait);
-            Some(text!("Switching this on now blocks {server} for {time}, which can cause an election.", server, time))
+        "bandwidth" => {
+            let time = common::length(network_queue(world)?);
+            Some(text!("Queued messages need up to {time} more.", time))
         }
-        "latency" | "bandwidth" => {
+        "latency" => {
             let time = common::length(network_queue(world)?);
             Some(text!("Queued messages need up to {time} more. A change affects only new messages.", time))
         }
@@ -141,7 +136,7 @@ fn queue(world: &World, setting: &Setting) -> Option<Text> {
 }
 
 /// Returns the server whose disk is busy for longest, if that is much longer than a write takes now.
-pub(super) fn disk_queue(world: &World) -> Option<(ServerId, Time)> {
+fn disk_queue(world: &World) -> Option<(ServerId, Time)> {
     let queues = world.servers().iter().filter_map(|server| {
         let wait = server.process()?.disk.unsynced.back()?.due.since(world.now());
         let settings = world.settings().of_server(server.id);

@@ -98,7 +98,6 @@ fn remarks_name_other_values_queues_and_settings_without_effect() {
         ("set latency 50ms on S1-S3\nset latency 1ms on S2->S1", "latency", "50 ms for S1–S3; 1 ms for S2→S1."),
         ("protocol multi-paxos", "pre-vote", "Multi-Paxos has no PreVote here."),
         (DISK_QUEUE, "fsync", "30 ms for S1. The disk of S1 is busy for another"),
-        (DISK_QUEUE, "disk-blocks", "Switching this on now blocks S1"),
         ("set latency 1s\nat 900ms set latency 1ms", "latency", "Queued messages need up to"),
     ] {
         let remarks = remarks::all(after_one_second(lines).run(), row(name), &[Scope::All]);
@@ -120,7 +119,7 @@ fn the_first_load_brings_the_settings_that_the_run_does_not_set() {
     assert_eq!(load::companions(playback.run()), []);
 
     let over_a_queue = load::companions(after_one_second(DISK_QUEUE).run());
-    assert!(over_a_queue.iter().all(|set| set.change != Change::DiskBlocks(true)));
+    assert!(over_a_queue.iter().any(|set| set.change == Change::DiskBlocks(true)));
 }
 
 #[test]
