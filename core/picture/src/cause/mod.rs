@@ -96,7 +96,9 @@ impl<'a> Moment<'a> {
     /// Adds a message that has just reached its receiver.
     #[doc(hidden)]
     pub fn show_arrived(&mut self, world: &World, flight: &'a Flight) {
-        let state = message_state(world, flight);
+        let mut state = message_state(world, flight);
+        // The leader knows by now what a reply has told it, so each one would pass for that of a heartbeat.
+        state.is_routine &= !state.is_reply();
         self.messages.retain(|message| message.id != flight.id);
         self.insert_message(MessageState { share: 1.0, has_ended: true, is_held: false, cut_at: None, ..state });
     }
@@ -104,9 +106,8 @@ impl<'a> Moment<'a> {
     /// Lets one message stand out, if the moment has it. The others become grey dots.
     #[doc(hidden)]
     pub fn single_out(&mut self, id: u64) {
-        if self.messages.iter().all(|message| message.id != id) {
-            return;
-        }
+        let Some(followed) = self.messages.iter().find(|message| message.id == id) else { return };
+        self.checks.retain(|check| checker_of(followed) == Some(Place::Server(check.server)));
         for message in &mut self.messages {
             message.is_followed = message.id == id;
             message.is_cause = message.is_followed;
@@ -114,7 +115,6 @@ impl<'a> Moment<'a> {
             message.is_muted = !message.is_followed;
         }
         self.latest_request = None;
-        self.checks.clear();
     }
 
     /// Hides some messages until the reader asks for them.

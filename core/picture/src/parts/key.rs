@@ -121,7 +121,9 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Ite
     // In motion, the signs of single messages would come and go too fast to be read.
     let has_timers = sheet.moment.servers.iter().any(|server| server.timer.is_some());
     if has_timers && sheet.seating.key.is_some() && sheet.view.arrangement != Arrangement::Logs && !sheet.is_busy() {
-        lasting.push(item(Sign::Dot, text::HEARTBEAT));
+        // Beside a followed message, every request is a dot.
+        let has_followed = sheet.moment.messages.iter().any(|message| message.is_followed);
+        lasting.push(if has_followed { item(Sign::Dot, text!("request")) } else { item(Sign::Dot, text::HEARTBEAT) });
         lasting.push(item(Sign::HollowDot, text::REPLY));
     }
     lasting.extend(check_items(sheet));

@@ -104,6 +104,9 @@ impl<'m> Placed<'m> {
     /// Returns true if a still shows the token for the first time, so that the page fades it in.
     pub fn is_new(&self, sheet: &Sheet<'_>) -> bool {
         let message = self.queue.first();
+        if message.is_followed {
+            return false;
+        }
         let was_unseen = || sheet.view.motion.earlier(message).is_none_or(|spot| spot.is_new || spot.share == 0.0);
         message.has_ended || !sheet.view.is_moving && was_unseen()
     }
