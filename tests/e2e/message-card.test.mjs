@@ -148,6 +148,16 @@ test("the card's actions have keys, and closing it resumes the run that its clic
   assert.equal((await state(page)).playing, true);
 });
 
+test("a rejection leads back to its request, whose card and caption say why", async (t) => {
+  const page = await openRun(t, REPAIR.replace("&at=24ms", "&at=35ms"), { reducedMotion: "reduce" });
+  await button(page, /, from S2 to S1/).click();
+  await button(card(page), "Its request").click();
+  await card(page).locator(".check.decides", { hasText: "ends at index 2" }).waitFor();
+  await page.locator(".hint .says", { hasText: /S2 rejects/ }).waitFor();
+  await button(card(page), "Follow the reply").click();
+  await verdict(page, /S1 tries again/);
+});
+
 const PLACES = {
   "a low window": { viewport: { width: 1366, height: 650 } },
   "a phone": { viewport: { width: 390, height: 844 } },

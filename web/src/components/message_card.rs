@@ -103,9 +103,9 @@ pub fn CheckList(checks: Vec<Check>) -> impl IntoView {
     let deciding = deciding_check(&checks);
     let row = move |(index, check): (usize, Check)| {
         let (sign, words) = match check.passes {
-            Some(true) => ("✓", "passed"),
-            Some(false) => ("✕", "failed"),
-            None => ("", "not reached"),
+            Some(true) => ("✓", t("passed")),
+            Some(false) => ("✕", t("failed")),
+            None => ("", t("not reached")),
         };
         view! {
             <li
@@ -118,7 +118,7 @@ pub fn CheckList(checks: Vec<Check>) -> impl IntoView {
                 <span>{t(check.question)}</span>
                 " "
                 <b>{t(check.answer)}</b>
-                <i role="img" aria-label=t(words)>
+                <i role="img" aria-label=words>
                     {sign}
                 </i>
             </li>

@@ -14,7 +14,8 @@ pub fn present(page: Page) -> Memo<Caption> {
     Memo::new(move |_| {
         // A caption changes in the same frame as the roles in the picture.
         page.cluster.track();
-        page.watch(Playback::caption)
+        page.followed.track();
+        page.watch(Playback::caption_beside_card)
     })
 }
 

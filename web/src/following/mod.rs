@@ -39,8 +39,8 @@ pub struct FollowedCard {
     pub explanations: Vec<Text>,
     /// The actions on the message, with their labels.
     pub moves: Vec<(Command, Text)>,
-    /// True if it offers to go back.
-    pub has_back: bool,
+    /// The label of the button that goes back.
+    pub back: Option<Text>,
     /// The main button.
     pub onward: Option<Onward>,
 }
@@ -87,7 +87,9 @@ impl FollowedCard {
             }
         }
         if options.has(Control::Play) || options.has(Control::Step) {
-            card.has_back = playback.can_follow_back();
+            let names_request = playback.leads_back_to_request() && !playback.is_gliding();
+            let back = if names_request { text!("← Its request") } else { text!("← Back") };
+            card.back = playback.can_follow_back().then_some(back);
             let play_on = options.has(Control::Play).then_some(Onward::PlayOn);
             card.onward = follow_label(leg, has_ended).map(Onward::Follow).or(play_on);
         }

@@ -1,3 +1,5 @@
+//! Following a message as its card offers it, without a browser.
+
 use raft_core::Time;
 use raft_sim_scenario::{Action, Select, parse};
 
@@ -68,7 +70,7 @@ fn back_retraces_each_card_and_its_moment() {
         playback.follow_back();
         assert_eq!((card(&mut playback), position(&playback)), earlier);
     }
-    assert!(!card(&mut playback).has_back);
+    assert_eq!(card(&mut playback).back, None);
 }
 
 #[test]
@@ -131,5 +133,5 @@ fn an_exam_has_only_fields_and_an_embed_without_controls_gains_none() {
     let exam = with("exam", "1");
     assert!(!exam.facts.fields.is_empty() && exam.facts.checks.is_empty() && exam.facts.verdict.is_empty());
     let bare = with("controls", "0");
-    assert_eq!((exam.onward, bare.onward, bare.has_back), (None, None, false));
+    assert_eq!((exam.onward, bare.onward, bare.back), (None, None, None));
 }

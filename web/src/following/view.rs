@@ -131,8 +131,10 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
         <div class="message-moves" hidden=move || card.with(|card| card.moves.is_empty())>
             <Each items=move || card.with(|card| card.moves.clone()) children=move_button />
         </div>
-        <When holds=move || card.with(|card| card.has_back)>
-            <button on:click=move |_| page.change(Playback::follow_back)>{t("← Back")}</button>
+        <When holds=move || card.with(|card| card.back.is_some())>
+            <button on:click=move |_| {
+                page.change(Playback::follow_back)
+            }>{move || t(card.with(|card| card.back.clone().unwrap_or_default()))}</button>
         </When>
         <When holds=move || card.with(|card| card.onward.is_some())>
             <button class="primary first" on:click=go_on>

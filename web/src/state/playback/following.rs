@@ -4,10 +4,20 @@
 //! Finding a leg needs a replay whose code loads with the card, so opening the card only notes the message.
 
 use raft_core::Time;
+use raft_sim_engine::timeline::{Timeline, is_routine};
+use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Leg};
+use raft_sim_explain::narration::line;
+use raft_sim_explain::situation::{Caption, Situation};
 use raft_sim_picture::Moment;
+use raft_sim_scenario::MessageKind;
 
+use super::seeking::is_listed;
 use super::{Drive, Playback};
+
+/// The number of requests that are replayed in search of the one that caused a reply. Only a slow disk needs several.
+const MAX_TRIED_REQUESTS: usize = 8;
 
 /// The message whose card is open, and the way that has led to it.
 pub(super) struct Following {
@@ -16,7 +26,7 @@ pub(super) struct Following {
     leg: Option<(Leg, u64)>,
     /// The messages before it, each with the moment of its arrival.
     earlier: Vec<(Followed, EventTime)>,
-    /// The moment at which the card was opened.
+    /// The moment to which the last step back leads: that of the click, or just before a clicked reply was caused.
     start: EventTime,
     /// True if opening the card paused the run, and the user has not played it since.
     pub resumes: bool,
@@ -91,6 +101,12 @@ impl Playback {
         }
         match exchange::follow(&self.timeline, following.message) {
             Some(leg) if previous.is_none_or(|(old, _)| is_same_message(&old, &leg)) => {
+                if following.earlier.is_empty()
+                    && let Some((request, arrival)) = request_of(&self.timeline, &leg.flight)
+                {
+                    following.earlier.push((request, arrival));
+                    following.start = EventTime { event: request.since, time: arrival.time };
+                }
                 following.leg = Some((leg, version));
             }
             _ => self.forget_card(),
@@ -146,6 +162,25 @@ impl Playback {
         self.find_leg();
     }
 
+    /// Returns true if the message is a reply on its way, and a step back leads to its request.
+    pub fn leads_back_to_request(&self) -> bool {
+        self.can_follow_back() && self.leg().is_some_and(|leg| is_reply(&leg.flight) && !leg.has_ended(self.world()))
+    }
+
+    /// Returns the caption, which at the arrival of the followed message tells what its receiver has decided.
+    pub fn caption_beside_card(&self) -> Caption {
+        let mut caption = self.caption();
+        let is_at_end = self.leg().is_some_and(|leg| leg.has_ended(self.world())) && self.passed_end().is_none();
+        if is_at_end && caption.situation != Situation::Note {
+            let of_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
+            let mut decisions = of_event.filter(|it| matches!(it.what, What::Decided(..)) && !is_routine(&it.what));
+            if let Some(record) = decisions.clone().find(|record| is_listed(record)).or(decisions.next()) {
+                caption.text = line(record).text;
+            }
+        }
+        caption
+    }
+
     /// Returns the time at which the message ended, if the run has moved on since.
     pub fn time_of_passed_end(&self) -> Option<Time> {
         self.passed_end().map(|end| end.time)
@@ -174,6 +209,27 @@ impl Playback {
         }
         moment.single_out(leg.flight.id);
     }
+}
+
+fn is_reply(flight: &Flight) -> bool {
+    matches!(flight.kind(), MessageKind::VoteReply | MessageKind::PreVoteReply | MessageKind::AppendReply)
+}
+
+/// Returns the request that has caused a reply, with its arrival. Its checks say why the reply refuses.
+fn request_of(timeline: &Timeline, reply: &Flight) -> Option<(Followed, EventTime)> {
+    if !is_reply(reply) || timeline.run().world().is_under_heavy_load() {
+        return None;
+    }
+    let requests = timeline.records().iter().rev().filter_map(|record| match &record.what {
+        What::Arrived(trip) if (trip.from, trip.to) == (reply.to, reply.from) && record.at <= reply.sent => {
+            Some(Followed::new(trip.id, record.event.saturating_sub(1)))
+        }
+        _ => None,
+    });
+    requests.take(MAX_TRIED_REQUESTS).find_map(|request| {
+        let leg = exchange::follow(timeline, request)?;
+        if leg.next?.message.id == reply.id { Some((request, leg.end?)) } else { None }
+    })
 }
 
 /// Returns false if a change of the run has given the number of a message to another one.
