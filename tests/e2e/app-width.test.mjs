@@ -45,6 +45,7 @@ const OPENED = {
   "the menu of a server": async (page) => {
     await page.keyboard.press("1");
     await page.keyboard.press("Enter");
+    await button(page.locator(".menu"), "More …").click();
     await button(page, "Links …").click();
   },
   "the settings": (page) => button(page, /^Settings$/).click(),

@@ -105,8 +105,10 @@ test("a server's disk becomes slow, and it is cut off in one direction", async (
     // The focus goes into a menu once that is drawn: a key before that would press what it leaves.
     const focused = page.locator(".menu .first:focus");
     await focused.waitFor();
+    await page.locator(".menu").getByRole("button", { name: "More …" }).press("Enter");
+    await focused.filter({ hasText: "Links …" }).waitFor();
     await page.getByRole("button", { name: section }).press("Enter");
-    await focused.and(page.getByRole("button", { name: /^(Take a snapshot|Link)/ })).waitFor();
+    await focused.and(page.getByRole("button", { name: /^(Take a snapshot|Link\b)/ })).waitFor();
     await page.getByRole("button", { name }).press("Enter");
   };
   await choose("Disk and clock …", "Slow disk: 50 ms per write");

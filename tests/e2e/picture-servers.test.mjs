@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
-import { pages } from "./lib/browser.mjs";
+import { axe, pages } from "./lib/browser.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { button, leader, scenario, skipElection, speed, state, until } from "./lib/play.mjs";
 
@@ -16,6 +16,12 @@ async function menuOf(page, id) {
   // Until the focus is in it the menu is still being made.
   await page.locator(".menu .first:focus").waitFor();
   return page.getByRole("dialog", { name: `Actions for ${id}` });
+}
+
+/** Clicks one of the folded actions of a menu. */
+async function chooseRare(menu, name) {
+  await button(menu, "More …").click();
+  await button(menu, name).click();
 }
 
 const RUN = `#text=${encodeURIComponent("raft 1\nservers 5\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n")}&at=300ms`;
@@ -53,6 +59,24 @@ test("the menu of a server is beside it and covers no server, and the tabs stay 
   }
 });
 
+test("the menu of a server begins with its state, does not pause, and keeps the keys of folded actions", async (t) => {
+  const page = await openPage(t, { hash: RUN });
+  const menu = await choose(page, "S2");
+  const words = async () => (await menu.innerText()).replace(/\s+/g, " ");
+  assert.match(await words(), /^S2 follower currentTerm 1 votedFor S1 log 2 entries commitIndex 2 lastApplied 2 timeout in \d+ ms Crash/);
+  assert.equal(await menu.locator(".items button").count(), 6);
+  await axe(page);
+  await page.keyboard.press("Escape");
+  await speed(page, "1/5");
+  await button(page, /^Play$/).click();
+  await choose(page, "S2");
+  const timer = menu.locator("dd").last();
+  await timer.filter({ hasNotText: await timer.innerText() }).waitFor();
+  assert.ok((await state(page)).playing);
+  await page.keyboard.press("p");
+  await button(page, /^S2 paused/).waitFor();
+});
+
 test("a click on the middle of a server reaches it under a paused message", async (t) => {
   const page = await openPage(t, { hash: "#tools&at=170ms" });
   const message = button(page, /from S3 to S1$/);
@@ -75,10 +99,10 @@ test("a server is removed and added again from its menu", async (t) => {
   await speed(page, "1×");
   const first = leader(await until(page, "a leader", leader));
   const other = first.id === "S1" ? "S2" : "S1";
-  await (await menuOf(page, other)).getByRole("button", { name: "Remove from the cluster" }).click();
+  await chooseRare(await menuOf(page, other), "Remove from the cluster");
   await until(page, "four voters", (now) => leader(now)?.config.voters.length === 4);
   await page.getByRole("button", { name: new RegExp(`^${other} .*outside`) }).waitFor();
-  await (await menuOf(page, other)).getByRole("button", { name: "Add to the cluster" }).click();
+  await chooseRare(await menuOf(page, other), "Add to the cluster");
   const now = await until(page, "five voters", (now) => leader(now)?.config.voters.length === 5);
   assert.ok(leader(now).config.voters.includes(other));
   await page.getByRole("button", { name: new RegExp(`^${other} (?!.*(outside|learner)).*follower`) }).waitFor();
@@ -90,7 +114,7 @@ test("another server is let lead from its menu", async (t) => {
   const other = first.id === "S3" ? "S4" : "S3";
   await speed(page, "1×");
   await until(page, "all have the first entry", ({ servers }) => servers.every(({ commit }) => commit > 0));
-  await (await menuOf(page, other)).getByRole("button", { name: "Transfer leadership to it" }).click();
+  await chooseRare(await menuOf(page, other), "Transfer leadership to it");
   await until(page, "the other leads", (now) => leader(now)?.id === other);
 });
 
@@ -117,7 +141,7 @@ test("a wiped disk is empty, and what that breaks is said", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });
   await skipElection(page);
   const dialog = await menuOf(page, "S2");
-  await dialog.getByRole("button", { name: "Disk and clock …" }).click();
+  await chooseRare(dialog, "Disk and clock …");
   await dialog.getByRole("button", { name: "Crash and wipe its disk" }).click();
   const wiped = ({ id, up, log }) => id === "S2" && !up && log.length === 0;
   await until(page, "it is down", ({ servers }) => servers.some(wiped));
@@ -126,7 +150,7 @@ test("a wiped disk is empty, and what that breaks is said", async (t) => {
 
 test("a server is paused and goes on", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  await choose(page, "S1", /^Pause/);
+  await choose(page, "S1", "More …", /^Pause/);
   await button(page, /^S1 paused/).waitFor();
   await speed(page, "1/5");
   await button(page, /^Play$/).click();
@@ -138,7 +162,7 @@ test("a server is paused and goes on", async (t) => {
 
 test("a clock runs as fast as one says", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  const menu = await choose(page, "S3", "Disk and clock …");
+  const menu = await choose(page, "S3", "More …", "Disk and clock …");
   const field = menu.getByRole("spinbutton", { name: "Clock rate" });
   assert.equal(await field.inputValue(), "1");
   await field.fill("0.25");
@@ -146,7 +170,7 @@ test("a clock runs as fast as one says", async (t) => {
   await menu.waitFor({ state: "detached" });
   assert.match(await scenario(page), /clock S3 x0\.25/);
   await button(page, /^S3 .*clock x0\.25/).waitFor();
-  const again = await choose(page, "S3", "Disk and clock …");
+  const again = await choose(page, "S3", "More …", "Disk and clock …");
   assert.equal(await again.getByRole("spinbutton", { name: "Clock rate" }).inputValue(), "0.25");
   await again.getByRole("button", { name: "Correct its clock" }).click();
   assert.match(await scenario(page), /clock S3 x1\b/);
@@ -155,7 +179,7 @@ test("a clock runs as fast as one says", async (t) => {
 test("a disk loses its last entry", async (t) => {
   const page = await openPage(t, { hash: RUN });
   const before = (await state(page)).servers.find(({ id }) => id === "S4").log.length;
-  await choose(page, "S4", "Disk and clock …", "Crash and lose its last entry");
+  await choose(page, "S4", "More …", "Disk and clock …", "Crash and lose its last entry");
   await until(page, "it is down, and shorter", of("S4", ({ up, log }) => !up && log.length === before - 1));
   // Stepping back gives it back.
   await button(page, "Step back").click();

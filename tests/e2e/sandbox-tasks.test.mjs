@@ -16,6 +16,12 @@ const START = "#tools&at=1s";
 
 const caption = (page, text) => glimpse(page, ".says", text);
 
+/** Opens the rare actions of a server. */
+async function unfoldMenu(page, server) {
+  await button(page, server).click();
+  await button(page.locator(".menu"), "More …").click();
+}
+
 /** Each task starts with five paused servers, of which S3 leads. `press` clicks buttons by their names. */
 const TASKS = {
   async "three servers"(page) {
@@ -80,12 +86,14 @@ const TASKS = {
     await press(/^S5 /, /^Crash(?! leader)/, "Write x=1", "Play");
     await glimpse(page, ".client", "saved");
     await speed(page, "auto");
-    await press(/^S3 /, "Disk and clock …", "Take a snapshot", /^S5 /, /^Restart/);
+    await unfoldMenu(page, /^S3 /);
+    await press("Disk and clock …", "Take a snapshot", /^S5 /, /^Restart/);
     await caption(page, "S3 sends S5 a snapshot");
     await page.locator("#server-5 .value", { hasText: "x=1" }).waitFor();
   },
   async "a one-way link"(page, press) {
-    await press(/^S3 /, "Links …", "Cut the link from S3 to S1", "Slow the link from S2 to S3");
+    await unfoldMenu(page, /^S3 /);
+    await press("Links …", "Cut the link from S3 to S1", "Slow the link from S2 to S3");
     await axe(page);
     await page.locator(".picture .one-way").waitFor({ state: "attached" });
     await page.locator("#server-2 .slow", { hasText: /\d ms$/ }).waitFor();
@@ -142,10 +150,10 @@ test("a second write takes another client, and the URL reopens both with a new s
   const other = await openPage(t, { hash: await fragment(page) });
   const shown = await place(page);
   assert.deepEqual(await eventually(() => place(other), shown), shown);
-  await other.getByRole("button", { name: /^S6 / }).click();
+  await unfoldMenu(other, /^S6 /);
   await other.getByRole("button", { name: "Remove from the cluster" }).click();
   await caption(other, "a new configuration with 5 voters");
-  await other.getByRole("button", { name: /^S5 / }).click();
+  await unfoldMenu(other, /^S5 /);
   await other.getByRole("button", { name: "Remove from the cluster" }).click();
   await other.getByText(/S3 rejects the configuration change: .* is not committed yet/).waitFor();
   await command(other, "seek", { t: 999_999 });

@@ -19,6 +19,7 @@ test("why is S2 not leader, after a crash: facts, each a way to its event, and b
   const page = await openPage(t, { hash: CRASH });
   await page.keyboard.press("2");
   await page.keyboard.press("Enter");
+  await page.locator(".menu").getByRole("button", { name: "More …" }).click();
   await page.getByRole("button", { name: "Why is S2 not the leader?" }).click();
   assert.equal(await asks(page), "Why is S2 not the leader?");
   const lines = await facts(page);

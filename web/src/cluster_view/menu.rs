@@ -1,40 +1,38 @@
-//! The menu beside the selected server or message, with its actions.
+//! The menu beside the selected server: its state, then its actions.
 
 use std::cell::Cell;
 
 use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::Event;
-use raft_core::RoleName;
+use raft_core::{RoleName, ServerId};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_picture::geometry::{Point, Rect, tenths};
+use raft_sim_picture::marks::hue_of_eight;
+use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::menu_items::{DiskAndClockItems, MessageItems, RaftScopeItems, Section, ServerItems, disk, is_lost};
+use super::menu_items::{DiskAndClockItems, RaftScopeItems, RareItems, Section, ServerItems, disk};
 use super::menu_links::LinkItems;
-use super::menu_place;
+use super::{menu_place, menu_state};
+use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::dom::resize::watch_size;
-use crate::dom::signal::react;
+use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
 use crate::drawing::{ServerState, VotingRole};
 use crate::state::app_state::{Model, Page, Selection, use_page};
 use crate::text::common;
 use crate::text::language::t;
 
-/// The menu of the selected server or message. It stands as near to it as it can without covering a server.
+/// The menu of a server. It is as near to the server as it can be without covering one.
 #[component]
-pub fn ActionMenu(chosen: Selection) -> impl IntoView {
-    let (page, shown) = (use_page(), RwSignal::new(Section::Main));
-    let title = Memo::new(move |_| match chosen {
-        Selection::Server(id) => id.into(),
-        Selection::Client(id) => id.into(),
-        Selection::Link(a, b) => common::link(a, b),
-        Selection::Message(id) => message_title(page, id),
-    });
-    let basis = Memo::new(move |_| Basis::of(page, chosen));
+pub fn ServerMenu(id: ServerId) -> impl IntoView {
+    let page = use_page();
+    let shown = RwSignal::new(Section::Main);
+    let basis = Memo::new(move |_| Basis::of(page, id));
     let is_built = Cell::new(false);
     let items = move || {
         basis.with(|_| ());
@@ -42,33 +40,53 @@ pub fn ActionMenu(chosen: Selection) -> impl IntoView {
         if is_built.replace(true) && browser::find(":focus").is_none() {
             browser::enter(".menu");
         }
-        let items = match chosen {
-            Selection::Server(id) if page.embed_options.raftscope => view! { <RaftScopeItems id /> }.into_any(),
-            Selection::Server(id) => match shown.get() {
-                Section::Main => view! { <ServerItems id shown /> }.into_any(),
-                Section::Links => view! { <LinkItems id /> }.into_any(),
-                Section::DiskAndClock => view! { <DiskAndClockItems id /> }.into_any(),
-            },
-            Selection::Message(id) => view! { <MessageItems id /> }.into_any(),
-            Selection::Client(_) | Selection::Link(..) => ().into_any(),
+        let items = match shown.get() {
+            _ if page.embed_options.raftscope => view! { <RaftScopeItems id /> }.into_any(),
+            Section::Main => view! { <ServerItems id shown /> }.into_any(),
+            Section::More => view! { <RareItems id shown /> }.into_any(),
+            Section::Links => view! { <LinkItems id /> }.into_any(),
+            Section::DiskAndClock => view! { <DiskAndClockItems id /> }.into_any(),
         };
         view! { <div class="items">{items}</div> }
     };
     let menu = NodeRef::<html::Div>::new();
-    let corner = follow_corner(page, chosen, menu);
+    let corner = follow_corner(page, Selection::Server(id), menu);
     view! {
         <div
             class="menu"
             style=("left", move || tenths(corner.get().x) + "px")
             style=("top", move || tenths(corner.get().y) + "px")
             role="dialog"
-            aria-label=move || t(raft_sim_scenario::text!("Actions for {title}", title = title.get()))
+            aria-label=move || t(text!("Actions for {title}", title = id))
             node_ref=menu
             on:keydown=move |event| menu_key(page, &event)
         >
-            <h3>{move || t(title.get())}</h3>
+            <MenuHead id shown />
             <Anew view=items />
             <CloseButton name="Close" close=move || page.close_menu() />
+        </div>
+    }
+}
+
+/// The name and the role of the server, and in the main section its state.
+#[component]
+fn MenuHead(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
+    let page = use_page();
+    let server = Memo::new(move |_| page.cluster.with(|cluster| cluster.server(id).cloned()));
+    // An exam can ask for the state, and an embed like RaftScope shows it beside the picture.
+    let has_state = !page.embed_options.exam && !page.embed_options.raftscope;
+    let fields = Memo::new(move |_| {
+        let is_shown = has_state && shown.get() == Section::Main;
+        is_shown.then(|| page.watch(|playback| menu_state::fields(playback.world(), id)))
+    });
+    let state = move || fields.get().map(|fields| view! { <CardFields fields /> });
+    view! {
+        <div class=move || format!("menu-head hue{}", hue_of_eight(server.with_some(|server| server.term)))>
+            <h3>
+                {move || t(Text::from(id))} " "
+                <small>{move || t(server.with_some(|server| common::role(server.role, server.condition)))}</small>
+            </h3>
+            <Anew view=state />
         </div>
     }
 }
@@ -104,23 +122,21 @@ fn follow_corner(page: Page, chosen: Selection, menu: NodeRef<html::Div>) -> RwS
 
 /// The state that determines the items of a menu. Keys change the run and the moment while the menu is open.
 #[derive(PartialEq)]
-enum Basis {
-    Server { condition: Condition, leads: bool, voting_role: VotingRole, pace: Pace, disk: &'static str },
-    Message { held: bool, lost: bool },
+struct Basis {
+    condition: Condition,
+    leads: bool,
+    voting_role: VotingRole,
+    pace: Pace,
+    disk: &'static str,
 }
 
 impl Basis {
-    fn of(page: Page, chosen: Selection) -> Option<Basis> {
+    fn of(page: Page, id: ServerId) -> Option<Basis> {
         page.moment.track();
-        match chosen {
-            Selection::Server(id) => page.cluster.with(|cluster| {
-                let &ServerState { condition, role, voting_role, pace, .. } = cluster.server(id)?;
-                let leads = role == RoleName::Leader;
-                Some(Basis::Server { condition, leads, voting_role, pace, disk: disk(page, id).0 })
-            }),
-            Selection::Message(id) => Some(Basis::Message { held: page.is_held(id), lost: is_lost(page, id) }),
-            Selection::Client(_) | Selection::Link(..) => None,
-        }
+        page.cluster.with(|cluster| {
+            let &ServerState { condition, role, voting_role, pace, .. } = cluster.server(id)?;
+            Some(Basis { condition, leads: role == RoleName::Leader, voting_role, pace, disk: disk(page, id).0 })
+        })
     }
 }
 
@@ -147,10 +163,4 @@ fn walk(event: &Event, down: bool) {
     if let Some(button) = all.get(next) {
         browser::focus_on(button);
     }
-}
-
-fn message_title(page: Page, id: u64) -> Text {
-    page.watch(|playback| {
-        playback.world().flights().into_iter().find(|flight| flight.id == id).map_or("message".into(), common::message)
-    })
 }

@@ -1,4 +1,4 @@
-//! The items of the menu: the actions of a server or a message. They show the moment at which they were built.
+//! The items of a server's menu. They show the moment at which they were built.
 
 use leptos::prelude::*;
 use raft_core::{RoleName, ServerId, Time};
@@ -12,7 +12,6 @@ use super::text;
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::drawing::{ServerState, VotingRole};
-use crate::state::actions::message_action;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap;
@@ -60,11 +59,12 @@ fn is_leader(page: Page, id: ServerId) -> bool {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Section {
     Main,
+    More,
     Links,
     DiskAndClock,
 }
 
-/// The frequent actions of a server. The last items show another section.
+/// The frequent actions of a server.
 #[component]
 pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
     let page = use_page();
@@ -83,7 +83,6 @@ pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
         .into_any(),
         _ => view! {
             <MenuItem words="Crash" command=Command::Crash act=crash is_first=true />
-            <MenuItem words="Pause" command=Command::Pause act=pause />
             {(!leads)
                 .then(|| {
                     view! {
@@ -98,19 +97,56 @@ pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
         }
         .into_any(),
     };
-    let open = move |section| {
-        move |_| {
-            shown.set(section);
-            browser::enter(".menu");
+    // On the whiteboard, each action is a move of the story, so none is folded away.
+    let rest = if is_whiteboard {
+        view! { <RareItems id shown /> }.into_any()
+    } else {
+        view! {
+            <DetailsItem />
+            <SectionItem words="More …" section=Section::More shown />
         }
+        .into_any()
     };
     view! {
         {actions}
+        {rest}
+    }
+}
+
+/// The rare actions of a server.
+#[component]
+pub fn RareItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
+    let page = use_page();
+    let runs = page.condition(id) == Some(Condition::Up);
+    let pause = move || page.pause_or_resume(id);
+    let has_why = page.embed_options.allows(Command::Why) && page.layout.get_untracked() != Layout::Whiteboard;
+    view! {
+        <SectionItem words="Links …" section=Section::Links shown is_first=shown.get_untracked() == Section::More />
+        <SectionItem words="Disk and clock …" section=Section::DiskAndClock shown />
+        {runs.then(|| view! { <MenuItem words="Pause" command=Command::Pause act=pause /> })}
         <MembershipItems id />
-        {(page.embed_options.allows(Command::Why) && !is_whiteboard).then(|| view! { <WhyItem id leads /> })}
-        {(!is_whiteboard).then(|| view! { <DetailsItem /> })}
-        <button on:click=open(Section::Links)>{t("Links …")}</button>
-        <button on:click=open(Section::DiskAndClock)>{t("Disk and clock …")}</button>
+        {has_why.then(|| view! { <WhyItem id leads=is_leader(page, id) /> })}
+    }
+}
+
+/// An item that shows another section.
+#[component]
+fn SectionItem(
+    words: &'static str,
+    section: Section,
+    shown: RwSignal<Section>,
+    /// True if it takes the focus.
+    #[prop(optional)]
+    is_first: bool,
+) -> impl IntoView {
+    let open = move |_| {
+        shown.set(section);
+        browser::enter(".menu");
+    };
+    view! {
+        <button class=is_first.then_some("first") on:click=open>
+            {t(words)}
+        </button>
     }
 }
 
@@ -237,36 +273,4 @@ pub fn disk(page: Page, id: ServerId) -> (&'static str, Action) {
     let slow = page.world(|world| world.settings().fsync(id) >= SLOW);
     let (words, time) = if slow { ("Normal disk speed", Time::ZERO) } else { ("Slow disk: 50 ms per write", SLOW) };
     (words, Action::Set(raft_sim_scenario::Set { change: Change::Fsync(time), on: Scope::Server(id) }))
-}
-
-/// The actions of a message.
-#[component]
-pub fn MessageItems(id: u64) -> impl IntoView {
-    let page = use_page();
-    let held = page.is_held(id);
-    let act = move |command| move || page.act_on_message(id, message_action(command, held));
-    if is_lost(page, id) {
-        return view! {
-            <p class="empty first" tabindex="-1">
-                {t("This message will be lost.")}
-            </p>
-        }
-        .into_any();
-    }
-    if page.embed_options.raftscope {
-        return view! { <MenuItem words="Drop" act=act(Command::Drop) is_first=true /> }.into_any();
-    }
-    view! {
-        <MenuItem words="Drop" command=Command::Drop act=act(Command::Drop) is_first=true />
-        <MenuItem words=if held { "Release" } else { "Hold" } command=Command::Hold act=act(Command::Hold) />
-        <MenuItem words="Deliver now" command=Command::Deliver act=act(Command::Deliver) />
-        <MenuItem words="Duplicate" command=Command::Duplicate act=act(Command::Duplicate) />
-        <DetailsItem />
-    }
-    .into_any()
-}
-
-/// Returns true if a message will be lost.
-pub fn is_lost(page: Page, id: u64) -> bool {
-    page.world(|world| world.flights().iter().any(|flight| flight.id == id && flight.lost.is_some()))
 }

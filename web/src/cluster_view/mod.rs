@@ -2,6 +2,7 @@
 
 pub mod text;
 pub mod menu_place;
+pub mod menu_state;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]

@@ -8,11 +8,11 @@ use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::{Rect, tenths};
 use raft_sim_scenario::text;
 
-use super::menu::ActionMenu;
+use super::menu::ServerMenu;
 use super::{server_middles, text as texts, wall_gesture};
 use crate::dom::browser;
 use crate::dom::direction::directed;
-use crate::dom::flow::{Anew, Each};
+use crate::dom::flow::{Anew, Each, When};
 use crate::dom::icons::PlayIcon;
 use crate::dom::resize::watch_box;
 use crate::dom::signal::{WithSome as _, react};
@@ -58,7 +58,7 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
     };
     let is_level = page.layout.get_untracked() == Layout::Level;
     let menu =
-        move || page.is_menu_open.get().then(|| page.selection.get())?.map(|chosen| view! { <ActionMenu chosen /> });
+        move || page.is_menu_open.get().then(|| page.selection.get()?.server())?.map(|id| view! { <ServerMenu id /> });
     view! {
         <div class="picture-box" style=("--servers", move || server_count(page))>
             // A lesson and a level have their own buttons, and their own description of the picture.
@@ -73,7 +73,9 @@ pub fn ClusterPicture(children: Children) -> impl IntoView {
                     on:keydown=move |event| key(page, &event)
                 >
                     <g node_ref=group />
-                    <MessageTargets />
+                    <When holds=move || page.lesson.with(Option::is_none)>
+                        <MessageTargets />
+                    </When>
                 </svg>
             </div>
             <Anew view=menu />
