@@ -99,6 +99,7 @@ test("a step says what it did, and each step says something", async (t) => {
   assert.ok(said.some((line) => /starts an election for term 1/.test(line)), said.join("\n"));
   assert.ok(said.some((line) => /becomes the leader of term 1/.test(line)), said.join("\n"));
   assert.ok(said.some((line) => /arrives\./.test(line)), "what is routine is said, too");
+  assert.doesNotMatch(said.join("\n"), /and \d+ more/);
   assert.ok(said.length >= 20, `${said.length} of 30 steps`);
 });
 

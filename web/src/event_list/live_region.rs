@@ -23,10 +23,15 @@ pub fn PictureSummary() -> impl IntoView {
     let page = use_page();
     let says = move || {
         let sentences = page.cluster.with(|cluster| {
-            page.watch(|playback| match playback.is_staged() {
-                true => [in_words(&page.shown_moment(playback)), network(cluster)].concat(),
-                false => {
-                    [summary(cluster, playback.world()), mechanisms_in_words(&page.shown_moment(playback))].concat()
+            page.watch(|playback| {
+                let mut moment = page.shown_moment(playback);
+                // In a chapter, the buttons that follow this text name the messages.
+                if playback.is_lesson() {
+                    moment.messages.clear();
+                }
+                match playback.is_staged() {
+                    true => [in_words(&moment), network(cluster)].concat(),
+                    false => [summary(cluster, playback.world()), mechanisms_in_words(&moment)].concat(),
                 }
             })
         });
@@ -52,14 +57,16 @@ fn of_step(playback: &Playback) -> Text {
     let event = playback.world().events();
     let records = playback.records();
     let here = &records[records.iter().rposition(|record| record.event != event).map_or(0, |last| last + 1)..];
-    let here: Vec<_> = (0..here.len()).rev().filter_map(|place| line_at(here, place)).collect();
-    // The most important line is announced: a new leader, and not its first actions. Of equally important lines the
-    // earliest is chosen. The latest line comes first in this list.
-    let Some(most) = here.iter().max_by_key(|line| line.weight) else {
-        return common::quiet(playback.now());
-    };
-    common::and_more(most.text.clone(), here.len() - 1)
+    let mut lines: Vec<_> = (0..here.len()).filter_map(|place| line_at(here, place)).collect();
+    let Some(weight) = lines.iter().map(|line| line.weight).max() else { return common::quiet(playback.now()) };
+    // The lesser lines go without saying, such as the arrival of the request that a server answers.
+    lines.retain(|line| line.weight == weight);
+    let omitted = lines.len().saturating_sub(MAX_LINES_OF_STEP);
+    common::and_more(Text::sentences(lines.into_iter().take(MAX_LINES_OF_STEP).map(|line| line.text)), omitted)
 }
+
+/// The most lines of the event list in the announcement of a step.
+const MAX_LINES_OF_STEP: usize = 4;
 
 /// The shortest real time between two announcements during play, in microseconds.
 const ANNOUNCEMENT_INTERVAL: u64 = 1_500_000;
