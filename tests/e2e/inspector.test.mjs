@@ -203,3 +203,12 @@ test("of many clients as many have lines as there is room for, and who is chosen
   assert.equal(last.length, first.length);
   assert.equal(last.at(-1), "C8");
 });
+
+test("a value is read apart from its hint, and a pipelining leader explains its nextIndex", async (t) => {
+  const hash = text(["raft 1", "servers 3", "set replication pipelined", "at 0ms timeout S1"], "200ms");
+  const page = await openPage(t, { hash });
+  await page.getByRole("button", { name: /^S1 / }).click();
+  await page.getByRole("button", { name: "Show details" }).click();
+  await page.getByText("unlike in Figure 2, nextIndex rises before the reply arrives").waitFor();
+  assert.equal(await page.locator(".facts dd").first().textContent(), "1, on disk");
+});

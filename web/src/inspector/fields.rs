@@ -4,6 +4,7 @@ use raft_core::{Index, RoleName, ServerId, State, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_explain::figure_2::pipelining_note;
 use raft_sim_explain::message::{Field, field};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
@@ -82,6 +83,11 @@ fn add_timers(server: &Server, now: Time, fields: &mut Vec<Field>) {
     {
         fields.push(field("next heartbeat", text!("in {time}", time = common::length(due.since(now))), ""));
     }
+}
+
+/// Returns the note on the `nextIndex` of a leader that pipelines; empty for other servers.
+pub fn pipelining(server: &Server) -> Text {
+    server.view().and_then(|view| view.followers.iter().find_map(pipelining_note)).unwrap_or_default()
 }
 
 /// Returns the leader's state of each follower: server, `nextIndex`, `matchIndex`, unanswered messages.

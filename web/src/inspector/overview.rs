@@ -14,13 +14,15 @@ use crate::text::language::t;
 /// The state of every server, in one table for each box of Figure 2.
 #[component]
 pub fn ServerOverview() -> impl IntoView {
+    let page = use_page();
+    let pipelining = Memo::new(move |_| page.watch(|playback| playback.world().leading().map(fields::pipelining)));
     view! {
         <StateTable title="Persistent state" columns=0..3 has_roles=true />
         <StateTable title="Volatile state" columns=3..OVERVIEW.len() has_roles=false />
         <p class="empty">
             {t(
                 "The leader keeps nextIndex and matchIndex. For more details, click a server or a message, or press a digit.",
-            )}
+            )} " " {move || t(pipelining.get().unwrap_or_default())}
         </p>
     }
 }

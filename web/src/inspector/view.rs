@@ -62,6 +62,7 @@ fn FieldList(facts: Memo<Vec<Field>>) -> impl IntoView {
                 <dt>{move || t(part(n, |field| field.name.into()))}</dt>
                 <dd>
                     {move || t(part(n, |field| field.value.clone()))} <When holds=move || has_why(n)>
+                        <span class="unseen">", "</span>
                         <span class="why">{move || t(part(n, |field| field.meaning.clone()))}</span>
                     </When>
                 </dd>
@@ -88,6 +89,7 @@ fn ServerCard() -> impl IntoView {
         chosen.get().and_then(of).unwrap_or_default()
     });
     let followers = of_server(page, chosen, |server, _| fields::followers(server));
+    let pipelining = of_server(page, chosen, |server, _| fields::pipelining(server));
     let store = of_server(page, chosen, |server, _| {
         Some(server.store()?.sessions().map(common::session).collect::<Vec<Text>>())
     });
@@ -103,6 +105,7 @@ fn ServerCard() -> impl IntoView {
         <When holds=move || !followers.with(Vec::is_empty)>
             <h4>{t("Replication to its followers")}</h4>
             <FollowerTable followers />
+            <p class="empty">{move || t(pipelining.get())}</p>
         </When>
         <When holds=move || store.with(Option::is_some)>
             <h4>{t("State machine")}</h4>
