@@ -274,3 +274,19 @@ test("an exercise has the calm frame, and is solved there", async (t) => {
   await button(page, "All tools").click();
   await button(page, /^Settings$/).waitFor();
 });
+
+test("a message of a pile unfolds into its fields, and shows its checks only after the delivery", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#level=two-votes&moves=t1" });
+  await page.locator("#pile-1-2").click();
+  await button(page, "Fields").click();
+  assert.match(await page.locator(".card-fields").innerText(), /candidateId\s+S1\s+lastLogIndex/);
+  assert.equal(await page.locator(".check").count(), 0);
+  await axe(page);
+  await button(page, /^Deliver$/).click();
+  await page.locator(".message-card:focus", { hasText: /has reached S2.*Is votedFor null.*S2 votes for S1/ }).waitFor();
+  await axe(page);
+  await page.keyboard.press("Escape");
+  await page.locator("#board-row-2:focus").waitFor({ state: "attached" });
+  await makeMoves(page, "d131");
+  assert.equal(await page.locator(".message-card").count(), 0, "a folded message opens no card");
+});

@@ -9,6 +9,7 @@ use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text::Text;
 
 use super::board_view::play;
+use super::card_view::{self, FoldedFields};
 use super::hint::suggested;
 use super::table::{table, with_game};
 use super::text as texts;
@@ -24,6 +25,7 @@ use crate::text::language::t;
 /// The effect of a pile in a level.
 pub(super) const ACTIONS: PileActions = PileActions {
     press: |page, pile| {
+        table(page).delivered.set_if_new(None);
         table(page).pile.update(|open| *open = link_of(pile).filter(|link| *open != Some(*link)));
         browser::enter(".pile-card");
     },
@@ -50,8 +52,9 @@ pub(super) fn OpenPile() -> impl IntoView {
     let page = use_page();
     let open = table(page).pile;
     on_window("pointerdown", move |event| {
-        if browser::target(&event).is_some_and(|target| browser::closest(&target, ".pile, .pile-card").is_none()) {
+        if browser::target(&event).is_some_and(|target| browser::closest(&target, ".pile, .pile-place").is_none()) {
             open.set_if_new(None);
+            table(page).delivered.set_if_new(None);
         }
     });
     let card = move || {
@@ -71,26 +74,35 @@ fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl In
         matches!(guided, Some(Move::Message { from: sender, to: receiver, .. }) if (sender, receiver) == (from, to));
     // The keyboard starts at the suggested move, and otherwise at the one for all messages.
     let first = guided.filter(|_| is_own).unwrap_or(Move::talk(from, to));
-    let button = move |next: Move, words: Text| {
+    let button = move |next: Move, words: Text, make: Callback<Move>| {
         view! {
             <button
                 class=if next == first { "primary first" } else { "" }
                 data-suggested=guided == Some(next)
                 disabled=!untrack(|| with_game(page, |game| game.allows(next)))
-                on:click=move |_| play(page, next, to)
+                on:click=move |_| make.run(next)
             >
                 {t(words)}
             </button>
         }
     };
     let message = |(place, message): (usize, WaitingMessage)| {
+        let id = message.id;
+        let is_unfolded = RwSignal::new(false);
+        let make = Callback::new(move |next: Move| match next {
+            Move::Message { how: Handling::Deliver, .. } if is_unfolded.get_untracked() => {
+                card_view::deliver(page, next, id, to)
+            }
+            _ => play(page, next, to),
+        });
         let moves =
-            Handling::ALL.map(|how| button(Move::Message { how, from, to, place }, texts::handling(how).into()));
+            Handling::ALL.map(|how| button(Move::Message { how, from, to, place }, texts::handling(how).into(), make));
         let (class, is_reply) = (format!("message hue{}", hue_of_eight(message.card.term)), message.card.is_reply);
         view! {
             <div class=class data-reply=is_reply role="group" aria-label=t(texts::message(place + 1, all))>
                 <MessageWords message from=Place::Server(from) to=Place::Server(to) older=0 />
                 <div>{moves.collect_view()}</div>
+                <FoldedFields id is_unfolded />
             </div>
         }
     };
@@ -104,7 +116,7 @@ fn PileCard(from: ServerId, to: ServerId, cards: Vec<WaitingMessage>) -> impl In
                     <CloseButton name=texts::CLOSE_PILE close=move || close(page, (from, to)) />
                 </div>
                 {is_down.then(|| view! { <p>{t(texts::is_down(to))}</p> })}
-                {button(Move::talk(from, to), texts::talk(from, to))}
+                {button(Move::talk(from, to), texts::talk(from, to), Callback::new(move |next| play(page, next, to)))}
                 <small>{t(texts::TALK)}</small>
                 {cards.into_iter().enumerate().rev().map(message).collect_view()}
             </div>
