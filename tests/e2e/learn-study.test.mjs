@@ -115,3 +115,18 @@ test("a term opens by touch and by keyboard, unless it would give an answer away
   await openLink(page, "#demo=learner-promotion&stop=2");
   await term(page, "").first().waitFor();
 });
+
+test("the summary of a chapter names the RPC, and quotes its rule's place in the paper", async (t) => {
+  const page = await openPage(t, { hash: "#lesson=who-may-lead&stop=13" });
+  await button(page, "Chapter summary").click();
+  await page
+    .getByRole("region", { name: "Chapter summary" })
+    .getByText("In the paper: RequestVote RPC, step 2")
+    .waitFor();
+});
+
+test("a screen reader meets each message of a chapter once", async (t) => {
+  const page = await openPage(t, { hash: "#lesson=who-may-lead&stop=9" });
+  await button(page, "Inspect: Vote request, from S1 to S3").waitFor();
+  assert.equal((await page.getByRole("main").ariaSnapshot()).match(/from S1 to S3/g).length, 1);
+});

@@ -57,7 +57,7 @@ pub fn EssayButton() -> impl IntoView {
     }
 }
 
-/// The unfolded essay. It folds when the lesson moves.
+/// The unfolded essay, after the rule and its place in the paper. It folds when the lesson moves.
 #[component]
 pub fn ChapterEssay() -> impl IntoView {
     let page = use_page();
@@ -76,7 +76,21 @@ pub fn ChapterEssay() -> impl IntoView {
             let is_aside = matches!(subject, Subject::Detour(_));
             view! { <div class:aside=is_aside>{heading} <p>{verbatim(text)}</p></div> }
         };
-        Some(essay::paragraphs(Course::first().chapter(lesson.number?)?).into_iter().map(paragraph).collect_view())
+        let course = Course::first();
+        let number = lesson.number?;
+        let chapter = course.chapter(number)?;
+        let rule = t(texts::rule(number, &chapter.rule));
+        let source = t(texts::source(&course, number));
+        let opening = (!chapter.paper.is_empty()).then(|| {
+            view! {
+                <div>
+                    <h3>{rule}</h3>
+                    <p>{source}</p>
+                </div>
+            }
+        });
+        let paragraphs = essay::paragraphs(chapter).into_iter().map(paragraph).collect_view();
+        Some((opening, paragraphs))
     };
     view! {
         <When holds=move || is_open.get()>

@@ -48,7 +48,7 @@ pub fn of_server(moment: &Moment<'_>, world: &World, id: ServerId) -> Option<Fac
     }
     let has_role = has(RaftPart::Roles) || !server.is_up();
     let detail = if has_role { drawn::role(shown.role, shown.condition).into() } else { text!("running") };
-    Some(Facts { name: id.into(), detail, fields, ..Facts::default() })
+    Some(Facts { name: id.into(), detail, term: shown.term, fields, ..Facts::default() })
 }
 
 /// Returns the fields of a message in the picture, and the checks that its receiver would make now.
@@ -68,8 +68,16 @@ pub fn of_message(lesson: &OpenLesson, moment: &Moment<'_>, world: &World, id: u
     let has_names = moment.parts.has(RaftPart::Names);
     let knows = |chapter: &str| lesson.passed_chapters().map_or(has_names, |n| course.is_among_first(chapter, n));
     card.fields.retain(|(name, _)| *name != "sequenceNum" || knows("applied-twice"));
+    if !has_names {
+        // The stars and notes are about Figure 2, which the reader does not know yet.
+        card.marked.clear();
+        card.notes.clear();
+    }
     let mut facts = Facts::from(card);
     if !has_names {
+        // A candidate shows its log from the first attempt at a rule on, long before the reader finds the right one.
+        let shows_log = lesson.tried_chapters().is_some_and(|n| course.is_among_first("who-may-lead", n));
+        facts.fields.retain(|(name, _)| shows_log || !name.starts_with("lastLog"));
         facts.name = message_name(moment, shown).capital();
         facts.fields = plain_fields(flight, facts.fields, moment, &knows);
         facts.checks = plain_checks(flight.kind(), facts.checks, &knows);
@@ -100,8 +108,8 @@ fn plain_fields(
             "prevLogTerm" if knows("leftover-entry") => text!("term of that entry"),
             "matchIndex" if parts.has(RaftPart::Logs) => text!("stored up to"),
             "lastIndex" if parts.has(RaftPart::Logs) => text!("last entry"),
-            "lastLogIndex" if knows("who-may-lead") => text!("last entry"),
-            "lastLogTerm" if knows("who-may-lead") => text!("term of that entry"),
+            "lastLogIndex" => text!("last entry"),
+            "lastLogTerm" => text!("term of that entry"),
             "leaderCommit" if parts.has(RaftPart::Commits) => text!("committed up to"),
             _ => continue,
         };
@@ -200,6 +208,7 @@ mod tests {
             for facts in (0..lesson.stops().len()).flat_map(|stop| cards(&lesson.at(stop, None))) {
                 checks += facts.checks.len();
                 let mut texts = vec![facts.name, facts.detail, facts.verdict];
+                texts.extend(facts.notes);
                 texts.extend(facts.fields.into_iter().flat_map(<[Text; 2]>::from));
                 texts.extend(facts.checks.into_iter().map(|check| check.question));
                 for said in texts {
@@ -209,6 +218,17 @@ mod tests {
             }
         }
         assert!(checks > 0);
+    }
+
+    #[test]
+    fn a_vote_request_shows_its_log_as_soon_as_the_chapter_demands_that() {
+        let fields = |stop: usize| {
+            let cards = cards(&open("who-may-lead").at(stop - 1, None));
+            let request = cards.into_iter().find(|facts| facts.name == "Vote request").expect("a request");
+            request.fields.iter().map(|(name, value)| format!("{name} {value}")).collect::<Vec<_>>()
+        };
+        assert_eq!(fields(3), ["term 2"]);
+        assert_eq!(fields(9)[1..], ["last entry 2", "term of that entry 1"]);
     }
 
     #[test]

@@ -46,13 +46,9 @@ pub fn add_part(deck: &mut Deck, part: &Part, page: &str) {
     deck.add_text(heading, list(|it| it.rule.clone()), notes, link(last, stops(last)));
 }
 
-/// Returns the rule of a chapter with its source. Only part one quotes the paper.
+/// Returns the rule of a chapter with its source.
 fn source(course: &Course, number: usize) -> Text {
-    let lesson = &course.chapters[number - 1];
-    let words = lesson.paper.clone();
-    let is_quote = course.part_of(number) == course.parts.first();
-    let source = if is_quote { text!("In the paper: {words}", words) } else { words.into() };
-    Text::sentences([lesson.rule.clone().into(), source])
+    Text::sentences([course.chapters[number - 1].rule.clone().into(), texts::source(course, number)])
 }
 
 fn stops(lesson: &Chapter) -> usize {

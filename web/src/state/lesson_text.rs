@@ -130,6 +130,13 @@ pub fn rule(number: usize, rule: &str) -> Text {
     text!("Your rule {n}: {rule}", n = number, rule = rule.to_owned())
 }
 
+/// Returns the place of a chapter's rule in the paper or the thesis. Only part one quotes the paper.
+pub fn source(course: &Course, number: usize) -> Text {
+    let words = course.chapter(number).map(|chapter| chapter.paper.clone()).unwrap_or_default();
+    let is_quote = course.part_of(number) == course.parts.first();
+    if is_quote { text!("In the paper: {words}", words) } else { words.into() }
+}
+
 /// Returns the advice after a link to an unknown stop.
 pub fn so_many_stops(count: usize) -> Text {
     text!("This chapter has the stops 1 to {n}.", n = count)

@@ -71,6 +71,12 @@ impl OpenLesson {
         self.number.map(|number| if knows_rule { number } else { number - 1 })
     }
 
+    /// Returns the number of chapters in which the reader has tried a rule, right or wrong.
+    pub fn tried_chapters(&self) -> Option<usize> {
+        let is_first_run = self.script.stops().first().is_some_and(|first| Arc::ptr_eq(&first.run, &self.stop().run));
+        self.number.map(|number| if is_first_run { number - 1 } else { number })
+    }
+
     /// Returns true at the last stop of the lesson, and after it.
     pub fn is_at_end(&self) -> bool {
         self.detour.is_none() && self.stop_index + 1 >= self.stops().len()
