@@ -226,8 +226,12 @@ pub(crate) fn lost(entry: Text, parts: ShownParts) -> Text {
     }
 }
 
-pub(crate) fn progress(leader: ServerId) -> Text {
-    text!("{leader}'s matchIndex, nextIndex", leader)
+pub(crate) fn progress(leader: ServerId, is_pipelined: bool) -> Text {
+    if is_pipelined {
+        text!("{leader}'s matchIndex, pipelined nextIndex", leader)
+    } else {
+        text!("{leader}'s matchIndex, nextIndex", leader)
+    }
 }
 
 pub(crate) fn cut(from: ServerId, to: ServerId, both: bool) -> Text {

@@ -57,6 +57,7 @@ impl<'a> Moment<'a> {
             past_logs: Some(world.checker()),
             given_term: world.given_term(),
             is_streaming: settings.all().replication == raft_sim_scenario::Replication::Streaming,
+            is_pipelined: settings.all().replication != raft_sim_scenario::Replication::StopAndWait,
             has_sent_snapshot: has_sent_snapshot(world),
             ..Moment::default()
         };

@@ -108,6 +108,8 @@ pub struct Moment<'a> {
     pub(crate) members_at_start: Option<&'a Membership>,
     /// True if entries travel in streams, and heartbeats beside them.
     pub(crate) is_streaming: bool,
+    /// True if a leader raises `nextIndex` when it sends, and not when the reply arrives as in Figure 2.
+    pub(crate) is_pipelined: bool,
     /// True if a leader has sent a snapshot, now or earlier.
     pub(crate) has_sent_snapshot: bool,
 }

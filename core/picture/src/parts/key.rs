@@ -211,7 +211,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         && sheet.view.has_progress
         && moment.servers.len() > 1
     {
-        items.push(item(Sign::Progress, text::progress(leader.id)));
+        items.push(item(Sign::Progress, text::progress(leader.id, moment.is_pipelined)));
     }
     if moment.servers.iter().any(|it| moment.mechanisms.next_index(it.id).is_some())
         && sheet.has_shape(Layer::Logs, "next-index")
