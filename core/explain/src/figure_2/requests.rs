@@ -115,6 +115,7 @@ impl Arrival<'_> {
         let vote =
             self.check(text!("Is votedFor null or candidateId?"), facts, is_free, &["may-vote-for", "forgets-vote"]);
         let facts = match theirs.term == ours.term {
+            true if theirs.index == Index(0) && ours.index == Index(0) => text!("Both logs are empty."),
             true => text!(
                 "Both end in term {term}: {candidate} at index {theirs}, {server} at {ours}.",
                 term = ours.term,
