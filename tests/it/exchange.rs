@@ -180,6 +180,20 @@ fn the_next_messages_lead_through_a_whole_log_repair() {
 }
 
 #[test]
+fn a_repair_explains_its_jump_and_ends_with_the_matching_log() {
+    let timeline = &mut run("start S1 term 1 log 1 1 1\nstart S3 term 1 log 1 1 1", "");
+    let request = click(timeline, 21, MessageKind::Append, 2);
+    let rejection = go_on(timeline, &request);
+    check_says(&rejection.ended, &["nextIndex goes from 4 to 1", "Figure 2 lowers nextIndex by 1."]);
+    let retry = go_on(timeline, &rejection);
+    check_says(&retry.sent, &["entries 1: term 1; …; 4: no-op, term 2"]);
+    check_says(
+        &go_on(timeline, &retry).ended,
+        &["> Is success true? Yes.", "Entry 4 is already committed.", "the log of S2 matches up to entry 4."],
+    );
+}
+
+#[test]
 fn only_a_pipelining_leader_has_the_note_on_next_index() {
     for (head, has_note) in [("", false), ("set replication pipelined", true)] {
         let timeline = &mut run(head, "at 75ms write x=7 to S1");

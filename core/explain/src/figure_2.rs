@@ -45,7 +45,7 @@ fn mark_additions(card: &mut MessageFacts, message: &Message) {
         Message::AppendEntries { .. } | Message::RequestVote { .. } | Message::RequestVoteReply { .. } => return,
         Message::AppendAccepted { .. } => text!("* Not in Figure 2: it says which entries this acknowledges."),
         Message::AppendRefused { .. } => {
-            text!("* Not in Figure 2: the last entry that can match, and the end of the follower's log.")
+            text!("* Not in Figure 2: the hint is the last entry that can match, and lastIndex ends the log.")
         }
         _ => return card.notes.push(text!("Figure 2 does not have this message.")),
     };

@@ -95,7 +95,7 @@ pub fn outcome(outcome: &Outcome) -> Text {
 
 fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
     let last_log_index = |last: &Position| field("lastLogIndex", last.index, "the end of the sender’s log");
-    let last_log_term = |last: &Position| field("lastLogTerm", last.term, "");
+    let last_log_term = |last: &Position| field("lastLogTerm", last.term, "the term of that entry");
     let next_term = |next| field("nextTerm", next, "the term of the election it would start");
     let success = |is_true: bool| field("success", Text::verbatim(is_true), "");
     let vote_granted = |is_true: bool| field("voteGranted", Text::verbatim(is_true), "");
@@ -110,9 +110,9 @@ fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Fiel
         Message::AppendEntries { previous, entries, commit, .. }
         | Message::StreamEntries { previous, entries, commit, .. } => vec![
             field("leaderId", from, ""),
-            field("leaderCommit", commit, ""),
+            field("leaderCommit", commit, "the leader’s commitIndex"),
             field("prevLogIndex", previous.index, "the entry before the new ones"),
-            field("prevLogTerm", previous.term, ""),
+            field("prevLogTerm", previous.term, "the term of that entry"),
             listed(world, previous.index.next(), entries),
         ],
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
@@ -192,7 +192,9 @@ fn listed(world: &World, first: Index, entries: &[Entry]) -> Field {
         count => vec![nth(0), Text::verbatim("…"), nth(count - 1)],
     };
     let list = items.into_iter().reduce(|a, b| text!("{a}; {b}", a, b));
-    field("entries", list.unwrap_or("none".into()), "")
+    let has_no_op = entries.iter().any(|entry| entry.payload == Payload::Noop && entry.term > world.given_term());
+    let meaning = if has_no_op { "a no-op is a new leader’s entry without a command" } else { "" };
+    field("entries", list.unwrap_or("none".into()), meaning)
 }
 
 fn entry_in_words(world: &World, index: Index, entry: &Entry) -> Text {

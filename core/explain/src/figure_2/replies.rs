@@ -2,7 +2,7 @@
 
 use alloc::vec;
 
-use raft_core::{Index, Node, NotYet, Note, Progress, RoleName, ServerId, State, VoteRefusal};
+use raft_core::{Index, Message, Node, NotYet, Note, Progress, RoleName, ServerId, State, VoteRefusal};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text::Text;
@@ -14,8 +14,7 @@ impl Arrival<'_> {
     pub(super) fn vote_reply(&self, card: &mut MessageFacts, refused: Option<VoteRefusal>) {
         let (server, term) = (self.receiver(), self.after.brief().term);
         let is_granted = refused.is_none();
-        let reason =
-            refused.map(|reason| text!("{fact}.", fact = vote_refusal(self.envelope.from, &reason).0.capital()));
+        let reason = refused.map(|reason| refusal_in_words(self.envelope.from, reason));
         let granted = self.check(
             text!("Is voteGranted true?"),
             answered(is_granted, reason.unwrap_or_default()),
@@ -46,9 +45,9 @@ impl Arrival<'_> {
         let commit = self.after.brief().commit;
         let commits = commit > self.before.brief().commit;
         let facts = answered(is_success, self.progress_change(is_success).unwrap_or_default());
-        let success = self.check(text!("Is success true?"), facts, is_success || commits, &["match-after-rejection"]);
-        let (index, facts) =
-            self.copies().unwrap_or((Index(0), answered(false, text!("commitIndex stays {commit}.", commit))));
+        let mut success =
+            self.check(text!("Is success true?"), facts, is_success || commits, &["match-after-rejection"]);
+        let (index, facts) = self.copies().unwrap_or((Index(0), answered(false, self.unchanged_commit())));
         let question = text!("Does a majority have a new entry of this term?");
         let rules = ["majority", "joint-majority", "counts-for-commit"];
         let mut majority = self.check(question, facts, commits, &rules);
@@ -58,11 +57,32 @@ impl Arrival<'_> {
         }
         card.deciding = DecidingEntry::at(self.receiver(), index, commits);
         majority.decides = card.deciding.is_some();
+        success.decides = !majority.decides;
         card.checks = in_order(vec![self.same_term(), self.has_role(RoleName::Leader), success, majority]);
         card.verdict = self.append_verdict(delivery);
+        card.notes.extend(self.skipping_note());
         if self.envelope.term == self.own_term() {
             card.notes.extend(progress(self.before, self.envelope.from).and_then(pipelining_note));
         }
+    }
+
+    fn unchanged_commit(&self) -> Text {
+        let commit = self.after.brief().commit;
+        match self.envelope.message {
+            Message::AppendAccepted { matched, .. } if Index(0) < matched && matched <= commit => {
+                text!("Entry {index} is already committed.", index = matched)
+            }
+            _ => text!("commitIndex stays {commit}.", commit),
+        }
+    }
+
+    /// Returns the reason why a rejection has lowered `nextIndex` by more than one.
+    fn skipping_note(&self) -> Option<Text> {
+        let Message::AppendRefused { previous, .. } = self.envelope.message else { return None };
+        let skips = self.notes.iter().any(|note| matches!(note, Note::Backtracks { next, .. } if *next < previous));
+        skips.then(|| {
+            text!("Figure 2 lowers nextIndex by 1. The starred fields let this leader skip what cannot match.")
+        })
     }
 
     /// Returns the change of the leader's `nextIndex` and `matchIndex` for the sender.
@@ -129,6 +149,12 @@ impl Arrival<'_> {
                 Note::NotCommitted { at, .. } => {
                     text!("{server} cannot commit entry {index} yet.", server, index = at.index)
                 }
+                Note::Matches { follower, matched } if matched <= self.before.brief().commit => text!(
+                    "{server} learns that the log of {follower} matches up to entry {matched}.",
+                    server,
+                    follower,
+                    matched
+                ),
                 Note::IgnoresLate { .. } | Note::IgnoresStale { .. } => {
                     text!("{server} ignores this outdated reply.", server)
                 }
@@ -191,6 +217,19 @@ impl Arrival<'_> {
             RoleName::Candidate => text!("{server} stays a candidate.", server),
             _ => text!("{server} does not use this reply.", server),
         })
+    }
+}
+
+fn refusal_in_words(voter: ServerId, reason: VoteRefusal) -> Text {
+    match reason {
+        // The event list writes positions as "3@2", which a card does not explain.
+        VoteRefusal::LogBehind { ours, theirs } if ours > theirs => text!(
+            "The log of {voter} was more up to date: it ended with entry {index} of term {term}.",
+            voter,
+            index = ours.index,
+            term = ours.term
+        ),
+        _ => text!("{fact}.", fact = vote_refusal(voter, &reason).0.capital()),
     }
 }
 

@@ -108,6 +108,9 @@ impl Arrival<'_> {
         let (server, candidate, ours) = (self.receiver(), self.envelope.from, self.before.log().last());
         let earlier = self.before.view().voted_for.filter(|_| self.answer("forgets-vote") != Some(true));
         let facts = match earlier {
+            None if self.before.view().voted_for.is_some() => {
+                answered(true, text!("The new term has cleared the vote of {server}.", server))
+            }
             None => answered(true, text!("{server} has no vote on record.", server)),
             Some(vote) => answered(vote == candidate, text!("{server} has voted for {vote}.", server, vote)),
         };
@@ -125,7 +128,7 @@ impl Arrival<'_> {
                 ours = ours.index
             ),
             false => text!(
-                "The log of {candidate} ends in term {theirs}, that of {server} in {ours}.",
+                "The log of {candidate} ends in term {theirs}, that of {server} in term {ours}.",
                 candidate,
                 theirs = theirs.term,
                 server,
@@ -137,6 +140,7 @@ impl Arrival<'_> {
         card.deciding = DecidingEntry::at(server, ours.index, refusal.is_none()).filter(|_| is_current && is_free);
         log.decides = card.deciding.is_some();
         card.checks = in_order(vec![term, vote, log]);
+        card.notes.push(text!("In Figure 2, checks 2 and 3 together are step 2."));
         self.conclude(card, Some(refusal.is_none()));
     }
 
