@@ -42,25 +42,19 @@ pub struct Deck {
     is_cut: bool,
     translate: fn(Text) -> String,
     labels: Arc<Labels>,
-    is_ring: bool,
+    is_of_library: bool,
 }
 
 impl Deck {
     /// Creates a deck without slides. `translate` returns a text in the reader's language.
     pub fn new(translate: fn(Text) -> String) -> Deck {
-        Deck { slides: Vec::new(), is_cut: false, translate, labels: Arc::default(), is_ring: false }
+        Deck { slides: Vec::new(), is_cut: false, translate, labels: Arc::default(), is_of_library: false }
     }
 
-    /// Puts the servers of later runs on a ring, except those of a drawn story.
+    /// Says whether later runs are stories of the library, whose captions can do without the logs.
     #[doc(hidden)]
-    pub fn set_ring(&mut self, is_ring: bool) {
-        self.is_ring = is_ring;
-    }
-
-    /// Leaves out the logs if the captions of a library story do not need them.
-    #[doc(hidden)]
-    pub fn fit_library_story(&mut self, story: &raft_sim_scenario::Scenario) {
-        self.is_ring = raft_sim_picture::is_told_without_logs(story);
+    pub fn set_library_story(&mut self, is_of_library: bool) {
+        self.is_of_library = is_of_library;
     }
 
     /// Returns the slides.

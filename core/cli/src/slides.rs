@@ -4,7 +4,7 @@ use std::io;
 use std::path::Path;
 
 use raft_core::Time;
-use raft_library::scenarios;
+use raft_library::recognition::has_library_captions;
 use raft_sim_classroom::slides::{Deck, MOST_SLIDES};
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{View, encode};
@@ -29,10 +29,7 @@ pub fn deck(input: &Input, until: Option<Time>, address: &str) -> Result<Deck, S
     let loaded = Loaded::of_any(&open)?;
     let until = loaded.time(until).unwrap_or_default();
     let link = format!("{address}{}", Route::from(Place::of_run(&loaded.labelled)));
-    let scenario = &loaded.labelled.scenario;
-    if scenarios::of(scenario).is_some() {
-        deck.fit_library_story(scenario);
-    }
+    deck.set_library_story(has_library_captions(&loaded.labelled.scenario));
     deck.add_story(&loaded.labelled, until, &link);
     if deck.is_cut() {
         note(format!("the slides end before the run does: the limit is {MOST_SLIDES} slides, or 100,000 events"));

@@ -3,11 +3,14 @@
 //! A link keeps the wording of the release that made it. `wordings.txt` therefore has a line for each title that a
 //! story has had, with the hashes of all its headers and remarks. A test adds new wordings, and nothing removes one.
 
+mod captions;
 mod titles;
 
 use raft_sim_scenario::{Scenario, format, format_action, parse};
 
 use crate::scenarios::{self, Shipped};
+#[doc(hidden)]
+pub use captions::has_library_captions;
 pub use titles::{name_by_title, name_by_title_hash};
 
 const WORDINGS: &str = include_str!("../wordings.txt");

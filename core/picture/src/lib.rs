@@ -21,6 +21,7 @@
 //! - [`marks`]: the result; [`svg`]: its elements and attributes, and its text in a file.
 //! - [`mentions`]: the things that a sentence names; [`description`]: the picture in words.
 //! - [`card`]: a message with the checks of its receiver.
+//! - `stop`: the view of a story's stop in the viewer, in an embed and on a slide.
 //! - [`slide`]: the picture with its sentences on a slide; [`link`]: the link inside a saved picture.
 //! - `figure`: several moments as lettered panels, for print.
 //!
@@ -78,6 +79,8 @@ pub mod svg;
 pub mod mentions;
 pub mod description;
 pub mod card;
+#[doc(hidden)]
+pub mod stop;
 pub mod slide;
 #[doc(hidden)]
 pub mod figure;

@@ -10,14 +10,16 @@ use raft_sim_scenario::text::Text;
 
 use crate::card::{MessageFacts, line_to_entry};
 use crate::description::in_words;
+use crate::extent::Extent;
 use crate::geometry::{Rect, point, tenths};
 use crate::lettering::{Font, NARROWER, wrapped};
 use crate::link::linked;
 use crate::marks::{Colour, Group, Subject};
 use crate::mentions::{Mention, stressed};
 use crate::moment::ClientState;
+use crate::stop::{StopPicture, Surface};
 use crate::svg::{self, escaped, light};
-use crate::{Arrangement, Moment, View, picture};
+use crate::{Arrangement, Moment, picture};
 
 /// The width of a slide, in pixels.
 pub const WIDTH: f64 = 1_280.0;
@@ -104,6 +106,9 @@ pub struct SlideStyle {
     pub has_warning: bool,
     /// The message that has just arrived.
     pub card: Option<MessageFacts>,
+    /// The things that the stop of a story is about; `None` for those that the sentence names.
+    #[doc(hidden)]
+    pub mentions: Option<Vec<Mention>>,
 }
 
 /// The width of a message's card with the space beside it.
@@ -123,7 +128,11 @@ impl SlidePicture {
         translate: fn(Text) -> String,
         style: &SlideStyle,
     ) -> SlidePicture {
-        let mentions = if style.is_whiteboard { Vec::new() } else { stressed(said) };
+        let mentions = match &style.mentions {
+            Some(of_stop) => of_stop.clone(),
+            None if style.is_whiteboard => Vec::new(),
+            None => stressed(said),
+        };
         if is_asked {
             moment.hide_verdicts();
         }
@@ -138,15 +147,20 @@ impl SlidePicture {
         let card = if is_asked { None } else { style.card.as_ref() };
         let beside = if card.is_some() { CARD } else { 0.0 };
         let area = if style.has_no_text { Rect { bottom: 676.0, ..PICTURE } } else { PICTURE };
+        let stop = StopPicture {
+            arrangement: if style.is_ring { Arrangement::Ring } else { Arrangement::Rows },
+            labels: &style.labels,
+            is_drawn: style.is_whiteboard,
+            has_open_question: is_asked,
+            mentions,
+            extent: Extent::default(),
+            final_index: 0,
+            translate,
+        };
         let view = |scale: f64| {
-            let arrangement = if style.is_ring { Arrangement::Ring } else { Arrangement::Rows };
-            let mut view =
-                View::new((area.width() - beside) / scale, area.height() / scale, arrangement).with_eight_hues();
-            view.has_facts = !is_asked && card.is_none() && (!style.is_whiteboard || moment.has_lost_entry());
-            // Without idle clients, the servers would jump at the first request.
-            (view.has_idle_clients, view.is_slide) = (!style.is_whiteboard, true);
-            (view.is_whiteboard, view.has_progress) = (style.is_whiteboard, style.is_whiteboard || card.is_some());
-            (view.mentions, view.translate, view.labels) = (&mentions, translate, &style.labels);
+            let mut view = stop.view(&moment, Surface::Slide, ((area.width() - beside) / scale, area.height() / scale));
+            view.has_facts &= card.is_none();
+            view.has_progress |= card.is_some();
             view.names_violation = !style.has_warning;
             view.deciding = card.and_then(|card| card.deciding);
             view

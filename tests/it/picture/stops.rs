@@ -9,7 +9,8 @@ use raft_sim::world::event_log::Record;
 use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_picture::extent::Extent;
 use raft_sim_picture::mentions::{Mention, stressed};
-use raft_sim_picture::{Arrangement, Moment, View, is_told_without_logs};
+use raft_sim_picture::stop::Surface;
+use raft_sim_picture::{Arrangement, Moment, View};
 
 use crate::tidy::files;
 
@@ -69,8 +70,7 @@ pub fn visit_story(name: &str, text: &str, visit: &mut dyn FnMut(&ShownStop<'_>)
     let board = Storyboard::of(&Labelled::plain(parse(text).unwrap().scenario));
     assert_eq!(board.end.unmet_choices(), [], "{name}");
     let story = board.beginning.story();
-    let is_ring = name.starts_with("demo=") && !story.is_drawn() && is_told_without_logs(&story.scenario);
-    let arrangement = if is_ring { Arrangement::Ring } else { Arrangement::Rows };
+    let arrangement = Surface::Viewer.arrangement(story, name.starts_with("demo="));
     let mut extent = Extent::default();
     let mut final_index = 0;
     let mut scout = board.beginning.clone();

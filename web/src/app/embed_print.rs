@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use raft_library::recognition::name_by_title;
 use raft_library::stories::Story;
 use raft_sim_explain::storyboard::StopText;
-use raft_sim_picture::View;
+use raft_sim_picture::stop::Surface;
 
 use crate::dom::direction::directed;
 use crate::dom::events::on_window;
@@ -129,15 +129,10 @@ fn draw(page: Page, printout: &Printout) {
     if !screen.is_visible() {
         return;
     }
-    let reader = printout.reader();
-    let story = reader.walk().story();
-    let mut view = View::new(0.0, 0.0, page.arrangement()).with_eight_hues();
-    view.has_key = page.embed_options.shows(Part::Legend);
-    view.has_facts = !reader.has_open_question();
-    view.is_whiteboard = story.is_drawn();
-    view.labels = &story.labels;
-    view.translate = translated;
+    let stop = printout.reader().picture(page.arrangement(), translated);
     let moment = printout.moment();
+    let mut view = stop.view(&moment, Surface::Embed, screen.size);
+    view.has_key = page.embed_options.shows(Part::Legend);
     screen.shrink_to_fit(&moment, &mut view);
     screen.show(&moment, &view, Pass { real: 0, slides: false, has_logs: true, has_servers: true });
 }

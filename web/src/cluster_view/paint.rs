@@ -5,6 +5,7 @@ use raft_core::ServerId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::description::message_in_words;
 use raft_sim_picture::mentions::Mention;
+use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Moment, Picture, View};
 
 use super::{names, server_middles, text as texts};
@@ -31,26 +32,17 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     let Model { playback, cluster_screen, motion, emphasis, pointed_link, .. } = model;
     let moment = page.shown_moment(playback);
     let (chosen, focus) = (page.selection.get_untracked(), page.focus.get_untracked().shown());
-    // In the viewer, the caption of a stop and its question lead together.
-    let leading = if playback.reader().is_some() && playback.halt().is_some() { 2 } else { 1 };
-    let mut mentions: Vec<Mention> = page.sentences.with_untracked(|all| {
-        let naming = all.iter().rev().map(|(_, mentions)| mentions).filter(|it| !it.is_empty());
-        naming.take(leading).flatten().cloned().collect()
-    });
-    // A stop that names no single entry is about the whole logs of its servers.
-    let is_entry = |mention: &Mention| matches!(mention, Mention::Value(_) | Mention::Entries(..));
-    if playback.is_lesson() && !mentions.is_empty() && !mentions.iter().any(is_entry) {
-        mentions.push(Mention::Entries(1, u64::MAX, None));
-    }
-    // The card compares whole logs, whichever entries the caption names.
-    if playback.followed_message().is_some() {
-        mentions.clear();
-    }
+    let arrangement = untrack(|| page.arrangement());
+    let stop = playback.reader().map(|reader| reader.picture(arrangement, translated));
+    let mentions = leading_mentions(page, playback);
     let (links, message_notes) = (links(emphasis, chosen, *pointed_link), message_notes(playback, chosen, focus));
-    let mut view = choices(page, playback);
-    (view.mentions, view.server_notes, view.column_notes) = (&mentions, &notes.servers, &notes.columns);
-    view.labels = playback.labels();
-    view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
+    let surface = if page.is_embed { Surface::Embed } else { Surface::Viewer };
+    let mut view = match &stop {
+        Some(stop) => stop.view(&moment, surface, cluster_screen.size),
+        None => view_of_run(page, playback, &moment, &mentions),
+    };
+    add_choices(&mut view, page, playback);
+    (view.server_notes, view.column_notes) = (&notes.servers, &notes.columns);
     (view.circled, view.links, view.message_notes) = (&emphasis.messages, &links, &message_notes);
     if cluster_screen.is_visible() {
         (view.width, view.height) = cluster_screen.size;
@@ -91,8 +83,35 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     }
 }
 
-/// Returns the parts of the picture that the page shows now.
-fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
+/// Returns the things that the leading sentence names, outside the viewer.
+fn leading_mentions(page: Page, playback: &Playback) -> Vec<Mention> {
+    let leading = page.sentences.with_untracked(|all| all.iter().rfind(|(_, named)| !named.is_empty()).cloned());
+    let Some((_, mut mentions)) = leading else { return Vec::new() };
+    // A stop that names no single entry is about the whole logs of its servers.
+    let is_entry = |mention: &Mention| matches!(mention, Mention::Value(_) | Mention::Entries(..));
+    if playback.is_lesson() && !mentions.iter().any(is_entry) {
+        mentions.push(Mention::Entries(1, u64::MAX, None));
+    }
+    mentions
+}
+
+/// Adds the choices of the user, and of the author of an embed.
+fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
+    view.has_key = page.embed_options.shows(Part::Legend) || page.embed_options.shows(Part::Logs);
+    view.has_key &= page.layout.get_untracked() != Layout::Start || view.arrangement == Arrangement::Rows;
+    view.insists_on_ring = page.embed_options.insists_on_ring();
+    view.deciding = page.state::<BoardState>().deciding.get_untracked();
+    view.first_column = page.logs_from.get_untracked();
+    // The card compares whole logs, whichever entries the caption names.
+    if playback.followed_message().is_some() {
+        view.mentions = &[];
+    }
+    // A pause on the way to a stop freezes the frame, because a still would put the messages elsewhere.
+    view.is_moving = playback.reader().map_or(playback.is_playing(), |reader| !reader.has_arrived());
+}
+
+/// Returns the view of a run outside the viewer.
+fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, mentions: &'v [Mention]) -> View<'v> {
     let layout = page.layout.get_untracked();
     let mut view = View::new(0.0, 0.0, untrack(|| page.arrangement())).with_eight_hues();
     // An embed with rows is as calm as a lesson, unless it asks for the logs by name.
@@ -102,37 +121,25 @@ fn choices<'v>(page: Page, playback: &Playback) -> View<'v> {
         Some(Highlight::Knowledge(id)) => Some(*id),
         _ => None,
     });
-    view.has_key = page.embed_options.shows(Part::Legend) || page.embed_options.shows(Part::Logs);
-    view.has_key &= layout != Layout::Start || view.arrangement == Arrangement::Rows;
     view.has_facts =
         !page.has_open_question(playback) && !page.embed_options.exam && knower.is_none() && !playback.is_won_level();
     view.has_progress =
         (has_tools || playback.is_by_hand()) && knower.is_none_or(|id| playback.world().leader() == Some(id));
-    (view.is_whiteboard, view.deciding) = (playback.is_by_hand(), page.state::<BoardState>().deciding.get_untracked());
+    view.is_whiteboard = playback.is_by_hand();
+    view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
+    view.labels = playback.labels();
+    view.mentions = mentions;
     view.has_idle_clients = has_tools && !page.is_embed || playback.is_staged();
     if has_tools && !page.is_embed && !playback.is_by_hand() {
         view.extent.expect_requests(playback.world());
     }
     // These layouts have a card or a banner for it.
     view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);
-    view.insists_on_ring = page.embed_options.insists_on_ring();
     view.has_wide_lane = !playback.is_staged();
-    view.is_moving = playback.is_playing();
-    view.first_column = page.logs_from.get_untracked();
     view.translate = translated;
     if let Some(run) = playback.lesson_run() {
         view.final_index = run.longest_log();
         view.extent = run.extent();
-    }
-    if let Some(reader) = playback.reader() {
-        view.has_facts = !reader.has_open_question();
-        // Clients are visible from the beginning, so that no request moves the rows.
-        view.has_idle_clients = true;
-        view.is_whiteboard = reader.walk().story().is_drawn();
-        // A pause on the way freezes the frame, because a still would put the messages elsewhere.
-        view.is_moving = !reader.has_arrived();
-        view.final_index = reader.longest_log();
-        view.extent = reader.extent();
     }
     view
 }

@@ -99,7 +99,7 @@ pub fn StoryQuestion() -> impl IntoView {
         <When holds=move || asked.with(Option::is_some)>
             <div class="story-question" class:is-answered=move || !has_answers()>
                 <p id="stop-says">
-                    <PointingSentence text=move || Text::from(asked.with_some(|it| it.quiz.question.clone())) />
+                    <Sentence text=move || Text::from(asked.with_some(|it| it.quiz.question.clone())) />
                 </p>
                 <When holds=has_answers>
                     <QuizAnswers asked />

@@ -21,13 +21,13 @@ use raft_library::stories::{Related, TOPICS, Topic};
 use raft_library::{levels, scenarios};
 use raft_sim_engine::share_link::route::Place;
 use raft_sim_explain::storyboard::Walk;
+use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Picture, Seating, View};
 use raft_sim_scenario::text::Text;
 
 use self::text as texts;
 use crate::state::activity::{COURSE_SECTION, EXERCISES_SECTION};
 use crate::state::course::{Chapter, Course};
-use crate::state::embed_options::shows_logs_of_library_story;
 use crate::state::lesson_text;
 
 /// The stories that a newcomer reads first.
@@ -131,12 +131,11 @@ pub fn questions(topic: Topic) -> Vec<Answer> {
 /// Returns the picture of a stop for a card, in the format 4:3.
 pub fn card_picture(stop: &Walk, translate: fn(Text) -> String) -> Picture {
     let mut moment = stop.moment();
-    let has_rows = shows_logs_of_library_story(&stop.story().scenario);
-    if !has_rows {
+    let arrangement = Surface::Embed.arrangement(stop.story(), true);
+    if arrangement == Arrangement::Ring {
         moment.hide_values();
     }
-    let mut view =
-        View::new(400.0, 300.0, if has_rows { Arrangement::Rows } else { Arrangement::Ring }).with_eight_hues();
+    let mut view = View::new(400.0, 300.0, arrangement).with_eight_hues();
     view.has_key = false;
     view.translate = translate;
     // The card shrinks a picture with many rows, which therefore gets the width to match.

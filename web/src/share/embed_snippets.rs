@@ -1,9 +1,12 @@
 //! The code that puts a run into another page: as a frame, a component, a code block or a picture.
 
+use raft_sim_picture::Arrangement;
+use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labelled;
 
+use crate::state::embed_options::EmbedOptions;
 use crate::state::embed_options::dashboard::Dashboard;
-use crate::state::embed_options::{EmbedOptions, shows_logs_of_library_story};
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -69,7 +72,7 @@ impl Run {
             page,
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
-            has_logs: shows_logs_of_library_story(scenario),
+            has_logs: Surface::Embed.arrangement(&Labelled::plain(scenario.clone()), true) == Arrangement::Rows,
             names_view: false,
             theme: Theme::Light,
             is_slide: false,

@@ -2,6 +2,7 @@
 
 pub mod qr_code;
 pub mod embed_snippets;
+pub mod preview;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod export;
 #[cfg(target_arch = "wasm32")]

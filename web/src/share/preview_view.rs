@@ -3,23 +3,20 @@
 use leptos::prelude::*;
 use raft_library::trials::Trial;
 use raft_sim_explain::export::{Excerpt, Until};
-use raft_sim_picture::{Arrangement, Picture, Seating, View};
+use raft_sim_picture::Arrangement;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text;
 
 use super::embed_snippets::Run;
 use super::export::MAX_EVENTS;
-use super::text as texts;
+use super::{preview, text as texts};
 use crate::components::load_charts::StillCharts;
 use crate::dom::icons::PlayIcon;
 use crate::dom::widgets::OuterLink;
 use crate::drawing::still::WidePicture;
 use crate::text::language::{in_language, t};
 use crate::text::setting_text;
-
-/// The height that an embed has for its picture. More rows make it grow.
-const HEIGHT: f64 = 350.0;
 
 /// The width at which a thumbnail is drawn, before a stylesheet shrinks it.
 const THUMBNAIL_WIDTH: f64 = 600.0;
@@ -33,6 +30,7 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
     let Run { has_logs, theme, dashboard, .. } = run;
+    let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
     let excerpt = Excerpt::of_story(&story, None, until, MAX_EVENTS);
     let charts = match &excerpt {
         Some(excerpt) if dashboard.has_charts => {
@@ -41,9 +39,9 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
         _ => None,
     };
     let picture = excerpt.map(|excerpt| {
-        let shown = StoredValue::new_local((excerpt, story));
+        let shown = StoredValue::new_local(excerpt);
         let picture = Box::new(move |width: f64| {
-            shown.with_value(|(excerpt, story)| draw(excerpt, story, width.max(min_width), has_logs))
+            shown.with_value(|excerpt| preview::picture(excerpt.end(), arrangement, width.max(min_width), in_language))
         });
         view! { <WidePicture picture sentences=Box::new(|| vec![texts::PREVIEW.into()]) /> }
     });
@@ -77,14 +75,4 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
             </span>
         </OuterLink>
     }
-}
-
-fn draw(excerpt: &Excerpt, story: &Labelled, width: f64, has_logs: bool) -> Picture {
-    let moment = excerpt.moment();
-    let mut view =
-        View::new(width, HEIGHT, if has_logs { Arrangement::Rows } else { Arrangement::Ring }).with_eight_hues();
-    view.labels = &story.labels;
-    view.translate = in_language;
-    view.height = Seating::of(&moment, &view).height;
-    raft_sim_picture::picture(&moment, &view)
 }

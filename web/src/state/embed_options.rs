@@ -5,10 +5,9 @@
 //! visualization of Raft.
 
 use raft_sim_engine::share_link::route::Frame;
-use raft_sim_picture::mechanisms::{Mechanism, MechanismSet};
-use raft_sim_picture::{Arrangement, is_told_without_logs};
+use raft_sim_picture::Arrangement;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Scenario, distance, text};
+use raft_sim_scenario::{distance, text};
 
 use super::keymap::Command;
 
@@ -342,27 +341,6 @@ impl EmbedOptions {
         let bar = if self.has_bar() { 48 } else { 0 };
         if_shown(Part::Title, 40) + middle + if_shown(Part::Time, 220) + bar
     }
-}
-
-/// Returns true if a scenario starts with entries, or has a step that adds or removes some.
-pub fn is_about_logs(scenario: &Scenario) -> bool {
-    let changes_logs = |action: &Action| {
-        matches!(
-            action,
-            Action::Request { .. } | Action::Reconfigure { .. } | Action::Snapshot(_) | Action::Lose { .. }
-        )
-    };
-    // Only rows have disks and snapshots.
-    let mechanisms = MechanismSet::of_text(scenario);
-    mechanisms.has(Mechanism::Durability)
-        || mechanisms.has(Mechanism::Snapshots)
-        || scenario.starts.iter().any(|start| !start.log.is_empty())
-        || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
-}
-
-/// Returns true if an embed without `view` shows the logs of a library story.
-pub fn shows_logs_of_library_story(story: &Scenario) -> bool {
-    is_about_logs(story) && !is_told_without_logs(story)
 }
 
 /// Returns false if an iframe of this height would hide some rows of a large cluster, whose ring needs less room.

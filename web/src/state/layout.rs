@@ -4,12 +4,14 @@
 //! set of controls, whose code loads on demand.
 
 use leptos::prelude::*;
-use raft_sim_picture::{Arrangement, is_told_without_logs};
+use raft_library::recognition::has_library_captions;
+use raft_sim_picture::Arrangement;
+use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::labels::Labelled;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::embed_options::{EmbedOptions, is_about_logs};
+use super::embed_options::EmbedOptions;
 use crate::dom::browser;
 
 /// The name under which the browser stores that the user uses the tools; `loader/chunks.js` reads it.
@@ -60,14 +62,14 @@ impl Page {
         }
     }
 
-    /// Returns true if a run is the open library story, and its captions need no logs.
-    pub(super) fn is_told_without_logs(&self, run: &Labelled) -> bool {
-        self.library_scenario.get_untracked().is_some() && !run.is_drawn() && is_told_without_logs(&run.scenario)
+    /// Returns true if the open run is a story of the library, by its name or by its captions.
+    pub fn is_library_story(&self, run: &Labelled) -> bool {
+        self.library_scenario.get_untracked().is_some() || has_library_captions(&run.scenario)
     }
 
     /// Returns true if an embed without `view` shows the logs of the run that is open.
     pub fn embeds_logs_of(&self, run: &Labelled) -> bool {
-        run.is_drawn() || is_about_logs(&run.scenario) && !self.is_told_without_logs(run)
+        Surface::Embed.arrangement(run, self.is_library_story(run)) == Arrangement::Rows
     }
 
     /// Returns the embed's options, with the rows of logs added if its run needs them, and subscribes to them.

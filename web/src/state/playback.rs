@@ -46,6 +46,8 @@ mod reader;
 mod outline;
 mod schedule;
 mod printout;
+#[cfg(test)]
+mod surface_tests;
 
 use std::sync::Arc;
 

@@ -7,7 +7,7 @@ use raft_sim_scenario::text::Text;
 use super::contents_view::{broken_rule, read_story};
 use super::room_view::TextRoom;
 use super::text as texts;
-use crate::components::sentence::{Sentence, lead_while};
+use crate::components::sentence::Sentence;
 use crate::components::stop_view::{LatestEvents, StopWords};
 use crate::dom::direction::directed;
 use crate::dom::flow::{Anew, When};
@@ -77,10 +77,6 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
         });
         t(caption.unwrap_or_default())
     });
-    // A caption that leads the picture dims what it does not mention. But a story from the whiteboard must look as it
-    // did there, and the servers of a violation must not be dimmed.
-    let leads = !is_past && !page.labelled().is_drawn() && violation(page).is_none();
-    lead_while(page, Memo::new(move |_| leads), said);
     let epilogue = if is_past { read_story(page, texts::epilogue).map(t) } else { None };
     view! {
         <div class="story-caption" hidden=move || said.with(String::is_empty)>

@@ -10,6 +10,8 @@ use raft_core::{Note, Time};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_explain::narration::{headline, headlines, line};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk, is_story};
+use raft_sim_picture::Arrangement;
+use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Remark, Scenario};
@@ -32,7 +34,8 @@ impl Deck {
         let mut actions = story.scenario.steps.iter().flat_map(|step| &step.actions);
         let has_texts =
             !walk.stops().is_empty() || actions.any(|action| matches!(action.remark(), Some(Remark::Mark(_))));
-        let deck = Deck { labels: story.labels.clone(), is_ring: self.is_ring, ..Deck::new(self.translate) };
+        let deck =
+            Deck { labels: story.labels.clone(), is_of_library: self.is_of_library, ..Deck::new(self.translate) };
         // A link with a moment or a layout of its own opens the sandbox, which has no stops.
         let opens_viewer = is_story(story) && !link.rsplit('#').next().is_some_and(|fragment| fragment.contains('&'));
         let mut run = RunSlides {
@@ -165,7 +168,8 @@ impl RunSlides<'_> {
         slide.notes.extend(self.deck.reasons(&self.records));
 
         let mut style = self.walk.style();
-        style.is_ring = self.deck.is_ring && !style.is_whiteboard;
+        style.is_ring = Surface::Slide.arrangement(self.walk.story(), self.deck.is_of_library) == Arrangement::Ring;
+        style.mentions = stop.map(|stop| self.walk.subject(stop, self.deck.translate));
         style.has_warning = true;
         style.has_no_text = style.is_whiteboard && slide.paragraphs.is_empty();
         slide.picture = Some(self.walk.picture(&said, is_asked, self.deck.translate, &style));

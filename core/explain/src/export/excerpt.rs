@@ -11,7 +11,6 @@ use raft_sim_engine::world::event_log::{Record, Trace, What};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::run::Failure;
-use raft_sim_picture::Moment;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 use raft_sim_scenario::text::Text;
@@ -211,10 +210,10 @@ impl Excerpt {
         self.end.world()
     }
 
-    /// Returns the content of the picture at the end.
+    /// Returns the position at the end.
     #[doc(hidden)]
-    pub fn moment(&self) -> Moment<'_> {
-        self.end.moment()
+    pub fn end(&self) -> &Walk {
+        &self.end
     }
 
     /// Returns the end as the moment of a link.

@@ -1,15 +1,51 @@
-//! A position of a story on paper: its picture, and the warnings beside it. Slides and reports share both.
+//! The picture of a position in a story, and the warnings beside it on slides and in reports.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_sim_picture::Arrangement;
+use raft_sim_picture::extent::Extent;
+use raft_sim_picture::mentions::Mention;
 use raft_sim_picture::slide::{SlidePicture, SlideStyle};
+use raft_sim_picture::stop::StopPicture;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
-use super::Walk;
+use super::{StopText, Walk};
 
 impl Walk {
+    /// Returns the choices for the picture of this position alone. Its question counts as open.
+    #[doc(hidden)]
+    pub fn stop_picture(&self, arrangement: Arrangement, translate: fn(Text) -> String) -> StopPicture<'_> {
+        let stop = self.present_stop.map(|index| &self.stops()[index]);
+        let mut extent = Extent::default();
+        if stop.is_some() {
+            extent.include(self.world());
+        }
+        StopPicture {
+            arrangement,
+            labels: &self.story().labels,
+            is_drawn: self.story().is_drawn(),
+            has_open_question: stop.is_some_and(|stop| stop.question.is_some()),
+            mentions: stop.map(|stop| self.subject(stop, translate)).unwrap_or_default(),
+            extent,
+            final_index: self.world().servers().iter().map(|server| server.log().last_index().0).max().unwrap_or(0),
+            translate,
+        }
+    }
+
+    /// Returns the things that the question and the caption of the present stop name.
+    #[doc(hidden)]
+    pub fn subject(&self, stop: &StopText, translate: fn(Text) -> String) -> Vec<Mention> {
+        let named = |text: Text| self.highlight(&translate(self.story().labels.named(text)));
+        match &stop.question {
+            Some(quiz) => [named(quiz.question.clone().into()), named(stop.caption())].concat(),
+            None if self.world().checker().violations().is_empty() => named(stop.caption()),
+            // The servers of a violation must not turn pale.
+            None => Vec::new(),
+        }
+    }
+
     /// Returns the style with the story's names and look, and with the present card.
     pub fn style(&self) -> SlideStyle {
         let mut style = SlideStyle::default();

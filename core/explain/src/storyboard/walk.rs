@@ -47,6 +47,8 @@ pub struct Walk {
     /// The card of the delivery that the open step has yet to make.
     coming_card: Option<MessageFacts>,
     /// The target of the present stop's pointer.
+    /// The index of the stop that the last move has reached.
+    pub(super) present_stop: Option<usize>,
     pointed: Option<Pointed>,
     /// The card of this target, if it is a message.
     pointed_card: Option<MessageFacts>,
@@ -131,6 +133,7 @@ impl Walk {
             recent: Vec::new(),
             card: None,
             coming_card: None,
+            present_stop: None,
             pointed: None,
             pointed_card: None,
             past_messages: PastMessages::default(),
@@ -398,6 +401,7 @@ impl Iterator for Walk {
         let is_at_stop = self.next_stop().is_some_and(|stop| stop.line < self.run.next_line());
         let stop = is_at_stop.then_some(self.stops_reached);
         self.stops_reached += usize::from(is_at_stop);
+        self.present_stop = stop;
         self.point(stop);
         self.cause = None;
         if let Some(stop) = stop {

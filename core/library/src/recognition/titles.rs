@@ -43,7 +43,7 @@ const fn hash_of_title(mut text: &[u8]) -> u32 {
     }
 }
 
-const fn hash_of_line(text: &[u8]) -> u32 {
+pub(super) const fn hash_of_line(text: &[u8]) -> u32 {
     let mut end = 0;
     while end < text.len() && !matches!(text[end], b'\r' | b'\n') {
         end += 1;

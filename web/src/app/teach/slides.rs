@@ -8,12 +8,10 @@ use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_classroom::slides::Deck;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{self, View};
-use raft_sim_picture::Arrangement;
 
 use super::embed::{RunChoices, shipped_run};
 use super::{TaskCard, text as texts};
 use crate::course::lecture;
-use crate::dom::browser;
 use crate::dom::fields::Choice;
 use crate::dom::flow::Anew;
 use crate::drawing::translated;
@@ -101,7 +99,7 @@ fn slides(page: Page, chosen: &str) -> AnyView {
             // The whole title would answer the question of panel (c).
             deck.add_lesson("Figure 8".into(), &panels, &link_of_stop);
         } else {
-            deck.fit_library_story(&scenario);
+            deck.set_library_story(true);
             deck.add_run(Arc::new(scenario), Time::ZERO, &[&page_url, "#demo=", chosen].concat());
         }
         title
@@ -110,8 +108,8 @@ fn slides(page: Page, chosen: &str) -> AnyView {
         match open_lesson {
             Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &link_of_stop),
             None => {
-                deck.set_ring(page.arrangement() == Arrangement::Ring && browser::width() >= 600.0);
                 let run = page.labelled();
+                deck.set_library_story(page.is_library_story(&run));
                 let link = if page.can_open_in_viewer() {
                     format!("{page_url}{}", Route::from(Place::of_run(&run)))
                 } else {

@@ -4,7 +4,6 @@ use raft_library::scenarios;
 use raft_sim_scenario::parse;
 
 use super::*;
-use crate::state::embed_options::is_about_logs;
 
 fn run(title: &str, has_logs: bool) -> Run {
     Run {
@@ -94,6 +93,7 @@ fn a_run_is_about_logs_if_it_has_entries_to_show() {
         ("split-vote", false),
     ] {
         let scenario = parse(scenarios::find(name).expect("a shipped scenario").text).expect("a scenario").scenario;
-        assert_eq!(is_about_logs(&scenario), is_about, "{name}");
+        let arrangement = Surface::Embed.arrangement(&Labelled::plain(scenario), false);
+        assert_eq!(arrangement == Arrangement::Rows, is_about, "{name}");
     }
 }

@@ -8,6 +8,8 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::world::World;
+use raft_sim_picture::Arrangement;
+use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::{Labelled, Labels};
 
@@ -108,7 +110,8 @@ impl Page {
                 || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
             self.needs_rows.set_if_new(has_room && self.embeds_logs_of(&run));
         } else {
-            self.needs_rows.set_if_new(!self.is_told_without_logs(&run));
+            let arrangement = Surface::Viewer.arrangement(&run, self.is_library_story(&run));
+            self.needs_rows.set_if_new(arrangement == Arrangement::Rows);
         }
         self.update(|model| {
             model.is_untouched = false;

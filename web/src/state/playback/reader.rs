@@ -8,9 +8,9 @@
 use raft_sim_engine::world::event_log::{Failure, Record};
 use raft_sim_explain::narration::{brief, headlines};
 use raft_sim_explain::storyboard::{Ending, StopText, Walk};
-use raft_sim_picture::Moment;
-use raft_sim_picture::extent::Extent;
 use raft_sim_picture::moment::ShownParts;
+use raft_sim_picture::stop::StopPicture;
+use raft_sim_picture::{Arrangement, Moment};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Quiz, text};
@@ -188,14 +188,17 @@ impl Reader {
         self.outline.scout.failures().last()
     }
 
-    /// Returns the highest index in the logs of the story.
-    pub fn longest_log(&self) -> u64 {
-        self.outline.longest_log
-    }
-
-    /// Returns the room that the story needs in the picture.
-    pub fn extent(&self) -> Extent {
-        self.outline.extent
+    /// Returns the choices for the picture, with room for the whole story.
+    pub fn picture(&self, arrangement: Arrangement, translate: fn(Text) -> String) -> StopPicture<'_> {
+        let mut picture = self.walk.stop_picture(arrangement, translate);
+        // The walk is still at the previous stop until its next move.
+        if self.reached_stop().is_none() {
+            picture.mentions.clear();
+        }
+        picture.has_open_question = self.has_open_question();
+        picture.extent = self.outline.extent;
+        picture.final_index = self.outline.longest_log;
+        picture
     }
 
     /// Returns true if the picture shows the position.

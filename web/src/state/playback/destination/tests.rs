@@ -6,7 +6,8 @@ use raft_library::scenarios::{BROKEN, FIXES, SHIPPED, find};
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::geometry::{Curve, Point, Rect};
 use raft_sim_picture::moment::MessageState;
-use raft_sim_picture::{Arrangement, Picture, Seating, draw, is_told_without_logs};
+use raft_sim_picture::stop::Surface;
+use raft_sim_picture::{Arrangement, Picture, Seating, draw};
 use raft_sim_scenario::{MessageKind, parse};
 
 use super::*;
@@ -60,8 +61,7 @@ impl Watcher {
         if !is_story(&playback.labelled()) {
             return;
         }
-        let is_ring = !playback.labelled().is_drawn() && is_told_without_logs(playback.scenario());
-        self.arrangement = if is_ring { Arrangement::Ring } else { Arrangement::Rows };
+        self.arrangement = Surface::Viewer.arrangement(&playback.labelled(), true);
         playback.open_in_viewer(0, true);
         while playback.is_preparing() {
             playback.tick_story(frame, &mut || true);
@@ -88,15 +88,15 @@ impl Watcher {
 
     fn look(&mut self, playback: &Playback) {
         let mut moment = playback.moment();
-        let mut view = View::new(self.size.0, self.size.1, self.arrangement);
+        let stop = playback.reader().map(|reader| reader.picture(self.arrangement, String::from));
+        let mut view = match &stop {
+            Some(stop) => stop.view(&moment, Surface::Viewer, self.size),
+            None => View::new(self.size.0, self.size.1, self.arrangement),
+        };
         view.is_phone = self.size == PHONE;
-        view.has_idle_clients = true;
-        view.has_wide_lane = !playback.is_staged();
         view.is_moving = playback.is_playing();
-        if let Some(reader) = playback.reader() {
-            view.has_facts = !reader.has_open_question();
-            (view.extent, view.final_index) = (reader.extent(), reader.longest_log());
-        } else if let Some(run) = playback.lesson_run() {
+        if let Some(run) = playback.lesson_run() {
+            view.has_idle_clients = true;
             (view.extent, view.final_index) = (run.extent(), run.longest_log());
         }
         let adjust = |moment: &mut Moment<'_>| {

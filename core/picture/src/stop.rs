@@ -1,0 +1,101 @@
+//! The picture of a story's stop, wherever it appears. All intended differences between those places are in this file.
+
+use alloc::string::String;
+use alloc::vec::Vec;
+
+use raft_sim_scenario::labels::{Labelled, Labels};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Scenario};
+
+use crate::extent::Extent;
+use crate::mechanisms::{Mechanism, MechanismSet};
+use crate::mentions::Mention;
+use crate::moment::Moment;
+use crate::subjects::is_told_without_logs;
+use crate::view::{Arrangement, View};
+
+/// A place that shows a story.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Surface {
+    /// The page, with a story of the library or of a share link.
+    Viewer,
+    /// An embed, and what stands for it: its preview, its printed sheet, and a card of the library.
+    Embed,
+    /// A slide.
+    Slide,
+}
+
+impl Surface {
+    /// Chooses between the ring and the rows. Only a story of the library can lose its logs because of its captions,
+    /// since that rule knows only English words.
+    pub fn arrangement(self, story: &Labelled, is_of_library: bool) -> Arrangement {
+        let has_logs = match self {
+            _ if story.is_drawn() => true,
+            _ if is_of_library && is_told_without_logs(&story.scenario) => false,
+            // An embed is too small to spend its width on no-ops.
+            Surface::Embed => is_about_logs(&story.scenario),
+            Surface::Viewer | Surface::Slide => true,
+        };
+        if has_logs { Arrangement::Rows } else { Arrangement::Ring }
+    }
+}
+
+/// The choices that a story makes for the picture of one position.
+#[derive(Clone, Debug)]
+pub struct StopPicture<'a> {
+    /// The result of [`Surface::arrangement`], or the author's choice.
+    pub arrangement: Arrangement,
+    /// The names of the servers, and the first column.
+    pub labels: &'a Labels,
+    /// True for a story of the whiteboard.
+    pub is_drawn: bool,
+    /// True while the picture must not give an answer away.
+    pub has_open_question: bool,
+    /// The things that the stop is about.
+    pub mentions: Vec<Mention>,
+    /// The room that the story needs.
+    pub extent: Extent,
+    /// The index that its logs reach.
+    pub final_index: u64,
+    /// Returns a text in the reader's language.
+    pub translate: fn(Text) -> String,
+}
+
+impl StopPicture<'_> {
+    /// Returns the view of the stop's moment, for a picture of this size.
+    pub fn view(&self, moment: &Moment<'_>, surface: Surface, (width, height): (f64, f64)) -> View<'_> {
+        let view = View {
+            labels: self.labels,
+            is_whiteboard: self.is_drawn,
+            // A drawn story leaves the conclusions to its captions, unless an entry is lost.
+            has_facts: !self.has_open_question && (!self.is_drawn || moment.has_lost_entry()),
+            mentions: &self.mentions,
+            extent: self.extent,
+            final_index: self.final_index,
+            translate: self.translate,
+            ..View::new(width, height, self.arrangement).with_eight_hues()
+        };
+        match surface {
+            Surface::Viewer | Surface::Embed => View { has_wide_lane: true, has_idle_clients: true, ..view },
+            Surface::Slide => {
+                View { is_slide: true, has_progress: self.is_drawn, has_idle_clients: !self.is_drawn, ..view }
+            }
+        }
+    }
+}
+
+/// Returns true if a scenario starts with entries, or has a step that adds or removes some.
+fn is_about_logs(scenario: &Scenario) -> bool {
+    let changes_logs = |action: &Action| {
+        matches!(
+            action,
+            Action::Request { .. } | Action::Reconfigure { .. } | Action::Snapshot(_) | Action::Lose { .. }
+        )
+    };
+    // Only rows have disks and snapshots.
+    let mechanisms = MechanismSet::of_text(scenario);
+    mechanisms.has(Mechanism::Durability)
+        || mechanisms.has(Mechanism::Snapshots)
+        || scenario.starts.iter().any(|start| !start.log.is_empty())
+        || scenario.steps.iter().flat_map(|step| &step.actions).any(changes_logs)
+}

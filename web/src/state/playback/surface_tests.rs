@@ -1,0 +1,123 @@
+//! Tests that a stop is about the same things wherever it appears.
+
+use std::collections::BTreeSet;
+
+use raft_core::Time;
+use raft_library::recognition::has_library_captions;
+use raft_library::{scenarios, stories};
+use raft_sim_classroom::slides::Deck;
+use raft_sim_engine::share_link::{self, Source};
+use raft_sim_picture::marks::{Colour, Mark};
+use raft_sim_picture::stop::Surface;
+use raft_sim_picture::{Arrangement, Picture, picture};
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::parse;
+
+use super::{Printout, Reader};
+use crate::share::preview;
+
+/// A size at which few columns fold, so that each surface can show the whole subject.
+const SIZE: (f64, f64) = (1_400.0, 600.0);
+
+fn parsed(text: &str) -> Labelled {
+    Labelled::plain(parse(text).expect("a scenario").scenario)
+}
+
+fn through_share_link(story: &Labelled) -> Labelled {
+    let link = share_link::encode(&story.scenario, &share_link::View::default());
+    let Source::Scenario(scenario, _) = share_link::decode(&link).expect("a link").source else {
+        panic!("no scenario")
+    };
+    Labelled::plain(*scenario)
+}
+
+fn reader_at(story: &Labelled, stop: usize) -> Reader {
+    let mut reader = Reader::new(story, stop);
+    reader.prepare(&mut || true);
+    reader
+}
+
+fn draw(reader: &Reader, surface: Surface, arrangement: Arrangement) -> Picture {
+    let mut moment = reader.moment();
+    if reader.has_open_question() {
+        moment.hide_verdicts();
+    }
+    picture(&moment, &reader.picture(arrangement, String::from).view(&moment, surface, SIZE))
+}
+
+/// Returns the servers, clients and entries that have a strong colour or a strong outline.
+fn loud_things(drawn: &Picture) -> BTreeSet<String> {
+    use raft_sim_picture::marks::Subject::{Client, Entry, Server};
+    let mut loud = BTreeSet::new();
+    drawn.visit(&mut |mark, _, around| {
+        let is_loud = match (mark, around.last()) {
+            (Mark::Shape(shape), Some(Server(_) | Entry(..))) if shape.name == "face" => {
+                matches!(shape.fill, Some(Colour::Term(_))) || shape.pen.is_some_and(|pen| !pen.is_pale)
+            }
+            (Mark::Label(label), Some(Client(_))) => label.colour == Colour::Ink,
+            _ => false,
+        };
+        if is_loud {
+            loud.insert(format!("{around:?}"));
+        }
+    });
+    loud
+}
+
+fn check_slide(name: &str, reader: &Reader, arrangement: Arrangement) {
+    let walk = reader.walk();
+    let mut deck = Deck::new(String::from);
+    deck.set_library_story(has_library_captions(&walk.story().scenario));
+    deck.add_story(walk.story(), Time::ZERO, "#story");
+    let mut style = walk.style();
+    style.has_warning = true;
+    style.is_ring = arrangement == Arrangement::Ring;
+    style.mentions = Some(reader.picture(arrangement, String::from).mentions);
+    let expected = Some(walk.picture("", reader.has_open_question(), String::from, &style));
+    assert!(deck.slides().iter().any(|slide| slide.picture == expected), "{name}: no slide has the viewer's subject");
+}
+
+#[test]
+fn each_key_stop_has_the_same_subject_on_each_surface() {
+    for stories::Story { name, key_stop, .. } in stories::all() {
+        let story = parsed(scenarios::find(name).expect("a story").text);
+        let reader = reader_at(&story, key_stop);
+        let in_viewer = Surface::Viewer.arrangement(&story, true);
+
+        let linked = through_share_link(&story);
+        let is_recognised = has_library_captions(&linked.scenario);
+        assert!(is_recognised, "{name}");
+        let linked_reader = reader_at(&linked, key_stop);
+        let of_link = draw(&linked_reader, Surface::Viewer, Surface::Viewer.arrangement(&linked, is_recognised));
+        assert!(of_link == draw(&reader, Surface::Viewer, in_viewer), "{name}: the link has another picture");
+        check_slide(name, &reader, in_viewer);
+
+        // An embed leaves out logs that have only no-ops.
+        let in_embed = Surface::Embed.arrangement(&linked, is_recognised);
+        let subject = |reader: &Reader, surface| loud_things(&draw(reader, surface, in_embed));
+        let expected = subject(&reader, Surface::Viewer);
+        assert_eq!(subject(&linked_reader, Surface::Embed), expected, "{name}: embed");
+        assert_eq!(
+            loud_things(&preview::picture(reader.walk(), in_embed, SIZE.0, String::from)),
+            expected,
+            "{name}: preview"
+        );
+
+        // Print ends at the first question, which can come before the key stop.
+        let printout = Printout::of(&linked, Some(key_stop), &mut || true).expect("a stop");
+        let expected = subject(&reader_at(&story, printout.pictured_stop()), Surface::Viewer);
+        assert_eq!(subject(printout.reader(), Surface::Embed), expected, "{name}: print");
+    }
+}
+
+#[test]
+fn only_a_story_of_the_library_loses_its_logs_because_of_its_captions() {
+    let chinese = "raft 1\ntitle Split vote\nat 0ms timeout S1\nat 100ms write x=1\nat 200ms stop 这条日志已经提交。\n";
+    let double_vote = scenarios::find("double-vote").expect("a story").text;
+    for (text, expected) in [(chinese, Arrangement::Rows), (double_vote, Arrangement::Ring)] {
+        let story = through_share_link(&parsed(text));
+        for surface in [Surface::Viewer, Surface::Embed, Surface::Slide] {
+            assert_eq!(surface.arrangement(&story, has_library_captions(&story.scenario)), expected, "{surface:?}");
+        }
+    }
+}
