@@ -83,7 +83,9 @@ test("by keyboard: the next client, and what it asked lights up in the diagram a
 
 test("a bar under the pointer says what it is, and lights up entry and story", async (t) => {
   const page = await openPage(t, { stored: ["diagram"], hash: RUN });
-  await choose(page, "C2");
+  await choose(page, "C1");
+  await page.locator(".of-client").getByRole("button", { name: "C2", exact: true }).click();
+  await page.locator("#client-2", { hasText: "no request" }).waitFor();
   await page.getByRole("tab", { name: "Events" }).last().click();
   const bar = await page.locator("#st-call-ok").evaluate((path) => {
     const [, x, y, to] = /M([\d.]+) ([\d.]+)H([\d.]+)/.exec(path.getAttribute("d"));

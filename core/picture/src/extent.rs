@@ -16,16 +16,9 @@ pub struct Extent {
     /// The number of letters in the longest operation of a client.
     pub(crate) longest_request: usize,
     pub(crate) has_cuts: bool,
-    /// The clients that get room although the run has no request yet.
-    pub(crate) idle_clients: usize,
 }
 
 impl Extent {
-    /// Reserves the room for all clients, so that a first request does not move the servers.
-    pub fn expect_requests(&mut self, world: &World) {
-        self.idle_clients = world.clients().len();
-    }
-
     /// Reserves the room for one more moment.
     pub fn include(&mut self, world: &World) {
         let servers: Vec<_> = world.ids().collect();

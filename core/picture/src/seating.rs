@@ -40,6 +40,8 @@ pub struct Seating {
     pub servers: Vec<Seat>,
     /// The visible clients, each with the area of its card.
     pub clients: Vec<(ClientId, Rect)>,
+    /// The clients that share a card, each with the owner of this card.
+    pub(crate) shared_cards: Vec<(ClientId, ClientId)>,
     /// The part of the picture that has the clients.
     pub(crate) client_place: ClientPlace,
     /// The right edge of the cards, if they are beside the servers.

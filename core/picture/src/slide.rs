@@ -153,7 +153,8 @@ impl SlidePicture {
             is_drawn: style.is_whiteboard,
             has_open_question: is_asked,
             mentions,
-            extent: Extent::default(),
+            // Without room for the idle clients, the servers would jump at the first request.
+            extent: Extent { clients: moment.clients.len(), ..Extent::default() },
             final_index: 0,
             translate,
         };

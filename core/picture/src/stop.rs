@@ -76,10 +76,8 @@ impl StopPicture<'_> {
             ..View::new(width, height, self.arrangement).with_eight_hues()
         };
         match surface {
-            Surface::Viewer | Surface::Embed => View { has_wide_lane: true, has_idle_clients: true, ..view },
-            Surface::Slide => {
-                View { is_slide: true, has_progress: self.is_drawn, has_idle_clients: !self.is_drawn, ..view }
-            }
+            Surface::Viewer | Surface::Embed => View { has_wide_lane: true, ..view },
+            Surface::Slide => View { is_slide: true, has_progress: self.is_drawn, ..view },
         }
     }
 }

@@ -3,6 +3,7 @@
 use alloc::string::String;
 
 use raft_core::{ServerId, Term};
+use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::labels::{Labels, NO_LABELS};
 use raft_sim_scenario::text::Text;
@@ -54,6 +55,13 @@ pub struct View<'a> {
     pub has_progress: bool,
     /// True if clients are visible before their first request.
     pub has_idle_clients: bool,
+    /// True for a run that its user changes, and that no author has prepared. Its finished clients leave, and its
+    /// first conflict keeps a column.
+    #[doc(hidden)]
+    pub is_sandbox: bool,
+    /// The client that the user has selected, which keeps a card of its own.
+    #[doc(hidden)]
+    pub selected_client: Option<ClientId>,
     /// True if the rows leave room for the cards and buttons of the game: see [`Seating::board_rows`](crate::Seating).
     pub is_board: bool,
     /// True for the whiteboard and its slides. Entries are squares, and the rows stay where they are.
@@ -120,6 +128,8 @@ impl View<'_> {
             names_violation: true,
             has_progress: false,
             has_idle_clients: false,
+            is_sandbox: false,
+            selected_client: None,
             is_board: false,
             is_whiteboard: false,
             is_slide: false,

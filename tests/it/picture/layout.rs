@@ -162,7 +162,8 @@ fn check_servers_and_clients(findings: &mut Findings, moment: &Moment<'_>, view:
             _ => {}
         }
     }
-    let visible = moment.clients.iter().filter(|client| view.has_idle_clients || client.operation.is_some());
+    let is_named = |id| view.mentions.contains(&raft_sim_picture::mentions::Mention::Client(id));
+    let visible = moment.clients.iter().filter(|it| view.has_idle_clients || it.operation.is_some() || is_named(it.id));
     let expected = (moment.servers.len(), if view.arrangement == Arrangement::Logs { 0 } else { visible.count() });
     let inside = |all: &[Rect]| all.iter().filter(|area| frame(drawn).contains(**area)).count();
     findings.check(

@@ -40,7 +40,7 @@ impl ShownStop<'_> {
         let mut view = View::new(width, height, self.arrangement);
         view.is_phone = width < 400.0;
         view.has_wide_lane = !self.is_chapter;
-        view.has_idle_clients = true;
+        view.has_idle_clients = self.is_chapter;
         view.has_facts = !self.has_question;
         view.mentions = &self.mentions;
         view.extent = self.extent;

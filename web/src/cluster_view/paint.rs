@@ -129,9 +129,11 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     view.has_facts &= !view.is_whiteboard || moment.has_lost_entry();
     view.labels = playback.labels();
     view.mentions = mentions;
-    view.has_idle_clients = has_tools && !page.is_embed || playback.is_staged();
-    if has_tools && !page.is_embed && !playback.is_by_hand() {
-        view.extent.expect_requests(playback.world());
+    view.has_idle_clients = playback.is_staged();
+    let can_be_sandbox = matches!(layout, Layout::Start | Layout::Tools | Layout::Present) && !page.is_embed;
+    view.is_sandbox = can_be_sandbox && !playback.is_by_hand() && !playback.is_staged();
+    if let Some(Selection::Client(id)) = page.selection.get_untracked() {
+        view.selected_client = Some(id);
     }
     // These layouts have a card or a banner for it.
     view.names_violation = !matches!(layout, Layout::Tools | Layout::Exercise | Layout::Whiteboard);

@@ -18,12 +18,12 @@ use super::proof_view::{EffectTimes, LinearizabilityCheck};
 use super::text as texts;
 use super::view::of_server;
 use crate::dom::browser;
-use crate::dom::flow::{Anew, Repeat, When};
+use crate::dom::flow::{Anew, Each, Repeat, When};
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::geometry::tenths;
 use crate::drawing::painter::{Painter, overlay};
 use crate::drawing::spacetime::{ENDS, Frame, SIGNS};
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::playback::Playback;
 use crate::state::tasks::Task;
 use crate::text::language::{t, verbatim};
@@ -48,6 +48,7 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
     view! {
         <div class="of-client">
             <h3>{move || chosen.get().map(|id| id.to_string()).unwrap_or_default()}</h3>
+            <ClientChoice chosen />
             <ClientActions chosen />
             <p class="why">{move || t(locks())}</p>
             <h4>{t(texts::ASKED)}</h4>
@@ -65,6 +66,29 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
             <h4>{t(texts::ALL)}</h4>
             <LinearizabilityCheck />
         </div>
+    }
+}
+
+/// A button for each client, because the picture leaves out those that are idle or finished.
+#[component]
+fn ClientChoice(chosen: Memo<Option<ClientId>>) -> impl IntoView {
+    let page = use_page();
+    let clients = move || page.roster.get().clients;
+    let has_several = move || clients().len() > 1;
+    let button = move |id: ClientId| {
+        let is_pressed = move || (chosen.get() == Some(id)).to_string();
+        view! {
+            <button class="small" aria-pressed=is_pressed on:click=move |_| page.select(Selection::Client(id))>
+                {id.to_string()}
+            </button>
+        }
+    };
+    view! {
+        <When holds=has_several>
+            <div class="actions">
+                <Each items=clients children=button />
+            </div>
+        </When>
     }
 }
 

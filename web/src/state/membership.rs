@@ -50,7 +50,9 @@ pub fn free_client(scenario: &Scenario, world: &World) -> Option<ClientId> {
     let is_idle = |client: &&Client| client.waits_for().is_none() && client.wishes.is_empty() && !client.is_paused();
     // A solution must have the header of its exercise, and a program knows the clients from its start.
     let can_grow = scenario.goals.is_empty() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
-    let client = match world.clients().iter().find(is_idle) {
+    // Any other client would first ask a follower, or wait for a server that is down.
+    let knows_leader = |client: &Client| world.leader().is_some() && client.presumed_leader() == world.leader();
+    let client = match world.clients().iter().filter(is_idle).min_by_key(|client| !knows_leader(client)) {
         Some(idle) => idle.id,
         None if can_grow => ClientId(scenario.clients + 1),
         None => return None,

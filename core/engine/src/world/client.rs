@@ -142,6 +142,12 @@ impl Client {
         self.inbox.is_some()
     }
 
+    /// Returns the server that it takes for the leader, and asks first.
+    #[doc(hidden)]
+    pub fn presumed_leader(&self) -> Option<ServerId> {
+        self.leader
+    }
+
     /// Returns the locks that it believes to hold, with their fencing tokens. A lock may have expired since.
     pub fn locks(&self) -> impl Iterator<Item = (&str, Index)> {
         self.tokens.iter().map(|(key, lock)| (&**key, lock.token))

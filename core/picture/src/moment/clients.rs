@@ -17,6 +17,7 @@ pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records:
         id: client.id,
         operation: call.map(|call| &call.operation),
         verdict: call.and_then(|call| call.result.as_ref()).map(|(_, verdict)| verdict),
+        ended: call.and_then(|call| call.result.as_ref()).map(|(ended, _)| *ended),
         asked,
         is_paused: client.is_paused(),
         is_wronged,

@@ -248,6 +248,8 @@ pub struct ClientState<'a> {
     pub is_wronged: bool,
     /// True if a request took effect twice, so that a wrong value need not be an old one.
     pub(crate) follows_doubled_write: bool,
+    /// The time of its result.
+    pub(crate) ended: Option<Time>,
 }
 
 impl<'a> Moment<'a> {

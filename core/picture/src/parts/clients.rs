@@ -20,14 +20,23 @@ use crate::seating::ClientPlace;
 use crate::text;
 use crate::view::Arrangement;
 
+/// The width of a request such as "x=2 → S1".
+const REQUEST_WITH_SERVER: f64 = 75.0;
+
+/// The width from which one line has room for "3 clients", their server and their state.
+const ROOMY_LINE: f64 = 215.0;
+
 pub fn draw(sheet: &mut Sheet<'_>) {
     let (moment, seating) = (sheet.moment, sheet.seating);
     for (id, area) in &seating.clients {
         let Some(client) = moment.clients.iter().find(|client| client.id == *id) else { continue };
-        let marks = card(sheet, client, area.width(), area.height());
+        let members: Vec<_> = moment.clients.iter().filter(|it| seating.owner_of_card(it.id) == *id).collect();
+        let marks = card(sheet, client, &members, area.width(), area.height());
         sheet.solid.push(Solid { area: *area, corner: 10.0 });
         sheet.add(Layer::Clients, Group::new(Subject::Client(*id), point(area.left, area.centre().y), marks).into());
-        if let Some(route) = standing_line(sheet, client) {
+        let mut routes: Vec<Curve> = members.iter().filter_map(|member| standing_line(sheet, member)).collect();
+        routes.dedup();
+        for route in routes {
             let pen = match client.verdict {
                 None => Pen::new(Colour::Edge, 1.5).dashed(1.0, 5.0),
                 Some(_) => Pen::new(Colour::Line, 1.5),
@@ -70,8 +79,14 @@ fn sign(client: &ClientState<'_>) -> Option<Glyph> {
     })
 }
 
-/// Returns the marks of a card whose left edge has its middle at the origin.
-fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) -> Vec<Mark> {
+/// Returns the marks of a card whose left edge has its middle at the origin. `members` are all its clients.
+fn card(
+    sheet: &Sheet<'_>,
+    client: &ClientState<'_>,
+    members: &[&ClientState<'_>],
+    width: f64,
+    height: f64,
+) -> Vec<Mark> {
     let (view, is_tall, is_large) = (sheet.view, height > 40.0, height > 50.0);
     let is_above = sheet.seating.client_place == ClientPlace::Above;
     let is_lit = sheet.subjects.stresses_client(client);
@@ -87,7 +102,8 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     let is_small = is_tall && !is_large;
     let label =
         |name, at: Point, words, font| Mark::from(Label::new(name, at, words, font, ink).anchored(Anchor::Start));
-    let name = client.id.to_string();
+    let is_shared = members.len() > 1;
+    let name = if is_shared { name_of_several(sheet, members.len(), width) } else { client.id.to_string() };
     let after_name = left + Font::bold(size).width(&name) + 5.0;
     let sign = sign(client).or(client.is_paused.then_some(PAUSE));
     let before = if sign.is_some() && !is_small { 16.0 } else { 0.0 };
@@ -95,12 +111,14 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     // In one line, the answer takes its room first.
     let heard = view.say(text::heard(client, sheet.moment.parts));
     let room = right - before - if is_tall { left } else { after_name };
-    let (call, small) =
-        (sheet.moment.mechanisms.calls.iter().find(|it| it.client == client.id), Font::regular(view.smallest()));
+    let call = if is_shared { None } else { sheet.moment.mechanisms.calls.iter().find(|it| it.client == client.id) };
+    let small = Font::regular(view.smallest());
     // The width of three digits, so that the words do not move while the time grows.
     let time_width = small.width("000 ms") + 4.0;
     let heard_width = Font { is_bold: !is_small, ..small }.width(&heard);
-    let has_time = view.arrangement != Arrangement::Ring && heard_width + time_width <= room;
+    // In a sandbox, no caption may name the request, so it matters more than the time.
+    let for_request = if view.is_sandbox && !is_tall { REQUEST_WITH_SERVER } else { 0.0 };
+    let has_time = view.arrangement != Arrangement::Ring && heard_width + time_width + for_request <= room;
     let waited = call.filter(|_| has_time).and_then(|call| {
         let words = sheet.fitting(&[duration(call.waited?)], small, time_width - 3.0)?;
         let colour = if call.is_stuck { Colour::Fault } else { ink };
@@ -120,22 +138,15 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     });
     let before_ask = serial.as_ref().map_or(0.0, |words| Font::bold(size).width(words) + 5.0);
     let attempt = call.and_then(|call| call.attempt).and_then(|n| {
-        let spare = room - before_ask - if is_above { 75.0 } else { 45.0 };
+        let spare = room - before_ask - if is_above { REQUEST_WITH_SERVER } else { 45.0 };
         sheet.fitting(&[text!("attempt {n}", n), text!("try {n}", n)], small, spare)
     });
     let room = room - before_ask - attempt.as_ref().map_or(0.0, |words| small.width(words) + 7.0);
-    let asked = client.operation.and_then(|operation| {
-        // The answer to a read names its key.
-        let is_read_out = matches!(client.verdict, Some(Verdict::Ok(Outcome::Value(_))));
-        let server = if is_above { client.asked } else { None };
-        let choices = [text::operation(operation), Text::verbatim(operation)].map(|words| view.say(words));
-        let server = server.map(|server| view.say(server));
-        let with_server = server.map(|server| choices.clone().map(|words| alloc::format!("{words} → {server}")));
-        let mut all = with_server.into_iter().flatten().chain(choices.clone());
-        all.find(|words| Font::regular(size).width(words) <= room).or_else(|| {
-            (!is_read_out).then(|| view.say_within(Caption::of_operation(operation), Font::regular(size), room))
-        })
-    });
+    let asked = if is_shared {
+        asked_servers(sheet, members, Font::regular(size), room)
+    } else {
+        request(sheet, client, Font::regular(size), room)
+    };
     let asked = Font::regular(size).fit_pair(asked.unwrap_or_default(), room);
     let after_ask = after_name + before_ask + Font::regular(size).width(&asked) + 7.0;
 
@@ -152,4 +163,37 @@ fn card(sheet: &Sheet<'_>, client: &ClientState<'_>, width: f64, height: f64) ->
     marks.extend(waited.map(Mark::from));
     marks.extend(sign.map(|sign| sign.lined(heard_at.plus(if is_small { -11.5 } else { -10.0 }, 0.0), ink, 1.7)));
     marks
+}
+
+fn name_of_several(sheet: &Sheet<'_>, n: usize, width: f64) -> String {
+    let is_cramped = sheet.seating.client_place == ClientPlace::Above && width < ROOMY_LINE;
+    if is_cramped { alloc::format!("×{n}") } else { sheet.view.say(text!("{n} clients", n)) }
+}
+
+/// Returns the servers that some clients have asked, if their names fit into a width.
+fn asked_servers(sheet: &Sheet<'_>, clients: &[&ClientState<'_>], font: Font, room: f64) -> Option<String> {
+    let asked = sheet.moment.servers.iter().filter(|server| clients.iter().any(|it| it.asked == Some(server.id)));
+    let names: Vec<String> = asked.map(|server| sheet.view.name_of(server)).collect();
+    let words = ["→ ", &names.join(" ")].concat();
+    (!names.is_empty() && font.width(&words) <= room).then_some(words)
+}
+
+/// Returns the longest words for a client's request that fit into a width.
+fn request(sheet: &Sheet<'_>, client: &ClientState<'_>, font: Font, room: f64) -> Option<String> {
+    let view = sheet.view;
+    let operation = client.operation?;
+    let mut choices = Vec::from([text::operation(operation), Text::verbatim(operation)].map(|words| view.say(words)));
+    if let (ClientPlace::Above, Some(server)) = (sheet.seating.client_place, client.asked) {
+        let server = view.say(server);
+        let mut with_server: Vec<_> = choices.iter().map(|words| alloc::format!("{words} → {server}")).collect();
+        // Nothing else says for whom it waits.
+        if view.is_sandbox && client.verdict.is_none() {
+            with_server.push(alloc::format!("→ {server}"));
+        }
+        choices = [with_server, choices].concat();
+    }
+    // The answer to a read names its key.
+    let is_read_out = matches!(client.verdict, Some(Verdict::Ok(Outcome::Value(_))));
+    let whole = choices.into_iter().find(|words| font.width(words) <= room);
+    whole.or_else(|| (!is_read_out).then(|| view.say_within(Caption::of_operation(operation), font, room)))
 }

@@ -2,10 +2,13 @@
 
 use alloc::vec::Vec;
 
+use raft_sim_engine::world::kv_store::ClientId;
+
 use super::board::ROOMY_WHITEBOARD;
 use super::{Seating, WALL};
 use crate::geometry::{Rect, bounded, point};
 use crate::moment::{ClientState, Moment};
+use crate::subjects::{Card, cards};
 use crate::view::{Arrangement, View};
 
 /// The part of a picture that has the clients. It holds for a whole run.
@@ -50,22 +53,26 @@ const AROUND_COLUMN: f64 = 58.0;
 /// The length that a client's line needs to carry a token.
 pub(super) const ROOM_FOR_TOKEN: f64 = 52.0;
 
-fn visible<'m>(moment: &'m Moment<'_>, view: &View<'_>) -> impl Iterator<Item = &'m ClientState<'m>> {
-    let (has_clients, has_idle_clients) = (view.arrangement != Arrangement::Logs, view.has_idle_clients);
-    moment.clients.iter().filter(move |client| has_clients && (has_idle_clients || client.operation.is_some()))
-}
+/// The cards for which a sandbox always has room: one for each side of a wall.
+const SANDBOX_CARDS: usize = 2;
 
-/// Returns the number of cards that need room.
+/// The most cards in the column of a sandbox. More would no longer be near the rows of their servers.
+const SANDBOX_COLUMN: usize = 4;
+
+/// Returns the number of cards that need room. It includes later ones, so that no server moves when they come or go.
 pub(super) fn card_count(moment: &Moment<'_>, view: &View<'_>) -> usize {
     if view.arrangement == Arrangement::Logs {
         return 0;
     }
-    match visible(moment, view).count() {
-        // The clients of a drawn story appear with their first request, which must not move the rows.
-        count if view.is_whiteboard => count.max(view.extent.clients),
-        // Under a heavy load, the charts need the height more than a client who may never ask.
-        0 if !moment.is_heavy_load => view.extent.idle_clients,
-        count => count,
+    let count = cards(moment, view, SANDBOX_CARDS).len();
+    // Under a heavy load, the charts need the height more than a client who may never ask.
+    let expects_requests = count > 0 || (view.arrangement == Arrangement::Rows && !moment.is_heavy_load);
+    if view.is_sandbox && expects_requests {
+        count.max(SANDBOX_CARDS)
+    } else if view.has_idle_clients && !view.is_whiteboard {
+        count
+    } else {
+        count.max(view.extent.clients)
     }
 }
 
@@ -122,9 +129,25 @@ impl Seating {
         self.client_place == ClientPlace::Above && cards + NARROWEST_HEADING + 16.0 > self.width
     }
 
+    fn room_for_cards(&self) -> usize {
+        if self.client_place != ClientPlace::Column {
+            return SANDBOX_CARDS;
+        }
+        (((self.height - AROUND_COLUMN) / (HIGH_CARDS.0 + GAP)) as usize).clamp(SANDBOX_CARDS, SANDBOX_COLUMN)
+    }
+
+    /// Returns the client whose card shows this one.
+    pub(crate) fn owner_of_card(&self, client: ClientId) -> ClientId {
+        self.shared_cards.iter().find(|(other, _)| *other == client).map_or(client, |(_, owner)| *owner)
+    }
+
     /// Gives each visible client its card, and the heading its place.
     pub(super) fn seat_clients(&mut self, moment: &Moment<'_>, view: &View<'_>) {
-        let clients: Vec<_> = visible(moment, view).collect();
+        let cards = cards(moment, view, self.room_for_cards());
+        for Card { owner, others, .. } in &cards {
+            self.shared_cards.extend(others.iter().map(|other| (other.id, owner.id)));
+        }
+        let clients: Vec<_> = cards.iter().map(|card| card.owner).collect();
         self.clients = clients.iter().map(|client| (client.id, Rect::default())).collect();
         self.heading = point(12.0, 18.0);
         match self.client_place {
@@ -200,7 +223,7 @@ impl Seating {
 
     /// Puts the clients side by side. The heading is above or beside them, so that their lines do not cross it.
     fn seat_above(&mut self, moment: &Moment<'_>, view: &View<'_>) {
-        let count = card_count(moment, view);
+        let count = if view.is_sandbox { self.clients.len() } else { card_count(moment, view) };
         let columns = per_line(self.width).min(count).max(1);
         // An attempt and a waiting time need more room.
         let widest =

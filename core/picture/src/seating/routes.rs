@@ -42,7 +42,7 @@ impl Seating {
         let asked = self.seat(asked.server()?)?;
         Some(match asker {
             Place::Client(id) => {
-                let (_, card) = self.clients.iter().find(|(client, _)| *client == id)?;
+                let (_, card) = self.clients.iter().find(|(client, _)| *client == self.owner_of_card(id))?;
                 self.client_line(*card, asked, track)
             }
             Place::Server(id) if self.is_spread => {

@@ -6,7 +6,7 @@ use raft_core::{Entry, Index, Position, Term};
 
 use super::Subjects;
 use crate::mentions::Mention;
-use crate::moment::ServerState;
+use crate::moment::{ClientState, ServerState};
 use crate::text;
 
 /// The number of latest entries among which a value is looked for.
@@ -54,7 +54,14 @@ impl<'s> Subjects<'s> {
         if mentions.iter().any(is_about_entries) {
             return mentions.iter().filter(|it| is_about_entries(it)).filter_map(|it| self.resolve(it)).collect();
         }
-        let clients = self.moment.clients.iter().filter(|client| mentions.iter().any(|it| it.names_client(client)));
+        // "Several clients wait" is not about those that have their answers.
+        let is_waiting = |client: &ClientState<'_>| client.operation.is_some() && client.verdict.is_none();
+        let are_all_done = !self.moment.clients.iter().any(is_waiting);
+        let is_named = |client: &&ClientState<'_>| {
+            mentions.contains(&Mention::Client(client.id))
+                || (mentions.contains(&Mention::Clients) && (are_all_done || is_waiting(client)))
+        };
+        let clients = self.moment.clients.iter().filter(is_named);
         clients.filter_map(|client| self.resolve(&Mention::Value(alloc::format!("{}", client.operation?)))).collect()
     }
 

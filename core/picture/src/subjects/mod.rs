@@ -3,6 +3,7 @@
 //! A run is about mechanisms, which its captions name. A moment is about the things that its sentence names, and about
 //! the entries with a ring, a conflict or a check.
 
+mod clients;
 mod entries;
 mod keywords;
 mod loud_entries;
@@ -11,6 +12,7 @@ use crate::mechanisms::Mechanism;
 use crate::mentions::{Look, Mention};
 use crate::moment::{ClientState, Moment, ServerState};
 use crate::view::{Arrangement, View};
+pub use clients::{Card, cards};
 pub use entries::Held;
 pub use keywords::is_told_without_logs;
 pub use loud_entries::LoudEntries;
