@@ -41,6 +41,9 @@ pub struct Columns {
     pub count: u64,
     /// The end of the longest log.
     pub last: u64,
+    /// The index before `first` that keeps its column, with folded entries after it.
+    #[doc(hidden)]
+    pub kept: Option<u64>,
 }
 
 impl Picture {

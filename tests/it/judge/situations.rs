@@ -234,6 +234,11 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
             own == leaders && past.range((id, index, Term(0))..(id, index.next(), Term(0))).count() > 1
         }
         "The log of {server} conflicts with the leader's at entry {index}." => terms()?.0 != terms()?.1,
+        "Their logs conflict at entry {index}." => {
+            let index = s.index("index")?;
+            let old = world.servers().iter().find(|server| server.leads() && server.term() < leader.term())?;
+            old.log().term(index)? != leader.log().term(index)?
+        }
         "{server} is behind, and needs the missing entries from {leader}." => {
             follower()?.log().last_index() < leader.log().last_index()
         }

@@ -90,8 +90,8 @@ pub fn log_name(moment: &Moment<'_>, server: &ServerState<'_>, columns: Columns)
     if shows_latest && let Some(entries) = log_bar_in_words(moment, server) {
         return text!("{row}: {entries}", row = head, entries);
     }
-    let shown =
-        (columns.first..columns.first + columns.count).filter_map(|index| Some((index, log.entry(Index(index))?)));
+    let indexes = columns.kept.into_iter().chain(columns.first..columns.first + columns.count);
+    let shown = indexes.filter_map(|index| Some((index, log.entry(Index(index))?)));
     let committed = shown.clone().filter(|(index, _)| *index <= server.commit.0).count();
     let entries: Vec<Text> = shown
         .map(|(index, it)| text!("{entry} of term {term}", entry = moment.name_of(Index(index), it), term = it.term))

@@ -1,10 +1,12 @@
 //! The facts of a moment that several captions need. The rules of the run define a majority, and each server counts
 //! it in its own configuration.
 
-use raft_core::{Membership, ServerId, Tally};
+use raft_core::{Index, Membership, ServerId, Tally};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::moment::first_conflict;
+use raft_sim_scenario::Protocol;
 
 /// A cluster at a moment.
 pub struct Cluster<'w> {
@@ -71,6 +73,12 @@ impl Cluster<'_> {
 
     pub(super) fn is_cut_off(&self, server: &Server) -> bool {
         self.link_to_majority(server) == Link::Dead
+    }
+
+    /// Returns the first index at which the logs of two servers conflict.
+    pub(super) fn conflict(&self, one: &Server, other: &Server) -> Option<Index> {
+        // A leader of Multi-Paxos gives old entries its own term, which is no conflict.
+        if self.world.protocol() == Protocol::Raft { first_conflict(one.log(), other.log()) } else { None }
     }
 
     pub(super) fn tally(&self, members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> Tally {

@@ -7,6 +7,7 @@ use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
 use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::moment::first_conflict;
 use raft_sim_picture::text::payload;
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::rule::RuleTable;
@@ -89,10 +90,7 @@ impl Cluster<'_> {
             ));
         }
         self.followers(view).find_map(|(follower, _)| {
-            let differs =
-                |index: &Index| follower.log().term(*index).zip(log.term(*index)).is_some_and(|(a, b)| a != b);
-            let last_shared = follower.log().last_index().min(log.last_index());
-            let index = (1..=last_shared.0).rev().take(RECENT).map(Index).take_while(differs).last()?;
+            let index = first_conflict(follower.log(), log)?;
             Some(text!(
                 "The log of {server} conflicts with the leader's at entry {index}.",
                 server = follower.id,

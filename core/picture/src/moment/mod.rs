@@ -10,6 +10,7 @@ mod exchanges;
 mod shown;
 mod pointed;
 mod standing;
+mod conflicts;
 mod lag;
 mod past_entries;
 mod term_runs;
@@ -31,6 +32,8 @@ use raft_sim_scenario::{Action, Protocol, Scenario, Scoped, Site};
 use crate::basic_text;
 use crate::mechanisms::keywords::captions_name;
 use crate::mechanisms::{Mechanism, Mechanisms};
+#[doc(hidden)]
+pub use conflicts::first_conflict;
 #[doc(hidden)]
 pub use exchanges::{EXCHANGE_RECORDS, is_repeat};
 pub use from_world::members;

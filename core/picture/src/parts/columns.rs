@@ -1,5 +1,5 @@
 //! The columns of the logs: one for each index, narrower in fixed steps. Before entries get too narrow for their
-//! content, the earlier ones fold into a bar on the left.
+//! content, the earlier ones fold into a bar on the left. In a sandbox, the first conflict keeps its column in that bar.
 
 use alloc::string::ToString;
 use alloc::vec::Vec;
@@ -47,6 +47,30 @@ const THINNEST_FOLD: f64 = 14.0;
 /// The room after the last column, for the signs at the end of a log.
 const END: f64 = 12.0;
 
+/// The share of the folded width that is before a kept column. The entries after it differ, and need their terms.
+const BEFORE_KEPT: f64 = 0.36;
+
+/// The share of the logs' width that the two folds beside a kept column get at least.
+const AROUND_KEPT: f64 = 0.2;
+
+/// A bar of folded entries, which can be empty.
+#[derive(Clone, Copy)]
+pub struct Fold {
+    /// The index before its first entry.
+    pub after: u64,
+    pub last: u64,
+    pub left: f64,
+    pub width: f64,
+}
+
+impl Fold {
+    /// Returns the right edge of an index in whole pixels, so that a further entry seldom changes a stripe.
+    fn edge(self, index: u64) -> f64 {
+        let count = (self.last - self.after).max(1);
+        self.left + ((index - self.after).saturating_mul((self.width - 4.0) as u64) / count) as f64
+    }
+}
+
 /// The positions of the indexes.
 pub struct Grid {
     pub columns: Columns,
@@ -56,6 +80,8 @@ pub struct Grid {
     pub right: f64,
     /// The width of the bar with the folded entries; 0 without them.
     pub fold: f64,
+    /// The first index at which logs conflict.
+    pub fork: Option<u64>,
     /// The distance between two columns.
     pub step: f64,
     /// The width of an entry.
@@ -83,16 +109,27 @@ impl Grid {
             space.readable = space.readable.min(step);
         }
         let mut count = (((space.room - fold) / step) as u64).max(1);
-        let first = space.first_column(count);
+        let mut first = space.first_column(count);
+        let fork = sheet.moment.fork();
+        let mut kept = None;
+        if let Some(index) = fork
+            && space.may_keep(index)
+            && (index < first || first + count <= space.end)
+        {
+            (first, count) = space.columns_beside(index, step);
+            fold = libm::floor(space.room - count as f64 * step);
+            kept = (index < first).then_some(index);
+        }
         if first == 1 {
             fold = 0.0;
             count = count.max((space.room / step) as u64);
         }
         let mut grid = Grid {
-            columns: Columns { first, count, last: sheet.moment.last_index() },
+            columns: Columns { first, count, last: sheet.moment.last_index(), kept },
             left,
             right,
             fold,
+            fork,
             step,
             width: entry_width(step),
             height: if step < 20.0 { space.height.min(24.0) } else { space.height },
@@ -116,16 +153,34 @@ impl Grid {
 
     /// Returns true if an index has a column.
     pub fn shows(&self, index: u64) -> bool {
-        (self.columns.first..=self.last_shown()).contains(&index)
+        (self.columns.first..=self.last_shown()).contains(&index) || self.columns.kept == Some(index)
+    }
+
+    /// Returns the indexes that have a column.
+    pub fn indexes(&self) -> impl Iterator<Item = u64> + use<> {
+        self.columns.kept.into_iter().chain(self.columns.first..=self.last_shown())
+    }
+
+    /// Returns the bars of folded entries, from the left.
+    pub fn folds(&self) -> impl Iterator<Item = Fold> + use<> {
+        let whole = Fold { after: 0, last: self.columns.first - 1, left: self.left, width: self.fold };
+        let parts = match self.columns.kept {
+            None => [Some(whole), None],
+            Some(kept) => {
+                let spare = self.fold - self.step;
+                let width = if kept > 1 { libm::floor(spare * BEFORE_KEPT).max(THINNEST_FOLD) } else { 0.0 };
+                let later = Fold { after: kept, left: self.left + width + self.step, width: spare - width, ..whole };
+                [Some(Fold { last: kept - 1, width, ..whole }), Some(later)]
+            }
+        };
+        parts.into_iter().flatten()
     }
 
     /// Returns the right edge of an index, folded or not; for 0, the left edge of the logs.
     pub fn edge(&self, index: u64) -> f64 {
-        let folded = self.columns.first - 1;
         match index.min(self.last_shown()).checked_sub(self.columns.first) {
             Some(before) => self.left + self.fold + (before + 1) as f64 * self.step,
-            // Whole pixels, so that a further entry seldom changes a stripe.
-            None => self.left + (index.saturating_mul((self.fold - 4.0) as u64) / folded.max(1)) as f64,
+            None => self.folds().find(|fold| index <= fold.last).map_or(self.left, |fold| fold.edge(index)),
         }
     }
 
@@ -263,6 +318,26 @@ impl<'s> Space<'s> {
             let fits = is_needed && entry_width(squeezed) >= readable_width(self.sheet, self.height, self.digits);
             fits.then(|| (squeezed, libm::floor(self.room - count * squeezed)))
         })
+    }
+
+    /// Returns true if nothing more important than a conflict decides about the columns.
+    fn may_keep(&self, conflict: u64) -> bool {
+        let Sheet { moment, view, subjects, .. } = self.sheet;
+        let is_free = view.first_column.is_none() && subjects.ringed_index().is_none() && !moment.shows_violation();
+        view.is_sandbox && is_free && (self.start..=self.end).contains(&conflict)
+    }
+
+    /// Returns the first of the latest columns that fit beside the column of a conflict, and their number. They start
+    /// at the conflict, unless entries have to fold in between.
+    fn columns_beside(&self, conflict: u64, step: f64) -> (u64, u64) {
+        let unbroken = (((self.room - THINNEST_FOLD) / step) as u64).max(1);
+        let for_folds = (self.room * AROUND_KEPT).max(2.0 * THINNEST_FOLD);
+        let latest = ((self.room - for_folds - step) / step) as u64;
+        let needed = self.end + 1 - conflict;
+        if needed <= unbroken || latest == 0 {
+            return (conflict, needed.min(unbroken));
+        }
+        (self.end + 1 - latest, latest)
     }
 
     /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that leave the

@@ -87,7 +87,7 @@ fn next_to_commit<'s>(sheet: &Sheet<'s>, grid: &Grid, island: &Island) -> Option
     let guide = guide(moment, island)?;
     let is_writing = moment.messages.iter().any(|it| matches!(it.load, Load::Operation(_)));
     let mut fallback = None;
-    for held in (grid.columns.first..=grid.last_shown()).filter_map(|index| Held::of(guide, index)) {
+    for held in grid.indexes().filter_map(|index| Held::of(guide, index)) {
         // Nobody has asked for an entry that was only drawn.
         if moment.is_drawn(held.entry) {
             continue;
@@ -204,7 +204,7 @@ pub fn draw_bracket(sheet: &mut Sheet<'_>, grid: &Grid) {
         return;
     }
     let y = island.rows_bottom + 5.0;
-    let is_folded = last.0 < grid.columns.first;
+    let is_folded = last.0 < grid.columns.first && !grid.shows(last.0);
     let margin = if is_folded { 1.0 } else { (grid.step - grid.width) / 2.0 };
     let left = grid.left + margin;
     let right = grid.edge(last.0) - margin;

@@ -7,7 +7,7 @@ use raft_core::{Index, Log, Position, Term};
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
-use super::columns::Grid;
+use super::columns::{Fold, Grid};
 use super::glyphs::{MORE, NEXT, NO, YES};
 use super::{Layer, Sheet, entries, removed, snapshots, terms};
 use crate::caption::Caption;
@@ -69,14 +69,17 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
         let words = if has_word { view.say(text::entry(1)) } else { index.to_string() };
         add("col", grid.middle(index), Anchor::Middle, words);
     }
-    if grid.fold > 0.0 {
-        let words = view.say(text::entries(1, columns.first - 1));
-        let middle = grid.left + grid.fold / 2.0;
-        if font.width(&words) <= grid.fold {
+    if let Some(index) = grid.columns.kept {
+        add("col", grid.middle(index), Anchor::Middle, index.to_string());
+    }
+    for Fold { after, last, left, width } in grid.folds().filter(|fold| fold.width > 0.0) {
+        let words = view.say(text::entries(after + 1, last));
+        let middle = left + width / 2.0;
+        if font.width(&words) <= width {
             add("", middle, Anchor::Middle, words);
         }
-        add("", middle, Anchor::Middle, text::range(1, columns.first - 1));
-        add("", grid.left + grid.fold, Anchor::End, "…".into());
+        add("", middle, Anchor::Middle, text::range(after + 1, last));
+        add("", left + width, Anchor::End, "…".into());
     }
     sheet.taken.truncate(known);
     let left = headings.iter().filter_map(|mark| if let Mark::Label(it) = mark { Some(it.area().left) } else { None });
@@ -148,7 +151,7 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEn
     let needs_caption = grid.shows_content() || sheet.subjects.has_sentence();
     let removed = removed::in_columns(sheet, server);
     let mut marks = Vec::new();
-    for index in grid.columns.first..=grid.last_shown() {
+    for index in grid.indexes() {
         let Some(entry) = server.entry(index) else { continue };
         let at = Position { term: entry.term, index: Index(index) };
         let caption =
@@ -188,26 +191,27 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
             if server.has_snapshot { Subject::Entry(base, EntryState::InSnapshot) } else { Subject::Part("") };
         marks.push(Group::new(subject, Point::default(), block).into());
     }
-    let mut after = base.index.0;
-    for (last, term) in stripes(sheet.moment, server, log, log.last_index().0.min(grid.columns.first - 1)) {
-        let (area, colour) = (area(after, last), term.map_or(0, |term| view.hue(term)));
-        marks.push(entries::plate(area, colour, state_at(server, last), false).into());
-        if let Some(term) = term
-            && !grid.has_term_above(last)
-        {
-            let words = entries::term_words(sheet, term, area.width() - entries::PADDING);
-            let words = words.unwrap_or_else(|| (view.translate)(text::short_term(term)));
-            terms.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
+    for bar in grid.folds() {
+        let mut after = base.index.0.max(bar.after);
+        for (last, term) in stripes(sheet.moment, server, log, after, log.last_index().0.min(bar.last)) {
+            let (area, colour) = (area(after, last), term.map_or(0, |term| view.hue(term)));
+            marks.push(entries::plate(area, colour, state_at(server, last), false).into());
+            if let Some(term) = term
+                && !grid.has_term_above(last)
+            {
+                let words = entries::term_words(sheet, term, area.width() - entries::PADDING);
+                let words = words.unwrap_or_else(|| (view.translate)(text::short_term(term)));
+                terms.extend(fitting(area, [words, term.0.to_string()], Colour::Term(colour)));
+            }
+            after = last;
         }
-        after = last;
     }
     Vec::from([Group::part("fold", marks).into(), Group::part("fold", terms).into()])
 }
 
-/// Returns the last index and the term of each stripe up to an index. Too many terms would be slivers, so then only the
-/// latest one has its colour. Where terms can decrease, the first ones have.
-fn stripes(moment: &Moment<'_>, server: &ServerState<'_>, log: &Log, end: u64) -> Vec<(u64, Option<Term>)> {
-    let base = log.base().index.0;
+/// Returns the last index and the term of each stripe from `base` to `end`. Too many terms would be slivers, so then
+/// only the latest one has its colour. Where terms can decrease, the first ones have.
+fn stripes(moment: &Moment<'_>, server: &ServerState<'_>, log: &Log, base: u64, end: u64) -> Vec<(u64, Option<Term>)> {
     let with_grey_until = |grey: u64| {
         let (mut all, mut after) = (Vec::new(), base);
         while after < end {

@@ -31,12 +31,13 @@ pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
     }
     let first = grid.columns.first;
     let mut runs = sheet.moment.term_runs(first..grid.last_shown().min(grid.columns.last) + 1);
-    if first > 1
-        && let Some(term) = sheet.moment.only_term_up_to(first - 1)
+    let folded = grid.columns.kept.unwrap_or(first) - 1;
+    if folded > 0
+        && let Some(term) = sheet.moment.only_term_up_to(folded)
     {
         match runs.first_mut() {
-            Some(run) if run.first == first && run.term == term => run.first = 1,
-            _ => runs.insert(0, TermRun { first: 1, last: first - 1, term }),
+            Some(run) if run.first == folded + 1 && run.term == term => run.first = 1,
+            _ => runs.insert(0, TermRun { first: 1, last: folded, term }),
         }
     }
     let heading = |run: TermRun| {

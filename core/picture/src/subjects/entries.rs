@@ -36,11 +36,11 @@ pub(super) fn is_about_entries(mention: &Mention) -> bool {
 }
 
 impl<'s> Subjects<'s> {
-    /// Returns true if only the entries that the caption names may be counted. Beside the tools, the sentence is a
+    /// Returns true if only the entries that the caption names may be counted. In a sandbox, the sentence is a
     /// running commentary, and the counts stay.
     pub fn limits_counts(self) -> bool {
         let view = self.view;
-        if view.mentions.is_empty() || view.mentions.contains(&WHOLE_LOGS) || view.has_progress {
+        if view.mentions.is_empty() || view.mentions.contains(&WHOLE_LOGS) || view.has_progress || view.is_sandbox {
             return false;
         }
         let is_stop_of_story = (view.extent.is_known() || view.is_slide) && !view.is_moving;
