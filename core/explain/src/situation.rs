@@ -9,6 +9,7 @@ mod elections;
 mod load;
 mod members;
 mod replication;
+mod waiting;
 
 use alloc::borrow::ToOwned;
 

@@ -32,6 +32,11 @@ const RARE: [&str; 2] = [
     "raft 1\nservers 5\nbug votes-counted-by-message\nset duplicate 100%\nat 0ms partition S1 S2 | S3 S4 S5\ntimeout S1",
 ];
 
+/// A run with each kind of waiting client, and then with two leaders whose logs conflict.
+const WAITING: &str = "raft 1\nservers 5\nclients 2\nat 0ms timeout S3\nat 100ms crash S1\nwrite x=1 to S1\n\
+    at 700ms write x=2\nat 701ms write x=3 by C2\nat 1500ms write x=4\nread x by C2\n\
+    at 1700ms isolate S3\nwrite x=5 to S3\nat 3s mark end";
+
 /// Returns true for a file with captions or short sentences.
 pub fn is_source(path: &str) -> bool {
     ["/situation/", "/narration/brief.rs", "/narration/headlines.rs"].iter().any(|part| path.contains(part))
@@ -184,7 +189,7 @@ impl Judge {
 fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
     let mut judge = Judge::default();
     let shipped = [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten();
-    let shipped = shipped.map(|shipped| parse(shipped.text).unwrap().scenario);
+    let shipped = shipped.map(|shipped| shipped.text).chain([WAITING]).map(|text| parse(text).unwrap().scenario);
     for scenario in shipped.chain(former_mistakes().into_iter().map(|(scenario, ..)| scenario)) {
         Played::to_end(&scenario, |played| judge.caption(played, &scenario));
     }
@@ -279,5 +284,29 @@ fn each_former_caption_is_found_false_and_has_a_true_one_in_its_place() {
         let played = Played::to_end(&scenario, |_| {});
         assert_eq!(played.holds(&former), Some(false), "{former}");
         assert_eq!(played.caption(), right);
+    }
+}
+
+#[test]
+fn a_caption_says_what_each_client_waits_for() {
+    let scenario = parse(WAITING).unwrap().scenario;
+    let mut judge = Judge::default();
+    let mut said = Vec::new();
+    Played::to_end(&scenario, |played| {
+        judge.caption(played, &scenario);
+        said.push(played.caption().to_string());
+    });
+    judge.must_be_silent();
+    said.dedup();
+    for expected in [
+        "C1 waits for an answer from S1, which is down.",
+        "C1 asks S1, which is down. It tries another server after 500 ms.",
+        "Several clients ask S1, which is down. Each tries another server after 500 ms.",
+        "Several clients wait, and not all have found the leader S3 yet.",
+        "Several clients wait for the leader S3 to commit their writes and answer.",
+        "Several clients wait for answers from the leader S3.",
+        "Their logs conflict at entry 6.",
+    ] {
+        assert!(said.iter().any(|caption| caption.ends_with(expected)), "{expected}: {said:#?}");
     }
 }

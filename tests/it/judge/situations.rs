@@ -8,7 +8,7 @@ use raft_core::RoleName::{Candidate, PreCandidate};
 use raft_core::{Index, Membership, Payload, RuleSet, ServerId, State, Term};
 use raft_sim::scenario::{Action, Who};
 use raft_sim::world::World;
-use raft_sim::world::client::Verdict;
+use raft_sim::world::client::{Attempt, Verdict};
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::kv_store::{ClientId, Operation};
 use raft_sim::world::node_host::{Condition, Server};
@@ -210,6 +210,11 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
     let client = || world.client(ClientId(s.number("client")? as u32));
     let call = |name| client()?.last_call().filter(|call| s.says(name, &call.operation));
     let waits_for = |name| Some(call(name)?.result.is_none() && client()?.waits_for().is_some());
+    let attempts = || world.clients().iter().filter_map(|client| client.waits_for());
+    let asks_in_vain = |it: &Attempt| Some(it.open && it.asked == follower()?.id && !follower()?.is_up());
+    let will_retry = |it: &Attempt| {
+        Some(asks_in_vain(it)? && it.wish.server.is_none() && s.lasts(world.settings().client_timeout())?)
+    };
     let copies = || {
         let (id, serial) = (client()?.id, call("write")?.serial);
         let is_it = move |index: &Index| leader.log().entry(*index).is_some_and(|entry| is_request(entry, id, serial));
@@ -242,8 +247,21 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{server} is behind, and needs the missing entries from {leader}." => {
             follower()?.log().last_index() < leader.log().last_index()
         }
-        "Several clients wait for answers. {leader} is the leader." => {
-            world.clients().iter().filter(|client| client.waits_for().is_some()).count() > 1
+        "Several clients wait, and not all have found the leader {leader} yet." => {
+            attempts().count() > 1 && attempts().any(|it| it.asked != leader.id)
+        }
+        "Several clients wait for the leader {leader} to commit their writes and answer." => {
+            attempts().count() > 1 && attempts().all(|it| it.asked == leader.id && !it.wish.operation.is_read())
+        }
+        "Several clients wait for answers from the leader {leader}." => {
+            attempts().count() > 1 && attempts().all(|it| it.asked == leader.id)
+        }
+        "{client} waits for an answer from {server}, which is down." => asks_in_vain(client()?.waits_for()?)?,
+        "{client} asks {server}, which is down. It tries another server after {time}." => {
+            will_retry(client()?.waits_for()?)?
+        }
+        "Several clients ask {server}, which is down. Each tries another server after {time}." => {
+            attempts().filter(|it| will_retry(it) == Some(true)).count() > 1
         }
         "{client} waits for the answer to {request}." => waits_for("request")?,
         "{client} wants to write {write}, and needs the leader {leader}." => {

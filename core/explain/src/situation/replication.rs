@@ -124,9 +124,11 @@ impl Cluster<'_> {
                 client
             ));
         }
+        if let Some(text) = self.wait_for_crashed_server() {
+            return Some(text);
+        }
         let [(client, call, index)] = open[..] else {
-            return (!open.is_empty())
-                .then(|| text!("Several clients wait for answers. {leader} is the leader.", leader));
+            return (!open.is_empty()).then(|| self.several_requests(leader));
         };
         let write = Text::verbatim(&call.operation);
         let asks_leader = self.world.client(client).and_then(Client::waits_for).is_some_and(|it| it.asked == leader);

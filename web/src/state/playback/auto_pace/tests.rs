@@ -129,3 +129,11 @@ fn the_first_write_of_the_home_page_goes_straight_to_the_leader_and_is_sent_once
     assert_eq!((count(MessageKind::Request), count(MessageKind::Append)), (1, 4));
     assert!(real <= 5_000_000, "{real} µs");
 }
+
+#[test]
+fn a_wait_for_a_crashed_server_takes_little_longer_than_reading_its_caption() {
+    let text = "raft 1\nservers 5\nat 0ms timeout S1\nat 100ms crash S1\nat 1s write x=1\nat 1600ms mark end\n";
+    let Watched { captions, .. } = watch(parse(text).expect("a scenario").scenario);
+    let (_, real) = captions.iter().find(|(text, _)| text.starts_with("C1 asks S1, which is down.")).expect("a wait");
+    assert!(*real < 2_500_000, "{real} µs");
+}
