@@ -48,6 +48,8 @@ mod schedule;
 mod printout;
 #[cfg(test)]
 mod surface_tests;
+#[cfg(test)]
+mod sandbox_tests;
 
 use std::sync::Arc;
 
