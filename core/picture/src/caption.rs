@@ -1,5 +1,6 @@
 //! The text inside a log entry or on a message, such as `x=7`, and its short form for narrow spaces.
 
+use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::{Entry, Index, Payload};
@@ -8,6 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use crate::moment::Moment;
 use crate::text;
+use crate::wording::Wording;
 
 /// A text with the thing that it describes, from which the short form is built only when it is needed.
 pub struct Caption<'a> {
@@ -18,6 +20,7 @@ pub struct Caption<'a> {
 enum Source<'a> {
     Entry(&'a Entry),
     Operation(&'a Operation),
+    Configuration { short: Text },
     LoggedValue,
     Plain,
 }
@@ -35,7 +38,8 @@ impl<'a> Caption<'a> {
             return Caption::plain(text);
         }
         if let Payload::Membership(new) = &entry.payload {
-            return Caption::plain(text::configuration(moment.members_before(new), new));
+            let Wording { long, short } = text::configuration(moment.members_before(new), new);
+            return Caption { text: long, source: Source::Configuration { short } };
         }
         Caption { text, source: Source::Entry(entry) }
     }
@@ -57,12 +61,22 @@ impl<'a> Caption<'a> {
         Caption { text: Text::verbatim(operation), source: Source::Operation(operation) }
     }
 
+    /// Returns its words on two lines: a key and its value, or a server and what it does.
+    pub fn two_lines(&self, say: impl Fn(&Text) -> String) -> Option<(String, String)> {
+        if let Source::Configuration { .. } = self.source {
+            return say(&self.text).rsplit_once(' ').map(|(server, verb)| (server.into(), verb.into()));
+        }
+        let (key, value) = self.text.split_at(self.text.find('=')?);
+        Some((key.into(), value.into()))
+    }
+
     /// Returns the short forms, the best one first. The first letters of the text alone would often say nothing.
     pub fn short_forms(&self) -> Vec<Text> {
         match &self.source {
             Source::Entry(entry) => text::short_entry(entry),
             Source::Operation(operation) => text::short_operation(operation).into_iter().collect(),
             Source::LoggedValue => text::short_logged_value(&self.text),
+            Source::Configuration { short } => Vec::from([short.clone()]),
             Source::Plain => Vec::new(),
         }
     }

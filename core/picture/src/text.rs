@@ -101,24 +101,28 @@ pub(crate) fn short_entry(entry: &Entry) -> Vec<Text> {
     }
 }
 
-/// Returns the name of a configuration in a log or on a message. It is short, so that it is the same at each width.
-pub(crate) fn configuration(old: Option<&Membership>, new: &Membership) -> Text {
+/// Returns the name of a configuration in a log or on a message. Only that of a promotion depends on the width.
+pub(crate) fn configuration(old: Option<&Membership>, new: &Membership) -> Wording {
     if new.is_joint() {
-        return text!("joint");
+        return Wording::same(text!("joint"));
     }
-    old.filter(|old| !old.is_joint()).and_then(|old| single_change(old, new)).unwrap_or_else(|| text!("config"))
+    old.filter(|old| !old.is_joint())
+        .and_then(|old| single_change(old, new))
+        .unwrap_or_else(|| Wording::same(text!("config")))
 }
 
 /// Returns the name of a configuration that adds, promotes or removes a single server.
-fn single_change(old: &Membership, new: &Membership) -> Option<Text> {
+fn single_change(old: &Membership, new: &Membership) -> Option<Wording> {
     let mut changed = [old.all(), new.all()].concat();
     changed.retain(|id| seat(*id, old) != seat(*id, new));
     changed.dedup();
     match changed[..] {
-        [server] if !new.contains(server) => Some(text!("−{server}", server)),
-        [server] if !old.contains(server) => Some(text!("+{server}", server)),
+        [server] if !new.contains(server) => Some(Wording::same(text!("−{server}", server))),
+        [server] if !old.contains(server) => Some(Wording::same(text!("+{server}", server))),
         // The entry that added the learner says "+S4" already.
-        [server] if new.votes(server) => Some(text!("voter")),
+        [server] if new.votes(server) => {
+            Some(Wording { long: text!("{server} votes", server), short: text!("↑{server}", server) })
+        }
         _ => None,
     }
 }
@@ -199,8 +203,8 @@ pub(crate) fn majority(count: Counted) -> Wording {
         None => new,
     };
     match count.agreed {
-        true => Wording { long: text!("{have} · a majority", have), short: "a majority".into() },
-        false => Wording { long: text!("{have} · no majority", have), short: "no majority".into() },
+        true => Wording { long: text!("{have} servers · a majority", have), short: "a majority".into() },
+        false => Wording { long: text!("{have} servers · no majority", have), short: "no majority".into() },
     }
 }
 

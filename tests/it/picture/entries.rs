@@ -132,7 +132,8 @@ fn a_growing_log_folds_and_its_configurations_name_their_changes() {
     let drawn = picture(&played.moment(), &View::new(760.0, 400.0, Arrangement::Logs));
     assert!(drawn.columns.first > 1);
     let shown = contents(&drawn);
-    assert!(shown.windows(4).any(|it| it == ["x=1", "+S4", "voter", "−S3"]), "{shown:?}");
+    assert!(shown.windows(4).any(|it| it == ["x=1", "+S4", "votes", "−S3"]), "{shown:?}");
+    assert!(entries(&drawn).iter().any(|entry| reading::text(entry, "cmd-key") == Some("S4")), "the promoted server");
 }
 
 #[test]

@@ -238,7 +238,8 @@ fn a_broadcast_has_one_form_for_its_whole_flight() {
                 }
             }
         });
-        assert_eq!(seen, [vote, append[0], append[1], "has 1", "has 2"].map(String::from).into(), "{size:?}");
+        let replies = if arrangement == Arrangement::Ring { ["stored"; 2] } else { ["has 1", "has 2"] };
+        assert_eq!(seen, [vote, append[0], append[1], replies[0], replies[1]].map(String::from).into(), "{size:?}");
     }
 }
 

@@ -111,7 +111,7 @@ pub fn abbreviates(shown: &str, whole: &str) -> bool {
         ["old", "+", "new"] => "joint".into(),
         // The tests of entries compare the server in "+S4" with the change.
         [_, "voter" | "voters", ..] if shown.starts_with("+S") || shown.starts_with("−S") => return true,
-        [_, "voter" | "voters", ..] if shown == "voter" => return true,
+        [_, "voter" | "voters", ..] if shown.starts_with("↑S") || shown.ends_with("votes") => return true,
         [_, "voter" | "voters", ..] => "config".into(),
         ["append", key, value] => format!("{key}+{value}"),
         ["read", key] => format!("get {key}"),

@@ -2,10 +2,13 @@
 
 use raft_core::{Entry, ServerId, Time};
 use raft_sim_engine::checks::safety::{Conflict, Violation};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::{Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
+use raft_sim_engine::world::network::{Flight, Parcel, Place, Reply};
 
+use super::message::ReadResult;
 use super::{ClientState, Moment};
 
 pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record]) -> ClientState<'a> {
@@ -23,6 +26,17 @@ pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records:
         is_wronged,
         follows_doubled_write: has_doubled_write && !is_wronged,
     }
+}
+
+/// Returns the result in a message that answers the latest read of its client.
+pub(super) fn read_result<'a>(world: &World, answer: &'a Flight) -> Option<ReadResult<'a>> {
+    let Parcel::Answer { serial, reply: Reply::Outcome(Outcome::Value(value)), .. } = &answer.parcel else {
+        return None;
+    };
+    let Place::Client(reader) = answer.to else { return None };
+    let call = world.client(reader)?.last_call().filter(|call| call.serial == *serial)?;
+    let is_about_it = |it: &Violation| it.at >= call.invoked && is_stale_answer(it, reader, answer.from.server());
+    Some(ReadResult { value: value.as_deref(), is_stale: world.checker().violations().iter().any(is_about_it) })
 }
 
 fn violations<'a>(moment: &Moment<'a>) -> &'a [Violation] {

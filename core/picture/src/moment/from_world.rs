@@ -14,7 +14,7 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::operation::FILLER;
 
-use super::clients::client_state;
+use super::clients::{client_state, read_result};
 use super::{Load, MessageState, Moment, Replaced, ServerState, is_slow_link, share};
 use crate::mechanisms::replication::link_speed;
 use crate::mechanisms::votes::electoral_view;
@@ -267,6 +267,7 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
         Parcel::Answer { reply: Reply::Outcome(outcome), .. } => {
             state.refuses_operation = matches!(outcome, Outcome::Mismatch(_) | Outcome::OldToken | Outcome::Expired);
             state.agrees = Some(!state.refuses_operation);
+            state.read = read_result(world, flight);
         }
     }
     if let Some(vote) = &flight.vote {

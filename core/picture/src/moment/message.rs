@@ -34,6 +34,8 @@ pub struct MessageState<'a> {
     pub agrees: Option<bool>,
     /// True for an answer that says no because the state machine has refused the operation.
     pub(crate) refuses_operation: bool,
+    /// The result in the answer to a read.
+    pub(crate) read: Option<ReadResult<'a>>,
     /// True for a heartbeat, and for the reply that accepts it.
     pub is_routine: bool,
     /// True for a heartbeat that repeats unacknowledged entries.
@@ -80,6 +82,7 @@ impl MessageState<'_> {
             load: Load::Nothing,
             agrees: None,
             refuses_operation: false,
+            read: None,
             is_routine: matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply),
             is_repeat: false,
             is_held: false,
@@ -157,6 +160,13 @@ pub(crate) fn request_of(kind: MessageKind) -> MessageKind {
         MessageKind::Answer => MessageKind::Request,
         request => request,
     }
+}
+
+/// The result of a read, on its way to the client.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ReadResult<'a> {
+    pub value: Option<&'a str>,
+    pub is_stale: bool,
 }
 
 /// The content of a message.

@@ -114,18 +114,21 @@ impl Cell<'_> {
         [self.content(caption, Point::default(), self.content_size(), self.room())].into()
     }
 
-    /// Returns a `key=value` that is too long for one line in two lines around a height.
+    /// Returns a content that is too long for one line in two lines around a height.
     fn key_above_value(&self, caption: &Caption<'_>, y: f64) -> Option<[Label; 2]> {
         let small = self.small();
-        let (key, value) = caption.text.split_at(caption.text.find('=')?);
-        if small.width(&caption.text) <= self.room() || small.width(value) > self.room() {
+        if small.width(&caption.text) <= self.room() {
             return None;
         }
-        let key = small.fit(key.into(), self.room());
+        let (key, value) = caption.two_lines(|text| self.sheet.view.say(text))?;
+        if small.width(&value) > self.room() {
+            return None;
+        }
+        let key = small.fit(key, self.room());
         let half = small.height() / 2.0;
         Some([
             Label::new("cmd-key", point(0.0, y - half), key, small, self.ink()),
-            Label::new("cmd", point(0.0, y + half), value.into(), small, self.ink()),
+            Label::new("cmd", point(0.0, y + half), value, small, self.ink()),
         ])
     }
 

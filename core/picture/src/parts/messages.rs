@@ -21,6 +21,7 @@ use crate::geometry::{Rect, point};
 use crate::marks::{Group, Mark, Subject};
 use crate::moment::{MessageState, RaftPart};
 use crate::motion::Form;
+use crate::view::Arrangement;
 use arrows::Arrows;
 pub use flight::{Flight, Pose};
 use placing::Placed;
@@ -68,7 +69,8 @@ fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) 
         signs.request |= !message.is_reply() && !message.is_routine;
     }
     signs.answer |= placed.token.form == Form::Sign;
-    if placed.token.form == Form::Brief && sheet.moment.parts.has(RaftPart::Logs) {
+    let has_logs = sheet.moment.parts.has(RaftPart::Logs) && sheet.view.arrangement != Arrangement::Ring;
+    if placed.token.form == Form::Brief && has_logs {
         signs.bare_index = signs.bare_index.or(message.acknowledged.filter(|index| index.0 > 0));
     }
     signs.held |= message.is_held;

@@ -21,6 +21,9 @@ use crate::text;
 /// The greatest number of cut links that have a name.
 const NAMED_CUTS: usize = 3;
 
+/// The distance between two lines of facts under an island.
+const FOOT_LINE: f64 = 20.0;
+
 /// The line of a slow link.
 pub const SLOW_PEN: Pen = Pen { colour: Colour::Fault, width: 5.0, dashes: Some((0.1, 8.0)), is_pale: true };
 
@@ -131,25 +134,21 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
         let font = Font { size: view.smallest(), is_bold: count.agreed };
         let under =
             if seating.ring > 0.5 { seating.client_column() + 18.0 } else { seating.message_area().right + 2.0 };
-        let y = island.rows_bottom + (island.foot - 10.0).min(13.0);
+        let Some(y) = line_for_size(sheet, island) else { continue };
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
         let wording = text::majority(count);
         let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
         let before_logs =
             |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);
         // Further left, the lines of messages can cross the words.
-        let mut places = [
+        let places = [
             (&long, under),
-            (&short, under),
             (&long, before_logs(&long)),
+            (&short, under),
             (&short, before_logs(&short)),
             (&short, 30.0),
             (&short, 10.0),
         ];
-        if seating.reserved.rails > 0.0 {
-            // Without its own count, "a majority" would seem to describe the count under a rail.
-            places.swap(1, 2);
-        }
         let label = |(words, x): (&String, f64)| {
             Label::new("majority", point(x, y), words.clone(), font, colour).anchored(Anchor::Start)
         };
@@ -158,6 +157,20 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
             sheet.add(layer, group.into());
         }
     }
+}
+
+/// Returns the height of an island's size. Beside the count of an entry, it would read as a part of that count.
+fn line_for_size(sheet: &Sheet<'_>, island: &Island) -> Option<f64> {
+    let first = island.rows_bottom + (island.foot - 10.0).min(13.0);
+    if !sheet.counts.iter().any(|count| island.servers.contains(&count.holder)) {
+        return Some(first);
+    }
+    let second = first + FOOT_LINE;
+    if second + FOOT_LINE / 2.0 <= island.rows_bottom + island.foot {
+        return Some(second);
+    }
+    // The chapters before terms teach the word "majority", and cannot do without it.
+    (!sheet.moment.parts.has(RaftPart::Terms)).then_some(first)
 }
 
 /// Returns true if the copies under an island show whether it is a majority. The chapters before terms teach this word.

@@ -44,7 +44,7 @@ fn majority(island: &[&Server], members: &Membership) -> [String; 3] {
     let counts: Vec<_> = sets(members).into_iter().map(|set| format!("{} of {}", running(set), set.len())).collect();
     let count = if let [old, new] = &counts[..] { format!("{old} old, {new} new") } else { counts.concat() };
     let word = if sets(members).iter().all(|set| 2 * running(set) > set.len()) { "a majority" } else { "no majority" };
-    [format!("{count} · {word}"), word.into(), count]
+    [format!("{count} servers · {word}"), word.into(), count]
 }
 
 pub fn check_under_logs(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler) {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use raft_core::{Entry, Message};
 use raft_sim::scenario::MessageKind;
 use raft_sim::world::kv_store::Outcome;
-use raft_sim::world::network::{Flight, Parcel, Reply};
+use raft_sim::world::network::{Flight, Parcel, Place, Reply};
 use raft_sim_picture::marks::{Colour, Group, Subject};
 
 use super::super::reading::{self, abbreviates};
@@ -21,7 +21,7 @@ pub fn check(findings: &mut Findings, case: &Case<'_>) {
         let queue: Vec<_> = case.drawn.messages.iter().filter(|it| it.1 == area).map(|it| flight(it.0)).collect();
         check_shape(findings, flight(id), group);
         if area.height() > 20.0 {
-            check_words(findings, &queue, group);
+            check_words(findings, case, &queue, group);
         }
     }
     let has_flow = case.groups.iter().flat_map(|(group, _)| reading::shapes(group)).any(|it| it.name == "entry-flow");
@@ -77,7 +77,7 @@ fn words(flight: &Flight) -> (String, Option<bool>) {
             ("heartbeat", None)
         }
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
-            return (format!("has {matched}|{matched}"), Some(true));
+            return (format!("has {matched}|{matched}|stored|yes"), Some(true));
         }
         Message::AppendRefused { .. } | Message::StreamReset { .. } => ("rejected|no", Some(false)),
         Message::InstallSnapshot { .. } => ("InstallSnapshot", None),
@@ -110,11 +110,12 @@ fn check_shape(findings: &mut Findings, flight: &Flight, capsule: &Group) {
     findings.check("a message has the colour of its term", colour == Colour::Term(term), flight);
 }
 
-fn check_words(findings: &mut Findings, queue: &[&Flight], capsule: &Group) {
+fn check_words(findings: &mut Findings, case: &Case<'_>, queue: &[&Flight], capsule: &Group) {
     if let Some(shown) = reading::text(capsule, "kind") {
         findings.see(shown.trim_end_matches(|letter: char| letter.is_ascii_digit() || letter == ' '));
         let is_right = queue.iter().any(|flight| words(flight).0.split('|').any(|words| words == shown));
-        findings.check("a message has its words", is_right, &(shown, queue));
+        let is_read = queue.iter().filter_map(|flight| read_value(case, flight)).any(|it| abbreviates(shown, &it));
+        findings.check("a message has its words", is_right || is_read, &(shown, queue));
     }
     let count = reading::text(capsule, "queued").map_or(1, |words| words.trim_start_matches('×').parse().unwrap());
     findings.check("a queue has its count", count == queue.len(), &(count, queue));
@@ -128,6 +129,16 @@ fn check_words(findings: &mut Findings, queue: &[&Flight], capsule: &Group) {
     }
     let is_right = shown.map_or(expected.is_empty(), |shown| expected.iter().any(|whole| abbreviates(shown, whole)));
     findings.check("a message shows its load", is_right, &(shown, expected));
+}
+
+/// Returns the key and the value that the answer to a read carries.
+fn read_value(case: &Case<'_>, flight: &Flight) -> Option<String> {
+    let Parcel::Answer { serial, reply: Reply::Outcome(Outcome::Value(value)), .. } = &flight.parcel else {
+        return None;
+    };
+    let Place::Client(reader) = flight.to else { return None };
+    let key = case.world.client(reader)?.calls(*serial).next()?.operation.key();
+    Some(value.as_ref().map_or(format!("no {key}"), |value| format!("{key}={value}")))
 }
 
 /// Returns the ways to say what a queue carries.

@@ -31,7 +31,8 @@ impl Token {
         let message = queue.first();
         let colour = queue.colour();
         let is_hollow = message.is_reply();
-        let answer = message.agrees.map(|agrees| if agrees { YES } else { NO });
+        let is_stale = sheet.view.has_facts && message.read.is_some_and(|read| read.is_stale);
+        let answer = if is_stale { None } else { message.agrees.map(|agrees| if agrees { YES } else { NO }) };
         let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow };
         let ink = if is_hollow { colour } else { Colour::On };
         if form >= Form::Sign {

@@ -3,6 +3,7 @@
 use alloc::string::String;
 
 use raft_core::{Index, RoleName};
+use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 
@@ -14,6 +15,7 @@ use crate::motion::Form;
 use crate::parts::Sheet;
 use crate::seating::ClientPlace;
 use crate::text;
+use crate::view::Arrangement;
 
 /// The number of bytes from which an entry is large, so that its message shows its size.
 const LARGE_ENTRY: usize = 10_000;
@@ -48,6 +50,12 @@ pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
 pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     let message = queue.first();
     let parts = sheet.moment.parts;
+    // The value could answer an open question.
+    if sheet.view.has_facts
+        && let Some(value) = read_value(sheet, message)
+    {
+        return value;
+    }
     // The lines of the clients above the servers run together.
     let shares_line = sheet.seating.client_place == ClientPlace::Above && sheet.seating.clients.len() > 1;
     if (message.kind, message.agrees) == (MessageKind::Answer, Some(true)) && shares_line {
@@ -71,7 +79,9 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
         }
     }
     if message.is_reply() {
-        let acknowledged = queue.messages.iter().filter_map(|it| it.acknowledged).max();
+        // Without logs in the picture, "has 2" would read as a value.
+        let has_logs = sheet.view.arrangement != Arrangement::Ring;
+        let acknowledged = if has_logs { queue.messages.iter().filter_map(|it| it.acknowledged).max() } else { None };
         return reply(message, acknowledged, parts, form == Form::Brief);
     }
     let has_load = !matches!(message.load, Load::Nothing | Load::Entries(_, []));
@@ -84,6 +94,13 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
         (MessageKind::PreVote, _) => text!("pre-vote?"),
         _ => exchange(message, parts),
     }
+}
+
+/// Returns the key and the value in the answer to a read.
+fn read_value(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<Text> {
+    let read = message.read?;
+    let reader = sheet.moment.clients.iter().find(|client| message.to == Place::Client(client.id))?;
+    Some(text::value(reader.operation?.key(), read.value))
 }
 
 /// Returns true if a message belongs to an election, and the picture has another candidate or the messages of one.
