@@ -40,8 +40,10 @@ impl Page {
 
     /// Adds to a moment of the run what this place shows, and hides the rest.
     pub(crate) fn adjust_moment(self, playback: &Playback, moment: &mut Moment<'_>) {
-        if self.layout.get_untracked() == Layout::Start || self.embed_options.exam {
+        if self.embed_options.exam {
             moment.hide_mechanisms();
+        } else if self.layout.get_untracked() == Layout::Start {
+            moment.keep_only_winners();
         } else if let Some(question) = self.answer.with_untracked(|answer| answer.as_ref().map(|it| it.question)) {
             // An answer also shows the mechanisms that its question names.
             let wanted = moment.mechanism_set().with_subjects_of(question);

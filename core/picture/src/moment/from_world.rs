@@ -109,6 +109,14 @@ impl<'a> Moment<'a> {
         self.servers.iter_mut().for_each(|server| server.vote = None);
     }
 
+    /// Leaves out all mechanisms but the votes of a new leader, without which an election never shows its majority.
+    #[doc(hidden)]
+    pub fn keep_only_winners(&mut self) {
+        let winners = core::mem::take(&mut self.mechanisms.election.winners);
+        self.hide_mechanisms();
+        self.mechanisms.election.winners = winners;
+    }
+
     /// Leaves out the picture's own verdicts, which would answer an open question.
     #[doc(hidden)]
     pub fn hide_verdicts(&mut self) {

@@ -129,6 +129,9 @@ fn settle(placed: &mut Placed<'_>, share: f64, area: Rect) {
 /// Returns the share at which a token would be if it were alone.
 fn wanted_share(placed: &Placed<'_>) -> f64 {
     let Placed { way, token, queue, earlier, .. } = placed;
+    if queue.first().has_ended && !way.ends_at_cross() {
+        return way.share_on_arrival(token.size);
+    }
     let time = way.time_at(placed.flown());
     let is_dot = token.form == Form::Dot && !queue.first().has_words();
     let share = if is_dot { time } else { way.readable_share_at(time, token.size) };

@@ -125,12 +125,19 @@ impl Way {
         mix(shares.start, shares.end, bounded((time - times.start) / (times.end - times.start), 0.0, 1.0))
     }
 
+    /// Returns the share at which an arrived token of a size rests: at its arrowhead, unless that is on a trunk.
+    pub fn share_on_arrival(&self, size: Point) -> f64 {
+        if self.has_branch {
+            return self.readable_share_at(0.5, size);
+        }
+        (1.0 - (half_along(size, self.curve.heading_at(1.0)) + 2.0 * TIP) / self.curve.length()).max(0.5)
+    }
+
     /// Returns the stretch on which a token of a size covers neither a server nor a line of the same broadcast.
     fn readable_shares(&self, size: Point) -> Range<f64> {
         let outwards = if self.converges { self.curve.reversed() } else { self.curve };
         let length = outwards.length();
-        let heading = outwards.heading_at(1.0);
-        let half_token = (size.y + (size.x - size.y) * heading.x.abs()) / 2.0;
+        let half_token = half_along(size, outwards.heading_at(1.0));
         let (near_tip, far_tip) = if self.converges { (TIP, 0.0) } else { (0.0, TIP) };
         let far = 1.0 - (half_token + far_tip) / length;
         let near = if self.has_branch {
@@ -147,6 +154,11 @@ impl Way {
     fn in_direction(&self, near: f64, far: f64) -> Range<f64> {
         if self.converges { 1.0 - far..1.0 - near } else { near..far }
     }
+}
+
+/// Returns half the length that a token of a size covers on a line with this direction.
+fn half_along(size: Point, heading: Point) -> f64 {
+    (size.y + (size.x - size.y) * heading.x.abs()) / 2.0
 }
 
 /// Returns the share of its line at which a message is lost: at a wall, at the cross of a cut link, or near its end.
