@@ -45,7 +45,7 @@ test("a partition is a wall with a count on each side, and after it the minority
   assert.equal(await page.locator(".picture .wall").count(), 1);
   assert.equal(await page.locator(".picture .cut").count(), 0, "no line crosses the wall");
   assert.deepEqual(await texts(page, ".majority"), [], "the counts tell the sizes of the sides");
-  assert.deepEqual(await texts(page, ".run-term"), ["term 1", "term 2"]);
+  assert.deepEqual(await texts(page, ".run-term"), ["term 1"]);
   assert.deepEqual(await texts(page, ".server .value"), ["x=1", "x=1", "x=2", "x=2", "x=2"]);
   assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies", "committed"]);
   assert.deepEqual(await texts(page, ".client .heard"), ["waiting", "saved"]);

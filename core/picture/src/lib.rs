@@ -33,7 +33,7 @@
 //! - **A client is level with its server**, or with less room in a free corner of the ring, or else above the servers.
 //! - **An exchange has its name once**, in the heading. A token says only what differs. Requests are filled, and
 //!   replies hollow.
-//! - **Each thing is said once**, and one subject is loud. A term stands above the columns in which all logs agree.
+//! - **Each thing is said once**, and one subject is loud. A term stands above the columns before the first conflict.
 //! - **A colour is a term**, and whatever has this colour also prints the term, or stands under it. Red is a fault or
 //!   its harm, always with a sign or a word.
 //! - **A row shows what its server knows**: the value that it has applied, and as filled entries those that it knows to

@@ -65,10 +65,20 @@ impl Cell<'_> {
     /// Returns its marks. `caption` is its content, if the columns show that.
     pub fn draw(&self, caption: Caption<'_>) -> Group {
         let face = Rect::around(Point::default(), self.grid.width, self.area.height());
-        let mut marks =
-            Vec::from([plate(face, self.sheet.view.hue(self.shown_term()), self.state, self.is_lit).into()]);
+        let mut plate = plate(face, self.sheet.view.hue(self.shown_term()), self.state, self.is_lit);
+        if self.is_disputed()
+            && let Some(pen) = &mut plate.pen
+        {
+            pen.is_pale = false;
+        }
+        let mut marks = Vec::from([plate.into()]);
         marks.extend(self.labels(caption).into_iter().map(Mark::from));
         Group::new(Subject::Entry(self.at, self.state), self.area.centre(), marks)
+    }
+
+    /// Returns true for an open entry from the first conflict on. It has no tint, so its line must show its term.
+    fn is_disputed(&self) -> bool {
+        self.state == EntryState::Stored && self.grid.fork.is_some_and(|fork| fork <= self.at.index.0)
     }
 
     fn labels(&self, caption: Caption<'_>) -> Vec<Label> {
@@ -101,7 +111,8 @@ impl Cell<'_> {
         if !self.grid.has_bare_terms && !self.grid.has_term_above(self.at.index.0) {
             return self.small_term();
         }
-        let font = self.fitted(Font { size: self.content_size(), is_bold: self.is_lit }, &self.number());
+        let font =
+            self.fitted(Font { size: self.content_size(), is_bold: self.is_lit || self.is_disputed() }, &self.number());
         Label::new("num", Point::default(), self.number(), font, self.ink())
     }
 

@@ -1,4 +1,4 @@
-//! The terms above the columns in which all logs agree. Elsewhere each entry states its term, so a conflict stands out.
+//! The terms above the columns before the first conflict. From there on, each entry states its term.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,11 +26,14 @@ pub struct TermHeading {
 
 /// Returns the headings that have room. Narrow columns get none, because their entries show nothing but their terms.
 pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
-    if !sheet.seating.has_term_line || !grid.shows_content() {
+    // Logs that an author has given several terms, as in Figure 6, are about the terms of their entries.
+    if !sheet.seating.has_term_line || !grid.shows_content() || (sheet.moment.given_term.0 > 1 && !grid.has_bare_terms)
+    {
         return Vec::new();
     }
     let first = grid.columns.first;
-    let mut runs = sheet.moment.term_runs(first..grid.last_shown().min(grid.columns.last) + 1);
+    let end = grid.last_shown().min(grid.columns.last) + 1;
+    let mut runs = sheet.moment.term_runs(first..grid.fork.map_or(end, |fork| fork.min(end)));
     let folded = grid.columns.kept.unwrap_or(first) - 1;
     if folded > 0
         && let Some(term) = sheet.moment.only_term_up_to(folded)
