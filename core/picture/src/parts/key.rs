@@ -103,10 +103,11 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
 fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Item> {
     let mut lasting = link_items(sheet);
     let link_count = lasting.len();
-    if sheet.seating.key.is_some() {
-        if sheet.view.arrangement == Arrangement::Ring {
-            lasting.push(item(Sign::Timer, text::TIMER));
-        }
+    if sheet.seating.key.is_some() && sheet.view.arrangement == Arrangement::Ring {
+        lasting.push(item(Sign::Timer, text::TIMER));
+    }
+    // On the axis of the leases, a sign would pass for one of its labels.
+    if sheet.seating.key.is_some() || sheet.moment.mechanisms.leases.is_none() {
         lasting.extend(grid.map(|grid| log_items(sheet, grid)).unwrap_or_default());
     }
     if !sheet.view.is_moving {
