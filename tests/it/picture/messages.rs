@@ -290,8 +290,12 @@ fn a_token_has_its_words_at_every_size() {
             |moment, drawn| {
                 let tokens =
                     reading::groups(drawn).into_iter().filter(|(it, _)| matches!(it.subject, Subject::Message(_)));
-                let worded: Vec<_> = tokens.filter(|(group, _)| reading::text(group, "kind").is_some()).collect();
-                assert_eq!(worded.len(), moment.messages.len());
+                let worded: Vec<_> = tokens.collect();
+                let counts = worded.iter().map(|(group, _)| match reading::text(group, "merged") {
+                    Some(count) => count.trim_start_matches('×').parse().unwrap(),
+                    None => usize::from(reading::text(group, "kind").is_some()),
+                });
+                assert_eq!(counts.sum::<usize>(), moment.messages.len());
                 scales.extend(worded.iter().map(|(group, _)| (group.scale * 10.0).round() as u32));
             },
         );

@@ -7,6 +7,7 @@ mod token;
 mod placing;
 mod resting;
 mod moving;
+mod merging;
 mod arrows;
 mod heading;
 mod crowd;
@@ -52,7 +53,7 @@ pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     sheet.spots = all.iter().flat_map(|placed| placed.spots(sheet)).collect();
     draw_arrows(sheet, &all);
     signs.lost = all.iter().any(|placed| placed.way.ends_at_cross());
-    all.retain(|placed| !placed.is_only_a_cross(sheet));
+    all.retain(|placed| !placed.is_only_a_cross(sheet) && !placed.is_merged);
     for placed in &all {
         note_signs(sheet, &mut signs, placed);
     }

@@ -110,7 +110,8 @@ impl Placed<'_> {
 
 /// Shrinks the tokens with words that would cover each other.
 pub fn make_room(all: &mut [Placed<'_>]) {
-    let has_words = |placed: &Placed<'_>| placed.token.form != Form::Dot && !placed.has_reached_cross();
+    let has_words =
+        |placed: &Placed<'_>| placed.token.form != Form::Dot && !placed.has_reached_cross() && !placed.is_merged;
     let areas: Vec<(usize, Rect)> =
         all.iter().enumerate().filter(|(_, placed)| has_words(placed)).map(|(n, placed)| (n, placed.area)).collect();
     for &(n, area) in &areas {

@@ -7,7 +7,7 @@ use raft_sim_scenario::MessageKind;
 use super::queue::Queue;
 use super::token::Token;
 use super::way::{Way, wall_ahead};
-use super::{moving, resting};
+use super::{merging, moving, resting};
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::motion::{Form, Spot};
 use crate::parts::Sheet;
@@ -32,6 +32,8 @@ pub struct Placed<'m> {
     /// The factor of the token's size, which other tokens can lower further.
     pub scale: f64,
     pub area: Rect,
+    /// True while the token of a neighbour stands for it. Its own area is then a point.
+    pub is_merged: bool,
 }
 
 /// Returns the tokens of queues in their places.
@@ -46,6 +48,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     }
     resting::place(sheet, &mut all);
     if sheet.view.is_moving {
+        merging::merge_on_trunks(sheet, &mut all);
         moving::make_room(&mut all);
     }
     all
@@ -68,7 +71,7 @@ impl<'m> Placed<'m> {
             token = Token::of(sheet, &queue, token.form.smaller());
         }
         let (shift, area) = Default::default();
-        Some(Placed { queue, way, token, earlier, share: 0.0, shift, growth: 1.0, scale: 1.0, area })
+        Some(Placed { queue, way, token, earlier, share: 0.0, shift, growth: 1.0, scale: 1.0, area, is_merged: false })
     }
 
     /// Returns the share of the flight that the token stands for. An arrived message is the label of its whole arrow.

@@ -58,6 +58,18 @@ impl Token {
         Token { form, size: point(line.width + padding, height), content: line.marks, ..dot }
     }
 
+    /// Returns the token for equal messages on neighbouring lines: a reply keeps only its sign beside their number.
+    pub fn of_several(sheet: &Sheet<'_>, queue: &Queue<'_>, count: usize) -> Token {
+        let mut token = Token::of(sheet, queue, if queue.first().agrees.is_some() { Form::Sign } else { Form::Brief });
+        let font = Font::bold(sheet.view.smallest());
+        let words = format!("×{count}");
+        let width = font.width(&words);
+        let ink = if token.is_hollow { token.colour } else { Colour::On };
+        token.content.push(Label::new("merged", point(token.size.x - 1.0 + width / 2.0, 0.0), words, font, ink).into());
+        token.size.x += width + 4.0;
+        token
+    }
+
     /// Returns the area that it covers at a scale.
     pub fn area(&self, centre: Point, scale: f64) -> Rect {
         Rect::around(centre, self.size.x * scale, self.size.y * scale)

@@ -1,0 +1,58 @@
+//! The moving tokens of one broadcast on a phone. They share a trunk, where each would shrink until it is unreadable.
+
+use alloc::vec::Vec;
+
+use super::placing::Placed;
+use super::queue::is_same_broadcast;
+use super::token::Token;
+use super::words::indexes;
+use crate::geometry::Rect;
+use crate::motion::Form;
+use crate::parts::Sheet;
+
+/// Lets one token with a count stand for equal ones that touch it.
+pub fn merge_on_trunks(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
+    if !sheet.view.is_phone || sheet.seating.is_spread {
+        return;
+    }
+    for n in 0..all.len() {
+        if !can_merge(sheet, &all[n]) {
+            continue;
+        }
+        let joins = |other: &Placed<'_>| {
+            can_merge(sheet, other) && say_the_same(&all[n], other) && all[n].area.overlaps(other.area)
+        };
+        let others: Vec<usize> = (n + 1..all.len()).filter(|other| joins(&all[*other])).collect();
+        if others.is_empty() {
+            continue;
+        }
+        let token = Token::of_several(sheet, &all[n].queue, others.len() + 1);
+        for other in others {
+            all[other].is_merged = true;
+            all[other].area = Rect::around(all[other].area.centre(), 0.0, 0.0);
+        }
+        let carrier = &mut all[n];
+        // The centre stays, so that the token does not jump when the others join or leave.
+        let centre = carrier.area.centre();
+        let lane = sheet.seating.message_area();
+        let room = 2.0 * (centre.x - lane.left).min(lane.right - centre.x);
+        carrier.scale = carrier.scale.min(room / token.size.x);
+        carrier.area = token.area(centre, carrier.scale);
+        carrier.token = token;
+    }
+}
+
+fn can_merge(sheet: &Sheet<'_>, placed: &Placed<'_>) -> bool {
+    let is_flying = !placed.rests(sheet) && !placed.has_reached_cross() && !placed.way.fades;
+    let is_between_servers = placed.queue.first().asker().server().is_some();
+    is_flying
+        && is_between_servers
+        && !placed.is_merged
+        && placed.token.form != Form::Dot
+        && placed.queue.messages.len() == 1
+}
+
+fn say_the_same(one: &Placed<'_>, other: &Placed<'_>) -> bool {
+    let (one, other) = (one.queue.first(), other.queue.first());
+    is_same_broadcast(one, other) && one.agrees == other.agrees && indexes(one) == indexes(other)
+}
