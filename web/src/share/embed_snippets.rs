@@ -5,8 +5,8 @@ use raft_sim_picture::stop::Surface;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 
-use crate::state::embed_options::EmbedOptions;
 use crate::state::embed_options::dashboard::Dashboard;
+use crate::state::embed_options::{EmbedOptions, TALL_STORY};
 
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
@@ -19,6 +19,8 @@ pub struct Run {
     pub title: String,
     /// True if the embed shows the logs.
     pub has_logs: bool,
+    /// True if the embed opens in the viewer.
+    pub is_story: bool,
     /// True if the snippet has the option `view`, and does not leave the logs to the default.
     pub names_view: bool,
     /// The colours of the embed.
@@ -73,6 +75,7 @@ impl Run {
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
             has_logs: Surface::Embed.arrangement(&Labelled::plain(scenario.clone()), true) == Arrangement::Rows,
+            is_story: true,
             names_view: false,
             theme: Theme::Light,
             is_slide: false,
@@ -89,6 +92,7 @@ impl Run {
             fragment,
             title,
             has_logs: false,
+            is_story: false,
             names_view: false,
             theme: Theme::Light,
             is_slide: false,
@@ -124,7 +128,10 @@ impl Run {
         let title = escaped(&self.title);
         let options = self.options(" ", "\"");
         let clicker = if self.is_slide { " clicker=\"1\"" } else { "" };
-        let attributes = format!("title=\"{title}\"{options}{clicker} same-origin=\"1\" link=\"#{link}\"");
+        // The default height is that of pages which are already published, and squeezes the logs of a story.
+        let needs_height = self.is_story && self.has_logs && !self.is_slide;
+        let height = if needs_height { format!(" height=\"{TALL_STORY}\"") } else { String::new() };
+        let attributes = format!("title=\"{title}\"{options}{height}{clicker} same-origin=\"1\" link=\"#{link}\"");
         format!("{}\n<raft-playground {attributes}>{}</raft-playground>", self.script(""), self.fallback())
     }
 

@@ -146,6 +146,7 @@ fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> 
         let names_view = !is_lesson && has_logs != page.embeds_logs_of(&page.labelled());
         let run = Run {
             has_logs,
+            is_story: is_story && !is_lesson,
             names_view,
             dashboard,
             theme: theme.get(),

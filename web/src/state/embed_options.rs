@@ -18,13 +18,16 @@ mod table;
 /// The height of an embed with a lesson or a level: its picture and its strip.
 pub const STAGED_HEIGHT: u32 = 680;
 
+/// The height that suits a story with logs in a column of text, and any story on a phone.
+pub const TALL_STORY: i32 = 600;
+
 /// The greatest number of wrong letters for which an error suggests a name.
 const MAX_TYPOS: usize = 2;
 
 /// Returns the height of an embed in the viewer. In a narrow one, the caption has more lines. `www/embed/v1.js` has the
 /// same formula, because it reserves the room before anything loads.
 pub fn story_height(width: i32) -> i32 {
-    if width < 560 { 600 } else { (width * 62 / 100 + 78).max(474) }
+    if width < 560 { TALL_STORY } else { (width * 62 / 100 + 78).max(474) }
 }
 
 /// A visible part of the page.

@@ -11,6 +11,7 @@ fn run(title: &str, has_logs: bool) -> Run {
         fragment: "s1.Kys&at=1.2s".into(),
         title: title.into(),
         has_logs,
+        is_story: false,
         names_view: has_logs,
         theme: Theme::System,
         is_slide: false,
@@ -95,5 +96,13 @@ fn a_run_is_about_logs_if_it_has_entries_to_show() {
         let scenario = parse(scenarios::find(name).expect("a shipped scenario").text).expect("a scenario").scenario;
         let arrangement = Surface::Embed.arrangement(&Labelled::plain(scenario), false);
         assert_eq!(arrangement == Arrangement::Rows, is_about, "{name}");
+    }
+}
+
+#[test]
+fn the_component_of_a_story_with_logs_asks_for_their_height_except_on_a_slide() {
+    for (has_logs, is_slide, has_height) in [(true, false, true), (true, true, false), (false, false, false)] {
+        let story = Run { is_story: true, is_slide, ..run("A story", has_logs) };
+        assert_eq!(story.component().contains(" height=\"600\" "), has_height, "{story:?}");
     }
 }
