@@ -35,7 +35,7 @@ const RARE: [&str; 2] = [
 /// A run with each kind of waiting client, and then with two leaders whose logs conflict.
 const WAITING: &str = "raft 1\nservers 5\nclients 2\nat 0ms timeout S3\nat 100ms crash S1\nwrite x=1 to S1\n\
     at 700ms write x=2\nat 701ms write x=3 by C2\nat 1500ms write x=4\nread x by C2\n\
-    at 1700ms isolate S3\nwrite x=5 to S3\nat 3s mark end";
+    at 1700ms isolate S3\nwrite x=5 to S3\nat 3s heal\nat 3100ms mark end";
 
 /// Returns true for a file with captions or short sentences.
 pub fn is_source(path: &str) -> bool {
@@ -305,8 +305,9 @@ fn a_caption_says_what_each_client_waits_for() {
         "Several clients wait, and not all have found the leader S3 yet.",
         "Several clients wait for the leader S3 to commit their writes and answer.",
         "Several clients wait for answers from the leader S3.",
-        "Their logs conflict at entry 6.",
+        "both lead, but only one has a majority. Logs conflict at entry 6.",
+        "S3 still leads an old term. Its log conflicts with that of",
     ] {
-        assert!(said.iter().any(|caption| caption.ends_with(expected)), "{expected}: {said:#?}");
+        assert!(said.iter().any(|caption| caption.contains(expected)), "{expected}: {said:#?}");
     }
 }

@@ -44,6 +44,8 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
     let challenges = || Some(campaigns("rival")? && named("rival")?.term() > view()?.term);
     let has_majority = |name| Some(reaches_majority(m, named(name)?));
     let is_old_leader = || Some(named("old")?.leads() && named("old")?.term() < view()?.term);
+    let term_in = |name| named(name)?.log().term(s.index("index")?);
+    let has_conflict = || Some(is_old_leader()? && term_in("old")? != term_in("leader")?);
     let too_few = |set: fn(&Membership) -> Option<&Vec<ServerId>>| {
         let told = (s.count("up")?, s.count("all")?, s.count("need"));
         let fits = |members: &Membership| {
@@ -163,6 +165,10 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{old} and {leader} both lead, but only the newer one reaches a majority." => {
             is_old_leader()? && has_majority("leader")? && !has_majority("old")?
         }
+        "{old} and {leader} both lead, but only one has a majority. Logs conflict at entry {index}." => {
+            has_conflict()? && has_majority("leader")? && !has_majority("old")?
+        }
+        "{old} still leads an old term. Its log conflicts with that of {leader} at entry {index}." => has_conflict()?,
         "{leader} is the leader. Its followers wait for its heartbeats." => {
             has_majority("leader")? && running().filter(|server| server.leads()).count() == 1
         }
@@ -239,11 +245,6 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
             own == leaders && past.range((id, index, Term(0))..(id, index.next(), Term(0))).count() > 1
         }
         "The log of {server} conflicts with the leader's at entry {index}." => terms()?.0 != terms()?.1,
-        "Their logs conflict at entry {index}." => {
-            let index = s.index("index")?;
-            let old = world.servers().iter().find(|server| server.leads() && server.term() < leader.term())?;
-            old.log().term(index)? != leader.log().term(index)?
-        }
         "{server} is behind, and needs the missing entries from {leader}." => {
             follower()?.log().last_index() < leader.log().last_index()
         }

@@ -128,12 +128,26 @@ impl<'w> Cluster<'w> {
         let old = outdated.id;
         let is_stuck = outdated.runs() && self.is_cut_off(outdated);
         let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
-        let leaders = match is_stuck && link == Link::Clear {
-            true => text!("{old} and {leader} both lead, but only the newer one reaches a majority.", old, leader),
-            false => text!("{old} still leads an old term, while {leader} leads term {term}.", old, leader, term),
-        };
-        let Some(index) = self.conflict(outdated, newest) else { return Some(situation.says(leaders)) };
-        Some(situation.says(Text::sentences([leaders, text!("Their logs conflict at entry {index}.", index)])))
+        Some(situation.says(match (is_stuck && link == Link::Clear, self.conflict(outdated, newest)) {
+            (true, None) => {
+                text!("{old} and {leader} both lead, but only the newer one reaches a majority.", old, leader)
+            }
+            (false, None) => {
+                text!("{old} still leads an old term, while {leader} leads term {term}.", old, leader, term)
+            }
+            (true, Some(index)) => text!(
+                "{old} and {leader} both lead, but only one has a majority. Logs conflict at entry {index}.",
+                old,
+                leader,
+                index
+            ),
+            (false, Some(index)) => text!(
+                "{old} still leads an old term. Its log conflicts with that of {leader} at entry {index}.",
+                old,
+                leader,
+                index
+            ),
+        }))
     }
 
     /// Describes the candidates of a term after the leader's. It gives a reason only if the moment shows one.

@@ -52,7 +52,11 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
     if !sheet.view.has_facts || moment.history.is_none() || !moment.parts.has(RaftPart::Counts) {
         return;
     }
-    let named = sheet.subjects.named_entries();
+    let mut named = sheet.subjects.named_entries();
+    if sheet.view.is_sandbox {
+        // Its caption names a conflict for as long as that lasts, while the user watches the latest write.
+        named.retain(|held| grid.fork != Some(held.at.index.0) || !moment.is_committed(held.at.index, held.entry));
+    }
     let mut counted = Vec::new();
     let led = |has_leader: bool| {
         seating.islands.iter().filter(move |it| guide(moment, it).is_some_and(ServerState::leads) == has_leader)
