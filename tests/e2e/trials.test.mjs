@@ -129,3 +129,19 @@ test("the snippets of Share embed a trial, and a run with chosen settings", asyn
   assert.match(message, /“bacth” is not a setting. Did you mean “batch”\?/);
   await run.getByRole("alert").getByText(message).waitFor();
 });
+
+test("an iframe of the default height shows the controls of a trial above its whole picture", async (t) => {
+  const page = await openPage(t, {
+    query: "?embed=1",
+    hash: "#trial=pipelining",
+    viewport: { width: 640, height: 474 },
+  });
+  const bottom = (selector) => page.locator(selector).evaluate((it) => Math.round(it.getBoundingClientRect().bottom));
+  await page.locator(".trial").getByRole("slider").waitFor();
+  assert.ok((await bottom(".trial-question")) <= (await bottom(".dashboard")));
+  await page.waitForFunction(
+    () =>
+      document.querySelector(".picture").getBoundingClientRect().bottom <=
+      document.querySelector(".halt").getBoundingClientRect().top + 1,
+  );
+});
