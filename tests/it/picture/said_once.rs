@@ -266,3 +266,23 @@ fn a_printed_figure_states_terms_in_its_boxes_only_where_the_logs_disagree() {
     let count = |class: &str| svg.matches(&format!("<text class=\"{class}\"")).count();
     assert_eq!((count("run-term"), count("num")), (2, 5));
 }
+
+#[test]
+fn a_stale_answer_has_its_value_and_no_tick() {
+    let drawn = stop("demo=lease-not-checked", 3);
+    let groups = reading::groups(&drawn);
+    let (answer, _) = groups.iter().find(|(group, _)| matches!(group.subject, Subject::Message(_))).unwrap();
+    assert_eq!((reading::text(answer, "kind"), reading::shapes(answer).count()), (Some("x=1"), 1));
+}
+
+#[test]
+fn each_entry_states_its_term_where_the_reader_compares_terms() {
+    assert_eq!(words(&stop("demo=figure-6", 1), "num").len(), 30);
+    assert_eq!(words(&stop("demo=longer-log", 2), "num").len(), 8);
+}
+
+#[test]
+fn a_client_of_a_story_appears_with_its_first_request() {
+    let cards = |number| stop("demo=figure-8", number).seating.clients.len();
+    assert_eq!((cards(1), cards(2)), (1, 2));
+}
