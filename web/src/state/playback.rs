@@ -46,10 +46,6 @@ mod reader;
 mod outline;
 mod schedule;
 mod printout;
-#[cfg(test)]
-mod surface_tests;
-#[cfg(test)]
-mod sandbox_tests;
 
 use std::sync::Arc;
 

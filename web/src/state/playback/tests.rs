@@ -1,5 +1,8 @@
 //! Tests of frames, versions and halts.
 
+mod sandbox;
+mod surfaces;
+
 use super::*;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Who, format, parse};

@@ -9,9 +9,9 @@ use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
 use raft_sim_scenario::{Action, Heal, Reconfiguration, Who};
 
-use super::Playback;
 use crate::course::next_step::wall;
 use crate::state::membership::{free_client, next_server};
+use crate::state::playback::Playback;
 use crate::state::scenarios;
 
 const DESKTOP: (f64, f64) = (1_248.0, 540.0);

@@ -13,8 +13,8 @@ use raft_sim_picture::{Arrangement, Picture, picture};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
 
-use super::{Printout, Reader};
 use crate::share::preview;
+use crate::state::playback::{Printout, Reader};
 
 /// A size at which few columns fold, so that each surface can show the whole subject.
 const SIZE: (f64, f64) = (1_400.0, 600.0);
