@@ -68,7 +68,7 @@ test("a chapter pauses between two stops, shows what it has introduced, and repl
   assert.equal(await page.locator("#stop-says").textContent(), "");
 
   await button(page, "Inspect: S3").click();
-  assert.match(await card.innerText(), /S3 · follower.*term 1.*voted for S1/s);
+  assert.match(await card.innerText(), /S3 follower.*term\s1.*voted for\sS1/s);
   assert.doesNotMatch(await card.innerText(), /commit/);
   await axe(page);
   await page.keyboard.press("Escape");
@@ -81,7 +81,7 @@ test("a chapter pauses between two stops, shows what it has introduced, and repl
 
   await openLink(page, "#lesson=the-log&stop=2");
   await button(page, /^Inspect: Copy, from S1 to S2/).press("Enter");
-  assert.match(await card.innerText(), /Copy · S1 to S2.*carries x=1/s);
+  assert.match(await card.innerText(), /Copy S1 to S2.*carries\sx=1/s);
   assert.doesNotMatch(await card.innerText(), /term|entr/i);
 });
 

@@ -65,8 +65,15 @@ pub fn MotionButton() -> impl IntoView {
 #[component]
 pub fn InspectTargets() -> impl IntoView {
     let page = use_page();
-    let target = move |(selection, name, area): (Selection, Text, Rect)| {
-        let area = area.grown((MIN_SIZE - area.width().min(area.height())).max(0.0) / 2.0);
+    let all = Memo::new(move |_| targets(page));
+    // The card takes room from the picture. A button moves instead of being replaced, so that it keeps the focus.
+    let target = move |selection: Selection| {
+        let own = move || all.with(|all| all.iter().find(|(other, ..)| *other == selection).cloned());
+        let name = move || own().map(|(_, name, _)| name).unwrap_or_default();
+        let area = move || {
+            let area = own().map(|(.., area)| area).unwrap_or_default();
+            area.grown((MIN_SIZE - area.width().min(area.height())).max(0.0) / 2.0)
+        };
         let is_open = move || page.selection.get() == Some(selection);
         let press = move |_| {
             page.selection.set(if untrack(is_open) { None } else { Some(selection) });
@@ -76,17 +83,18 @@ pub fn InspectTargets() -> impl IntoView {
         view! {
             <button
                 class="inspect-target"
-                aria-label=t(text!("Inspect: {name}", name))
+                aria-label=move || t(text!("Inspect: {name}", name = name()))
                 aria-expanded=move || is_open().to_string()
-                style:left=pixels(area.left)
-                style:top=pixels(area.top)
-                style:width=pixels(area.width())
-                style:height=pixels(area.height())
+                style:left=move || pixels(area().left)
+                style:top=move || pixels(area().top)
+                style:width=move || pixels(area().width())
+                style:height=move || pixels(area().height())
                 on:click=press
             />
         }
     };
-    view! { <Each items=move || targets(page) children=target /> }
+    let selections = move || all.with(|all| all.iter().map(|(selection, ..)| *selection).collect::<Vec<_>>());
+    view! { <Each items=selections children=target /> }
 }
 
 fn targets(page: Page) -> Vec<(Selection, Text, Rect)> {
