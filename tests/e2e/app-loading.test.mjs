@@ -150,7 +150,7 @@ describe("the first chunk", { skip: DRAFT }, () => {
   const needs = {
     "the whiteboard": ["board", (page) => page.getByRole("switch", { name: "By hand" }).click(), ".whiteboard .server-moves"],
     "the details of a server": ["details", (page) => page.locator("#server-2").click().then(() => button(page, "Show details").click()), ".inspect .facts"],
-    "the card of a message": ["details", (page) => command(page, "pause").then(() => page.keyboard.type("wm")), ".message-card"],
+    "the card of a message": ["details", (page) => command(page, "seek", { t: 0 }).then(() => page.keyboard.type("nm")), ".message-card"],
     "the details of a client": ["details", (page) => page.keyboard.press("0"), ".inspect .of-client"],
     "a text as it stood in a mail": ["details", loadText("> Raft 1;\n> Servers 7;\n"), "#server-7"],
     "a text with a mistake": ["details", loadText("raft 1\nat 1s crush S1\n"), ".notice:has-text('crush')"],
