@@ -59,14 +59,13 @@ pub fn MessageCard(
             role=close.map(|_| "dialog")
             aria-labelledby="card-title"
             tabindex="-1"
-            data-folded=move || !is_unfolded.get()
         >
             <div class="message-head">
                 <h2 id="card-title">{text(|facts| &facts.name)} " " <small>{text(|facts| &facts.detail)}</small></h2>
                 <Expander name="Show all" open=is_unfolded class="card-fold" />
                 {close.map(|close| view! { <CloseButton name="Close" close=move || close.run(()) /> })}
             </div>
-            <div class="card-body" tabindex="0" on:scroll=report_scrolling>
+            <div class="card-body" class:unfolded=move || is_unfolded.get() tabindex="0" on:scroll=report_scrolling>
                 <Anew view=fields_and_checks />
                 <p class="check-verdict" role="status" data-empty=move || facts.with(|facts| facts.verdict.is_empty())>
                     {text(|facts| &facts.verdict)}
