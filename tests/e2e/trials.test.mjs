@@ -142,6 +142,6 @@ test("an iframe of the default height shows the controls of a trial above its wh
   await page.waitForFunction(
     () =>
       document.querySelector(".picture").getBoundingClientRect().bottom <=
-      document.querySelector(".halt").getBoundingClientRect().top + 1,
+      document.querySelector(".stage").getBoundingClientRect().bottom + 1,
   );
 });
