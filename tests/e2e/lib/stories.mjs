@@ -185,7 +185,10 @@ export const STORIES = {
       await author.menu("B", "Disk and clock", "Take a snapshot");
       await author.press("Heartbeat: A");
       await author.pile(1, 2, "Deliver");
-      assert.match(await card(author.page), /prevLogIndex 10 .* It is in the snapshot.* B restarts its timer, and replies true/);
+      assert.match(
+        await card(author.page),
+        /prevLogIndex 10 .* It is in the snapshot.* B restarts its timer, and replies true/,
+      );
       await author.keep("Correct Raft accepts it.");
     },
     ends: ({ servers, violations }) => assert.deepEqual([servers[1].commit, violations], [11, []]),
