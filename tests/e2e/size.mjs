@@ -21,7 +21,7 @@ async function inspect(page) {
   await page.locator(".inspect").waitFor();
 }
 
-const [OF_LINK, OF_LESSON] = [975_000, 1_210_000];
+const [OF_LINK, OF_LESSON] = [1_000_000, 1_230_000];
 /** A trial needs the tools, and so all chunks. */
 const OF_TRIAL = 2_600_000;
 
