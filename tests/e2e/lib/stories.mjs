@@ -24,7 +24,7 @@ const backUp = (log) => ({
     assert.match(await card(author.page), /prevLogIndex 4 prevLogTerm 6 .* S1 restarts its timer, and replies false/);
     await author.keep("S1 rejects.");
     await author.press("Deliver the reply");
-    assert.match(await card(author.page), /hintIndex \d hintTerm \d .* nextIndex goes from 5 to 2/);
+    assert.match(await card(author.page), /hintIndex \d \* hintTerm \d \* .* nextIndex goes from 5 to 2/);
     await author.keep("nextIndex jumps to 2.");
     await author.pile(2, 1, "Deliver");
     await author.keep("One rejection was enough.");
