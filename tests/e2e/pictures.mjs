@@ -129,13 +129,39 @@ const setPublicUrl = (page) =>
     if (window === top) localStorage["raft-playground.public-url"] = "https://example.org/raft/";
   });
 
-/** Films an election, a write and the leader's crash in the sandbox. */
+/** Films the card of a message from the click to the effect of its reply. */
+async function filmCard(page, camera, message) {
+  const card = page.locator(".message-card");
+  await camera.click(message);
+  // The card's code may still be loading.
+  await card.waitFor();
+  await camera.roll(400);
+  camera.hold(1_200);
+  const follow = async (label) => {
+    await camera.click(button(card, label));
+    await camera.until("the message's arrival", async () => !(await state(page)).playing);
+    await camera.roll(400);
+    camera.hold(2_500);
+  };
+  await follow("Follow it to");
+  camera.useAsPoster();
+  await follow("Follow the reply");
+  await card.getByRole("status").getByText("commits entry 2").waitFor();
+  await camera.click(button(card, "Play on"));
+}
+
+/** Films an election, a write with one of its messages, and the leader's crash in the sandbox. */
 async function filmSandbox(page, name) {
   const camera = new Camera(page, await page.context().newCDPSession(page), { x: 700, y: 470 });
   const committed = (index, count) => async () =>
     (await state(page)).servers.filter(({ commit }) => commit >= index).length >= count;
   await camera.until("the first leader's commit", committed(1, 5));
   await camera.click(button(page, "Write x=1"));
+  const messages = page.locator(".capsule", { hasText: "x=1" });
+  await camera.until("the write's messages", async () => (await messages.count()) === 4);
+  await camera.roll(250);
+  // The reply to this one completes the majority.
+  await filmCard(page, camera, messages.first());
   await camera.until("the write on all servers", committed(2, 5));
   camera.hold(1_000);
   await camera.click(button(page, "Crash leader"));
@@ -201,8 +227,8 @@ const WIDE = { width: 1280, height: 800 };
 
 /** Each picture has the options of `open`. `capture` takes it after `act`, once all that it `shows` is in view. */
 const PICTURES = {
-  // GitHub shows a README about this wide, so the text keeps its size.
-  readme: { stored: ["tools"], viewport: { width: 840, height: 670 }, prepare: stopClock, capture: filmSandbox },
+  // GitHub shrinks a wide picture, but the ring needs this width beside the card.
+  readme: { stored: ["tools"], viewport: { width: 1080, height: 660 }, prepare: stopClock, capture: filmSandbox },
   marks: { stored: ["tools"], viewport: { width: 1100, height: 640 }, reducedMotion: "reduce", capture: cutMarks },
   load: {
     stored: ["tools"],

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { drop } from "./lib/logs.mjs";
 import { examples, manual } from "./lib/manual.mjs";
+import { atRest } from "./lib/picture.mjs";
 import { button, leader, link, state, until } from "./lib/play.mjs";
 import { says } from "./lib/viewer.mjs";
 
@@ -13,9 +14,20 @@ const openPage = pages({ before, after }, { fresh: true });
 
 const PATIENCE = 60_000;
 
+/** Runs in the page. Pauses once the leader sends the write on, so that a slow test cannot miss its messages. */
+function pauseAtReplication(pauseButton) {
+  const watch = () => {
+    const tokens = [...document.querySelectorAll(".capsule")].filter((token) => token.textContent === "x=2");
+    // The client's request has the same label, but travels alone.
+    if (tokens.length > 1) pauseButton.click();
+    else requestAnimationFrame(watch);
+  };
+  watch();
+}
+
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, crash, library, topic, next, toEnd, ...untried] = new Set(
+  const [write, follow, followReply, playOn, crash, library, topic, next, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
@@ -23,7 +35,20 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   const caption = (words) => page.locator("main .says", { hasText: words }).waitFor({ timeout: PATIENCE });
 
   const first = leader(await until(page, "a leader", leader, PATIENCE));
+  await button(page, "Pause").evaluate(pauseAtReplication);
   await button(page, write).click({ timeout: PATIENCE });
+  await until(page, "the messages with x=2", ({ playing }) => !playing, PATIENCE);
+  await atRest(page);
+  // The message's own button lies over its label.
+  await page.locator(".capsule", { hasText: "x=2" }).first().click({ force: true });
+  const card = page.locator(".message-card");
+  await card.getByText("x=2, term").waitFor();
+  await button(card, new RegExp(follow.replace("…", "S\\d"))).click();
+  await card.getByText("Is term at least currentTerm?").waitFor();
+  await button(card, followReply).click();
+  await card.getByText(`Is ${first.id} still the leader?`).waitFor();
+  await button(card, playOn).click();
+
   await caption("hears “saved”");
   await button(page, crash).click();
   await caption("still has x=2");

@@ -4,6 +4,7 @@ const FRAME_MS = 50;
 /** The film is a little faster than the page, because each frame costs about 2 KB. */
 const SPEED = 1.25;
 const MAX_FRAMES = 1_000;
+const POSTER_MS = 2_000;
 
 /** Stops the clock of a page before it loads. A `Camera` then advances it. */
 export const stopClock = (page) => page.addInitScript(manualClock);
@@ -75,6 +76,16 @@ export class Camera {
       if (this.frames.length >= MAX_FRAMES) throw new Error(`the film does not reach ${what}`);
       await this.#shoot(FRAME_MS * SPEED);
     } while (!(await holds()));
+  }
+
+  /** Films for this long. */
+  async roll(milliseconds) {
+    for (let filmed = 0; filmed < milliseconds; filmed += FRAME_MS) await this.#shoot(FRAME_MS * SPEED);
+  }
+
+  /** Also shows the last frame at the start, because a reader who has switched off animations sees only that one. */
+  useAsPoster() {
+    this.frames.unshift({ ...this.frames.at(-1), delay: POSTER_MS });
   }
 
   /** Shows the last frame for longer. */
