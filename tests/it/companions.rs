@@ -88,8 +88,8 @@ fn the_trials_and_stories_lack_no_companion() {
 }
 
 #[test]
-fn only_the_presets_of_hashicorp_raft_have_its_caveat() {
+fn a_preset_has_a_caveat_if_its_system_uses_the_disk_differently() {
     let has_caveat = |name: &&str| companions::group_commit_caveat(&scenario(&format!("preset {name}"))).is_some();
     let names = Vec::from_iter(PRESETS.iter().map(|preset| preset.name).filter(has_caveat));
-    assert_eq!(names, ["hashicorp-raft-1.7", "consul-1"]);
+    assert_eq!(names, ["hashicorp-raft-1.7", "consul-1", "nats-2", "tikv-8"]);
 }

@@ -9,6 +9,8 @@
 //! | hashicorp/raft, Consul | `leaderLoop` in `raft.go` | messages (`net_transport.go`) and their entries (`replication.go`), but no bytes |
 //! | NATS | `runAsLeader` in `server/raft.go` | no window: `sendAppendEntryLocked` in the same file never waits for a follower |
 //! | TiKV | `components/raftstore/src/store/async_io/write.rs` | messages only: `src/config.rs` of raft-rs |
+//!
+//! A preset's disks are still the simulator's: see `group_commit_caveat`.
 
 use raft_core::{Backtrack, Time};
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
@@ -87,8 +89,17 @@ pub fn missing(scenario: &Scenario) -> Vec<Companion> {
 
 /// Describes how the simulator's group commit differs from that of the scenario's real system.
 pub fn group_commit_caveat(scenario: &Scenario) -> Option<Text> {
-    // `heartbeat` in its `replication.go` has a goroutine of its own, which never waits for the disk.
-    is_hashicorp_raft(scenario).then(|| text!("Unlike in hashicorp/raft, group commit also delays heartbeats here."))
+    if is_hashicorp_raft(scenario) {
+        // `heartbeat` in its `replication.go` has a goroutine of its own, which never waits for the disk.
+        return Some(text!("Unlike in hashicorp/raft, group commit also delays heartbeats here."));
+    }
+    match scenario.preset? {
+        // Its setting is `sync_interval`.
+        "nats-2" => Some(text!("These disks are the simulator's: by default, NATS syncs only every two minutes.")),
+        // Its setting is `store-io-pool-size`.
+        "tikv-8" => Some(text!("These disks are the simulator's: by default, TiKV writes on another thread.")),
+        _ => None,
+    }
 }
 
 /// Returns the settings that a step changes.
