@@ -152,7 +152,7 @@ fn the_docs_have_the_six_numbers_for_a_crash_of_the_leader() {
             rows += &format!("| {uncommitted} | {batch} | {seeds} | {} | {} |\n", protocol.title(), cells.join(" | "));
         }
     }
-    assert!(text("docs/paxos.md").contains(&rows), "docs/paxos.md needs these rows:\n{rows}");
+    assert!(text("tests/it/paxos.md").contains(&rows), "tests/it/paxos.md needs these rows:\n{rows}");
 }
 
 #[test]
@@ -187,7 +187,7 @@ fn the_docs_have_the_time_until_the_next_commit() {
                 &format!("| {fault} | {entries} | {batch} | {seeds} | {} | {leader} | {commit} |\n", protocol.title());
         }
     }
-    assert!(text("docs/paxos.md").contains(&rows), "docs/paxos.md needs these rows:\n{rows}");
+    assert!(text("tests/it/paxos.md").contains(&rows), "tests/it/paxos.md needs these rows:\n{rows}");
 }
 
 #[test]
