@@ -2,7 +2,9 @@
 //!
 //! Five servers have logs of different lengths. The leader sends a heartbeat to all, and crashes at a uniformly random
 //! time within its heartbeat interval, which is half the minimum election timeout. The paper gives a broadcast time of
-//! roughly 15 ms, but not its spread, and not the lengths of the logs.
+//! roughly 15 ms, but not its spread, and not the lengths of the logs. By the dissertation, that time is a round trip
+//! plus a disk write. These trials spend it all on the network, and other splits give far shorter or longer elections,
+//! so a difference from the paper says little about the simulator.
 
 use std::fmt::Write;
 
