@@ -20,7 +20,7 @@ export const MOVED = {
   replication: "benchmarks.html#replication-modes",
   metrics: "formats.html#metrics",
   traces: "formats.html#traces-from-other-implementations",
-  properties: "testing.html#properties",
+  properties: "testing.html#other-implementations",
   peers: "testing.html#other-implementations",
   exhaustive: "testing.html#exhaustive-search",
   mutants: "testing.html#mutation-tests",
