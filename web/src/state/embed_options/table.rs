@@ -32,7 +32,7 @@ pub const OPTIONS: &[Row] = &[
         "readonly",
         "`1`",
         "the reader can play and step back, but cannot change the run",
-        "menus of servers and messages",
+        "actions on servers and messages",
     ],
     &[
         "exam",
