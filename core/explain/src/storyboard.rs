@@ -21,8 +21,8 @@
 //! whiteboard address a stop by its event instead, so they show the end of its step.
 //!
 //! A story begins after the whiteboard's set-up, and ends after its last step. An automatic network first finishes its
-//! pending work, for at most 3 s. At a stop, the walk chooses the `Cause`: the messages that the picture shows. An
-//! author's `point messages` overrides its guess.
+//! pending work, for at most 3 s, unless the story says `ends-at-stop`. At a stop, the walk chooses the `Cause`: the
+//! messages that the picture shows. An author's `point messages` overrides its guess.
 
 mod script;
 mod walk;
@@ -35,6 +35,7 @@ use alloc::vec::Vec;
 pub use raft_sim_engine::world::run::by_move::Line;
 use raft_sim_scenario::labels::Labelled;
 
+pub use aftermath::has_aftermath;
 pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
 pub use script::{StopText, hidden_steps, prelude_of, stops_in};
 pub use walk::{Ending, Move, Reached, Walk};

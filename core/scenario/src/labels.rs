@@ -1,5 +1,5 @@
-//! The labels of a run: the names of its servers, the first index that its picture shows, and its look. They change no
-//! event, so statements and JSON keep `S1`.
+//! The labels of a run: the names of its servers, the first index that its picture shows, its look and its ending. They
+//! change no event, so statements and JSON keep `S1`.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -17,7 +17,7 @@ pub const MAX_NAME: usize = 20;
 
 /// The labels of a run without any.
 pub static NO_LABELS: Labels =
-    Labels { names: Vec::new(), hidden_entries: 0, says_drawn: false, pointers: Pointers::NONE };
+    Labels { names: Vec::new(), hidden_entries: 0, says_drawn: false, ends_at_stop: false, pointers: Pointers::NONE };
 
 /// A scenario with its names and its look. Whatever shows a run to a person takes this value, so it cannot forget them.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -83,7 +83,7 @@ impl Labelled {
     }
 }
 
-/// The statements `drawn`, `name`, `first-index` and `point`.
+/// The statements `drawn`, `ends-at-stop`, `name`, `first-index` and `point`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
@@ -91,6 +91,8 @@ pub struct Labels {
     hidden_entries: u64,
     /// True if the text has the line `drawn`.
     pub says_drawn: bool,
+    /// True if the text has the line `ends-at-stop`.
+    pub ends_at_stop: bool,
     /// The things that the stops point at.
     pub pointers: Pointers,
 }
@@ -162,6 +164,8 @@ impl Labels {
     pub(crate) fn lines(&self) -> Vec<String> {
         let names = self.names.iter().map(|(server, name)| format!("name {server} {name}"));
         let first_index = (self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()));
-        self.says_drawn.then(|| "drawn".into()).into_iter().chain(names).chain(first_index).collect()
+        let drawn = self.says_drawn.then(|| "drawn".into());
+        let ending = self.ends_at_stop.then(|| "ends-at-stop".into());
+        drawn.into_iter().chain(ending).chain(names).chain(first_index).collect()
     }
 }

@@ -3,6 +3,7 @@
 //! `tests/e2e/round-trip.test.mjs` does the same through the page's own buttons.
 
 use raft_core::Time;
+use raft_sim_classroom::slides::Deck;
 use raft_sim_classroom::whiteboard::{Cursor, Editor};
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
@@ -13,6 +14,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
 
 use super::{Book, SavedBranch, SavedRun};
+use crate::state::activity::{END, Layout};
 use crate::state::playback::Playback;
 
 const FAULTS: &[&str] = &["crash", "restart", "pause", "resume", "isolate", "timeout"];
@@ -44,6 +46,15 @@ impl Seen {
         let moment = playback.moment();
         let messages = moment.messages.iter().map(|it| format!("{} {} {}->{}", it.id, it.kind, it.from, it.to));
         Seen { now: playback.now(), digest: playback.world().digest(), messages: messages.collect() }
+    }
+
+    fn in_viewer(run: &Labelled, position: usize) -> Seen {
+        let mut viewer = Playback::new(run.clone());
+        viewer.open_in_viewer(position, false);
+        while viewer.is_preparing() {
+            viewer.tick_story(0, &mut || true);
+        }
+        Seen::in_picture(&viewer)
     }
 }
 
@@ -77,6 +88,7 @@ impl Author {
             8 | 9 => self.act(chance.pick::<&str>(OTHER_ACTIONS)),
             10 | 11 => self.act(&format!("set {}", chance.pick(SLIDERS))),
             12 => self.remove_caption(chance),
+            13 => self.write_caption_by_hand(),
             _ => self.write_caption(),
         }
     }
@@ -90,7 +102,27 @@ impl Author {
     fn write_caption(&mut self) {
         let caption = format!("Caption {}.", self.seen.len());
         self.playback.add_stop(&caption).expect("there is room");
+        // By hand, the same messages appear as cards instead.
+        self.playback.adapt_to(Layout::Tools, true);
         self.seen.push((caption, Seen::in_picture(&self.playback)));
+    }
+
+    fn write_caption_by_hand(&mut self) {
+        self.playback.adapt_to(Layout::Whiteboard, true);
+        self.write_caption();
+    }
+
+    /// Captions a moment after all steps, and checks that the viewer and the slides end there.
+    fn check_ending(mut self) {
+        let end = self.playback.end() + Time::millis(1);
+        seek(&mut self.playback, end);
+        self.write_caption();
+        let text = self.playback.labelled().format();
+        let run = &read(&text);
+        assert_eq!(Seen::in_viewer(run, END), Seen::in_picture(&self.playback), "at the end\n{text}");
+        let mut deck = Deck::new(String::from);
+        deck.add_story(run, end, "");
+        assert_eq!(deck.slides().len(), stops_in(run).len(), "slides\n{text}");
     }
 
     fn remove_caption(&mut self, chance: &mut Chance) {
@@ -115,12 +147,7 @@ impl Author {
         assert_eq!(unmet_choices(run), [], "{text}");
         let mut with_messages = 0;
         for (index, stop) in stops_in(run).iter().enumerate() {
-            let mut viewer = Playback::new(run.clone());
-            viewer.open_in_viewer(index + 1, false);
-            while viewer.is_preparing() {
-                viewer.tick_story(0, &mut || true);
-            }
-            let shown = Seen::in_picture(&viewer);
+            let shown = Seen::in_viewer(run, index + 1);
             for caption in &stop.texts {
                 let (_, seen) = self.seen.iter().find(|(own, _)| own == caption).expect("a caption of the author");
                 assert_eq!(shown, *seen, "at {caption}\n{text}");
@@ -190,6 +217,7 @@ fn a_random_run_looks_the_same_through_a_link_a_file_and_the_saved_work() {
         stops_with_messages += author.check_file();
         author.check_link(&author.link(), "a link");
         author.check_saved_work();
+        author.check_ending();
     }
     assert!(stops_with_messages as u64 > runs, "only {stops_with_messages} stops show a message");
 }

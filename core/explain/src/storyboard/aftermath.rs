@@ -4,13 +4,28 @@ use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::{Network, Predicate};
+use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{Action, Network, Predicate};
+
+use super::StopText;
 
 /// The longest time for which a story plays on. It covers an election with timeouts of up to two seconds.
 const MAX_TIME: Time = Time::seconds(3);
 
 /// The same in events, which a copy of the world plays within one frame.
 const MAX_EVENTS: usize = 2_000;
+
+/// Returns true if a story whose script is over in this world would play further events.
+pub fn has_aftermath(world: &World) -> bool {
+    last_event(world, None) > world.events()
+}
+
+/// Returns true if the author has ended a story at its last stop. A later action and a question still get their result.
+pub(super) fn is_cut_off(story: &Labelled, last_stop: &StopText) -> bool {
+    let [step] = &story.scenario.steps[last_stop.line.step..] else { return false };
+    let is_last = step.actions[last_stop.line.action..].iter().all(Action::is_remark);
+    story.labels.ends_at_stop && is_last && last_stop.question.is_none()
+}
 
 /// Returns the number of the last event of a story whose script is over in this world.
 ///
@@ -60,4 +75,30 @@ fn pending_work(world: &World) -> usize {
     requests
         + usize::from(is_changing)
         + members.filter(|server| !leader.is_some_and(|leader| is_in_step(server, leader))).count()
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::format;
+
+    use raft_sim_scenario::document::Document;
+
+    use super::*;
+    use crate::storyboard::Storyboard;
+
+    #[test]
+    fn a_story_ends_at_its_stop_only_if_it_says_so_and_nothing_follows() {
+        for (mark, rest, plays_on) in [
+            ("ends-at-stop", "", false),
+            ("ends-at-stop", "point messages none", false),
+            ("", "", true),
+            ("ends-at-stop", "crash S3", true),
+            ("ends-at-stop", "at 105ms crash S3", true),
+            ("ends-at-stop", "ask \"Is it saved?\" = C1 got ok", true),
+        ] {
+            let text = format!("raft 1\n{mark}\nat 0ms timeout S1\nat 100ms write x=1\nat 105ms stop Look.\n{rest}");
+            let story = Document::parse(&text).expect("a story").first_run().labelled();
+            assert_eq!(Storyboard::of(&story).end.world().now() > Time::millis(105), plays_on, "{text}");
+        }
+    }
 }

@@ -46,9 +46,9 @@ pub struct Walk {
     card: Option<MessageFacts>,
     /// The card of the delivery that the open step has yet to make.
     coming_card: Option<MessageFacts>,
-    /// The target of the present stop's pointer.
     /// The index of the stop that the last move has reached.
     pub(super) present_stop: Option<usize>,
+    /// The target of the present stop's pointer.
     pointed: Option<Pointed>,
     /// The card of this target, if it is a message.
     pointed_card: Option<MessageFacts>,
@@ -339,6 +339,9 @@ impl Walk {
         let run = self.run.run();
         match self.last_event {
             None if run.is_halted() => self.last_event = Some(run.world().events()),
+            None if run.is_over() && self.stops.last().is_some_and(|stop| aftermath::is_cut_off(&self.story, stop)) => {
+                self.last_event = Some(run.world().events());
+            }
             None if run.is_over() => {
                 let asked = self.stops.last().and_then(StopText::condition);
                 self.last_event = Some(aftermath::last_event(run.world(), asked));

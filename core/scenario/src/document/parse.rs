@@ -172,7 +172,7 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<Doc
                 Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
             }
             [DocumentKind::Scenario] => {
-                Problem::Expected("no \"drawn\", \"name\" or \"first-index\" in a lesson or a level")
+                Problem::Expected("no \"drawn\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level")
             }
             _ => return None,
         };

@@ -55,6 +55,13 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.says_drawn, true))),
     },
     Statement {
+        word: "ends-at-stop",
+        takes: "",
+        does: "If the last step ends with a caption and no question, the story ends there, without waiting for pending work such as a client's retry.",
+        example: "ends-at-stop",
+        parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.ends_at_stop, true))),
+    },
+    Statement {
         word: "name",
         takes: "S1 TEXT",
         does: "The name of a server in pictures and sentences, at most 20 characters. Statements still say `S1`.",

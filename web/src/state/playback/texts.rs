@@ -1,11 +1,13 @@
 //! The texts that the user adds to the run: answers to questions, and captions. They become part of the
 //! scenario and change none of its events. The later part of the run therefore stays, and there is no new branch.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_explain::storyboard::point_at_flights;
+use raft_sim_explain::storyboard::{has_aftermath, point_at_flights};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, clean_text, whole_clean_text};
 
@@ -58,21 +60,33 @@ impl Playback {
         if had_failed_step {
             self.history.cut_at_failure();
         }
-        self.keep_shown_messages();
+        // Nobody reads a solution as a story.
+        if self.scenario().goals.is_empty() {
+            self.keep_shown_messages();
+            self.keep_shown_ending();
+        }
         self.simulate_again(end);
         Ok(())
     }
 
     /// Lets the stop that was just added show the messages that its author sees. The viewer would guess its cause.
     fn keep_shown_messages(&mut self) {
-        // The whiteboard shows cards instead, and a drawn story keeps all of them. Nobody reads a solution as a story.
-        if self.is_by_hand() || self.labelled().is_drawn() || !self.scenario().goals.is_empty() {
+        // A drawn story keeps all of them.
+        if self.labelled().is_drawn() {
             return;
         }
         let Some((step, _)) = self.caption_here() else { return };
         let mut scenario = Scenario::clone(self.scenario());
         scenario.steps[step].actions.extend(point_at_flights(self.world()));
         self.timeline.revise(scenario, self.timeline.events());
+    }
+
+    /// Ends the story at the stop that was just added, if that is its last step. The viewer would play on, and could
+    /// show the opposite of the caption.
+    fn keep_shown_ending(&mut self) {
+        if self.run().steps_done() == self.scenario().steps.len() && has_aftermath(self.world()) {
+            Arc::make_mut(&mut self.labels).ends_at_stop = true;
+        }
     }
 
     /// Removes the caption of the present moment.
@@ -146,6 +160,23 @@ mod tests {
         playback.play();
         while playback.tick(10_000, || true) {}
         assert!(matches!(playback.halt(), Some(Halt::Asked(asked)) if asked.given));
+    }
+
+    #[test]
+    fn only_a_new_last_stop_with_pending_work_marks_the_ending() {
+        let is_marked = |later_steps: &str, millis| {
+            let text = format!("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms write x=1\n{later_steps}");
+            let mut playback = Playback::plain(parse(&text).expect("a scenario").scenario);
+            playback.seek(Time::millis(millis));
+            let digest = playback.world().digest();
+            playback.keep_stop("Look.").expect("there is room");
+            assert_eq!(playback.world().digest(), digest);
+            playback.labels.ends_at_stop
+        };
+        assert!(is_marked("", 105));
+        assert!(!is_marked("", 900), "nothing is pending");
+        assert!(!is_marked("at 1s crash S1", 105), "a step follows");
+        assert!(!is_marked("at 105ms stop Old words.", 105), "the stop is only reworded");
     }
 
     #[test]
