@@ -34,9 +34,10 @@ pub struct Run {
 }
 
 /// The colours of an embed. It cannot see those of the page around it, so its author chooses.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Theme {
     /// For a light page.
+    #[default]
     Light,
     /// For a dark page.
     Dark,

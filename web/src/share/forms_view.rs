@@ -1,12 +1,11 @@
 //! The forms of a run for course material: a frame, a component, a picture and slides, each with its preview.
 
 use leptos::prelude::*;
-use raft_core::Time;
-use raft_library::trials::OPENING_TIME;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_explain::export::Until;
 use raft_sim_scenario::labels;
 
+use super::embed_form::{EmbedForm, Opening, Source};
 use super::embed_snippets::{Run, Theme};
 use super::moments::{Moment, MomentField, TickBox, moments};
 use super::picture_view::PictureForm;
@@ -16,12 +15,12 @@ use super::{subject_view, text as texts};
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
+use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::take_away::CopyField;
 use crate::dom::{browser, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::embed_options::STAGED_HEIGHT;
-use crate::state::embed_options::dashboard::Dashboard;
 use crate::state::link_base;
 use crate::state::playback::Playback;
 use crate::state::share_form::{ChosenForm, Form};
@@ -76,7 +75,7 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
                 };
                 view! { <Anew view=picture /> }.into_any()
             }
-            _ => view! { <EmbedForm form has_logs is_story /> }.into_any(),
+            _ => view! { <EmbedFields form has_logs is_story /> }.into_any(),
         })
     };
     view! {
@@ -93,108 +92,98 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
 
 /// A form that embeds the run, with the choice of its first moment and of its parts.
 #[component]
-fn EmbedForm(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
+fn EmbedFields(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let moments = moments(page);
     let choices: Vec<_> = moments.iter().map(|moment| moment.name.clone()).collect();
-    // The whiteboard and a chapter have a layout of their own, which always has the logs.
-    let is_lesson = page.has_lesson();
-    let is_staged = is_lesson || page.layout.get_untracked() == Layout::Whiteboard;
-    let chosen = RwSignal::new(0);
-    let is_block = RwSignal::new(false);
-    let is_slide = RwSignal::new(false);
-    let theme = RwSignal::new(Theme::Light);
-    let trial = if is_staged { None } else { untrack(|| page.trial()) };
-    let restarts_trial = RwSignal::new(trial.is_some());
-    let is_sandbox = page.layout.get_untracked() == Layout::Tools;
-    let has_charts = RwSignal::new(is_sandbox && page.read(Playback::has_load_series));
-    let settings = RwSignal::new(Vec::new());
-    // Only the sandbox has a dashboard.
-    let takes_dashboard = move || !is_staged && !is_story.get();
-    // A code block has only the scenario, without the card of a trial or the other runs of a chapter.
-    let takes_block = form == Form::Component && trial.is_none() && !is_lesson;
-    let result = move || {
-        let &Moment { at, until, digest, .. } = moments.get(chosen.get())?;
-        let is_story = is_story.get();
-        let is_drawn = page.labelled().is_drawn();
-        let mut link =
-            if is_story || is_staged { subject_view::link(page, is_story) } else { page.link_at(at, digest) };
-        let mut until = match (is_story, is_staged) {
-            (true, _) if is_drawn => Until::FirstStop,
-            (true, _) => Until::Event(0),
-            (false, true) => until,
-            (false, false) => Until::Time(at),
-        };
-        let mut dashboard = Dashboard::default();
-        if takes_dashboard() {
-            dashboard = Dashboard { has_charts: has_charts.get(), trial, settings: settings.get() };
-            if let Some(trial) = trial
-                && restarts_trial.get()
-            {
-                link = Route::from(Place::Trial(trial.name.into())).to_string();
-                until = Until::Time(OPENING_TIME);
-            }
-        }
-        let mut story = page.labelled();
-        if let Some(lesson) = page.lesson.get_untracked() {
-            let stop = if is_story { lesson.script.stops().first()? } else { lesson.stop() };
-            story = labels::Labelled::plain(stop.run.scenario().clone());
-            until = Until::Event(stop.event);
-        }
-        let title = page.shared_title(common::NAME);
-        let has_logs = has_logs.get() || is_staged;
-        let names_view = !is_lesson && has_logs != page.embeds_logs_of(&page.labelled());
-        let run = Run {
-            has_logs,
-            is_story: is_story && !is_lesson,
-            names_view,
-            dashboard,
-            theme: theme.get(),
-            is_slide: is_slide.get(),
-            picture: hosted_picture(page),
-            ..Run::of_link(link_base::get(), &link, title)
-        };
-        let is_block = is_block.get();
-        let code = match form {
-            Form::Component if is_block => {
-                run.code_block(&page.text(), (!is_story && at > Time::ZERO).then(|| at.to_string()))
-            }
-            Form::Component => run.component(),
-            _ => run.frame(if is_staged { STAGED_HEIGHT as i32 } else { run.height() }),
-        };
-        let lacks_script = form == Form::Component && link_base::is_single_file(&run.page);
-        let rows = if is_block { 5 } else { 2 };
-        Some(view! {
-            <EmbedPreview story until run />
-            <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
-            {lacks_script.then(|| view! { <p role="note">{t(texts::NEEDS_FOLDER)}</p> })}
-        })
-    };
+    let source = source(page);
+    let form = RwSignal::new(EmbedForm {
+        source,
+        is_component: form == Form::Component,
+        has_logs_by_default: page.embeds_logs_of(&page.labelled()),
+        has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
+        restarts_trial: true,
+        ..EmbedForm::default()
+    });
+    // The other parts of the dialog share these two choices.
+    react(move || {
+        form.set_if_new(EmbedForm { has_logs: has_logs.get(), is_story: is_story.get(), ..form.get_untracked() })
+    });
     view! {
         <div class="with">
-            <span class="with" hidden=is_staged>
-                <span hidden=move || is_story.get() || restarts_trial.get()>
-                    <MomentField name=texts::STARTS choices chosen />
+            <span class="with" hidden=form.with_untracked(EmbedForm::is_staged)>
+                <span hidden=move || form.with(EmbedForm::opening) != Opening::Moment>
+                    <MomentField name=texts::STARTS choices chosen=field(form, |form| &mut form.moment) />
                 </span>
                 <TickBox name=texts::WITH_LOGS is_on=has_logs />
             </span>
-            <When holds=takes_dashboard>
-                <TickBox name="With the charts" is_on=has_charts />
-                {trial.is_some().then(|| view! { <TickBox name="Without my changes" is_on=restarts_trial /> })}
+            <When holds=move || form.with(EmbedForm::takes_dashboard)>
+                <TickBox name="With the charts" is_on=field(form, |form| &mut form.has_charts) />
+                <When holds=move || matches!(source, Source::Trial(_))>
+                    <TickBox name="Without my changes" is_on=field(form, |form| &mut form.restarts_trial) />
+                </When>
             </When>
-            <When holds=move || form == Form::Component && !is_block.get()>
-                <TickBox name=texts::FOR_SLIDE is_on=is_slide />
+            <When holds=move || form.with(EmbedForm::takes_slide)>
+                <TickBox name=texts::FOR_SLIDE is_on=field(form, |form| &mut form.is_slide) />
             </When>
-            <When holds=move || takes_block && !is_slide.get()>
-                <TickBox name=texts::AS_BLOCK is_on=is_block />
+            <When holds=move || form.with(EmbedForm::takes_block)>
+                <TickBox name=texts::AS_BLOCK is_on=field(form, |form| &mut form.is_block) />
             </When>
-            <ThemeField theme />
+            <ThemeField theme=field(form, |form| &mut form.theme) />
         </div>
-        <When holds=takes_dashboard>
-            <SettingsChoice chosen=settings />
+        <When holds=move || form.with(EmbedForm::takes_dashboard)>
+            <SettingsChoice chosen=field(form, |form| &mut form.settings) />
         </When>
-        <Anew view=result />
+        <Anew view=move || preview_and_code(page, &form.get(), &moments) />
     }
+}
+
+/// Returns the signal through which a control edits one choice of the form.
+fn field<T: Clone + Send + Sync + 'static>(form: RwSignal<EmbedForm>, of: fn(&mut EmbedForm) -> &mut T) -> RwSignal<T> {
+    let value = RwSignal::new(of(&mut form.get_untracked()).clone());
+    react(move || {
+        let mut changed = form.get_untracked();
+        *of(&mut changed) = value.get();
+        form.set_if_new(changed);
+    });
+    value
+}
+
+fn source(page: Page) -> Source {
+    if page.has_lesson() {
+        Source::Chapter
+    } else if page.layout.get_untracked() == Layout::Whiteboard {
+        Source::Whiteboard
+    } else {
+        untrack(|| page.trial()).map_or(Source::Run, Source::Trial)
+    }
+}
+
+fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<AnyView> {
+    let moment = moments.get(form.moment)?;
+    let link = match form.opening() {
+        Opening::Story | Opening::Present => subject_view::link(page, form.is_story),
+        Opening::Trial(trial) => Route::from(Place::Trial(trial.name.into())).to_string(),
+        Opening::Moment => page.link_at(moment.at, moment.digest),
+    };
+    let (story, until) = match page.lesson.get_untracked() {
+        Some(lesson) => {
+            let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
+            (labels::Labelled::plain(stop.run.scenario().clone()), Until::Event(stop.event))
+        }
+        None => (page.labelled(), form.preview_until(moment.at, moment.until, page.labelled().is_drawn())),
+    };
+    let linked = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
+    let run = form.applied_to(Run { picture: hosted_picture(page), ..linked });
+    let code = form.code(&run, &page.text(), moment.at);
+    let lacks_script = form.is_component && link_base::is_single_file(&run.page);
+    let rows = if form.is_block { 5 } else { 2 };
+    let parts = view! {
+        <EmbedPreview story until run />
+        <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
+        {lacks_script.then(|| view! { <p role="note">{t(texts::NEEDS_FOLDER)}</p> })}
+    };
+    Some(parts.into_any())
 }
 
 /// Returns the name of the open story, if the host of the links has its picture.

@@ -1,6 +1,7 @@
 //! Links, embed snippets, QR codes, pictures and diagrams of a run, and the run as one HTML file.
 
 pub mod qr_code;
+pub mod embed_form;
 pub mod embed_snippets;
 pub mod preview;
 #[cfg(target_arch = "wasm32")]

@@ -1,0 +1,180 @@
+//! The choices in the form that embeds a run, and what follows from them. Plain data: `forms_view.rs` shows it.
+
+use raft_core::Time;
+use raft_library::trials::{OPENING_TIME, Trial};
+use raft_sim_explain::export::Until;
+
+use super::embed_snippets::{Run, Theme};
+use crate::state::embed_options::STAGED_HEIGHT;
+use crate::state::embed_options::dashboard::Dashboard;
+
+/// The place from which a run is shared.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Source {
+    /// The sandbox or the viewer.
+    #[default]
+    Run,
+    /// A trial in the sandbox.
+    Trial(&'static Trial),
+    /// The whiteboard.
+    Whiteboard,
+    /// A chapter.
+    Chapter,
+}
+
+/// The moment at which an embed opens.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Opening {
+    /// The beginning of the story or the chapter.
+    Story,
+    /// The present move of the whiteboard, or stop of the chapter.
+    Present,
+    /// The start of a trial, without the author's changes.
+    Trial(&'static Trial),
+    /// The moment that the author has chosen.
+    Moment,
+}
+
+/// The form. A choice that the form does not offer at present has no effect.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct EmbedForm {
+    /// The place of the run.
+    pub source: Source,
+    /// True for `<raft-playground>`, and false for an iframe.
+    pub is_component: bool,
+    /// True if an embed of this run has the logs without being asked.
+    pub has_logs_by_default: bool,
+    /// True if the author shares the whole story or chapter.
+    pub is_story: bool,
+    /// The index of the chosen moment.
+    pub moment: usize,
+    /// True if the author wants the logs.
+    pub has_logs: bool,
+    /// True if the author wants the charts.
+    pub has_charts: bool,
+    /// True if a trial opens without the author's changes.
+    pub restarts_trial: bool,
+    /// True for a code block with the scenario's text.
+    pub is_block: bool,
+    /// True for the shape of a slide.
+    pub is_slide: bool,
+    /// The colours.
+    pub theme: Theme,
+    /// The settings that readers can change.
+    pub settings: Vec<&'static str>,
+}
+
+impl EmbedForm {
+    /// Returns true if the embed has a layout of its own, which always has the logs.
+    pub fn is_staged(&self) -> bool {
+        matches!(self.source, Source::Whiteboard | Source::Chapter)
+    }
+
+    /// Returns true if the embed opens the sandbox, which alone has charts and settings.
+    pub fn takes_dashboard(&self) -> bool {
+        !self.is_staged() && !self.is_story
+    }
+
+    /// Returns true if the embed can have the shape of a slide.
+    pub fn takes_slide(&self) -> bool {
+        self.is_component && !self.is_block
+    }
+
+    /// Returns true if a code block can stand for the run. It lacks the card of a trial and the other runs of a chapter.
+    pub fn takes_block(&self) -> bool {
+        self.is_component && !self.is_slide && matches!(self.source, Source::Run | Source::Whiteboard)
+    }
+
+    /// Returns the moment at which the embed opens.
+    pub fn opening(&self) -> Opening {
+        match self.source {
+            _ if self.is_story => Opening::Story,
+            Source::Whiteboard | Source::Chapter => Opening::Present,
+            Source::Trial(trial) if self.restarts_trial => Opening::Trial(trial),
+            Source::Trial(_) | Source::Run => Opening::Moment,
+        }
+    }
+
+    /// Returns the moment of the preview, given the time and the exact place of the chosen one.
+    pub fn preview_until(&self, at: Time, exact: Until, is_drawn: bool) -> Until {
+        match self.opening() {
+            Opening::Story if is_drawn => Until::FirstStop,
+            Opening::Story => Until::Event(0),
+            Opening::Present => exact,
+            Opening::Trial(_) => Until::Time(OPENING_TIME),
+            Opening::Moment => Until::Time(at),
+        }
+    }
+
+    /// Returns a linked run with the chosen options.
+    pub fn applied_to(&self, linked: Run) -> Run {
+        let is_chapter = self.source == Source::Chapter;
+        let has_logs = self.has_logs || self.is_staged();
+        let trial = if let Source::Trial(trial) = self.source { Some(trial) } else { None };
+        let dashboard = Dashboard { has_charts: self.has_charts, trial, settings: self.settings.clone() };
+        Run {
+            has_logs,
+            is_story: self.is_story && !is_chapter,
+            names_view: !is_chapter && has_logs != self.has_logs_by_default,
+            dashboard: if self.takes_dashboard() { dashboard } else { Dashboard::default() },
+            theme: self.theme,
+            is_slide: self.is_slide,
+            ..linked
+        }
+    }
+
+    /// Returns the code for a run with these options. A code block needs its text and the chosen time.
+    pub fn code(&self, run: &Run, text: &str, at: Time) -> String {
+        if !self.is_component {
+            run.frame(if self.is_staged() { STAGED_HEIGHT as i32 } else { run.height() })
+        } else if self.is_block {
+            run.code_block(text, (!self.is_story && at > Time::ZERO).then(|| at.to_string()))
+        } else {
+            run.component()
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn code(form: &EmbedForm) -> String {
+        let linked = Run::of_link("https://school.example/".into(), "#demo=majority", "A title".into());
+        form.code(&form.applied_to(linked), "raft 1\n", Time::seconds(2))
+    }
+
+    #[test]
+    fn a_story_drops_the_choices_that_only_a_moment_has() {
+        let trial = Trial::find("batch").expect("a trial");
+        let mut form = EmbedForm {
+            source: Source::Trial(trial),
+            restarts_trial: true,
+            settings: vec!["loss"],
+            ..EmbedForm::default()
+        };
+        assert_eq!((form.opening(), code(&form).contains("settings=loss")), (Opening::Trial(trial), true));
+        form.is_story = true;
+        assert_eq!((form.opening(), code(&form).contains("settings=loss")), (Opening::Story, false));
+    }
+
+    #[test]
+    fn the_code_names_the_view_only_where_it_differs_from_the_default() {
+        for (source, has_logs, names_view) in [
+            (Source::Run, false, false),
+            (Source::Run, true, true),
+            (Source::Whiteboard, false, true),
+            (Source::Chapter, true, false),
+        ] {
+            let form = EmbedForm { source, has_logs, ..EmbedForm::default() };
+            assert_eq!(code(&form).contains("view="), names_view, "{form:?}");
+        }
+    }
+
+    #[test]
+    fn a_code_block_has_the_time_of_a_moment_but_not_of_a_story() {
+        let moment = EmbedForm { is_component: true, is_block: true, ..EmbedForm::default() };
+        assert!(code(&moment).contains("2s") && !moment.takes_slide());
+        assert!(!code(&EmbedForm { is_story: true, ..moment }).contains("2s"));
+    }
+}
