@@ -99,7 +99,7 @@ fn PublicUrlForm(close: Callback<()>) -> impl IntoView {
         }
     };
     let submit_on_enter = move |event: KeyboardEvent| {
-        if event.key() == "Enter" && !event.is_composing() {
+        if event.key() == "Enter" {
             // The key would also press the button that gets the focus.
             event.prevent_default();
             submit();

@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use super::field::scroll_to;
 use super::text as texts;
 use super::view::Editor;
-use crate::dom::{browser, js, scheduler};
+use crate::dom::{browser, scheduler};
 use crate::editor::line_and_column;
 use crate::text::language::t;
 
@@ -75,9 +75,6 @@ pub fn look(editor: Editor, list: RwSignal<Offers>, text: &str, asked: bool) {
 
 /// Handles a key in the field while the list is open.
 pub fn key(editor: Editor, list: RwSignal<Offers>, event: &KeyboardEvent) {
-    if js::get(event, "isComposing").is_truthy() {
-        return;
-    }
     let key = event.key();
     if key == " " && event.ctrl_key() {
         event.prevent_default();
