@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
-import { button, openSettings, state } from "./lib/play.mjs";
+import { button, command, openLink, openSettings, state, until } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 
 const openPage = pages({ before, after });
@@ -91,6 +91,7 @@ test("a link opens the same comparison at the same moment", async (t) => {
   await five.waitFor();
   assert.deepEqual(await five.locator("text.name").allTextContents(), ["S1", "S2", "S3", "S4", "S5"]);
   await dialog.getByRole("row", { name: "S5 condition does not exist exists" }).waitFor();
+  await button(dialog, "Copy link").click();
   const link = await dialog.getByRole("textbox", { name: "Link to this comparison" }).inputValue();
   assert.match(link, /&compare=servers\.3\.5\.100$/);
   const other = await openPage(t, { hash: new URL(link).hash });
@@ -159,4 +160,53 @@ test("Figure 8 runs to its end with Multi-Paxos, and the page names the changed 
   await dialog.getByText(/^With Multi-Paxos, some steps cannot happen as they are written: .*"when S\d log = /).waitFor();
   await dialog.getByRole("heading", { name: /Raft.*Multi-Paxos|Multi-Paxos.*Raft/ }).waitFor();
   assert.equal(await dialog.getByText(/With Raft, some steps|the later steps do not happen/).count(), 0);
+});
+
+const LATE_FAULT = "raft 1\nservers 3\nset load 1000/s\nat 0ms timeout S1\nat 20s cut S1->S3\ncut S2->S3\n";
+
+/** Waits for the end of the measurement, and returns its sentence and the line about its scope. */
+async function result(page) {
+  await dialogOf(page).getByRole("heading", { name: /PreVote/ }).waitFor();
+  return dialogOf(page).locator(".compare-result > :is(h3, p)").allInnerTexts();
+}
+
+async function copiedLink(page) {
+  await dialogOf(page).locator(".compare-result > button").click();
+  return new URL(await page.getByRole("textbox", { name: "Link to this comparison" }).inputValue()).hash;
+}
+
+test("the link of a long run gives its author's sentence, wherever the clock is", async (t) => {
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(LATE_FAULT)}&at=30s` });
+  await until(page, "the end of the seek", (now) => now.t === 30_000_000);
+  await openSettings(page, "Compare …");
+  await dialogOf(page).getByRole("combobox", { name: "Runs to compare" }).selectOption("PreVote");
+  const said = await result(page);
+  assert.match(said[0], /^The cluster with PreVote/);
+  assert.deepEqual(await result(await openPage(t, { hash: await copiedLink(page) })), said);
+  await dialogOf(page).getByRole("slider", { name: "Time in all runs" }).press("Home");
+  assert.deepEqual(await result(await openPage(t, { hash: await copiedLink(page) })), said);
+});
+
+test("behind each dialog of a URL, a long run reaches its moment", async (t) => {
+  const page = await openPage(t, { paused: true });
+  const dialogs = ["compare-settings", "modes", "teach", "play", "server-logs", "grade", "grade-exam", "practice"];
+  for (const [index, name] of dialogs.entries()) {
+    const millis = 100_000 + index;
+    await openLink(page, `#sandbox&at=${millis}ms&dialog=${name}`);
+    await until(page, `the moment behind ${name}`, (now) => now.t === millis * 1_000);
+    await page.locator("dialog[open]").waitFor();
+  }
+});
+
+test("branches that differ twice say so, and Back closes the comparison without losing Undo", async (t) => {
+  const page = await openPage(t, { hash: "#sandbox&at=2s" });
+  await button(page, "Crash leader").click();
+  await command(page, "seek", { t: 1_000_000 });
+  await button(page, /^Write x/).click();
+  await page.keyboard.press("r");
+  await dialogOf(page).getByText(/^The runs differ in more than one change\..*“write x=1.*“crash leader”/).waitFor();
+  assert.equal(await button(dialogOf(page), "Copy link").count(), 0);
+  await page.goBack();
+  await dialogOf(page).waitFor({ state: "detached" });
+  await page.locator("#undo[aria-disabled=false]").waitFor();
 });

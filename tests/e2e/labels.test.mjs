@@ -98,6 +98,7 @@ test("a comparison and its link have the names", async (t) => {
     assert.doesNotMatch(await dialog.textContent(), /S[123]/);
   };
   await check();
+  await button(dialog, "Copy link").click();
   await reopen(page, await dialog.getByRole("textbox", { name: "Link to this comparison" }).inputValue());
   await check();
 });

@@ -83,6 +83,8 @@ impl LeftRun {
 #[derive(Default)]
 struct History {
     entry: RefCell<Entry>,
+    /// The entry before it, if the current one has only added a dialog to the sandbox.
+    behind_dialog: RefCell<Option<Entry>>,
     left_runs: RefCell<Vec<LeftRun>>,
     /// The number of the latest request to open a route.
     latest_request: Cell<u32>,
@@ -190,6 +192,20 @@ pub fn leave(page: Page) {
     keep_run(page);
 }
 
+/// Closes the dialog if the browser has gone back to the sandbox behind it, and then returns true. Opening that URL
+/// instead would replay the run, and lose its Undo and its open panel.
+pub fn return_from_dialog(page: Page) -> bool {
+    let Some(behind) = history(page).behind_dialog.take() else { return false };
+    let is_still_there = behind.visit == page.visit.get_untracked() && !history(page).is_opening.get_untracked();
+    if !is_still_there || behind.fragment != browser::fragment() {
+        return false;
+    }
+    keep_run(page);
+    history(page).entry.replace(behind);
+    page.dialog.set(None);
+    true
+}
+
 /// Returns the run that this tab has left at the current entry.
 pub fn left_run(page: Page) -> Option<LeftRun> {
     let fragment = browser::fragment();
@@ -227,6 +243,8 @@ fn update(page: Page) {
     let dialog = |route: &Route| route.overlay.as_ref().and_then(dialog_of);
     if entry.visit != page.visit.get() || dialog(&entry.route) != dialog(&route) {
         leave(page);
+        let adds_dialog = entry.route.overlay.is_none() && page.layout.get() == Layout::Tools;
+        history(page).behind_dialog.replace(adds_dialog.then(|| history(page).entry.borrow().clone()));
         return write(page, route, WriteMode::Push);
     }
     // A run that waits for a program has not reached its moment yet.

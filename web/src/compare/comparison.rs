@@ -6,8 +6,8 @@ use raft_core::Time;
 use raft_library::throughput::tenths_per_second;
 use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::share_link::route::Workload;
-use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::timeline::compare::{Contrast, Knob, Pair};
+use raft_sim_engine::timeline::{Branch, Timeline};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
@@ -16,6 +16,7 @@ use raft_sim_scenario::{Action, Change, Scenario, Set, Trigger, text};
 use super::modes::Setup;
 use super::text::{self as texts, Name};
 use super::with_raft::{States, for_raft};
+use crate::state::branch_name::all_differences;
 use crate::state::comparison::GivenRuns;
 use crate::state::playback::Playback;
 
@@ -97,6 +98,8 @@ impl Side {
 pub struct Comparison {
     /// The choice that has led to them.
     pub pairing: Pairing,
+    /// The warning about two branches that differ in more than the one change in their name.
+    pub further_changes: Option<Text>,
     /// The runs.
     pub sides: Vec<Side>,
     /// The names and the look, which the runs share.
@@ -118,17 +121,18 @@ pub struct Comparison {
 }
 
 impl Comparison {
-    /// Prepares the runs of a choice, or returns the reason why that is impossible.
-    pub fn new(playback: &Playback, pairing: Pairing) -> Result<Comparison, Text> {
+    /// Prepares the runs of a choice, or returns the reason why that is impossible. The open run is at the time `at`,
+    /// and has been played up to `played`.
+    pub fn new(playback: &Playback, pairing: Pairing, mut at: Time, played: Time) -> Result<Comparison, Text> {
         let sides = sides(playback, &pairing)?;
         let load_change = sides.iter().map(|side| last_load_change(side.timeline.scenario())).max().unwrap_or_default();
-        let (mut at, mut labels) = (playback.now(), playback.labelled().labels);
+        let mut labels = playback.labelled().labels;
         let (start, end) = match &pairing {
             Pairing::Branch(index) => {
                 let other = &playback.branches()[*index];
-                (other.from.max(load_change), other.end.max(playback.end()))
+                (other.from.max(load_change), other.end.max(played))
             }
-            Pairing::Contrast(_) | Pairing::Raft => (load_change, playback.end()),
+            Pairing::Contrast(_) | Pairing::Raft => (load_change, played),
             Pairing::Modes(workload) => {
                 // The modes have clusters of their own.
                 (at, labels) = (Setup::of(*workload).start, Arc::default());
@@ -138,6 +142,13 @@ impl Comparison {
                 at = given.end;
                 (given.start, given.end)
             }
+        };
+        // The script of a library story's fix differs all over, on purpose.
+        let further_changes = match &pairing {
+            Pairing::Branch(index) if !is_fix(playback.scenario(), &playback.branches()[*index]) => {
+                all_differences(playback.scenario(), &playback.branches()[*index].scenario)
+            }
+            _ => None,
         };
         // A program has answered only up to the end of its run.
         let has_fixed_end = matches!(pairing, Pairing::Given(_))
@@ -149,6 +160,7 @@ impl Comparison {
             measured: None,
             has_arrived: false,
             pairing,
+            further_changes,
             sides,
             labels,
             at,
@@ -219,6 +231,11 @@ impl Comparison {
         let of = |side: &Side| Some(side.last_world().metrics().writes()?.between(from, self.measured?));
         self.sides.iter().map(|side| of(side).unwrap_or_default()).collect()
     }
+}
+
+/// Returns true for the branch that a story of the library brings along: a whole other scenario, with its own title.
+pub fn is_fix(here: &Scenario, other: &Branch) -> bool {
+    other.from == Time::ZERO && other.scenario.title != here.title
 }
 
 fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {

@@ -1,10 +1,7 @@
-//! The first difference of two runs, and the folded part: their metrics, their servers, and their link.
+//! The first difference of two runs, and the folded part: their metrics and their servers.
 
 use leptos::prelude::*;
-use raft_core::Time;
 use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Sample, WRITE_LATENCIES};
-use raft_sim_engine::share_link::View;
-use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Unit};
 use raft_sim_engine::world::World;
 use raft_sim_explain::narration::line;
@@ -16,13 +13,8 @@ use super::desk::Desk;
 use super::run_difference::{self, row, unit_of};
 use super::seeds_view::ManySeeds;
 use super::text as texts;
-use crate::components::link_notice::LinkNotice;
-use crate::components::one_file::OneFile;
-use crate::dom::flow::{Anew, When};
-use crate::dom::take_away::CopyField;
+use crate::dom::flow::Anew;
 use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
-use crate::state::app_state::use_page;
-use crate::state::link_base;
 use crate::text::common::moment;
 use crate::text::language::t;
 
@@ -83,7 +75,6 @@ pub fn MoreFigures(desk: Desk) -> impl IntoView {
             <Anew view=move || {
                 differences.get().map(|rows| view! { <FigureTable desk title=texts::DIFFERENCES rows /> })
             } />
-            <ComparisonLink desk />
         </div>
     }
 }
@@ -159,24 +150,5 @@ pub fn FigureTable(desk: Desk, title: &'static str, rows: Vec<Vec<Text>>) -> imp
                 <tbody>{rows.into_iter().map(row).collect_view()}</tbody>
             </table>
         </section>
-    }
-}
-
-/// A field with the link that opens this comparison at this moment.
-#[component]
-fn ComparisonLink(desk: Desk) -> impl IntoView {
-    let page = use_page();
-    let contrast = desk.peek(|comparison| comparison.pairing.contrast());
-    let at: Memo<Option<Time>> = Memo::new(move |_| (!desk.is_playing.get()).then(|| desk.read(|all| all.at)));
-    let link = move || {
-        let view = View { at: at.get(), compare: contrast, ..View::default() };
-        link_base::get() + &Route { view, ..Place::Scenario(page.labelled()).into() }.to_string()
-    };
-    let file = move || OneFile { title: page.shared_title(""), link: link() };
-    view! {
-        <When holds=move || contrast.is_some()>
-            <CopyField id="compare-link" name=texts::LINK text=link />
-            <LinkNotice file />
-        </When>
     }
 }

@@ -19,4 +19,6 @@ mod runs_view;
 #[cfg(target_arch = "wasm32")]
 mod figures_view;
 #[cfg(target_arch = "wasm32")]
+mod link_view;
+#[cfg(target_arch = "wasm32")]
 mod seeds_view;

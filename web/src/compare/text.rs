@@ -116,12 +116,13 @@ pub fn counted(until: Time, [first, second]: [usize; 2]) -> Text {
 
 /// Returns the description of the runs, if the user has not made them.
 pub fn about(comparison: &Comparison) -> Text {
-    if let Pairing::Modes(workload) = comparison.pairing { Setup::of(workload).about.into() } else { Text::default() }
+    let Pairing::Modes(workload) = comparison.pairing else { return Text::default() };
+    Text::sentences([text!("These runs use a prepared cluster, not yours."), Setup::of(workload).about.into()])
 }
 
-/// Returns the steps that a protocol cannot follow as they are written.
+/// Returns the further changes between two branches, or the steps that a protocol cannot follow as they are written.
 pub fn caveats(comparison: &Comparison) -> Text {
-    let mut sentences = Vec::new();
+    let mut sentences = Vec::from_iter(comparison.further_changes.clone());
     for side in comparison.sides.iter().filter(|_| comparison.pairing.varies(Knob::PROTOCOL)) {
         let (name, run) = (&side.name.subject, side.timeline.furthest());
         if !side.impossible.is_empty() {

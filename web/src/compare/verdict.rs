@@ -164,7 +164,7 @@ mod tests {
 
     #[track_caller]
     fn check_result(playback: &Playback, pairing: Pairing, expected: &str) {
-        let mut comparison = Comparison::new(playback, pairing).expect("possible runs");
+        let mut comparison = Comparison::new(playback, pairing, playback.now(), playback.end()).expect("possible runs");
         while !comparison.go_on() {}
         assert_eq!(sentence(&comparison), expected);
         assert!(comparison.sides.iter().all(|side| side.world().now() == comparison.at));

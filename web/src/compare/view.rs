@@ -12,6 +12,7 @@ use super::choices_view::Choices;
 use super::comparison::{Comparison, Pairing};
 use super::desk::Desk;
 use super::figures_view::{FirstDifference, MoreFigures};
+use super::link_view::ComparisonLink;
 use super::runs_view::{Charts, Pictures};
 use super::{text as texts, verdict};
 use crate::components::modal::Modal;
@@ -19,8 +20,8 @@ use crate::dom::events::{on_number, undo_on_scroll};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::Expander;
-use crate::state::app_state::{Dialog, Page, use_page};
-use crate::state::comparison::GivenRuns;
+use crate::state::app_state::{Dialog, Model, Page, use_page};
+use crate::state::comparison::{GivenRuns, LinkedEnd};
 use crate::state::playback::{Pace, Playback};
 use crate::text::common::moment;
 use crate::text::language::{t, verbatim};
@@ -54,12 +55,13 @@ pub fn given(page: Page, runs: GivenRuns) {
 #[derive(Default)]
 struct Resume(std::cell::Cell<Option<u32>>);
 
-/// Opens the dialog that a URL names.
-pub fn reopen(page: Page, overlay: &Overlay) {
+/// Opens the dialog that a URL names. `is_return` is true if this tab has shown it.
+pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) {
     match (overlay, page.state::<Chosen>().0.get_untracked()) {
         (Overlay::CompareModes(workload), _) => show(page, Pairing::Modes(*workload)),
         (Overlay::CompareProgram, _) => show(page, Pairing::Raft),
         (Overlay::CompareBranch, Some(branch @ Pairing::Branch(_))) => show(page, branch),
+        (Overlay::CompareBranch, Some(given @ Pairing::Given(_))) if is_return => show(page, given),
         (Overlay::CompareBranch, _) => show(page, Pairing::Branch(0)),
         // The view of the URL has chosen its setting.
         (_, Some(contrast @ Pairing::Contrast(_))) => show(page, contrast),
@@ -70,15 +72,15 @@ pub fn reopen(page: Page, overlay: &Overlay) {
 /// Opens the dialog, or shows other runs in it, and lets the URL name them.
 pub fn show(page: Page, pairing: Pairing) {
     page.contrast.set_if_new(pairing.contrast());
-    page.dialog_content.set_if_new(match pairing {
-        Pairing::Branch(_) => Some(Overlay::CompareBranch),
-        Pairing::Contrast(_) => Some(Overlay::CompareSettings),
-        Pairing::Raft => Some(Overlay::CompareProgram),
-        Pairing::Modes(workload) => Some(Overlay::CompareModes(workload)),
-        Pairing::Given(_) => None,
-    });
+    page.dialog_content.set_if_new(Some(match pairing {
+        // No URL contains these runs, but Back needs one to close the dialog.
+        Pairing::Branch(_) | Pairing::Given(_) => Overlay::CompareBranch,
+        Pairing::Contrast(_) => Overlay::CompareSettings,
+        Pairing::Raft => Overlay::CompareProgram,
+        Pairing::Modes(workload) => Overlay::CompareModes(workload),
+    }));
     page.state::<Chosen>().0.set(Some(pairing));
-    page.pause();
+    page.pause_behind_dialog();
     page.popover.set(None);
     page.dialog.set_if_new(Some(Dialog::Compare));
 }
@@ -95,7 +97,9 @@ pub fn CompareDialog() -> impl IntoView {
     });
     let runs = move || {
         let pairing = page.state::<Chosen>().0.get()?;
-        Some(match page.read(|playback| Comparison::new(playback, pairing)) {
+        let (at, played) = page.with(Model::moment_and_end);
+        let played = played.max(page.state::<LinkedEnd>().0.get());
+        Some(match page.read(|playback| Comparison::new(playback, pairing, at, played)) {
             Ok(comparison) => view! { <Runs comparison is_unfolded /> }.into_any(),
             Err(why) => view! {
                 <p class="warm" role="alert">
@@ -129,8 +133,9 @@ fn Runs(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl IntoView {
                 <h3 aria-live=move || {
                     if desk.is_playing.get() { "off" } else { "polite" }
                 }>{move || t(sentence.get())}</h3>
-                <p>{move || t(desk.read(verdict::scope))} " " {t(desk.peek(texts::about))}</p>
+                <p>{t(desk.peek(texts::about))} " " {move || t(desk.read(verdict::scope))}</p>
                 <p class="warm">{move || t(desk.read(texts::caveats))}</p>
+                <ComparisonLink desk />
             </div>
             <Pictures desk />
             <When holds=move || desk.read(Comparison::has_load)>

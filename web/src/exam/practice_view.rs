@@ -56,7 +56,7 @@ fn draw(level: Level) -> Round {
 #[component]
 pub fn PracticeDialog() -> impl IntoView {
     let page = use_page();
-    page.pause();
+    page.pause_behind_dialog();
     let practice = page.state::<Practice>();
     let round = practice.0;
     let shown = Memo::new(move |_| {

@@ -40,7 +40,7 @@ fn is_taken(page: Page, result: Result<(), String>) -> bool {
 #[component]
 pub fn ExamDialog() -> impl IntoView {
     let page = use_page();
-    page.pause();
+    page.pause_behind_dialog();
     let chosen = page.state::<ChosenExam>();
     // A new random seed is stored, too.
     chosen.choose(untrack(|| chosen.get()));

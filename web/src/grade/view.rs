@@ -81,7 +81,7 @@ pub fn GradeDialog(
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
-    page.pause();
+    page.pause_behind_dialog();
     let has_goal = !page.scenario().goals.is_empty();
     let here = if own_level(page).is_some() { Some(texts::THIS_LEVEL) } else { has_goal.then_some(texts::THIS_RUN) };
     let &Grading { class, exercise, levels, wrong, waiting } = page.state();

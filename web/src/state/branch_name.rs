@@ -1,16 +1,18 @@
-//! The name of a branch that the user has not named: its first difference from the open run.
+//! The differences between a branch and the open run. The first one names a branch that the user has not named.
 
 use raft_core::Time;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Scenario, Trigger, format_action, text};
 
+use crate::text::common::moment;
+
+/// The number of steps that a list of differences names for each run.
+const MAX_NAMED_STEPS: usize = 3;
+
 /// Returns the first thing that happens in only one of two branches, as a name for the other one.
 pub fn first_difference(here: &Scenario, other: &Scenario) -> Text {
-    if here.bugs != other.bugs || here.rules != other.rules {
-        return text!("other rules");
-    }
-    if here.seed != other.seed || here.settings != other.settings || here.servers != other.servers {
-        return text!("other settings");
+    if let Some(first) = other_setup(here, other).into_iter().next() {
+        return first;
     }
     let shared = actions(here).zip(actions(other)).take_while(|(ours, theirs)| ours == theirs).count();
     let words = |action| Text::verbatim(format_action(action));
@@ -21,6 +23,52 @@ pub fn first_difference(here: &Scenario, other: &Scenario) -> Text {
         [Some((_, action)), None] => without(action),
         [None, None] => text!("the same actions"),
     }
+}
+
+/// Lists the differences of two branches if there are several, so that nobody credits the first with the result.
+pub fn all_differences(here: &Scenario, other: &Scenario) -> Option<Text> {
+    let ours = own_steps(here, other);
+    let theirs = [other_setup(here, other), own_steps(other, here)].concat();
+    if ours.len() + theirs.len() < 2 {
+        return None;
+    }
+    let mut sentences = vec![text!("The runs differ in more than one change.")];
+    if !ours.is_empty() {
+        sentences.push(text!("Only this run has {changes}.", changes = Text::list(ours)));
+    }
+    if !theirs.is_empty() {
+        sentences.push(text!("Only the other branch has {changes}.", changes = Text::list(theirs)));
+    }
+    Some(Text::sentences(sentences))
+}
+
+fn other_setup(here: &Scenario, other: &Scenario) -> Vec<Text> {
+    let mut differences = Vec::new();
+    if here.bugs != other.bugs || here.rules != other.rules {
+        differences.push(text!("other rules"));
+    }
+    if here.seed != other.seed || here.settings != other.settings || here.servers != other.servers {
+        differences.push(text!("other settings"));
+    }
+    differences
+}
+
+/// Names the steps that another run lacks. One click can make several actions, and the first stands for them.
+fn own_steps(run: &Scenario, other: &Scenario) -> Vec<Text> {
+    let mut names = Vec::new();
+    for step in run.steps.iter().filter(|step| !other.steps.contains(step)) {
+        let Some(action) = step.actions.iter().find(|action| !action.is_remark()) else { continue };
+        let action = Text::verbatim(format_action(action));
+        names.push(match step.trigger {
+            Trigger::At(time) => text!("“{action}” at {time}", action, time = moment(time)),
+            _ => text!("“{action}”", action),
+        });
+    }
+    if names.len() > MAX_NAMED_STEPS {
+        let count = names.split_off(MAX_NAMED_STEPS).len();
+        names.push(text!("{count} more", count));
+    }
+    names
 }
 
 /// Returns the actions that change the cluster, each with the trigger of its step.
@@ -44,6 +92,15 @@ mod tests {
     fn check_name(here: &str, other: &str, expected: &str) {
         let [here, other] = [here, other].map(|text| parse(&format!("raft 1\n{text}")).expect("a scenario").scenario);
         assert_eq!(first_difference(&here, &other), expected);
+    }
+
+    #[test]
+    fn a_later_change_of_the_other_branch_is_named_too() {
+        let read = |steps: &str| parse(&format!("raft 1\nat 1s heal\n{steps}")).expect("a scenario").scenario;
+        let here = read("at 2s set batch 128");
+        assert_eq!(all_differences(&here, &read("at 3s stop Look.")), None);
+        let said = all_differences(&here, &read("at 5s set window 8")).expect("two changes");
+        assert!(said.contains("this run has “set batch 128”") && said.contains("branch has “set window 8”"), "{said}");
     }
 
     #[test]

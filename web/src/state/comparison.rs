@@ -1,10 +1,12 @@
 //! The runs that a part of the page can ask *Compare* to show.
 
+use std::cell::Cell;
+
 use raft_core::Time;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
 
-/// Two runs that are not branches of the open one. They take its labels, and have no URL.
+/// Two runs that are not branches of the open one. They take its labels, and no URL contains them.
 #[derive(Clone, PartialEq, Debug)]
 pub struct GivenRuns {
     /// Their names, as the titles of their pictures.
@@ -16,3 +18,7 @@ pub struct GivenRuns {
     /// The time up to which they are measured.
     pub end: Time,
 }
+
+/// The time up to which the author of the opened link has compared the runs.
+#[derive(Default)]
+pub struct LinkedEnd(pub Cell<Time>);

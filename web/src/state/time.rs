@@ -56,6 +56,12 @@ impl Model {
         self.seek_target.is_some() || self.playback.is_searching()
     }
 
+    /// Returns the present time and the latest known one, as they will be after an unfinished seek.
+    pub(crate) fn moment_and_end(&self) -> (Time, Time) {
+        let moment = self.next_seek.or(self.seek_target).unwrap_or(self.playback.now());
+        (moment, self.playback.end().max(self.seek_target.unwrap_or_default()))
+    }
+
     /// Returns true if the next frame shows another picture although the run may be the same.
     fn is_unsettled(&self) -> bool {
         self.is_stale || self.cluster_screen.is_sliding() || self.playback.is_preparing()
@@ -184,6 +190,14 @@ impl Page {
     /// Pauses.
     pub fn pause(&self) {
         self.change(Playback::pause);
+    }
+
+    /// Pauses for a dialog that a URL can open. Unlike [`Page::pause`], it lets the run reach the URL's moment.
+    pub fn pause_behind_dialog(&self) {
+        let seeks = self.with(|model| (model.seek_target, model.next_seek));
+        self.pause();
+        self.update(|model| (model.seek_target, model.next_seek) = seeks);
+        scheduler::wake();
     }
 
     /// Starts to play, or pauses.

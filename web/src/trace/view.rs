@@ -41,7 +41,7 @@ pub fn open_text(page: Page, text: &str) {
 #[component]
 pub fn TraceDialog() -> impl IntoView {
     let page = use_page();
-    page.pause();
+    page.pause_behind_dialog();
     let desk = TraceDesk::new(page);
     desk.take_files(page.state::<DroppedLogs>().0.take());
     let problems = move || {

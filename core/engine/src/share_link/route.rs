@@ -13,9 +13,10 @@ use alloc::boxed::Box;
 use alloc::string::{String, ToString};
 use core::fmt;
 
-use raft_sim_scenario::characters;
+use raft_core::Time;
 use raft_sim_scenario::document::{Document, DocumentKind};
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::{characters, parse_time};
 
 use super::exam::{EXAM_LINK, SHEET_LINK, from_hex, to_hex};
 use super::{LinkError, LinkForm, MAX_LINK, SOLVED_LINK, Source, View, short};
@@ -53,6 +54,8 @@ pub struct Route {
     pub saved_story: Option<String>,
     /// The place that the user left to experiment: `&back=lesson:copies~stop:3`. It has no way back of its own.
     pub back: Option<Box<Route>>,
+    /// The time up to which a comparison measures its runs, if that is after the view's moment: `&until=30s`.
+    pub compared_until: Option<Time>,
     /// The dialog in front of the place: `&dialog=teach`, or only `#teach` in front of [`Place::Start`].
     pub overlay: Option<Overlay>,
 }
@@ -187,7 +190,7 @@ const OVERLAYS: &[(&str, Overlay)] = &[
 ];
 
 /// The parts that follow a [`View`], in their order, each with an example.
-pub(super) const PARTS: [(&str, &str); 12] = [
+pub(super) const PARTS: [(&str, &str); 13] = [
     ("try", "deputy"),
     ("stop", "3"),
     ("moves", "t1s12"),
@@ -199,6 +202,7 @@ pub(super) const PARTS: [(&str, &str); 12] = [
     ("program", "missing"),
     ("story", "1f3a"),
     ("back", "lesson:copies~stop:3"),
+    ("until", "30s"),
     ("dialog", "teach"),
 ];
 
@@ -350,6 +354,7 @@ impl Route {
                     let fragment = ["#", value].concat().replace(':', "=").replace('~', "&");
                     self.back = Some(Box::new(Route::parse(&fragment).map_err(|_| invalid())?));
                 }
+                "until" => self.compared_until = Some(parse_time(value).ok_or_else(invalid)?),
                 "dialog" => self.overlay = Some(named(OVERLAYS, value).ok_or_else(invalid)?),
                 _ => {}
             }
@@ -394,6 +399,7 @@ impl fmt::Display for Route {
         let rule = self.typed_rule.as_deref().map(to_hex);
         // Released readers decode `%26` before they split a link, and would take the inner moment for the outer one.
         let back = self.back.as_ref().map(|back| back.to_string().replace('#', "").replace('=', ":").replace('&', "~"));
+        let until = self.compared_until.map(|time| time.to_string());
         let values = [
             self.detour.as_deref(),
             self.stop.as_deref(),
@@ -406,6 +412,7 @@ impl fmt::Display for Route {
             self.needs_program.then_some("missing"),
             self.saved_story.as_deref(),
             back.as_deref(),
+            until.as_deref(),
             overlay,
         ];
         PARTS.iter().zip(values).try_for_each(|((name, _), value)| value.map_or(Ok(()), |it| write!(f, "&{name}={it}")))

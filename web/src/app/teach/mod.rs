@@ -24,7 +24,7 @@ use crate::text::language::t;
 /// The dialog with the four tasks.
 #[component]
 pub fn TeachDialog() -> impl IntoView {
-    use_page().pause();
+    use_page().pause_behind_dialog();
     // The home page leads to the chapters, stories and levels of all tasks.
     let file = || OneFile { title: common::NAME.into(), link: String::new() };
     view! {

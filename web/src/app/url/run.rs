@@ -29,8 +29,10 @@ use crate::state::activity::{
     Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
 };
 use crate::state::app_state::{Model, Page, Selection};
+use crate::state::comparison::LinkedEnd;
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
+use crate::state::story_editor::StoryEditor;
 use crate::state::variant::OpenVariant;
 use crate::state::{first_run, scenarios, side_panel};
 use crate::text::language::{authored, in_language};
@@ -57,6 +59,7 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
         scenario = scenario.map(without_stale_choices);
     }
     let changed = run.with_scenario(scenario.map_err(LinkError::Scenario)?);
+    page.state::<LinkedEnd>().0.set(route.compared_until.take().unwrap_or_default());
     if opens_viewer(page, &route, &changed) {
         show_story(page, route, changed, left)?;
     } else {

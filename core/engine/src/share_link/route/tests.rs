@@ -65,6 +65,7 @@ fn any_plain_route(chance: &mut Chance) -> Route {
         saved_story: maybe(chance, |_| "1f3a".into()),
         needs_program: chance.once_in(2),
         back: None,
+        compared_until: maybe(chance, |it| Time(it.below(99_000_000))),
         overlay: maybe(chance, |it| it.pick(OVERLAYS).1.clone()),
     }
 }
