@@ -186,6 +186,14 @@ test("the recorded run of a program opens like any other run", async (t) => {
   await page.getByText("S2: S2 waits").waitFor();
   await page.getByRole("group", { name: "Logs, one row per server" }).waitFor();
 
+  // Nobody knows the checks of a program, so the card of its message has only the fields.
+  await command(page, "seek", { t: 21_000 });
+  await page.keyboard.press("m");
+  const card = page.locator(".message-card");
+  await card.getByRole("definition").first().waitFor();
+  assert.equal(await card.getByRole("button", { name: /^(Follow|If it arrived)/ }).count(), 0);
+  await card.getByRole("button", { name: "Close" }).click();
+
   // The past is there. For another future, the page needs the program.
   await command(page, "seek", { t: 10_000 });
   assert.deepEqual(await roles(), ["follower", "follower"]);

@@ -159,7 +159,7 @@ test("Figure 7 with more than twenty waiting messages: each pile can be pressed,
   assert.equal((await state(page)).inFlight, 24);
   for (const pile of await page.locator(".pile").all()) await pile.click({ trial: true });
   await author.pile(1, 7, "Deliver");
-  assert.match(await card(page), /Does entry 10 have prevLogTerm\? No\. It has term 3, not 6\./);
+  assert.match(await card(page), /Does entry 10 \(prevLogIndex\) have prevLogTerm\? No\. It has term 3, not 6\./);
   await page.waitForFunction(() => document.querySelector(".line-to-entry path").getAttribute("d"));
   assert.deepEqual(await page.locator("#server-7 .pick").boundingBox(), row);
   await axe(page);

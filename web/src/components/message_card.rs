@@ -86,10 +86,13 @@ pub fn CardFields(fields: Vec<(Text, Text)>) -> impl IntoView {
     let field = |(name, value): (Text, Text)| {
         let value = t(value);
         let is_long = value.chars().count() > LONG_VALUE;
+        // A list of entries wraps between them, and not inside one.
+        let items =
+            value.split_inclusive([';', '；']).map(|item| view! { <span>{item.to_owned()}</span> }).collect_view();
         view! {
             <div data-long=is_long>
                 <dt>{t(name)}</dt>
-                <dd>{value}</dd>
+                <dd>{items}</dd>
             </div>
         }
     };

@@ -27,7 +27,7 @@ impl Arrival<'_> {
             card.verdict = text!("{server} leads this term itself, and ignores the message.", server);
             return;
         }
-        let question = text!("Does entry {index} have prevLogTerm?", index = previous.index);
+        let question = text!("Does entry {index} (prevLogIndex) have prevLogTerm?", index = previous.index);
         let mut log = self.check(question, self.previous_entry(previous), matches == Some(true), &["previous-matches"]);
         let deleted = self.note(|note| {
             if let Note::Truncates { from, last, theirs } = *note { Some((from, last, theirs)) } else { None }
