@@ -74,10 +74,12 @@ fn handle_event(page: Page, event: &Event) {
             }
         }
         "pointerdown" => {
-            if let Some(picture) = picture_outside_servers(&target) {
-                let event: &PointerEvent = event.unchecked_ref();
-                let message = if event.button() == 0 { message_under(page, &picture, event) } else { None };
+            let event: &PointerEvent = event.unchecked_ref();
+            if let (Some(picture), 0) = (closest(&target, ".picture"), event.button()) {
+                let message = message_under(page, &picture, event);
                 page.update(|model| model.pressed_message = message);
+            }
+            if let Some(picture) = picture_outside_servers(&target) {
                 wall_gesture::begin(page, &picture, event);
             }
         }

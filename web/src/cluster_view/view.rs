@@ -116,8 +116,7 @@ fn server_of(event: &Event) -> Option<Selection> {
 /// Opens the menu or the card of what is under the pointer. A click beside everything clears the selection.
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
-    let message = || message_under(page, &svg, event).map(Selection::Message);
-    match server_of(event).or_else(message) {
+    match message_under(page, &svg, event).map(Selection::Message).or_else(|| server_of(event)) {
         _ if wall_gesture::drawn(page) => {}
         Some(chosen) => open_menu(page, chosen, event),
         None if event.type_() == "click" && !is_on_logs(event) => page.clear_selection(),
@@ -128,9 +127,22 @@ fn press(page: Page, event: &MouseEvent) {
 /// Returns the message that a press in the picture hits.
 pub fn message_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<u64> {
     let at = point_in(svg, event.client_x(), event.client_y());
-    let is_on_client = browser::target(event).is_some_and(|target| browser::closest(&target, ".client").is_some());
-    let reach = if page.playing.get_untracked() && !is_on_client { NEAR_MOVING_MESSAGE } else { NEAR_MESSAGE };
+    let target = browser::target(event)?;
+    let is_playing = page.playing.get_untracked();
+    let reach = match browser::closest(&target, ".server") {
+        // A moving message crosses the invisible bridge from a server to its words.
+        Some(server) if is_playing && browser::closest(&target, ".hit").is_some() && !is_centred(&server, event) => 0.0,
+        Some(_) => return None,
+        None if is_playing && browser::closest(&target, ".client").is_none() => NEAR_MOVING_MESSAGE,
+        None => NEAR_MESSAGE,
+    };
     page.with(|model| model.cluster_screen.picture.message_at(at, reach))
+}
+
+/// Returns true for a press on the very middle of a control, where assistive software clicks.
+fn is_centred(control: &Element, event: &MouseEvent) -> bool {
+    let area = control.get_bounding_client_rect();
+    (f64::from(event.client_x()) - area.left().midpoint(area.right())).abs() < 2.0
 }
 
 fn is_on_logs(event: &Event) -> bool {
