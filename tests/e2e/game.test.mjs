@@ -290,3 +290,13 @@ test("a message of a pile unfolds into its fields, and shows its checks only aft
   await makeMoves(page, "d131");
   assert.equal(await page.locator(".message-card").count(), 0, "a folded message opens no card");
 });
+
+test("at 200 % zoom, a level shows all three servers", async (t) => {
+  const page = await openPage(t, { ...STILL, hash: "#level=two-votes", viewport: { width: 640, height: 400 } });
+  await page.locator("#server-3").waitFor();
+  const strip = await page.locator(".level-strip").boundingBox();
+  for (const server of await page.locator(".server .pick").all()) {
+    const { x, y, width, height } = await server.boundingBox();
+    assert.ok(y >= 0 && y + height <= 400 && (y + height <= strip.y || x + width <= strip.x), JSON.stringify({ x, y }));
+  }
+});
