@@ -32,12 +32,14 @@ test("the old-term commit is found and made short, and opens as a scenario", asy
   await open.press("Enter");
   await page.getByText("Found: commit-old-term violates Leader Completeness").first().waitFor();
   await banner(page).waitFor();
+  await until(page, "it plays by itself", (now) => now.t > 0);
   await speed(page, "10×");
   for (let stops = 0; stops < 8 && !(await fall(page).count()); stops += 1) {
     await play(page);
     await until(page, "it stops", ({ playing }) => !playing);
   }
   await fall(page).getByText(/Leader Completeness is violated/).waitFor();
+  assert.equal(await page.locator(".story > li", { hasText: /Leader Completeness is violated/ }).count(), 1);
 });
 
 test("a search finds how a rule of the reader fails", async (t) => {
@@ -74,7 +76,7 @@ test("a search can be cancelled, the picture goes on meanwhile, and other rules 
 
 test("from the moment that is shown: what was there stays, and the rest is found", async (t) => {
   const text = "raft 1\nservers 3\nseed 3\nbug no-uptodate-check\nat 400ms write x=1\n";
-  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1s` });
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=1s`, reducedMotion: "reduce" });
   await page.keyboard.press("!");
   await button(hunt(page), "Options").click();
   await hunt(page).getByRole("combobox", { name: "From" }).selectOption("this run at this time");

@@ -137,7 +137,7 @@ settings! {
         field: slow_share,
         takes: Percent,
         default: (1 %),
-        does: "Share of slow disk writes (`fsync-slow`) and of slow messages (`latency-slow`).",
+        does: "Share of the disk writes and messages that are slow, if a slow one has a duration.",
     }
     "disk-blocks" {
         change: DiskBlocks(bool),

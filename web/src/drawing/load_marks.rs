@@ -1,11 +1,11 @@
 //! The changes and faults that the charts of a load mark.
 
+use std::mem::discriminant;
 use std::ops::Range;
 
 use raft_core::{Note, Time};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_picture::text::grouped;
-use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Change, text};
 
@@ -71,8 +71,29 @@ pub fn place_names(names: &[(f64, f64)], row_width: f64) -> Vec<Option<Range<f64
 fn mark(moment: &[ListedRecord]) -> Option<LoadMark> {
     let changes = moment.iter().filter_map(|item| Some((&item.record, describe(&item.record.what)?)));
     let (record, (kind, name)) = changes.max_by_key(|(_, (kind, _))| *kind)?;
-    let name = describe_links(&record.what, moment).unwrap_or(name);
+    let name = describe_links(&record.what, moment).or_else(|| describe_servers(&record.what, moment)).unwrap_or(name);
     Some(LoadMark { at: record.at, name, kind })
+}
+
+/// Counts the servers to which the same thing happens at one moment; `None` for a single one.
+fn describe_servers(what: &What, moment: &[ListedRecord]) -> Option<Text> {
+    let mut alike = Vec::new();
+    for other in moment.iter().map(|item| &item.record.what) {
+        if let What::Crashed(id, _) | What::Paused(id) | What::Restarted(id) | What::Resumed(id) = other
+            && discriminant(other) == discriminant(what)
+            && !alike.contains(id)
+        {
+            alike.push(*id);
+        }
+    }
+    let count = alike.len();
+    match what {
+        _ if count < 2 => None,
+        What::Crashed(..) => Some(text!("{count} servers crash", count)),
+        What::Paused(_) => Some(text!("{count} servers pause", count)),
+        What::Restarted(_) => Some(text!("{count} servers restart", count)),
+        _ => Some(text!("{count} servers resume", count)),
+    }
 }
 
 /// Names all links that get the same setting at one moment, because each direction has a record of its own.
@@ -125,11 +146,9 @@ fn describe(what: &What) -> Option<(MarkKind, Text)> {
     })
 }
 
-/// Names a setting as its control does. Its record has only the words of a scenario, such as `fsync 2ms on S1`.
+/// Names a setting as its control does.
 fn describe_setting(words: &str) -> Option<(MarkKind, Text)> {
-    let (name, rest) = words.split_once(' ')?;
-    let (value, scope) = rest.split_once(" on ").map_or((rest, None), |(value, scope)| (value, Some(scope)));
-    let change = Setting::find(name)?.read(value).ok()?;
+    let (change, scope) = setting_text::read_recorded(words)?;
     if let Change::Load(rate) = change {
         return Some((MarkKind::Load, text!("{rate} writes/s", rate = grouped(rate.into()))));
     }
@@ -152,7 +171,7 @@ mod tests {
     use crate::state::playback::Playback;
 
     #[test]
-    fn a_mark_names_a_setting_as_its_control_does() {
+    fn a_mark_names_all_changes_of_a_kind_in_the_words_of_their_control() {
         for (actions, name) in [
             ("set fsync 2ms", "Disk write 2 ms"),
             ("set fsync 20ms on S2", "S2: Disk write 20 ms"),
@@ -161,6 +180,8 @@ mod tests {
             ("set batch 32", "Entries per message 32"),
             ("set replication pipelined", "Pipelined"),
             ("set backtrack term", "Log repair by term"),
+            ("crash S3", "S3 crashes"),
+            ("crash S1\ncrash S2\ncrash S3", "3 servers crash"),
             ("set load off", "0 writes/s"),
             ("set load 3000/s\nset ordered-links on", "3,000 writes/s"),
             ("set latency 50ms on S1->S2\nset latency 50ms on S2->S1", "S1–S2: Network latency 50 ms"),

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_explain::narration::{Weight, line_at, own_rule};
+use raft_sim_explain::narration::{Weight, line, line_at, own_rule};
 use raft_sim_scenario::Scenario;
 
 use crate::dom::scheduler;
@@ -14,7 +14,7 @@ use crate::dom::signal::SetIfNew as _;
 use crate::drawing::history::{ListedRecord, main_records};
 use crate::state::app_state::{EventLine, EventList, Model, Page};
 use crate::state::playback::Playback;
-use crate::text::common;
+use crate::text::{common, setting_text};
 
 /// The number of lines before the present moment, and after it. Each additional page adds twice as many.
 const BEFORE: usize = 60;
@@ -172,18 +172,29 @@ fn around(
 /// Returns the line of a record, if it has its own. `place` is the number of the record in the run.
 fn line_of_record(scenario: &Scenario, records: &[impl Borrow<Record>], n: usize, place: usize) -> Option<EventLine> {
     let (record, line) = (records[n].borrow(), line_at(records, n)?);
+    let title = match &record.what {
+        What::Says(note) if repeats_event(note, record, &records[..n]) => return None,
+        What::Changed(statement) => setting_text::event_line(statement).unwrap_or(line.text),
+        _ => line.text,
+    };
     // These reasons are those of Raft. A program may have others, and may not have written its state to disk.
     let is_unknown = scenario.programs.are_needed() && matches!(record.what, What::Decided(..) | What::Crashed(_, 0));
     Some(EventLine {
         place,
         event: record.event,
         at: common::stamp(record.at),
-        title: line.text,
+        title,
         detail: own_rule(record, scenario).or(line.why).filter(|_| !is_unknown).unwrap_or_default(),
         section: line.section,
         is_important: line.weight == Weight::Story,
         note: record.what.is_text() || matches!(record.what, What::Marks(_)),
     })
+}
+
+/// Returns true if a note is the very sentence of an event of its moment, as in a run that the search has found.
+fn repeats_event(note: &str, own: &Record, earlier: &[impl Borrow<Record>]) -> bool {
+    let of_moment = earlier.iter().rev().map(Borrow::borrow).take_while(|record| record.at == own.at);
+    of_moment.take(BEFORE).any(|record| !record.what.is_text() && line(record).text.as_str() == note)
 }
 
 /// Adds the remaining lines if the reader has stayed at this moment.

@@ -24,7 +24,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::signal::react;
 use crate::dom::widgets::{Expander, NotLoaded};
 use crate::dom::{browser, js, lazy_script};
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Model, Page, use_page};
 use crate::state::side_panel::EVENT_LIST;
 use crate::state::tasks::Task;
 use crate::text::language::t;
@@ -223,6 +223,10 @@ fn open(page: Page, found: &Finding) {
     let text = named.map_or_else(|| found.scenario.clone(), |parsed| labels.format(&parsed.scenario));
     page.dispatch(Task::OpenText(text, view));
     page.panel.set(EVENT_LIST);
+    // Playing would cancel a long seek to the beginning of the finding.
+    if !browser::reduced_motion() && !page.with(Model::is_seeking) {
+        page.play();
+    }
     browser::focus_soon("play");
 }
 

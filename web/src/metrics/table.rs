@@ -161,7 +161,7 @@ fn lag_rows(report: &Report, world: &World) -> Vec<Row> {
         rows.push(Row {
             figures: now_and_peak(grouped(server.lag.into()), grouped(server.most_lag.into())),
             about: text!(
-                "The committed entries that {server} lacks. It has stored {entries} entries, and missed {missed} heartbeats.",
+                "The picture’s “behind” also counts uncommitted entries. {server} has stored {entries} entries, and missed {missed} heartbeats.",
                 server = &name,
                 entries = grouped(server.entries),
                 missed = grouped(server.missed_heartbeats)

@@ -48,7 +48,7 @@ pub fn section(section: Section) -> &'static str {
         Section::Elections => "Elections",
         Section::Writes => "Writes",
         Section::Network => "Network",
-        Section::Lag => "Lag of each follower, in entries",
+        Section::Lag => "Committed entries that each follower lacks",
     }
 }
 

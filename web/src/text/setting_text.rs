@@ -59,6 +59,23 @@ pub fn change(change: &Change) -> Text {
     }
 }
 
+/// Reads the words in the record of a changed setting, such as `fsync 2ms on S1`. Returns the change and its scope.
+pub fn read_recorded(words: &str) -> Option<(Change, Option<&str>)> {
+    let (name, rest) = words.split_once(' ')?;
+    let (value, scope) = rest.split_once(" on ").map_or((rest, None), |(value, scope)| (value, Some(scope)));
+    Some((Setting::find(name)?.read(value).ok()?, scope))
+}
+
+/// Returns the line of the event list for the statement `set …`, in the words of the setting's control.
+pub fn event_line(statement: &str) -> Option<Text> {
+    let (changed, scope) = read_recorded(statement.strip_prefix("set ")?)?;
+    let setting = change(&changed);
+    Some(match scope {
+        Some(scope) => text!("Setting changed for {scope}: {setting}.", scope = Text::verbatim(scope), setting),
+        None => text!("Setting changed: {setting}.", setting),
+    })
+}
+
 /// Returns an exact value: `10 to 20 ms`, `3,000`, `64 KiB`. Times are always in milliseconds, which is also the unit
 /// of a typed number.
 pub fn value(change: &Change) -> Text {
