@@ -239,3 +239,17 @@ for (const query of ["", "?embed=1&poster=0&settings=loss"]) {
     assert.deepEqual(await steps(page), ["set loss 100%"]);
   });
 }
+
+test("Ctrl+Z undoes a confirmed value, and Events names the setting as its control does", async (t) => {
+  const page = await openPage(t, SANDBOX);
+  await openSettings(page);
+  for (const value of ["7", "9"]) {
+    await field(page, "Disk write").fill(value);
+    await page.keyboard.press("Enter");
+  }
+  await page.keyboard.press("ControlOrMeta+z");
+  await page.getByText(/before your last change/).waitFor();
+  assert.deepEqual(await steps(page), ["set fsync 7ms"]);
+  await page.getByRole("tab", { name: "Events" }).click();
+  await page.getByRole("button", { name: /Setting changed: Disk write 7 ms\./ }).waitFor();
+});

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::key_settings;
-use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
+use crate::dom::{browser, js};
 use crate::saved::offer_view;
 use crate::state::app_state::Page;
 use crate::state::keymap::{self, Command};
@@ -29,9 +29,11 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     page.dialog.set_if_new(None);
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
     let tag = target.as_ref().map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    // A text field has the browser's own undo, and a slider that was just moved has none.
-    let fields = if matches!(command, Command::Undo | Command::Redo) { TEXT_FIELDS } else { "input, textarea, select" };
-    let is_typing = target.is_some_and(|element| browser::closest(&element, fields).is_some());
+    let is_typing = target.is_some_and(|element| match command {
+        // A text field has the browser's own undo. A slider or a confirmed value has changed the run instead.
+        Command::Undo | Command::Redo => browser::closest(&element, TEXT_FIELDS).is_some() && !is_confirmed(&element),
+        _ => browser::closest(&element, "input, textarea, select").is_some(),
+    });
     // A presenter's clicker must go on to the next slide, whichever control of an embed has the focus.
     let is_clicker = page.is_embed && matches!(command, Command::NextSection | Command::PreviousSection);
     if is_typing && pressed != "Escape" && !is_clicker {
@@ -47,6 +49,11 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     if page.command(command) || is_clicker {
         event.prevent_default();
     }
+}
+
+/// Returns true for the field of a setting that shows the run's own value.
+fn is_confirmed(field: &Element) -> bool {
+    field.get_attribute("data-confirmed").is_some_and(|value| js::get(field, "value") == value)
 }
 
 /// Returns the name of a key as the keymap has it.

@@ -122,6 +122,7 @@ pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> imp
                 use:for_code
                 aria-label=t(text!("{name}, value", name = &name))
                 aria-invalid=move || error.with(Option::is_some).to_string()
+                data-confirmed=shown
                 prop:value=shown
                 on:focus=select_all
                 on:keydown=escape
