@@ -9,6 +9,7 @@ import { frames } from "./lib/frames.mjs";
 import { eventually } from "./lib/place.mjs";
 import { button, command, openLink, openSettings, state } from "./lib/play.mjs";
 import { says } from "./lib/viewer.mjs";
+import { keepStop } from "./lib/whiteboard.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {{ t: number, digest: string, messages: string[] }} Seen */
@@ -28,12 +29,6 @@ async function look(page) {
 
 /** @type {(page: Page, seen: Seen, form: string) => Promise<void>} */
 const check = async (page, seen, form) => assert.deepEqual(await eventually(() => look(page), seen), seen, form);
-
-/** @param {Page} page */
-async function openCaptions(page) {
-  await button(page, /^Share$/).click();
-  await button(page.getByRole("dialog"), "Captions …").click();
-}
 
 /**
  * Works at random in the sandbox. Returns the picture under each caption.
@@ -68,13 +63,8 @@ async function writeStory(page, seed) {
     await pass(below(100_000));
     while ((await look(page)).messages.length === 0) await pass(7_000);
     const words = `Caption ${stops.size + 1}.`;
-    const card = page.getByRole("dialog", { name: "Captions" });
-    await openCaptions(page);
-    await card.getByRole("textbox", { name: "Caption", exact: true }).fill(words);
     stops.set(words, await look(page));
-    await button(card, "Save caption").click();
-    await card.getByRole("listitem").filter({ hasText: words }).waitFor();
-    await button(card, "Close").click();
+    await keepStop(page, words);
   }
   return stops;
 }
@@ -86,6 +76,7 @@ async function readStory(page, stops, form) {
     await says(page, words);
     await check(page, seen, `${form}, ${words}`);
   }
+  await page.locator("#story-count", { hasText: "The end" }).waitFor();
 }
 
 for (const seed of [11, 12]) {
@@ -96,8 +87,7 @@ for (const seed of [11, 12]) {
     const last = await look(author);
     await author.getByRole("tab", { name: "Text" }).click();
     const [download] = await Promise.all([author.waitForEvent("download"), button(author, "Download .raft").click()]);
-    await openCaptions(author);
-    await button(author, "Share the story").click();
+    await button(author, /^Share$/).click();
     const { hash } = new URL(await author.locator("#share-link").inputValue());
     await button(author, /^This moment/).click();
     const moment = new URL(await author.locator("#share-link").inputValue()).hash;

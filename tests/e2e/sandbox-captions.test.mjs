@@ -4,8 +4,10 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, command, link, state } from "./lib/play.mjs";
+import { button, command, link, state, until } from "./lib/play.mjs";
 import { embedCode } from "./lib/share.mjs";
+import { says } from "./lib/viewer.mjs";
+import { Author, captionField, keepStop, savedNames, turn } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
@@ -18,28 +20,22 @@ for (const viewport of [
   test(`captions are added, edited and removed at ${viewport.width} px, and the later run stays`, async (t) => {
     const page = await openPage(t, { viewport, hash: `#text=${encodeURIComponent(RUN)}&at=1s` });
     const { digest } = await state(page);
-    await button(page, "Share").click();
-    await button(page, "Captions …").click();
-    const card = page.getByRole("dialog", { name: "Captions" });
-    const row = (words) => card.getByRole("listitem").filter({ hasText: words });
+    const author = new Author(page);
+    assert.equal(await captionField(page).count(), 0, "the editor is closed");
     for (const [time, words] of [
       [100_000, "Elected."],
       [300_000, "Calm."],
     ]) {
       await command(page, "seek", { t: time });
-      await card.getByRole("textbox").fill(words);
-      await button(card, "Save caption").click();
-      await page.getByRole("main").getByText(words).waitFor();
+      await keepStop(page, words);
     }
-    await button(row("Elected."), "Edit caption").click();
-    await card.getByRole("textbox", { name: "Edit caption" }).fill("Chosen.");
-    await button(card.getByRole("list"), "Save caption").click();
-    await row("Chosen.").waitFor();
-    await button(row("Calm."), "Remove").click();
-    await page.getByRole("main").getByText("Calm.").waitFor({ state: "detached" });
+    await author.press("Stop 1: Elected.", "Edit caption");
+    await author.keep("Chosen.");
+    await author.press("Next stop", "Remove stop");
+    await button(page, /^Stop 2/).waitFor({ state: "detached" });
+    assert.match(await captionField(page).inputValue(), /^S1 is the leader/);
     assert.equal((await state(page)).t, 300_000);
-    await button(page, "Step back").click();
-    await button(card, "Share the story").click();
+    await author.press("Make a story", "Share");
     await page.getByRole("button", { name: /^The story 1 stop,/, pressed: true }).waitFor();
     assert.match(await page.locator("#share-text").inputValue(), /at 100ms\n {2}stop Chosen\.\n {2}point messages /);
     const friend = await openPage(t, { url: `${await page.locator("#share-link").inputValue()}&at=1s` });
@@ -49,8 +45,8 @@ for (const viewport of [
 
 test("the link, its preview and the embed follow the choice between the story and this moment", async (t) => {
   const page = await openPage(t, { hash: "#demo=figure-8&at=300ms", stored: ["panel"] });
-  await button(page, "Captions …").click();
-  await button(page, "Share the story").waitFor();
+  await button(page, "Make a story").click();
+  await button(page, /^Stop 1/).waitFor();
   await axe(page);
   await button(page, /^Share$/).click();
   const preview = page.getByRole("group", { name: "What the recipient gets" });
@@ -66,4 +62,51 @@ test("the link, its preview and the embed follow the choice between the story an
     assert.ok((await embedCode(page, "Iframe")).includes(`?embed=1&theme=light${new URL(shared).hash}"`));
   }
   await axe(page);
+});
+
+test("a story ends at its last stop for the reader and on the projector, and can keep running", async (t) => {
+  const page = await openPage(t, { hash: "#sandbox&at=1s", reducedMotion: "reduce" });
+  const author = new Author(page);
+  await author.press(/^Write x/);
+  await keepStop(page, "Not saved yet.");
+  await author.press("Present", "Next →");
+  await says(page, "Not saved yet.");
+  await page.locator("[data-present] #story-count", { hasText: "The end" }).waitFor();
+  await author.press("End the presentation", "Read from the start", "Edit the story", "Link");
+
+  const { hash } = new URL(await page.locator("#share-link").inputValue());
+  const reader = await openPage(t, { hash: `${hash}&stop=end`, reducedMotion: "reduce" });
+  await says(reader, "Not saved yet.");
+  assert.equal((await state(reader)).t, 1_000_000);
+  await new Author(reader).press("Present", "End the presentation", /^Keep running/);
+  await until(reader, "a later time", (now) => now.t > 1_000_000);
+});
+
+test("one story goes on through Auto and By hand, with its draft", async (t) => {
+  const page = await openPage(t, { hash: "#sandbox&at=1s", reducedMotion: "reduce" });
+  const author = new Author(page);
+  await keepStop(page, "First.");
+  await turn(page, true);
+  await author.press(/^Time out/);
+  await author.keep("Second.");
+  await author.press("Deliver one round");
+  await author.type("Caption", "Thi");
+  await turn(page, false);
+  await command(page, "seek", { t: 2_000_000 });
+  assert.equal(await captionField(page).inputValue(), "Thi");
+  await author.keep("Third.");
+  await button(page, "Stop 3: Third.").waitFor();
+  assert.deepEqual(await savedNames(page), ["Third."]);
+});
+
+test("the Enter that confirms a word of an input method keeps no stop", async (t) => {
+  const page = await openPage(t, { hash: "#sandbox&at=1s" });
+  await button(page, "Make a story").click();
+  await captionField(page).fill("");
+  const input = await page.context().newCDPSession(page);
+  await input.send("Input.imeSetComposition", { text: "lingdao", selectionStart: 7, selectionEnd: 7 });
+  await input.send("Input.dispatchKeyEvent", { type: "rawKeyDown", key: "Enter", windowsVirtualKeyCode: 229 });
+  await input.send("Input.insertText", { text: "领导" });
+  await page.keyboard.press("Enter");
+  await button(page, "Stop 1: 领导").waitFor();
 });

@@ -6,22 +6,10 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { settled } from "./lib/place.mjs";
 import { button, command, link, scenario, state } from "./lib/play.mjs";
-import { Author, savedNames, turn } from "./lib/whiteboard.mjs";
+import { Author, captionField, keepStop, savedNames, turn } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 const SANDBOX = { hash: "#tools&at=1s", stored: ["panel"], reducedMotion: "reduce" };
-
-const card = (page) => page.getByRole("dialog", { name: "Captions" });
-const field = (page, name = "Caption") => card(page).getByRole("textbox", { name, exact: true });
-const row = (page, words) => card(page).getByRole("listitem").filter({ hasText: words });
-
-async function caption(page, words) {
-  await button(page, "Captions …").click();
-  await field(page).fill(words);
-  await button(page, "Save caption").click();
-  await row(page, words).waitFor();
-  await button(card(page), "Close").click();
-}
 
 async function reload(page) {
   await settled(page);
@@ -33,7 +21,7 @@ test("a run is saved from its first caption, with later actions, and is one stor
   const page = await openPage(t, SANDBOX);
   await button(page, /^Write x/).click();
   assert.deepEqual(await savedNames(page), []);
-  await caption(page, "Mine.");
+  await keepStop(page, "Mine.");
   await turn(page, true);
   await turn(page, false);
   await button(page, "Add server").click();
@@ -51,16 +39,16 @@ test("a run is saved from its first caption, with later actions, and is one stor
   assert.equal((await state(later)).digest, digest);
   assert.equal(await scenario(later), written);
   await command(later, "seek", { t: 2_000_000 });
-  await caption(later, "More.");
+  await keepStop(later, "More.");
   assert.deepEqual(await savedNames(later), ["More."]);
 });
 
 test("an action before a caption leaves the captioned version saved, and the page leads to it", async (t) => {
   const page = await openPage(t, SANDBOX);
-  await caption(page, "Mine.");
+  await keepStop(page, "Mine.");
   await new Author(page).press(/^Step back/, /^Step back/, /^Step back/, /^Write x/);
   await page.getByText(/The version with them stays saved/).waitFor();
-  await caption(page, "Other.");
+  await keepStop(page, "Other.");
   // Each branch is a story of its own, and a switch overwrites neither.
   for (const words of [/stop Mine\./, /stop Other\./]) {
     await button(page, "1 other branch").click();
@@ -77,9 +65,9 @@ test("an action before a caption leaves the captioned version saved, and the pag
 
 test("captions that are all reworded in the Text tab are saved beside the old ones, and can be presented", async (t) => {
   const page = await openPage(t, SANDBOX);
-  await caption(page, "Old first.");
+  await keepStop(page, "Old first.");
   await command(page, "seek", { t: 2_000_000 });
-  await caption(page, "Old last.");
+  await keepStop(page, "Old last.");
   const reworded = (await scenario(page)).replaceAll("Old", "New");
   await page.getByRole("tab", { name: "Text" }).click();
   await page.getByRole("textbox", { name: "Text of this run" }).fill(reworded);
@@ -89,48 +77,51 @@ test("captions that are all reworded in the Text tab are saved beside the old on
   await page.locator("#story-says", { hasText: "New" }).waitFor();
 });
 
-test("drafts survive Escape, Share and a reload, and Undo brings a removed caption back", async (t) => {
+test("drafts survive a closed editor, Share and a reload, and Undo brings a removed caption back", async (t) => {
   const run = "raft 1\nservers 3\nat 100ms note A note.\nat 200ms stop A stop.\npoint S1\n";
   const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(run)}&at=1s` });
-  const drafts = () =>
-    card(page)
-      .getByRole("textbox")
-      .evaluateAll((all) => all.map(({ value }) => value));
+  const author = new Author(page);
+  const stops = page.getByRole("group", { name: "Stops", exact: true }).getByRole("button");
+  const drafts = async () => {
+    const found = [];
+    await settled(page);
+    for (const stop of await stops.all()) {
+      await stop.click();
+      found.push(await captionField(page).inputValue());
+    }
+    await command(page, "seek", { t: 1_000_000 });
+    return [...found, await captionField(page).inputValue()];
+  };
   const written = await scenario(page);
-  await button(page, "Captions …").click();
-  await field(page).pressSequentially("Half a ");
-  for (const words of ["A note.", "A stop."]) {
-    await button(row(page, words), "Edit caption").click();
-    await field(page, "Edit caption").last().fill(`${words} And`);
+  await author.press("Make a story");
+  await author.type("Caption", "Half a ");
+  for (const [index, words] of ["A note.", "A stop."].entries()) {
+    await author.press(`Stop ${index + 1}: ${words}`, "Edit caption");
+    await author.type("Caption", `${words} And`);
   }
-  const typed = ["Half a ", "A note. And", "A stop. And"];
-  await page.keyboard.press("Escape");
-  await button(page, "Captions …").click();
+  const typed = ["A note. And", "A stop. And", "Half a "];
+  await author.press("Make a story", "Make a story");
   assert.deepEqual(await drafts(), typed);
-  await button(page, "Share the story").click();
+  await author.press("Link");
   await page.locator("#share-link").waitFor();
   await reload(page);
-  await button(page, "Captions …").click();
-  await card(page).getByText("Saved", { exact: true }).waitFor();
+  await page.getByText("Saved", { exact: true }).waitFor();
   assert.deepEqual(await drafts(), typed);
   await axe(page);
 
-  for (const left of [["Half a ", "A stop. And"], ["Half a "]]) {
-    await button(card(page), "Remove").click();
-    await settled(page);
+  for (const left of [["A stop. And", "Half a "], ["Half a "]]) {
+    await author.press(/^Stop 1/, "Cancel", "Remove stop");
     assert.deepEqual(await drafts(), left);
   }
-  await new Author(page).press("Undo", "Undo", "Redo", "Undo");
-  assert.deepEqual(await drafts(), typed);
-  await button(card(page), "Cancel").click();
-  await row(page, "A note.").waitFor();
-  await button(card(page), "Close").click();
+  await author.press("Undo", "Undo", "Redo", "Undo", "Stop 2: A stop.");
+  assert.equal(await captionField(page).inputValue(), "A stop. And");
+  await author.press("Make a story");
   assert.equal(await scenario(page), written);
-  assert.equal((await state(page)).t, 1_000_000);
+  await command(page, "seek", { t: 1_000_000 });
 
   await page.evaluate(() => void Object.defineProperty(window, "localStorage", { value: null }));
   await button(page, "Crash leader").click();
   await page.getByText("This story is not saved.").waitFor();
-  await button(page, "Captions …").click();
-  await button(card(page), "Save it as a file").waitFor();
+  await button(page, "Make a story").click();
+  await button(page, "Save it as a file").waitFor();
 });

@@ -322,9 +322,9 @@ test("only an edit replaces an edited autosave", async (t) => {
   await until(page, "the last edit", (now) => now.digest === digest);
 });
 
-for (const [name, dialog, field, press] of [
-  ["a run", "Save in this browser", "Name of this run", "Save this run"],
-  ["a caption", "Captions …", "Caption", "Save caption"],
+for (const [name, way, field, press] of [
+  ["a run", ["Share", "Save in this browser"], "Name of this run", "Save this run"],
+  ["a caption", ["Make a story"], "Caption", "Keep this stop"],
 ]) {
   test(`saving ${name} asks for persistent storage, and the list advises an export`, async (t) => {
     const page = await openPage(t, { hash: "#tools&at=1s" });
@@ -335,8 +335,7 @@ for (const [name, dialog, field, press] of [
         throw new TypeError("refused");
       };
     });
-    await button(page, "Share").click();
-    await button(page, dialog).click();
+    for (const name of way) await button(page, name).click();
     await page.getByRole("textbox", { name: field, exact: true }).fill("Mine");
     assert.equal(await page.evaluate(() => window.requests), 0);
     await button(page, press).click();

@@ -16,6 +16,7 @@ import { button } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
 import { says } from "./lib/viewer.mjs";
+import { keepStop } from "./lib/whiteboard.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const CAPTION = "The cluster has a leader.";
@@ -52,11 +53,8 @@ async function serve(t) {
 }
 
 async function captionAndShare(page) {
+  await keepStop(page, CAPTION);
   await button(page, "Share").click();
-  await button(page, "Captions …").click();
-  await page.locator(".captions-card").getByRole("textbox").fill(CAPTION);
-  await button(page, "Save caption").click();
-  await button(page, "Share the story").click();
 }
 
 async function save(t, page) {

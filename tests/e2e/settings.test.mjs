@@ -86,7 +86,7 @@ async function openShared(t, page) {
 test("the mouse alone overloads a cluster, pipelines it and crashes its leader, and the link repeats it", async (t) => {
   const page = await openPage(t, SANDBOX);
   const panel = await openSettings(page);
-  for (const name of ["Go to …", "Captions …", "Show the space-time diagram"]) await button(page, name).waitFor();
+  for (const name of ["Go to …", "Show the space-time diagram"]) await button(page, name).waitFor();
   await drag(page, "Writes per second", "500");
   await panel.getByText(/^Also switched on for the load: group commit/).waitFor();
   assert.ok((await commitRate(page, 1)) > 450);

@@ -12,6 +12,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { button, command, openLink, raftlab, state } from "./lib/play.mjs";
 import { DIST, serveHost, serveSite } from "./lib/server.mjs";
 import { chooseForm, embedCode, shownPicture } from "./lib/share.mjs";
+import { keepStop } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
@@ -188,11 +189,8 @@ test("the link, the iframe and the file of a chapter open the chapter", async (t
 
 test("a captioned sandbox run gets a title, which its link, embed and files carry", async (t) => {
   const page = await openPage(t, { hash: "#sandbox&at=500ms" });
+  await keepStop(page, "A leader.");
   await button(page, "Share").click();
-  await button(page, "Captions …").click();
-  await page.locator(".captions-card").getByRole("textbox").fill("A leader.");
-  await button(page, "Save caption").click();
-  await button(page, "Share the story").click();
   const { t: time, digest } = await state(page);
   await page.locator("#share-link").waitFor();
   await chooseForm(page, "Picture");

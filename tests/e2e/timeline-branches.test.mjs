@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { button, goTo, inWords, leader, openSettings, pause, playUntil, scenario, scrubTo, speed, state, until } from "./lib/play.mjs";
+import { keepStop } from "./lib/whiteboard.mjs";
 
 const openPage = pages({ before, after });
 
@@ -105,10 +106,7 @@ test("a notice undoes an action in the past, and Ctrl+Z undoes captions, setting
   await until(page, "the old future", (now) => now.t === 900_000);
 
   const beforeCaption = await moment();
-  await button(page, "Captions …").click();
-  await page.getByRole("textbox", { name: "Caption" }).fill("Look.");
-  await button(page, "Save caption").click();
-  await button(page.getByRole("dialog", { name: "Captions" }), "Close").click();
+  await keepStop(page, "Look.");
   await goTo(page, 1_000_000);
   const beforeSetting = await moment();
   const slider = (await openSettings(page)).getByRole("slider", { name: "Lost messages" });

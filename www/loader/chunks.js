@@ -33,7 +33,7 @@ const FIRST_FILE = "playground_bg.wasm";
 
 /** The elements that open a tool. */
 const TOOL_BUTTONS =
-  ":is(.top, .pops) [aria-haspopup=dialog], .chooser, [role=search], #open-settings, .tabs > :not(#tab-story, #tab-details), .way-on:nth-child(n + 3):not([href='#board'])";
+  ":is(.top, .pops) [aria-haspopup=dialog], .chooser, .story-toggle, [role=search], #open-settings, .tabs > :not(#tab-story, #tab-details), .way-on:nth-child(n + 3):not([href='#board'])";
 
 /** A pointer or the focus that rests on a button for this many milliseconds is not just passing. */
 const REST_TIME = 300;

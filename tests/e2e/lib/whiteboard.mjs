@@ -141,3 +141,13 @@ export async function turn(page, byHand) {
 /** The names of the saved runs, the latest first. */
 export const savedNames = (page) =>
   page.evaluate(() => JSON.parse(localStorage["raft-playground.saved"] ?? "{}").runs?.map(({ name }) => name) ?? []);
+
+/** The field of the story editor. */
+export const captionField = (page) => page.getByRole("textbox", { name: "Caption", exact: true });
+
+/** Keeps a stop in the sandbox, and first opens the editor if it is closed. */
+export async function keepStop(page, caption) {
+  const toggle = page.getByRole("button", { name: "Make a story" });
+  if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+  await new Author(page).keep(caption);
+}

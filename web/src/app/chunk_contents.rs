@@ -11,9 +11,7 @@ use super::bars::OpenCard;
 use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
 use super::dialogs::{self, OpenDialog};
 use super::embed_dashboard::EmbedDashboard;
-use super::{
-    captions_view, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
-};
+use super::{commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame};
 use crate::answers::chunks::AnswerTools;
 use crate::components::load_charts::LoadCharts;
 use crate::components::term_view::GlossaryCards;
@@ -30,7 +28,8 @@ split_functions! {
         dialog = |dialog| view! { <OpenDialog dialog /> }.into_any();
         card = |popover| view! { <OpenCard popover /> }.into_any();
         panel = side_panel::tool_panel;
-        story_session = || captions_view::StorySession().into_any();
+        story_session = || whiteboard_frame::StorySession().into_any();
+        story_editor = || whiteboard_frame::SandboxStoryEditor().into_any();
         highlight_panel = || highlights::view::HighlightPanel().into_any();
         embed_dashboard = || EmbedDashboard().into_any();
         library_parts = || library::LibraryParts().into_any();

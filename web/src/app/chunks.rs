@@ -33,6 +33,7 @@ split_points! {
         card: fn(Popover) -> AnyView;
         panel: fn(PanelId) -> &'static Panel;
         story_session: fn() -> AnyView;
+        story_editor: fn() -> AnyView;
         highlight_panel: fn() -> AnyView;
         embed_dashboard: fn() -> AnyView;
         library_parts: fn() -> AnyView;

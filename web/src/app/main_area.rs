@@ -109,7 +109,7 @@ fn MainAreaNotes() -> impl IntoView {
         let scenario = page.scenario();
         let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
         let has_texts = actions.any(Action::makes_stop);
-        if has_texts { "notes with-texts" } else { "notes" }
+        if has_texts && !page.shows_story_editor() { "notes with-texts" } else { "notes" }
     };
     // A scenario can start with logs that Raft cannot produce. The check for this needs a download, so the library's
     // own scenarios skip it.
@@ -214,8 +214,15 @@ fn ExamHalt() -> impl IntoView {
 #[component]
 fn NextNote() -> impl IntoView {
     let page = use_page();
-    // A violation has its own card.
-    let waits = Memo::new(move |_| page.halt.with_some(|halt| *halt != Halt::Violated));
+    let is_caption = move |said: &String| page.read(Playback::captions).iter().any(|(_, caption)| caption == said);
+    // A violation has its own card, and the story editor shows the captions.
+    let waits = Memo::new(move |_| {
+        page.halt.with_some(|halt| match halt {
+            Halt::Violated => false,
+            Halt::Said(said) => !(page.shows_story_editor() && is_caption(said)),
+            Halt::Asked(_) => true,
+        })
+    });
     let note = move || {
         let is_halted = waits.get();
         if page.is_drawing.get() {

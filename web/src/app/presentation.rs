@@ -77,14 +77,25 @@ pub fn toggle(page: Page) {
         .sandbox()
         .is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.as_deref().is_none_or(is_own_version));
     if starts && is_plain_sandbox && page.can_open_in_viewer() {
-        page.open_in_viewer(page.read(|playback| playback.stops_passed()));
-        afterwards.replace(Some((activity, page.visit.get_untracked())));
+        open_viewer(page, page.read(|playback| playback.stops_passed()));
     } else if let Some((sandbox, visit)) = afterwards.take()
         && visit == page.visit.get_untracked()
     {
         page.leave_viewer_for(sandbox);
     }
     page.present(starts);
+}
+
+/// Presents the story of the editor from its beginning.
+pub fn present_story(page: Page) {
+    open_viewer(page, 0);
+    page.present(true);
+}
+
+fn open_viewer(page: Page, position: usize) {
+    let sandbox = untrack(|| page.activity());
+    page.open_in_viewer(position);
+    page.state::<SandboxAfterwards>().0.replace(Some((sandbox, page.visit.get_untracked())));
 }
 
 /// Gives the layout of a presentation the whole screen and the theme for projectors.

@@ -72,7 +72,7 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
     let page = use_page();
     let edit = move || {
         page.version.track();
-        (page.is_in_viewer() && page.labelled().is_drawn()).then(|| {
+        (page.is_in_viewer() && page.can_edit_story()).then(|| {
             view! {
                 <button class="quiet edit-copy" on:click=move |_| page.edit_story()>
                     {t(page.edit_label())}

@@ -1,4 +1,5 @@
 //! The layout of the whiteboard, the editor of stories: its header, the task of an exercise, and other features' tools.
+//! The sandbox gets its caption field and its strip of stops from here, too.
 
 use leptos::prelude::*;
 use raft_sim_scenario::text;
@@ -6,10 +7,12 @@ use raft_sim_scenario::text;
 use super::chunks::TOOLS;
 use super::header::{Brand, HelpAndShare, SafetySign};
 use super::main_area::PictureArea;
+use super::presentation::present_story;
 use crate::cluster_view::tools::DrawWallButton;
 use crate::components::mode_switch::ModeSwitch;
 use crate::components::place_link::{BackLink, ReadButton};
 use crate::components::popover::PopoverButton;
+use crate::dom::browser;
 use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::exercise::view::ExerciseCard;
@@ -18,16 +21,17 @@ use crate::saved::stories_view::RecentStories;
 use crate::state::app_state::use_page;
 use crate::state::keymap::Command;
 use crate::state::popover::Popover;
+use crate::state::story_editor::StoryEditor;
 use crate::text::common;
 use crate::text::language::t;
 use crate::timeline::transport::PlaygroundLink;
 use crate::whiteboard::session::StoryStore;
-use crate::whiteboard::story;
 use crate::whiteboard::strip_view::StoryStrip;
 use crate::whiteboard::view::{SavedWorkButton, StoryTitle, Whiteboard};
+use crate::whiteboard::{sandbox, story};
 
 /// The store of all stories, also of those from the sandbox.
-pub(super) const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
+const STORE: StoryStore = StoryStore { load: store::load_story, save: store::save_story };
 
 /// The parts of the whiteboard.
 #[component]
@@ -78,8 +82,24 @@ pub fn WhiteboardParts() -> impl IntoView {
             </nav>
         </When>
         <Whiteboard picture=PictureArea tools=NetworkTools stories=RecentStories />
-        <StoryStrip />
+        <StoryStrip present=present_story />
     }
+}
+
+/// Saves each change of the sandbox's story, also while the editor is closed. It shows nothing.
+#[component]
+pub fn StorySession() -> impl IntoView {
+    sandbox::follow(use_page(), STORE);
+}
+
+/// The editor under the sandbox.
+#[component]
+pub fn SandboxStoryEditor() -> impl IntoView {
+    // The field itself would swallow the sandbox's keys, and open the keyboard of a phone.
+    if use_page().state::<StoryEditor>().wants_focus.take() {
+        browser::focus_soon("story-strip");
+    }
+    view! { <StoryStrip present=present_story /> }
 }
 
 /// The button that opens the rules and the protocol settings. It says whether a rule is broken.

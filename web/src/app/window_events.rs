@@ -1,6 +1,5 @@
 //! The listeners on the window: keyboard shortcuts, and the click outside a popover that closes it.
 
-use leptos::prelude::*;
 use leptos::web_sys::{Element, KeyboardEvent};
 
 use super::key_settings;
@@ -9,7 +8,6 @@ use crate::dom::{browser, js};
 use crate::saved::offer_view;
 use crate::state::app_state::Page;
 use crate::state::keymap::{self, Command};
-use crate::state::popover::Popover;
 
 const TEXT_FIELDS: &str = "textarea, [contenteditable], input:not([type=range], [type=checkbox], [type=radio])";
 
@@ -69,11 +67,8 @@ fn name_of_key(event: &KeyboardEvent) -> String {
 pub fn close_outside(page: Page, target: Option<Element>) {
     offer_view::follow(page);
     let Some(element) = target else { return };
-    let Some(popover) = page.popover.get_untracked() else { return };
-    // The author of captions moves through the run and acts on it while their card is open.
-    let stays_open = popover == Popover::Captions;
     let is_on_card_or_button = browser::closest(&element, ".pops, .fault[aria-haspopup]").is_some();
-    if !stays_open && !is_on_card_or_button {
-        page.popover.set(None);
+    if !is_on_card_or_button {
+        page.popover.set_if_new(None);
     }
 }

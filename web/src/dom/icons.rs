@@ -78,6 +78,12 @@ pub fn UndoIcon() -> impl IntoView {
     view! { <FullIcon d="M6 1v3.5h4a5 5 0 0 1 0 10H5v-2h5a3 3 0 0 0 0-6H6V10L.5 5.5z" /> }
 }
 
+/// A pencil.
+#[component]
+pub fn PencilIcon() -> impl IntoView {
+    view! { <FullIcon d="M1 15l1-4 7.5-7.5 3 3L5 14zM10.5 2.5L12 1l3 3-1.5 1.5z" /> }
+}
+
 const HAND: &str = "M5 9V4.2a1.1 1.1 0 012.2 0V8m0-.5V2.6a1.1 1.1 0 012.2 0V8m0-.4V3.4a1.1 1.1 0 012.2 0V9\
                     m0-3.4a1.1 1.1 0 012.2 0V10c0 3-1.6 5-4.6 5-2.6 0-3.6-1.2-4.7-3L3 9.3a1.1 1.1 0 011.8-1.2z";
 

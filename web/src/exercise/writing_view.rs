@@ -13,7 +13,7 @@ use crate::state::playback::Playback;
 use crate::state::quiz::Asked;
 use crate::text::language::t;
 
-/// A [`DraftField`] that keeps its own draft.
+/// A text field with its button, which is active while the text differs from the saved one.
 #[component]
 fn WritingField(
     /// Its name for screen readers.
@@ -34,30 +34,13 @@ fn WritingField(
             kept.set(saved);
         }
     });
-    let save = move |text: String| {
+    let too_long = Memo::new(move |_| typed.with(|typed| texts::too_long(typed)));
+    let is_spent = move || typed.get().trim() == kept.get().trim() || too_long.with(Option::is_some);
+    let press = move |_| {
+        let text = typed.get_untracked();
         save(&text);
         kept.set(text);
     };
-    view! { <DraftField name placeholder words typed saved=kept input=move |text| typed.set(text) save /> }
-}
-
-/// A text field with its button, which is active while the text differs from the saved one.
-#[component]
-pub fn DraftField(
-    /// Its name for screen readers.
-    #[prop(into)]
-    name: Text,
-    placeholder: Option<&'static str>,
-    /// The text of its button.
-    words: &'static str,
-    #[prop(into)] typed: Signal<String>,
-    #[prop(into)] saved: Signal<String>,
-    input: impl Fn(String) + 'static,
-    save: impl Fn(String) + 'static,
-) -> impl IntoView {
-    let too_long = Memo::new(move |_| typed.with(|typed| texts::too_long(typed)));
-    let is_spent = move || typed.get().trim() == saved.get().trim() || too_long.with(Option::is_some);
-    let press = move |_| save(typed.get_untracked());
     view! {
         <div class="writing">
             <textarea
@@ -65,7 +48,7 @@ pub fn DraftField(
                 placeholder=placeholder.map(t)
                 rows="2"
                 prop:value=move || typed.get()
-                on:input=move |event| input(event_target_value(&event))
+                on:input=move |event| typed.set(event_target_value(&event))
             />
             <button class=move || if is_spent() { "primary spent" } else { "primary" } disabled=is_spent on:click=press>
                 {t(words)}

@@ -17,7 +17,6 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::link_base;
 use crate::state::mode::ByHand;
 use crate::state::playback::{self, Playback};
-use crate::state::share_form::AsksForStory;
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -30,15 +29,15 @@ pub fn stops(page: Page) -> Vec<StopText> {
     if is_told { stops_in(&page.labelled()) } else { Vec::new() }
 }
 
-/// Returns true if the dialog opens with the story. Whoever explores a run shares a moment, unless they have asked.
+/// Returns true if the dialog opens with the story. Whoever only explores a run shares a moment.
 pub fn begins_with_story(page: Page) -> bool {
-    let is_asked = page.state::<AsksForStory>().0.take();
     let is_usual = match page.layout.get_untracked() {
-        Layout::Tools | Layout::Answer | Layout::Present => false,
+        Layout::Tools => untrack(|| page.shows_story_editor() || page.saved_story().is_some()),
+        Layout::Answer | Layout::Present => false,
         Layout::Whiteboard => page.story_route().view.at.is_none(),
         _ => true,
     };
-    page.has_lesson() || ((is_asked || is_usual) && !stops(page).is_empty())
+    page.has_lesson() || (is_usual && !stops(page).is_empty())
 }
 
 /// Returns the name of the open run in the library, if it is an unchanged story from there.
@@ -162,11 +161,11 @@ fn draw(page: Page, moment: &Moment<'_>) -> Picture {
     picture(moment, &view)
 }
 
-/// The warning that the story on the whiteboard has captions whose pictures have changed.
+/// The warning that the story in the editor has captions whose pictures have changed.
 #[component]
 pub fn CaptionWarning() -> impl IntoView {
     let page = use_page();
-    let is_author = page.layout.get_untracked() == Layout::Whiteboard && !page.is_embed;
+    let is_author = untrack(|| page.layout.get() == Layout::Whiteboard || page.shows_story_editor()) && !page.is_embed;
     let warning = page.state::<ByHand>().caption_warning.get().filter(|_| is_author);
     untrack(|| warning?(page)).map(|words| view! { <p class="warm">{t(words)}</p> })
 }

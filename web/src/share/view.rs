@@ -17,7 +17,6 @@ use crate::dom::take_away::CopyField;
 use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::link_base;
-use crate::state::popover::Popover;
 use crate::text::language::t;
 
 /// The dialog that shares the run. `lacks` describes the parts that the link leaves out, and `slides` creates the form
@@ -75,7 +74,6 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     // The preview has the picture and the words of a story or a sandbox.
     let has_preview = move || !is_too_long() && !page.has_lesson();
     let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
-    let write_captions = move |_| page.leave_dialog(move || page.popover.set(Some(Popover::Captions)));
     view! {
         <Modal title="Share this run" has_fields=true notice>
             <CaptionWarning />
@@ -85,11 +83,6 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
             {for_students}
             <div class="with">
                 <DialogButton dialog=Dialog::SavedWork words=super::text::KEEP />
-                <When holds=move || page.takes_captions()>
-                    <button aria-haspopup="dialog" on:click=write_captions>
-                        {t("Captions …")}
-                    </button>
-                </When>
             </div>
             <CopyField id="share-link" name text=move || link.get() notes />
             <Anew view=preview />

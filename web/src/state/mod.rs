@@ -61,6 +61,8 @@ pub(crate) mod settings;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod share_form;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod story_editor;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod shown_moment;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod side_panel;

@@ -3,6 +3,7 @@
 //! A move is an action that changes the cluster, unlike a caption. The switch loses no work:
 //!
 //! - Without a move on the whiteboard, Auto resumes the run as it was.
+//! - At the end of a story from the sandbox's editor, Auto continues that story.
 //! - Otherwise Auto plays a copy, because starting the clock adds a step and removes the later ones.
 //! - If the copy of a story is still unchanged, By hand returns to the original.
 //!
@@ -23,6 +24,7 @@ use raft_sim_scenario::{Action, Scenario};
 use super::activity::{Activity, Layout, Sandbox};
 use super::app_state::Page;
 use super::playback::Playback;
+use super::story_editor::StoryEditor;
 use crate::dom::browser;
 
 /// The run in Auto, as the user left it for the whiteboard.
@@ -154,6 +156,10 @@ impl Page {
                 self.reset_selections();
                 left.was_playing
             }
+            _ if self.is_at_end_of_sandbox_story() => {
+                self.continue_story_in_auto();
+                !browser::reduced_motion()
+            }
             _ => {
                 self.open_copy_in_auto(*sandbox);
                 !browser::reduced_motion()
@@ -166,6 +172,27 @@ impl Page {
     fn can_resume(&self, left: &LeftAuto) -> bool {
         let scenario = self.scenario();
         left.visit == self.visit.get_untracked() && moves(&left.scenario).eq(moves(&scenario))
+    }
+
+    fn is_at_end_of_sandbox_story(&self) -> bool {
+        self.state::<StoryEditor>().is_wanted.get_untracked() && !self.labelled().is_drawn() && !self.has_later_steps()
+    }
+
+    fn has_later_steps(&self) -> bool {
+        self.read(|playback| playback.run().steps_done() < playback.scenario().steps.len())
+    }
+
+    fn continue_story_in_auto(&self) {
+        // Starting the clock is the last move on the whiteboard, so the sandbox finds it in the saved story.
+        let start_clock = |playback: &mut Playback| {
+            playback.let_flow();
+            Ok(())
+        };
+        if let Err(why) = self.make_move(&start_clock) {
+            self.refuse(why);
+        }
+        self.enter(self.activity.with_untracked(Activity::to_sandbox).off_whiteboard().into());
+        self.reset_selections();
     }
 
     /// Replaces the run of the whiteboard with a copy in which messages flow and timers run.
@@ -210,9 +237,8 @@ impl Page {
 
     /// Adds a back link to the whole story, if the next move removes its later steps. An existing back link stays.
     pub fn keep_way_to_later_steps(&self) {
-        let has_later_steps = self.read(|playback| playback.run().steps_done() < playback.scenario().steps.len());
         let is_exercise = !self.scenario().goals.is_empty();
-        if has_later_steps && !is_exercise {
+        if self.has_later_steps() && !is_exercise {
             let route = Box::new(self.route_to_whiteboard());
             self.change_sandbox(|sandbox| _ = sandbox.back.get_or_insert(route));
         }

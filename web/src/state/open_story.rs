@@ -14,6 +14,7 @@ use raft_sim_scenario::{Network, text};
 use super::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use super::app_state::Page;
 use super::playback::{OpenStep, StoryCommand, is_story};
+use super::story_editor::StoryEditor;
 use crate::dom::browser;
 
 impl Page {
@@ -58,10 +59,20 @@ impl Page {
         self.leave_viewer(Mode::Auto(Tools::Shown), OpenStep::Finish);
     }
 
-    /// Opens the whole story on the whiteboard: the author's own one, or else a copy.
+    /// Returns true if the viewer offers [`Page::edit_story`].
+    pub fn can_edit_story(&self) -> bool {
+        !self.is_embed && (self.labelled().is_drawn() || self.saved_story().is_some())
+    }
+
+    /// Opens the whole story where it was made: the author's own one, or else a copy.
     pub fn edit_story(&self) {
         let saved_story = untrack(|| self.saved_story());
-        self.leave_viewer_for(Sandbox::editing(saved_story).into());
+        let mut sandbox = Sandbox::editing(saved_story);
+        if !self.labelled().is_drawn() {
+            sandbox = sandbox.off_whiteboard();
+            self.state::<StoryEditor>().is_wanted.set(true);
+        }
+        self.leave_viewer_for(sandbox.into());
     }
 
     /// Returns the label for [`Page::edit_story`], and subscribes to it.

@@ -24,8 +24,6 @@ pub enum Popover {
     Branches,
     /// The search for an event.
     GoTo,
-    /// The captions of the run.
-    Captions,
 }
 
 impl Popover {
@@ -40,7 +38,6 @@ impl Popover {
             Popover::Rules => "open-rules",
             Popover::Branches => "open-branches",
             Popover::GoTo => "open-goto",
-            Popover::Captions => "open-captions",
         }
     }
 }

@@ -1,10 +1,7 @@
 //! The forms in which the share dialog puts a run into course material.
 
-use std::cell::Cell;
-
 use leptos::prelude::*;
 
-use super::activity::Layout;
 use super::app_state::{Dialog, Page};
 
 /// A form of a run for course material.
@@ -24,18 +21,7 @@ pub enum Form {
 #[derive(Clone, Copy, Default)]
 pub struct ChosenForm(pub RwSignal<Option<Form>>);
 
-/// True if the share dialog was opened for the story, and not for the present moment.
-#[derive(Default)]
-pub struct AsksForStory(pub Cell<bool>);
-
 impl Page {
-    /// Returns true if the user can edit the captions, and subscribes to that. Grading needs the steps of an exercise
-    /// as they are.
-    pub fn takes_captions(&self) -> bool {
-        self.version.track();
-        !self.is_embed && self.layout.get() == Layout::Tools && self.scenario().goals.is_empty()
-    }
-
     /// Opens the share dialog at a form.
     pub fn share_as(&self, form: Form) {
         self.state::<ChosenForm>().0.set(Some(form));

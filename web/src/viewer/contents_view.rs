@@ -124,13 +124,13 @@ pub fn EndChoices(children: ChildrenFn) -> impl IntoView {
     };
     let buttons = move || {
         page.version.track();
-        let is_editable = !page.is_embed && page.labelled().is_drawn();
+        let is_editable = page.can_edit_story();
         view! {
             <button on:click=move |_| {
                 keep_running(page)
             }>{words(t("Keep running"), t("See what happens next"))}</button>
             <button hidden=!is_editable on:click=move |_| page.edit_story()>
-                {words(t(page.edit_label()), t("Open it on the whiteboard"))}
+                {words(t(page.edit_label()), t("Change its captions and moves"))}
             </button>
         }
     };

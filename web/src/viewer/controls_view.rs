@@ -9,7 +9,7 @@ use crate::dom::flow::When;
 use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::{browser, scheduler};
-use crate::state::activity::END;
+use crate::state::activity::{END, Layout};
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::{Autoplay, Playback, Reader, StoryCommand};
@@ -18,7 +18,7 @@ use crate::text::language::t;
 /// The id of the main button.
 const NEXT: &str = "story-next";
 
-/// *Back*, *Next*, *Play all* and the progress.
+/// *Back*, *Next*, *Play all*, the progress and *Present*.
 #[component]
 pub fn StoryControls() -> impl IntoView {
     let page = use_page();
@@ -48,6 +48,11 @@ pub fn StoryControls() -> impl IntoView {
             <span id="story-count" aria-live="polite">
                 {count}
             </span>
+            <When holds=move || !page.is_embed && page.layout.get() == Layout::Viewer>
+                <button class="quiet story-present" on:click=move |_| _ = page.command(Command::Present)>
+                    {t("Present")}
+                </button>
+            </When>
         </div>
     }
 }

@@ -2,12 +2,14 @@
 
 use leptos::html;
 use leptos::prelude::*;
+use leptos::web_sys::{FocusEvent, HtmlInputElement};
 use raft_sim_classroom::whiteboard::{caption_of_last_move, proposed_caption};
 use raft_sim_scenario::pointer::Pointer;
 
+use super::caption::Caption;
 use super::pointer_view::{PointerButton, selection};
 use super::story::position;
-use super::{draft, session};
+use super::{session, stops};
 use crate::dom::browser;
 use crate::dom::events::{on_enter, select_all};
 use crate::dom::flow::When;
@@ -29,8 +31,7 @@ enum Wish {
 #[derive(Clone, Copy)]
 struct CaptionState {
     wish: RwSignal<Wish>,
-    /// The step of the stop; `None` for a new one.
-    stop: Memo<Option<usize>>,
+    caption: Memo<Caption>,
     /// The kept caption, or else the proposal.
     given: Memo<String>,
     typed: Memo<Option<String>>,
@@ -39,6 +40,10 @@ struct CaptionState {
 
 /// Returns true sentences about the way to the present moment.
 fn proposal(page: Page, playback: &Playback) -> String {
+    // The sandbox describes each moment already, and the field takes the place of that caption.
+    if !playback.is_by_hand() {
+        return t(playback.caption_beside_card().text);
+    }
     // The reader of an embed keeps no stops, and needs the result of each single move.
     let caption = if page.is_embed { caption_of_last_move } else { proposed_caption };
     if page.embed_options.exam { String::new() } else { t(caption(playback.scenario(), playback.records())) }
@@ -49,26 +54,30 @@ fn proposal(page: Page, playback: &Playback) -> String {
 pub(super) fn StopCaption() -> impl IntoView {
     let page = use_page();
     let wish = RwSignal::new(Wish::Read);
-    let stop = Memo::new(move |_| page.watch(|it| Some(it.caption_here()?.0)).filter(|_| wish.get() != Wish::Add));
-    let given = Memo::new(move |_| {
-        let is_kept = stop.get().is_some();
-        page.watch(|it| it.caption_here().filter(|_| is_kept).map_or_else(|| proposal(page, it), |(_, it)| it.into()))
+    let current = Memo::new(move |_| stops::current(page));
+    let caption = Memo::new(move |_| if wish.get() == Wish::Add { Caption::New } else { current.get() });
+    let is_kept = move || caption.get() != Caption::New;
+    let given = Memo::new(move |_| match caption.get() {
+        Caption::New => {
+            // A proposal changes in the same frame as the roles in the picture.
+            page.cluster.track();
+            page.watch(|playback| proposal(page, playback))
+        }
+        kept => kept.text().into(),
     });
-    let typed = Memo::new(move |_| {
-        let stop = stop.get();
-        session::read(page, |it| it.editor.drawing().typed(stop).map(String::from))
-    });
+    let typed = Memo::new(move |_| caption.get().draft(page));
     let position = position(page);
     react(move || {
         position.get();
+        current.get();
         wish.set_if_new(Wish::Read);
     });
-    let state = CaptionState { wish, stop, given, typed, selected: selection(page) };
-    let is_read = move || page.is_embed || stop.get().is_some() && wish.get() == Wish::Read && typed.get().is_none();
+    let state = CaptionState { wish, caption, given, typed, selected: selection(page) };
+    let is_read = move || page.is_embed || is_kept() && wish.get() == Wish::Read && typed.get().is_none();
     view! {
         <When holds=is_read fallback=move || view! { <CaptionField state /> }>
             <p id="kept-caption" class="kept-caption" role="status" tabindex="0">
-                {move || if stop.get().is_some() { authored(given.get()) } else { verbatim(given.get()) }}
+                {move || if is_kept() { authored(given.get()) } else { verbatim(given.get()) }}
             </p>
             {(!page.is_embed).then(|| view! { <StopButtons state /> })}
         </When>
@@ -78,20 +87,19 @@ pub(super) fn StopCaption() -> impl IntoView {
 #[component]
 fn StopButtons(state: CaptionState) -> impl IntoView {
     let page = use_page();
-    let CaptionState { wish, stop, selected, .. } = state;
+    let CaptionState { wish, caption, selected, .. } = state;
     let open_field = move |purpose| {
         wish.set(purpose);
         browser::focus_soon("caption");
     };
     let remove = move |_| {
-        if let Some(step) = stop.get_untracked() {
-            session::edit(page, |editor| editor.remove_stop(step));
-        }
+        caption.get_untracked().remove(page);
+        browser::focus_soon("story-strip");
     };
     // A solution has all steps of its exercise.
     let is_given = move || page.watch(|it| !it.scenario().goals.is_empty() && it.run().steps_done() == 1);
     view! {
-        <PointerButton stop selected />
+        <PointerButton caption selected />
         <button class="quiet" hidden=is_given on:click=move |_| open_field(Wish::Reword)>
             {t("Edit caption")}
         </button>
@@ -107,7 +115,7 @@ fn StopButtons(state: CaptionState) -> impl IntoView {
 #[component]
 fn CaptionField(state: CaptionState) -> impl IntoView {
     let page = use_page();
-    let CaptionState { wish, stop, given, typed, selected } = state;
+    let CaptionState { wish, caption, given, typed, selected } = state;
     let shown = move || typed.get().unwrap_or_else(|| given.get());
     let field = NodeRef::<html::Input>::new();
     react(move || {
@@ -115,14 +123,13 @@ fn CaptionField(state: CaptionState) -> impl IntoView {
         // Setting even the same text would end the composition of an input method.
         field.get().filter(|field| field.value() != shown).inspect(|field| field.set_value(&shown));
     });
-    let note = move |text: Option<String>| {
-        let stop = stop.get_untracked();
-        session::edit_caption(page, |editor| editor.type_caption(stop, text.clone()));
-    };
-    let is_blocked = move || shown().trim().is_empty() || draft::draft(page).problem.with(Option::is_some);
+    let note = move |text: Option<String>| caption.get_untracked().set_draft(page, text);
+    let is_blocked = move || shown().trim().is_empty() || session::ask(page, |it| it.drawing().refusal.is_some());
     let keep = move || {
         if !untrack(is_blocked) {
-            keep_stop(page, stop.get_untracked(), &untrack(shown), selected.get_untracked().as_ref());
+            let selected = if session::can_save(page) { selected.get_untracked() } else { None };
+            caption.get_untracked().keep(page, &untrack(shown), selected.as_ref());
+            browser::focus_soon("kept-caption");
         }
     };
     let discard = move |_| {
@@ -132,7 +139,12 @@ fn CaptionField(state: CaptionState) -> impl IntoView {
         browser::focus_soon("kept-caption");
     };
     // Typing replaces a proposal, but continues the author's own words.
-    let enter = move |event| {
+    let enter = move |event: FocusEvent| {
+        if page.playing.get_untracked() {
+            page.pause();
+            // The proposal can lag behind a playing run, and its next update would undo the selection.
+            event_target::<HtmlInputElement>(&event).set_value(&untrack(shown));
+        }
         if typed.get_untracked().is_none() {
             select_all(event);
         }
@@ -148,28 +160,11 @@ fn CaptionField(state: CaptionState) -> impl IntoView {
             on:keydown=on_enter(keep)
         />
         <button class="primary" aria-disabled=move || is_blocked().to_string() on:click=move |_| keep()>
-            {move || if stop.get().is_some() { t("Save caption") } else { t("Keep this stop") }}
+            {move || if caption.get() == Caption::New { t("Keep this stop") } else { t("Save caption") }}
         </button>
-        <PointerButton stop selected />
+        <PointerButton caption selected />
         <button class="quiet" hidden=move || typed.get().is_none() && wish.get() == Wish::Read on:click=discard>
             {t("Cancel")}
         </button>
     }
-}
-
-/// Rewords the stop in a step, or adds one that points at the selection.
-fn keep_stop(page: Page, stop: Option<usize>, caption: &str, selected: Option<&Pointer>) {
-    session::edit_caption(page, |editor| {
-        let selected = selected.filter(|_| session::can_save(page));
-        let pointer = stop.map_or(selected, |step| editor.story().pointer(step)).cloned();
-        let keep = if stop.is_some() { Playback::keep_stop } else { Playback::add_stop };
-        match page.change(|playback| keep(playback, caption)) {
-            Ok(()) => {
-                editor.keep_stop(page.labelled(), session::cursor(page), pointer);
-                session::ask_to_persist(page);
-                browser::focus_soon("kept-caption");
-            }
-            Err(why) => page.refuse(why),
-        }
-    });
 }

@@ -7,7 +7,8 @@ use raft_sim_explain::figure_2;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_scenario::{Action, Select, Step, Who, text};
 
-use super::story::{OpenCard, close_card, neighbour, story};
+use super::stops::neighbour;
+use super::story::{OpenCard, close_card, story};
 use super::{draft, session, text as texts};
 use crate::components::board::mark_deciding;
 use crate::components::message_card::MessageCard;

@@ -1,7 +1,8 @@
 //! The whiteboard: any run, moved by hand, with captions that become a link, an embed and slides.
 //!
 //! The story is the scenario of the run, so the URL, the Text tab and all exports follow it. Its edits and their
-//! history are in `raft_sim_classroom::whiteboard`, and the rows with their piles are those of the game.
+//! history are in `raft_sim_classroom::whiteboard`, and the rows with their piles are those of the game. The sandbox
+//! shows the same caption field and strip of stops.
 
 pub mod text;
 pub mod verdict_text;
@@ -14,11 +15,15 @@ pub(crate) mod sandbox;
 #[cfg(target_arch = "wasm32")]
 mod pointer_view;
 #[cfg(target_arch = "wasm32")]
+mod caption;
+#[cfg(target_arch = "wasm32")]
+mod stops;
+#[cfg(target_arch = "wasm32")]
 mod caption_view;
 #[cfg(target_arch = "wasm32")]
 mod revise_view;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod notes_view;
+mod notes_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod draft;
 #[cfg(target_arch = "wasm32")]

@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use super::story::{self, steps_done, story};
-use super::{draft, session};
+use super::story::{self, steps_done};
+use super::{draft, sandbox, session};
 use crate::components::place_link::PlaceLink;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
@@ -22,7 +22,7 @@ pub(super) fn is_flagged(page: Page, step: usize) -> bool {
 
 /// The warning about a story that is not saved.
 #[component]
-pub fn UnsavedNote() -> impl IntoView {
+fn UnsavedNote() -> impl IntoView {
     let page = use_page();
     let failure = Memo::new(move |_| session::read(page, session::Session::why_unsaved));
     let unsaved = move || {
@@ -50,9 +50,12 @@ pub fn UnsavedNote() -> impl IntoView {
 #[component]
 pub(super) fn StoryNotes() -> impl IntoView {
     let page = use_page();
-    // A refused start is the cause, and has its own message.
+    // A refused start is the cause, and has its own message. So has a failed step in the sandbox.
     let failed_move = Memo::new(move |_| {
-        story(page).strip.with(|strip| strip.impossible.clone()).filter(|_| draft::draft(page).problem.get().is_none())
+        if sandbox::is_open(page) || draft::draft(page).problem.with(Option::is_some) {
+            return None;
+        }
+        session::read(page, |it| it.editor.strip().impossible.clone())
     });
     let impossible = move || {
         let (step, says) = failed_move.get()?;
@@ -70,7 +73,8 @@ pub(super) fn StoryNotes() -> impl IntoView {
     };
     let flagged_stop = Memo::new(move |_| {
         let step = page.watch(|playback| Some(playback.caption_here()?.0));
-        step.filter(|step| is_flagged(page, *step) && !draft::draft(page).is_open.get())
+        let shows_picture = sandbox::is_open(page) || !draft::draft(page).is_open.get();
+        step.filter(|step| is_flagged(page, *step) && shows_picture)
     });
     let flagged = move || {
         let step = flagged_stop.get()?;

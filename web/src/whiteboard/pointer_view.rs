@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use raft_sim_scenario::pointer::Pointer;
 use raft_sim_scenario::text;
 
+use super::caption::Caption;
 use super::session;
 use super::story::{OpenCard, position, story};
 use crate::dom::flow::When;
@@ -41,11 +42,11 @@ pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
     selected
 }
 
-/// The switch for the pointer of the stop in a step. A new stop has no step, and takes the selection by itself.
+/// The switch for the pointer of a stop. A new stop takes the selection by itself, and a note cannot point.
 #[component]
-pub(super) fn PointerButton(stop: Memo<Option<usize>>, selected: RwSignal<Option<Pointer>>) -> impl IntoView {
+pub(super) fn PointerButton(caption: Memo<Caption>, selected: RwSignal<Option<Pointer>>) -> impl IntoView {
     let page = use_page();
-    let kept = Memo::new(move |_| match stop.get() {
+    let kept = Memo::new(move |_| match caption.with(Caption::stop) {
         Some(step) => session::read(page, |it| it.editor.story().pointer(step).cloned()),
         None => selected.get(),
     });
@@ -54,7 +55,7 @@ pub(super) fn PointerButton(stop: Memo<Option<usize>>, selected: RwSignal<Option
     let toggle = move |_| {
         let pointer = untrack(|| target().filter(|_| !is_set()));
         selected.set(None);
-        if let Some(step) = stop.get_untracked() {
+        if let Some(step) = caption.with_untracked(Caption::stop) {
             session::edit(page, |editor| editor.point(step, pointer.clone()));
         }
     };
@@ -63,8 +64,9 @@ pub(super) fn PointerButton(stop: Memo<Option<usize>>, selected: RwSignal<Option
         Some(Pointer::Entry(at)) => text!("Point at entry {index}", index = at.index),
         _ => text!("Point at the message"),
     };
+    let is_note = move || matches!(caption.get(), Caption::Note(..));
     view! {
-        <When holds=move || target().is_some() && session::can_save(page)>
+        <When holds=move || target().is_some() && !is_note() && session::can_save(page)>
             <button class="point" aria-pressed=move || is_set().to_string() on:click=toggle>
                 {move || t(words())}
             </button>

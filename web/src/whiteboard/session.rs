@@ -246,11 +246,16 @@ fn new_id() -> String {
     format!("{:x}", (js_sys::Math::random() * 1e14) as u64)
 }
 
-/// Returns true if the run is this story. The answers of a program are no change.
+/// Returns true if the run is this story.
 fn is_shown(page: Page, story: &Labelled) -> bool {
-    let shown = page.labelled();
-    let written = || Scenario { programs: shown.scenario.programs.clone(), ..Scenario::clone(&story.scenario) };
-    story.labels == shown.labels && (Arc::ptr_eq(&story.scenario, &shown.scenario) || written() == *shown.scenario)
+    story.labels == page.labels() && has_scenario_of(page, story)
+}
+
+/// The answers of a program are no change.
+fn has_scenario_of(page: Page, story: &Labelled) -> bool {
+    let shown = page.scenario();
+    let written = || Scenario { programs: shown.programs.clone(), ..Scenario::clone(&story.scenario) };
+    Arc::ptr_eq(&story.scenario, &shown) || written() == *shown
 }
 
 /// Makes a session the open one, and lets the run and the URL follow it.
@@ -260,7 +265,7 @@ fn show(page: Page, mut session: Session) {
         let target = session.editor.cursor();
         if is_on_whiteboard(page) {
             page.change(|playback| playback.show_cursor(&story.scenario, target));
-        } else {
+        } else if !has_scenario_of(page, &story) || cursor(page) != target {
             page.change(|playback| playback.show_version(Scenario::clone(&story.scenario), target.now, target.event));
         }
         page.edit_labels(story.labels);
@@ -317,8 +322,8 @@ pub(super) fn follow_run(page: Page) {
 /// their captions, so it stays as it is while the run goes on without it.
 fn follow_sandbox(page: Page) {
     let loses_captions = untrack(|| read(page, |it| it.id.is_some() && sandbox::loses_captions(page, &it.editor)));
-    // The author can return to the branch of such a story.
-    let returns = take_left(page, &|left| left.is_branch && is_shown(page, left.editor.story()));
+    // The author can return to the branch of such a story. Branches share their labels, so the story brings its own.
+    let returns = take_left(page, &|left| left.is_branch && has_scenario_of(page, left.editor.story()));
     if !loses_captions && returns.is_none() {
         return apply(page, false, &mut |editor| editor.record_run(page.labelled(), cursor(page), None));
     }
@@ -350,6 +355,7 @@ fn follow_sandbox(page: Page) {
 
 /// Keeps the session in step with the run and with the store, while the current owner exists.
 pub(super) fn follow(page: Page) {
+    page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |it| it.editor.caption_warning())));
     react(move || {
         page.version.track();
         page.moment.track();

@@ -1,12 +1,11 @@
-//! The state of the whiteboard beside its run: the stops, and the open card.
+//! The state of the whiteboard beside its run: the open card, and the effect of each key.
 
 use leptos::prelude::*;
-use raft_sim_classroom::whiteboard::{Strip, StripStop};
 use raft_sim_picture::moment::Pointed;
 use raft_sim_scenario::{Scenario, text};
 
-use super::draft;
 use super::session::{self, StoryStore};
+use super::{draft, stops};
 use crate::components::board::pile_id;
 use crate::dom::browser;
 use crate::dom::signal::{SetIfNew as _, react};
@@ -31,7 +30,6 @@ pub(super) enum OpenCard {
 #[derive(Default)]
 pub(super) struct StoryState {
     pub card: RwSignal<OpenCard>,
-    pub strip: RwSignal<Strip>,
 }
 
 pub(super) fn story(page: Page) -> &'static StoryState {
@@ -52,27 +50,6 @@ pub(super) fn close_card(page: Page) {
 /// Returns the number of finished steps, and subscribes to it.
 pub(super) fn steps_done(page: Page) -> usize {
     page.watch(|playback| playback.run().steps_done())
-}
-
-/// Returns the next stop that the run reaches, or the one before.
-pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<StripStop> {
-    let events = page.watch(|playback| playback.world().events());
-    story(page).strip.with(|strip| {
-        let mut stops = strip.stops.iter();
-        match is_forward {
-            true => stops.find(|stop| stop.event > Some(events)).cloned(),
-            false => stops.rfind(|stop| stop.event.is_some_and(|event| event < events)).cloned(),
-        }
-    })
-}
-
-/// Goes to a stop.
-pub(super) fn show_stop(page: Page, stop: &StripStop) {
-    if let Some(event) = stop.event {
-        draft::close(page);
-        page.is_menu_open.set_if_new(false);
-        page.seek_event(event);
-    }
 }
 
 /// Goes to the end of the story.
@@ -101,7 +78,8 @@ pub(super) fn position(page: Page) -> Memo<(u64, u64)> {
 /// Executes the command of a key. Returns `None` if it has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     let open = story(page).card.get_untracked();
-    let turn = |is_forward| untrack(|| neighbour(page, is_forward)).map(|stop| show_stop(page, &stop)).is_some();
+    let turn =
+        |is_forward| untrack(|| stops::neighbour(page, is_forward)).map(|stop| stops::show(page, &stop)).is_some();
     match (command, open) {
         (Command::Play | Command::StepForward | Command::NextSection | Command::NextListedEvent, _) => {
             return Some(turn(true));
@@ -122,12 +100,10 @@ pub fn command(page: Page, command: Command) -> Option<bool> {
 
 /// Keeps the state of the whiteboard in step with the run, while the current owner exists.
 pub fn follow(page: Page, store: StoryStore) {
-    let StoryState { card, strip } = story(page);
+    let card = story(page).card;
     draft::follow(page, store);
     page.state::<ByHand>().make_move.set(Some(session::make_move));
-    page.state::<ByHand>().caption_warning.set(Some(|page| session::read(page, |it| it.editor.caption_warning())));
     session::follow(page);
-    react(move || strip.set_if_new(session::read(page, |it| it.editor.strip().clone())));
     // The number of a message means something else at another moment.
     let position = position(page);
     react(move || {

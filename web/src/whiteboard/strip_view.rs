@@ -1,34 +1,40 @@
 //! The caption of the present moment, and the strip with the stops of the story.
 
 use leptos::prelude::*;
-use raft_sim_classroom::whiteboard::{StripStop, Thumbnail, ThumbnailRow};
+use raft_sim_classroom::whiteboard::{Thumbnail, ThumbnailRow};
 use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::{Action, Step, Trigger};
 
+use super::caption::Caption;
 use super::caption_view::StopCaption;
 use super::notes_view::{StoryNotes, is_flagged};
 use super::revise_view::{HistoryButtons, ReviseRow, centre_current};
-use super::story::{self, neighbour, show_stop, steps_done, story};
-use super::text as texts;
+use super::stops::{self, ListedStop};
+use super::story::{self, steps_done};
+use super::view::SavedWorkButton;
+use super::{sandbox, text as texts};
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::share_form::Form;
 use crate::text::language::{authored, t};
 
-/// The caption and the strip.
+/// The caption and the strip. `present` starts a presentation of the story.
 #[component]
-pub fn StoryStrip() -> impl IntoView {
+pub fn StoryStrip(present: fn(Page)) -> impl IntoView {
     let page = use_page();
+    let is_sandbox = sandbox::is_open(page);
+    stops::follow(page);
     view! {
-        <section class="story-strip" aria-label=t("Captions and stops")>
+        <section id="story-strip" class="story-strip" aria-label=t("Captions and stops") tabindex="-1">
             <StoryNotes />
-            {(!page.is_embed).then(|| view! { <ReviseRow /> })}
-            <CaptionRow />
+            // The sandbox has its scrub bar and its own Undo instead.
+            {(!page.is_embed && !is_sandbox).then(|| view! { <ReviseRow /> })}
+            <CaptionRow is_sandbox />
             <When holds=move || has_stops(page)>
                 <div class="stops-row">
-                    <Stops />
-                    {(!page.is_embed).then(|| view! { <UsesOfStops /> })}
+                    <Stops is_sandbox />
+                    {(!page.is_embed).then(|| view! { <UsesOfStops present /> })}
                 </div>
             </When>
         </section>
@@ -37,7 +43,7 @@ pub fn StoryStrip() -> impl IntoView {
 
 /// The caption, with the buttons that go through the story.
 #[component]
-fn CaptionRow() -> impl IntoView {
+fn CaptionRow(is_sandbox: bool) -> impl IntoView {
     let page = use_page();
     view! {
         <div class="caption-row">
@@ -47,6 +53,7 @@ fn CaptionRow() -> impl IntoView {
                 <TurnButton is_forward=true />
             </When>
             {(page.is_embed && !page.embed_options.readonly).then(|| view! { <HistoryButtons /> })}
+            {is_sandbox.then(|| view! { <SavedWorkButton /> })}
         </div>
     }
 }
@@ -54,8 +61,8 @@ fn CaptionRow() -> impl IntoView {
 #[component]
 fn TurnButton(is_forward: bool) -> impl IntoView {
     let page = use_page();
-    let stop = Memo::new(move |_| neighbour(page, is_forward));
-    let is_at_stop = move || page.is_embed || page.watch(|playback| playback.caption_here().is_some());
+    let stop = Memo::new(move |_| stops::neighbour(page, is_forward));
+    let is_at_stop = move || page.is_embed || stops::current(page) != Caption::New;
     view! {
         <button
             class="turn"
@@ -63,7 +70,7 @@ fn TurnButton(is_forward: bool) -> impl IntoView {
             class:primary=move || is_forward && stop.with(Option::is_some) && is_at_stop()
             aria-label=t(if is_forward { "Next stop" } else { "Previous stop" })
             aria-disabled=move || stop.with(Option::is_none).to_string()
-            on:click=move |_| stop.get_untracked().iter().for_each(|stop| show_stop(page, stop))
+            on:click=move |_| stop.get_untracked().iter().for_each(|stop| stops::show(page, stop))
         >
             {if is_forward { t("Next").into_any() } else { view! { <BackIcon /> }.into_any() }}
         </button>
@@ -74,7 +81,7 @@ fn TurnButton(is_forward: bool) -> impl IntoView {
 #[derive(Clone, PartialEq)]
 enum Tile {
     /// A stop with its number.
-    Stop(usize, StripStop),
+    Stop(usize, ListedStop),
     /// The present moment, which has no caption.
     Now(Thumbnail),
     /// The moves after the last stop.
@@ -82,37 +89,42 @@ enum Tile {
 }
 
 fn tiles(page: Page) -> Vec<Tile> {
-    let (done, stops) = (steps_done(page), story(page).strip.with(|strip| strip.stops.clone()));
-    let (position, last) = (stops.partition_point(|stop| stop.step < done), stops.last().map_or(0, |it| it.step + 1));
+    let done = steps_done(page);
+    let is_at_stop = stops::current(page) != Caption::New;
+    let stops = stops::listed(page);
+    let position = stops.partition_point(|stop| stop.line.step < done);
+    let last = stops.last().map_or(0, |stop| stop.line.step + 1);
     let mut tiles: Vec<Tile> = (1..).zip(stops).map(|(number, stop)| Tile::Stop(number, stop)).collect();
     page.read(|playback| {
-        if playback.caption_here().is_none() {
+        if !is_at_stop {
             tiles.insert(position, Tile::Now(Thumbnail::of(playback.world(), playback.labels().first_index())));
         }
         let is_drawn_move =
             |step: &Step| step.trigger == Trigger::At(playback.now()) && !step.actions.iter().all(Action::is_remark);
         let later = playback.scenario().steps.get(last.max(done)..).unwrap_or_default();
-        tiles.extend(later.last().is_some_and(is_drawn_move).then_some(Tile::End));
+        tiles.extend((playback.is_by_hand() && later.last().is_some_and(is_drawn_move)).then_some(Tile::End));
     });
     tiles
 }
 
 #[component]
-fn Stops() -> impl IntoView {
+fn Stops(is_sandbox: bool) -> impl IntoView {
     let page = use_page();
-    let here = Memo::new(move |_| page.watch(|playback| Some(playback.caption_here()?.0)));
+    let here = Memo::new(move |_| stops::current(page).line());
     centre_current(page, ".stops");
     let tile = move |tile: Tile| match tile {
         Tile::Stop(number, stop) => {
-            let (step, caption, thumbnail) = (stop.step, stop.caption.clone(), stop.thumbnail.clone());
-            let flag = move || is_flagged(page, step).then(|| t("Check the caption"));
+            let line = stop.line;
+            let caption = stop.caption.text().to_owned();
+            let thumbnail = stop.thumbnail.clone();
+            let flag = move || is_flagged(page, line.step).then(|| t("Check the caption"));
             view! {
                 <button
                     aria-description=flag
                     aria-label=t(texts::stop(number, &caption))
-                    aria-current=move || (here.get() == Some(step)).then_some("step")
-                    aria-disabled=stop.event.is_none().to_string()
-                    on:click=move |_| show_stop(page, &stop)
+                    aria-current=move || (here.get() == Some(line)).then_some("step")
+                    aria-disabled=(stop.event.is_none() && !is_sandbox).to_string()
+                    on:click=move |_| stops::show(page, &stop)
                 >
                     <ThumbnailPicture thumbnail />
                     <b data-flag=move || flag().map(|_| t("Changed"))>{number}</b>
@@ -163,11 +175,11 @@ fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
     }
 }
 
-/// The buttons that turn the stops into a link, an embed, slides or a figure.
+/// The buttons that turn the stops into a link, an embed, slides, a figure or a presentation.
 #[component]
-fn UsesOfStops() -> impl IntoView {
+fn UsesOfStops(present: fn(Page)) -> impl IntoView {
     let page = use_page();
-    let count = Memo::new(move |_| story(page).strip.with(|strip| strip.stops.len()));
+    let count = Memo::new(move |_| stops::listed(page).len());
     let button = move |words: &'static str, form: Option<Form>| {
         let open = move |_| form.map_or_else(|| page.dialog.set(Some(Dialog::Share)), |form| page.share_as(form));
         view! {
@@ -184,6 +196,9 @@ fn UsesOfStops() -> impl IntoView {
                 {button("Embed", Some(Form::Frame))}
                 {button("Slides", Some(Form::Slides))}
                 {button("Figure", Some(Form::Picture))}
+                <button hidden=!page.can_open_in_viewer() on:click=move |_| present(page)>
+                    {t("Present")}
+                </button>
             </div>
         </When>
     }

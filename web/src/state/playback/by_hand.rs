@@ -140,17 +140,19 @@ impl Playback {
 
     /// Returns the step and the caption of the stop at the present moment.
     pub fn caption_here(&self) -> Option<(usize, &str)> {
+        let step = self.step_with_text_here()?;
+        Some((step, caption_of(self.scenario().steps.get(step)?)?))
+    }
+
+    /// Returns the step that has just shown a text, such as a `stop` or a `note`.
+    pub fn step_with_text_here(&self) -> Option<usize> {
         let step = self.run().steps_done().checked_sub(1)?;
         // The stop is over as soon as the clock moves on, or another event happens.
         if self.records().last()?.at != self.now() {
             return None;
         }
         let mut of_this_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
-        if !of_this_event.any(|record| record.what.is_text()) {
-            return None;
-        }
-        let caption = caption_of(self.scenario().steps.get(step)?)?;
-        Some((step, caption))
+        of_this_event.any(|record| record.what.is_text()).then_some(step)
     }
 }
 

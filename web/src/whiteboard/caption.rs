@@ -1,0 +1,131 @@
+//! One caption of the story, and its edits.
+
+use leptos::prelude::*;
+use raft_sim_classroom::whiteboard::Editor;
+use raft_sim_explain::storyboard::Line;
+use raft_sim_scenario::Action;
+use raft_sim_scenario::pointer::Pointer;
+
+use super::{sandbox, session};
+use crate::dom::signal::SetIfNew as _;
+use crate::state::app_state::Page;
+use crate::state::playback::Playback;
+use crate::state::playback::undo::Checkpoint;
+use crate::state::story_editor::StoryEditor;
+use crate::state::undo;
+
+/// A caption that the author can type.
+#[derive(Clone, PartialEq, Eq)]
+pub(super) enum Caption {
+    /// The next new stop.
+    New,
+    /// The first `stop` of a step, with its text.
+    Stop(Line, String),
+    /// Any other text of a written scenario. Only the sandbox edits these.
+    Note(Line, String),
+}
+
+impl Caption {
+    /// Returns the captions of a run.
+    pub fn all(playback: &Playback) -> Vec<Caption> {
+        let of_line = |(line, text): (Line, String)| {
+            let actions = &playback.scenario().steps[line.step].actions;
+            if actions.iter().position(|action| matches!(action, Action::Stop(_))) == Some(line.action) {
+                return Some(Caption::Stop(line, text));
+            }
+            (!playback.is_by_hand()).then_some(Caption::Note(line, text))
+        };
+        playback.captions().into_iter().filter_map(of_line).collect()
+    }
+
+    /// Returns its text in the run.
+    pub fn text(&self) -> &str {
+        match self {
+            Caption::New => "",
+            Caption::Stop(_, text) | Caption::Note(_, text) => text,
+        }
+    }
+
+    /// Returns its place in the scenario.
+    pub fn line(&self) -> Option<Line> {
+        match self {
+            Caption::New => None,
+            Caption::Stop(line, _) | Caption::Note(line, _) => Some(*line),
+        }
+    }
+
+    /// Returns the step of a `stop`.
+    pub fn stop(&self) -> Option<usize> {
+        if let Caption::Stop(line, _) = self { Some(line.step) } else { None }
+    }
+
+    /// Returns its half-typed text, and subscribes to it.
+    pub fn draft(&self, page: Page) -> Option<String> {
+        session::read(page, |session| match self {
+            Caption::Note(_, text) => session.editor.drawing().typed_note(text).map(String::from),
+            _ => session.editor.drawing().typed(self.stop()).map(String::from),
+        })
+    }
+
+    /// Saves a half-typed text, or discards it for `None`.
+    pub fn set_draft(&self, page: Page, typed: Option<String>) {
+        edit(page, |editor| match self {
+            Caption::Note(_, text) => editor.type_note(text, typed.clone()),
+            _ => editor.type_caption(self.stop(), typed.clone()),
+        });
+    }
+
+    /// Writes a text into the run. A new stop points at `selected`.
+    pub fn keep(&self, page: Page, typed: &str, selected: Option<&Pointer>) {
+        let now = page.now();
+        let is_by_hand = page.read(Playback::is_by_hand);
+        edit(page, |editor| {
+            let mut before = page.read(Checkpoint::of);
+            before.story = Some(editor.drawing().clone());
+            let result = page.change(|playback| match self.line() {
+                None => playback.add_stop(typed),
+                Some(_) if is_by_hand => playback.keep_stop(typed),
+                Some(line) => playback.edit_caption(line, typed),
+            });
+            if let Err(why) = result {
+                return page.refuse(why);
+            }
+            undo::remember(page, before);
+            let story = page.labelled();
+            let cursor = session::cursor(page);
+            match self {
+                Caption::New => editor.keep_stop(story, cursor, selected.cloned()),
+                Caption::Stop(line, _) if is_by_hand => {
+                    editor.keep_stop(story, cursor, editor.story().pointer(line.step).cloned());
+                }
+                Caption::Stop(line, _) => editor.record_run(story, cursor, Some(line.step)),
+                Caption::Note(_, text) => {
+                    editor.record_run(story, cursor, None);
+                    editor.type_note(text, None);
+                }
+            }
+            session::ask_to_persist(page);
+        });
+        // A very long run returns only part of the way at once.
+        if page.now() < now {
+            page.seek(now);
+        }
+    }
+
+    /// Removes it from the run.
+    pub fn remove(&self, page: Page) {
+        if untrack(|| sandbox::is_open(page)) {
+            self.keep(page, "", None);
+        } else if let Some(step) = self.stop() {
+            session::edit(page, |editor| editor.remove_stop(step));
+        }
+    }
+}
+
+fn edit(page: Page, change: impl FnMut(&mut Editor)) {
+    session::edit_caption(page, change);
+    // Whoever captions a timed run by hand goes on with it in Auto. Of a drawn story, Auto only plays a copy.
+    if !page.labelled().is_drawn() && page.scenario().goals.is_empty() {
+        page.state::<StoryEditor>().is_wanted.set_if_new(true);
+    }
+}

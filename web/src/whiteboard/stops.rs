@@ -1,0 +1,134 @@
+//! The stops that the strip lists, and the one whose caption is in the field.
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_classroom::whiteboard::Thumbnail;
+use raft_sim_explain::storyboard::{Line, Walk};
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::labels::Labelled;
+
+use super::caption::Caption;
+use super::{draft, session};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::state::app_state::Page;
+use crate::state::playback::Playback;
+
+/// A caption with its moment.
+#[derive(Clone, PartialEq)]
+pub(super) struct ListedStop {
+    pub caption: Caption,
+    pub line: Line,
+    /// The number of events after its step; `None` if the story does not get there.
+    pub event: Option<u64>,
+    pub thumbnail: Thumbnail,
+}
+
+/// A stop that the author has clicked. The moment alone cannot tell which: a step can have several captions, and a
+/// stop that the story does not reach has none.
+#[derive(Clone, Copy, PartialEq)]
+struct Choice {
+    line: Line,
+    /// The choice holds while the run has this time, and these numbers of events and captions.
+    made_at: (Time, u64, usize),
+}
+
+#[derive(Default)]
+struct Stops {
+    listed: RwSignal<Vec<ListedStop>>,
+    choice: RwSignal<Option<Choice>>,
+}
+
+/// Returns the stops in their order, and subscribes to them.
+pub(super) fn listed(page: Page) -> Vec<ListedStop> {
+    page.state::<Stops>().listed.get()
+}
+
+/// Keeps the list in step with the story, while the current owner exists.
+pub(super) fn follow(page: Page) {
+    page.state::<Stops>().choice.set(None);
+    let captions = Memo::new(move |_| {
+        page.version.track();
+        page.read(Caption::all)
+    });
+    // The editor replays only up to its last `stop`. An action after the last note must not replay the notes again.
+    let up_to_notes = Memo::new(move |_| {
+        page.version.track();
+        let notes = captions.get().into_iter().filter(|caption| caption.stop().is_none());
+        let last = notes.filter_map(|note| note.line()).next_back()?;
+        let mut scenario = Scenario::clone(&page.scenario());
+        scenario.steps.truncate(last.step + 1);
+        Some(page.labelled().with_scenario(scenario))
+    });
+    let ends_of_steps = Memo::new(move |_| up_to_notes.get().as_ref().map(ends_of_steps).unwrap_or_default());
+    let list = move |caption: Caption| {
+        let line = caption.line()?;
+        let end = match caption {
+            Caption::Note(..) => ends_of_steps.with(|ends| ends.get(line.step).cloned()),
+            _ => session::read(page, |session| {
+                let stop = session.editor.strip().stops.iter().find(|stop| stop.step == line.step)?;
+                Some((stop.event?, stop.thumbnail.clone()))
+            }),
+        };
+        let (event, thumbnail) = end.unzip();
+        Some(ListedStop { caption, line, event, thumbnail: thumbnail.unwrap_or_default() })
+    };
+    react(move || page.state::<Stops>().listed.set_if_new(captions.get().into_iter().filter_map(list).collect()));
+}
+
+/// Returns the number of events and the picture after each step that a story reaches.
+fn ends_of_steps(story: &Labelled) -> Vec<(u64, Thumbnail)> {
+    let mut walk = Walk::from_start(story);
+    let mut ends = Vec::new();
+    while ends.len() < story.scenario.steps.len() && walk.next().is_some() {
+        if walk.steps_done() > ends.len() {
+            ends.push((walk.world().events(), Thumbnail::of(walk.world(), story.labels.first_index())));
+        }
+    }
+    ends
+}
+
+fn place(playback: &Playback) -> (Time, u64, usize) {
+    (playback.now(), playback.world().events(), Caption::all(playback).len())
+}
+
+/// Returns the caption of the present moment, and subscribes to it.
+pub(super) fn current(page: Page) -> Caption {
+    let choice = page.state::<Stops>().choice.get();
+    let found = page.watch(|playback| match choice.filter(|choice| choice.made_at == place(playback)) {
+        Some(choice) => Caption::all(playback).into_iter().find(|caption| caption.line() == Some(choice.line)),
+        None => {
+            let step = playback.step_with_text_here()?;
+            Caption::all(playback).into_iter().find(|caption| caption.line().is_some_and(|line| line.step == step))
+        }
+    });
+    found.unwrap_or(Caption::New)
+}
+
+/// Returns the next stop that the run reaches, or the one before, and subscribes to it.
+pub(super) fn neighbour(page: Page, is_forward: bool) -> Option<ListedStop> {
+    let events = Some(page.watch(|playback| playback.world().events()));
+    let mut reached = listed(page).into_iter().filter(|stop| stop.event.is_some());
+    match (current(page).line(), is_forward) {
+        (Some(line), true) => reached.find(|stop| stop.line > line),
+        (Some(line), false) => reached.rfind(|stop| stop.line < line),
+        (None, true) => reached.find(|stop| stop.event > events),
+        (None, false) => reached.rfind(|stop| stop.event <= events),
+    }
+}
+
+/// Goes to a stop. If the story does not reach it, the sandbox still lets its author edit the caption.
+pub(super) fn show(page: Page, stop: &ListedStop) {
+    if let Some(event) = stop.event {
+        draft::close(page);
+        page.is_menu_open.set_if_new(false);
+        page.change(|playback| {
+            // A seek to the present event would leave the clock where it is.
+            playback.seek_event(event.saturating_sub(1));
+            playback.seek_event(event);
+        });
+    }
+    if !page.read(Playback::is_by_hand) {
+        page.pause();
+        page.state::<Stops>().choice.set(Some(Choice { line: stop.line, made_at: page.read(place) }));
+    }
+}
