@@ -196,13 +196,15 @@ pub(crate) fn tally(tally: Tally) -> Text {
 }
 
 /// Returns the size of a group of a partition, and whether it can decide.
-pub(crate) fn majority(count: Counted) -> Wording {
+pub(crate) fn majority(count: Counted, is_exam: bool) -> Wording {
     let new = tally(count.voters);
     let have = match count.old {
         Some(old) => text!("{old} old, {new} new", old = tally(old), new),
         None => new,
     };
     match count.agreed {
+        true if is_exam => Wording { long: text!("{have} · a majority", have), short: "a majority".into() },
+        false if is_exam => Wording { long: text!("{have} · no majority", have), short: "no majority".into() },
         true => Wording { long: text!("{have} servers · a majority", have), short: "a majority".into() },
         false => Wording { long: text!("{have} servers · no majority", have), short: "no majority".into() },
     }

@@ -59,6 +59,9 @@ pub struct View<'a> {
     /// first conflict keeps a column.
     #[doc(hidden)]
     pub is_sandbox: bool,
+    /// True for a question of the practice exam, which keeps the picture of its release.
+    #[doc(hidden)]
+    pub is_exam: bool,
     /// The client that the user has selected, which keeps a card of its own.
     #[doc(hidden)]
     pub selected_client: Option<ClientId>,
@@ -129,6 +132,7 @@ impl View<'_> {
             has_progress: false,
             has_idle_clients: false,
             is_sandbox: false,
+            is_exam: false,
             selected_client: None,
             is_board: false,
             is_whiteboard: false,

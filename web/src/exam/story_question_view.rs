@@ -64,9 +64,24 @@ pub fn said(text: &str) -> String {
 fn draw(walk: &Walk, width: f64) -> Picture {
     let moment = moment(walk);
     let mut view = View::new(width.max(MIN_WIDTH), HEIGHT, Arrangement::Rows).with_eight_hues();
+    view.is_exam = true;
     view.has_key = false;
     view.has_facts = false;
     view.translate = in_language;
     view.height = Seating::of(&moment, &view).height;
     raft_sim_picture::picture(&moment, &view)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_sides_of_a_partition_keep_their_released_words() {
+        let question = StoryQuestion::draw(0).into_iter().find(|it| it.chapter == "returning-server");
+        let drawn = draw(&question.expect("a question about pre-vote").walk(), 700.0);
+        let sizes = drawn.labels().into_iter().filter(|(label, _)| label.name == "majority");
+        let words: Vec<_> = sizes.map(|(label, _)| label.words.as_str()).collect();
+        assert_eq!(words, ["4 of 5 · a majority", "1 of 5 · no majority"]);
+    }
 }

@@ -136,7 +136,7 @@ pub fn draw_majorities(sheet: &mut Sheet<'_>, layer: Layer) {
             if seating.ring > 0.5 { seating.client_column() + 18.0 } else { seating.message_area().right + 2.0 };
         let Some(y) = line_for_size(sheet, island) else { continue };
         let colour = if count.agreed { Colour::Ink } else { Colour::Soft };
-        let wording = text::majority(count);
+        let wording = text::majority(count, view.is_exam);
         let [long, short] = [wording.long, wording.short].map(|words| view.say(words));
         let before_logs =
             |words: &str| (seating.logs.0 - seating.reserved.before_logs() - 8.0 - font.width(words)).max(26.0);

@@ -127,9 +127,9 @@ fn settle(placed: &mut Placed<'_>, share: f64, area: Rect) {
 }
 
 /// Returns the share at which a token would be if it were alone.
-fn wanted_share(placed: &Placed<'_>) -> f64 {
+fn wanted_share(sheet: &Sheet<'_>, placed: &Placed<'_>) -> f64 {
     let Placed { way, token, queue, earlier, .. } = placed;
-    if queue.first().has_ended && !way.ends_at_cross() {
+    if queue.first().has_ended && !way.ends_at_cross() && !sheet.view.is_exam {
         return way.share_on_arrival(token.size);
     }
     let time = way.time_at(placed.flown());
@@ -142,7 +142,7 @@ fn wanted_share(placed: &Placed<'_>) -> f64 {
 fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -> Option<(f64, Rect)> {
     let Placed { way, token, earlier, .. } = &all[n];
     let length = way.curve.length();
-    let wanted = wanted_share(&all[n]);
+    let wanted = wanted_share(sheet, &all[n]);
     // On a trunk, words would not say whose they are.
     let reach = if sheet.seating.is_spread || token.form == Form::Dot { length } else { sheet.seating.lane / 2.0 };
     // A token can hang on its line by one of its ends, or by an edge.
