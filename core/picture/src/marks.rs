@@ -46,6 +46,14 @@ pub struct Columns {
     pub kept: Option<u64>,
 }
 
+impl Columns {
+    /// Returns the indexes that have a column.
+    #[doc(hidden)]
+    pub fn indexes(self) -> impl Iterator<Item = u64> + Clone {
+        self.kept.into_iter().chain(self.first..self.first + self.count)
+    }
+}
+
 impl Picture {
     /// Calls a function for each mark, with the origin of its coordinates and the groups around it.
     pub fn visit<'p>(&'p self, call: &mut dyn FnMut(&'p Mark, Point, &[Subject])) {

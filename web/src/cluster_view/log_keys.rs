@@ -72,7 +72,7 @@ pub fn go_to(page: Page, index: u64) -> Option<Fact> {
 /// Scrolls an entry into view, and announces it to a screen reader.
 fn show(page: Page, at: Position) -> Fact {
     let (columns, index) = (page.columns.get_untracked(), at.index.0);
-    if index < columns.first || index >= columns.first + columns.count {
+    if !columns.indexes().any(|shown| shown == index) {
         show_logs_from(page, index.saturating_sub(columns.count / 2));
     }
     if let Some(text) = page.world(|world| texts::entry_on(world, at)) {

@@ -90,7 +90,7 @@ pub fn log_name(moment: &Moment<'_>, server: &ServerState<'_>, columns: Columns)
     if shows_latest && let Some(entries) = log_bar_in_words(moment, server) {
         return text!("{row}: {entries}", row = head, entries);
     }
-    let indexes = columns.kept.into_iter().chain(columns.first..columns.first + columns.count);
+    let indexes = columns.indexes();
     let shown = indexes.filter_map(|index| Some((index, log.entry(Index(index))?)));
     let committed = shown.clone().filter(|(index, _)| *index <= server.commit.0).count();
     let entries: Vec<Text> = shown

@@ -124,8 +124,7 @@ fn lines(page: Page, highlight: &Highlight) -> Vec<Text> {
                 known.map(|known| texts::knowledge(&known, playback.now(), leads)).unwrap_or_default()
             }
             Highlight::Commit => {
-                let shown = page.columns.get_untracked();
-                let mut all = safety(world, shown.first, shown.first + shown.count);
+                let mut all = safety_in(world, page.columns.get_untracked());
                 // The emphasized entry, otherwise the latest one.
                 if let Some(at) = entry {
                     all.retain(|one| one.at == at);
@@ -209,7 +208,7 @@ fn unknown(model: &Model, id: ServerId, known: &Known<'_>, columns: Columns) -> 
     // The columns are those of the previous picture, and the logs can have moved on.
     let indexes = |log: &Log| {
         let latest = log.last_index().0.saturating_sub(columns.count)..=log.last_index().0;
-        (columns.first..=columns.first + columns.count).chain(latest).map(Index)
+        indexes_in(columns).chain(latest).map(Index)
     };
     let cells = model.playback.world().servers().iter().flat_map(|server| {
         indexes(server.log()).filter_map(move |index| Some((server.id, server.log().position(index)?)))
@@ -243,14 +242,23 @@ fn fog(d: &mut String, frame: &Frame, known: &Known<'_>, now: Time) {
     }
 }
 
+/// Returns the indexes that have a column, and the one that gets a column next.
+fn indexes_in(columns: Columns) -> impl Iterator<Item = u64> {
+    columns.indexes().chain([columns.first + columns.count])
+}
+
+fn safety_in(world: &World, columns: Columns) -> Vec<super::Safety> {
+    indexes_in(columns).flat_map(|index| safety(world, index, index)).collect()
+}
+
 /// Returns the number of copies for each column. Of several entries at one index, it is that of the most durable one.
 fn copies(world: &World, columns: Columns) -> Vec<(u64, String)> {
-    let all = safety(world, columns.first, columns.first + columns.count);
+    let all = safety_in(world, columns);
     let note = |index| {
         let here = all.iter().filter(|one| one.at.index.0 == index);
         Some((index, texts::safety_short(here.max_by_key(|one| (one.standing, one.halves[0].have))?)))
     };
-    (columns.first..=columns.first + columns.count).filter_map(note).collect()
+    indexes_in(columns).filter_map(note).collect()
 }
 
 /// Marks each element with a fact according to the highlight.

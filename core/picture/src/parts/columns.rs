@@ -156,11 +156,6 @@ impl Grid {
         (self.columns.first..=self.last_shown()).contains(&index) || self.columns.kept == Some(index)
     }
 
-    /// Returns the indexes that have a column.
-    pub fn indexes(&self) -> impl Iterator<Item = u64> + use<> {
-        self.columns.kept.into_iter().chain(self.columns.first..=self.last_shown())
-    }
-
     /// Returns the bars of folded entries, from the left.
     pub fn folds(&self) -> impl Iterator<Item = Fold> + use<> {
         let whole = Fold { after: 0, last: self.columns.first - 1, left: self.left, width: self.fold };

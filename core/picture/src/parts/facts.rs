@@ -91,7 +91,7 @@ fn next_to_commit<'s>(sheet: &Sheet<'s>, grid: &Grid, island: &Island) -> Option
     let guide = guide(moment, island)?;
     let is_writing = moment.messages.iter().any(|it| matches!(it.load, Load::Operation(_)));
     let mut fallback = None;
-    for held in grid.indexes().filter_map(|index| Held::of(guide, index)) {
+    for held in grid.columns.indexes().filter_map(|index| Held::of(guide, index)) {
         // Nobody has asked for an entry that was only drawn.
         if moment.is_drawn(held.entry) {
             continue;

@@ -57,7 +57,7 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
         add("", grid.left, Anchor::Start, view.say(text::EMPTY_LOG));
     }
     let last = columns.last.min(grid.last_shown());
-    for (index, note) in view.column_notes.iter().filter(|(index, _)| (columns.first..=last).contains(index)) {
+    for (index, note) in view.column_notes.iter().filter(|(index, _)| grid.shows(*index) && *index <= last) {
         let words = if grid.step >= 88.0 { alloc::format!("{index}: {note}") } else { note.clone() };
         add("col", grid.middle(*index), Anchor::Middle, font.fit(words, (grid.step - 4.0).max(60.0)));
     }
@@ -151,7 +151,7 @@ fn cells(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEn
     let needs_caption = grid.shows_content() || sheet.subjects.has_sentence();
     let removed = removed::in_columns(sheet, server);
     let mut marks = Vec::new();
-    for index in grid.indexes() {
+    for index in grid.columns.indexes() {
         let Some(entry) = server.entry(index) else { continue };
         let at = Position { term: entry.term, index: Index(index) };
         let caption =
