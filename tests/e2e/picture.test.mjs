@@ -30,7 +30,7 @@ test("a write travels in AppendEntries, its copies are counted, and then the cli
   assert.deepEqual(await texts(page, ".server .value"), []);
   assert.deepEqual(await texts(page, ".exchange"), ["AppendEntries"]);
   assert.deepEqual(await texts(page, ".capsule .cmd"), Array(4).fill("x=1"));
-  assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies"]);
+  assert.deepEqual(await texts(page, ".count .standing"), ["lacks 2 copies"]);
   assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["waiting"]);
   await goTo(page, 145_000);
   assert.deepEqual(await texts(page, ".count .standing"), ["committed"]);
@@ -47,7 +47,7 @@ test("a partition is a wall with a count on each side, and after it the minority
   assert.deepEqual(await texts(page, ".majority"), [], "the counts tell the sizes of the sides");
   assert.deepEqual(await texts(page, ".run-term"), ["term 1"]);
   assert.deepEqual(await texts(page, ".server .value"), ["x=1", "x=1", "x=2", "x=2", "x=2"]);
-  assert.deepEqual(await texts(page, ".count .standing"), ["needs 3 copies", "committed"]);
+  assert.deepEqual(await texts(page, ".count .standing"), ["lacks 1 copy", "committed"]);
   assert.deepEqual(await texts(page, ".client .heard"), ["waiting", "saved"]);
   await axe(page);
   await goTo(page, 690_000);
@@ -107,7 +107,7 @@ test("the page offers to draw a wall, and a line across the logs makes one", asy
 test("a question hides the facts of the cluster that would answer it", async (t) => {
   const page = await openPage(t, { hash: run(['at 115ms ask "Is x=1 committed?" Yes (No)'], "112ms") });
   const count = page.locator(".picture .count");
-  await count.getByText("needs 3 copies").waitFor();
+  await count.getByText("lacks 2 copies").waitFor();
   await play(page);
   await page.getByRole("main").getByText("Is x=1 committed?").waitFor();
   await count.waitFor({ state: "detached" });

@@ -211,12 +211,13 @@ pub(crate) fn majority(count: Counted, is_exam: bool) -> Wording {
 }
 
 pub(crate) fn standing(standing: Standing, copies: Counted, parts: ShownParts) -> Text {
+    let missing = copies.voters.need.saturating_sub(copies.voters.have);
     match standing {
         Standing::Committed if !parts.has(RaftPart::Commits) => "saved".into(),
         Standing::Replaceable if !parts.has(RaftPart::Commits) => "on a majority".into(),
         Standing::Few if copies.old.is_some() => "needs both majorities".into(),
-        Standing::Few if copies.voters.need == 1 => "needs 1 copy".into(),
-        Standing::Few => text!("needs {n} copies", n = copies.voters.need),
+        Standing::Few if missing == 1 => "lacks 1 copy".into(),
+        Standing::Few => text!("lacks {n} copies", n = missing),
         Standing::FewOfOldTerm => "of an old term".into(),
         Standing::Enough => "enough copies".into(),
         Standing::Replaceable => "not committed".into(),

@@ -302,10 +302,11 @@ fn a_caption_says_what_each_client_waits_for() {
         "C1 waits for an answer from S1, which is down.",
         "C1 asks S1, which is down. It tries another server after 500 ms.",
         "Several clients ask S1, which is down. Each tries another server after 500 ms.",
+        "Several clients wait, and still look for the leader S3.",
         "Several clients wait, and not all have found the leader S3 yet.",
         "Several clients wait for the leader S3 to commit their writes and answer.",
         "Several clients wait for answers from the leader S3.",
-        "both lead, but only one has a majority. Logs conflict at entry 6.",
+        "has a majority. Logs conflict at entry 6.",
         "S3 still leads an old term. Its log conflicts with that of",
     ] {
         assert!(said.iter().any(|caption| caption.contains(expected)), "{expected}: {said:#?}");

@@ -165,7 +165,7 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{old} and {leader} both lead, but only the newer one reaches a majority." => {
             is_old_leader()? && has_majority("leader")? && !has_majority("old")?
         }
-        "{old} and {leader} both lead, but only one has a majority. Logs conflict at entry {index}." => {
+        "{old} and {leader} both lead, but only {leader} has a majority. Logs conflict at entry {index}." => {
             has_conflict()? && has_majority("leader")? && !has_majority("old")?
         }
         "{old} still leads an old term. Its log conflicts with that of {leader} at entry {index}." => has_conflict()?,
@@ -247,6 +247,9 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "The log of {server} conflicts with the leader's at entry {index}." => terms()?.0 != terms()?.1,
         "{server} is behind, and needs the missing entries from {leader}." => {
             follower()?.log().last_index() < leader.log().last_index()
+        }
+        "Several clients wait, and still look for the leader {leader}." => {
+            attempts().count() > 1 && attempts().all(|it| it.asked != leader.id)
         }
         "Several clients wait, and not all have found the leader {leader} yet." => {
             attempts().count() > 1 && attempts().any(|it| it.asked != leader.id)

@@ -55,7 +55,7 @@ fn each_value_entry_count_and_commit_agrees_with_the_world_also_with_each_bug() 
         "a value", "two values", "no value", "votes", "votes in words", "learner", "outside", "old", "new", "old + new",
         "a committed entry", "a stored entry", "an unsaved entry", "a hole", "a snapshot", "a stripe", "a replaced entry",
         "a grey stripe before the latest term", "the end of a folded log", "matchIndex", "nextIndex",
-        "committed", "not committed", "on a majority", "enough copies", "needs copies", "copies in two sets",
+        "committed", "not committed", "on a majority", "enough copies", "lacks copies", "copies in two sets",
         "copies in Multi-Paxos", "a bracket", "a lost entry",
         "a majority", "no majority", "an island in joint consensus",
         "waiting", "saved", "saved, but lost", "hears", "stale", "refused", "failed", "no answer",

@@ -134,7 +134,7 @@ fn only_an_entry_whose_term_still_has_its_leader_needs_copies() {
          at 15ms note S1 has entry 1.\nat 20ms crash S1\ntimeout S2\nnote Only S1 has entry 1.\n",
     );
     let [leads, gone] = deck.slides() else { panic!("two slides") };
-    assert!(leads.svg().contains(">needs 2 copies<") && gone.svg().contains(">of an old term<"));
+    assert!(leads.svg().contains(">lacks 1 copy<") && gone.svg().contains(">of an old term<"));
 }
 
 #[test]

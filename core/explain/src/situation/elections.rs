@@ -136,7 +136,7 @@ impl<'w> Cluster<'w> {
                 text!("{old} still leads an old term, while {leader} leads term {term}.", old, leader, term)
             }
             (true, Some(index)) => text!(
-                "{old} and {leader} both lead, but only one has a majority. Logs conflict at entry {index}.",
+                "{old} and {leader} both lead, but only {leader} has a majority. Logs conflict at entry {index}.",
                 old,
                 leader,
                 index

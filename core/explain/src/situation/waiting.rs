@@ -31,7 +31,9 @@ impl Cluster<'_> {
 
     /// Describes several waiting clients. It does not count them, because the automatic pace waits for each caption.
     pub(super) fn several_requests(&self, leader: ServerId) -> Text {
-        if self.waiting().any(|(_, attempt)| attempt.asked != leader) {
+        if self.waiting().all(|(_, attempt)| attempt.asked != leader) {
+            text!("Several clients wait, and still look for the leader {leader}.", leader)
+        } else if self.waiting().any(|(_, attempt)| attempt.asked != leader) {
             text!("Several clients wait, and not all have found the leader {leader} yet.", leader)
         } else if self.waiting().all(|(_, attempt)| matches!(attempt.wish.operation, Operation::Set { .. })) {
             text!("Several clients wait for the leader {leader} to commit their writes and answer.", leader)

@@ -79,8 +79,8 @@ pub fn add_redirects(world: &World, records: &[Record], remarks: &mut Vec<Remark
         {
             seen.push(server);
             let advice = text!("ask {leader}", leader);
-            let mut remark = Remark::new(server, Topic::Request, text!("answered"), advice);
-            remark.head.long = text!("told the client");
+            let mut remark = Remark::new(server, Topic::Request, text!("redirect"), advice);
+            remark.head.long = text!("not the leader");
             remarks.push(remark);
         }
     }

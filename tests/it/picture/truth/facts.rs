@@ -75,7 +75,7 @@ fn check_count(findings: &mut Findings, case: &Case<'_>, ruler: &Ruler, (group, 
     let is_marked = columns.any(|index| index.is_none_or(|index| index.round() == at.index.0 as f64));
     findings.check("a count marks its column", is_marked, &at);
     let word = reading::text(group, "standing").unwrap();
-    findings.see(if word.starts_with("needs") { "needs copies" } else { word });
+    findings.see(if word.starts_with("lacks") { "lacks copies" } else { word });
     let mut shown: Vec<_> =
         reading::pips(group).into_iter().map(|pips| (pips.filled, pips.all, Some(pips.needed))).collect();
     let in_words = reading::texts(group, "copies").into_iter().map(|words| words.split_once(" of ").unwrap());
@@ -140,7 +140,9 @@ fn is_true(case: &Case<'_>, word: &str, (index, entry): (Index, &Entry), members
         "on a majority" => sets.iter().all(is_majority),
         "enough copies" => sets.last().is_some_and(is_enough),
         "needs both majorities" => sets.len() == 2 && !sets.iter().all(is_enough),
-        _ => matches!(sets, [set] if !is_enough(set) && word.starts_with(&format!("needs {} cop", set.needed))),
+        _ => {
+            matches!(sets, [set] if !is_enough(set) && word.starts_with(&format!("lacks {} cop", set.needed - set.filled)))
+        }
     }
 }
 
