@@ -31,7 +31,7 @@ test("a write travels in AppendEntries, its copies are counted, and then the cli
   assert.deepEqual(await texts(page, ".exchange"), ["AppendEntries"]);
   assert.deepEqual(await texts(page, ".capsule .cmd"), Array(4).fill("x=1"));
   assert.deepEqual(await texts(page, ".count .standing"), ["lacks 2 copies"]);
-  assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["waiting"]);
+  assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["waiting for commit"]);
   await goTo(page, 145_000);
   assert.deepEqual(await texts(page, ".count .standing"), ["committed"]);
   assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["saved"]);

@@ -15,7 +15,7 @@ use raft_sim_scenario::text::Text;
 pub use crate::basic_text::caption_under;
 pub(crate) use crate::basic_text::{NO_OP, entry, only_announces_change, term, vote};
 pub use crate::basic_text::{caption, grouped, payload, role};
-use crate::moment::{ClientState, Counted, RaftPart, ShownParts, Standing, request_of};
+use crate::moment::{ClientState, Counted, RaftPart, ShownParts, Standing, Wait, request_of};
 use crate::wording::Wording;
 
 pub(crate) const COMMITTED: &str = "committed";
@@ -289,6 +289,16 @@ pub fn heard(client: &ClientState<'_>, parts: ShownParts) -> Text {
         Some(Verdict::Ok(_)) => "saved".into(),
         Some(Verdict::Failed) => "failed".into(),
         Some(Verdict::Unknown) => "no answer".into(),
+    }
+}
+
+/// Returns the words for a wait. In the short ones, the hourglass stands for "waiting".
+pub(crate) fn wait(wait: Wait) -> Wording {
+    match wait {
+        Wait::Commit => Wording { long: text!("waiting for commit"), short: text!("for commit") },
+        Wait::Timeout => Wording { long: text!("waiting for timeout"), short: text!("for timeout") },
+        Wait::Retry => Wording { long: text!("waiting to retry"), short: text!("to retry") },
+        Wait::Answer => Wording { long: text!("waiting for answer"), short: text!("for answer") },
     }
 }
 

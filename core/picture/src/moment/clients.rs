@@ -21,6 +21,7 @@ pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records:
         operation: call.map(|call| &call.operation),
         verdict: call.and_then(|call| call.result.as_ref()).map(|(_, verdict)| verdict),
         ended: call.and_then(|call| call.result.as_ref()).map(|(ended, _)| *ended),
+        open_request: call.zip(client.waits_for()).and_then(|(call, attempt)| attempt.open.then_some(call.serial)),
         asked,
         is_paused: client.is_paused(),
         is_wronged,

@@ -11,6 +11,7 @@ mod shown;
 mod pointed;
 mod standing;
 mod conflicts;
+mod waits;
 mod lag;
 mod past_entries;
 mod term_runs;
@@ -48,6 +49,7 @@ pub use pointed::Pointed;
 pub use shown::{RaftPart, ShownParts};
 pub(crate) use standing::{Counted, Standing};
 pub(crate) use term_runs::TermRun;
+pub(crate) use waits::Wait;
 
 /// A moment of a cluster.
 #[derive(Clone, Debug, Default)]
@@ -253,6 +255,8 @@ pub struct ClientState<'a> {
     pub(crate) follows_doubled_write: bool,
     /// The time of its result.
     pub(crate) ended: Option<Time>,
+    /// The serial number of its request, unless the latest attempt has had its answer.
+    pub(crate) open_request: Option<u64>,
 }
 
 impl<'a> Moment<'a> {

@@ -14,6 +14,7 @@ use crate::caption::Caption;
 use crate::geometry::{Curve, Point, Rect, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Mark, Pen, Shape, Subject};
+use crate::mechanisms::Mechanism;
 use crate::mechanisms::remark::duration;
 use crate::moment::ClientState;
 use crate::seating::ClientPlace;
@@ -22,6 +23,9 @@ use crate::view::Arrangement;
 
 /// The width of a request such as "x=2 → S1".
 const REQUEST_WITH_SERVER: f64 = 75.0;
+
+/// The width of "→ S1", with the gap after it.
+const SERVER_ALONE: f64 = 35.0;
 
 /// The width from which one line has room for "3 clients", their server and their state.
 const ROOMY_LINE: f64 = 215.0;
@@ -109,16 +113,19 @@ fn card(
     let before = if sign.is_some() && !is_small { 16.0 } else { 0.0 };
 
     // In one line, the answer takes its room first.
-    let heard = view.say(text::heard(client, sheet.moment.parts));
     let room = right - before - if is_tall { left } else { after_name };
+    let reason = reason_for_wait(sheet, members, if is_tall { room } else { room - SERVER_ALONE });
+    let has_reason = reason.is_some();
+    let heard = reason.unwrap_or_else(|| view.say(text::heard(client, sheet.moment.parts)));
     let call = if is_shared { None } else { sheet.moment.mechanisms.calls.iter().find(|it| it.client == client.id) };
     let small = Font::regular(view.smallest());
     // The width of three digits, so that the words do not move while the time grows.
     let time_width = small.width("000 ms") + 4.0;
     let heard_width = Font { is_bold: !is_small, ..small }.width(&heard);
-    // In a sandbox, no caption may name the request, so it matters more than the time.
-    let for_request = if view.is_sandbox && !is_tall { REQUEST_WITH_SERVER } else { 0.0 };
-    let has_time = view.arrangement != Arrangement::Ring && heard_width + time_width + for_request <= room;
+    let for_request = if is_tall { 0.0 } else { width_before_time(sheet, client) };
+    // The time includes earlier attempts, so beside "timeout" it would look overdue.
+    let has_time =
+        !has_reason && view.arrangement != Arrangement::Ring && heard_width + time_width + for_request <= room;
     let waited = call.filter(|_| has_time).and_then(|call| {
         let words = sheet.fitting(&[duration(call.waited?)], small, time_width - 3.0)?;
         let colour = if call.is_stuck { Colour::Fault } else { ink };
@@ -126,7 +133,11 @@ fn card(
     });
     let after_heard = if waited.is_some() { time_width } else { 0.0 };
     let room = room - after_heard;
-    let font = Font { size: if is_large { 17.0 } else { size }, is_bold: client.operation.is_some() };
+    let font = if has_reason {
+        Font::regular(size)
+    } else {
+        Font { size: if is_large { 17.0 } else { size }, is_bold: client.operation.is_some() }
+    };
     let mut font = font.shrunk(&heard, room, view.smallest());
     font.is_bold &= font.width(&heard) <= room;
     let heard = font.fit(heard, room);
@@ -163,6 +174,35 @@ fn card(
     marks.extend(waited.map(Mark::from));
     marks.extend(sign.map(|sign| sign.lined(heard_at.plus(if is_small { -11.5 } else { -10.0 }, 0.0), ink, 1.7)));
     marks
+}
+
+/// Returns what the clients of a card wait for, if that is the same and fits into a width. A story has captions for
+/// this, but that of a sandbox is often about something else.
+fn reason_for_wait(sheet: &Sheet<'_>, members: &[&ClientState<'_>], room: f64) -> Option<String> {
+    let Sheet { moment, view, subjects, .. } = *sheet;
+    let has_logs = view.arrangement == Arrangement::Rows;
+    if !view.is_sandbox || !view.has_facts || !has_logs || subjects.is_about(Mechanism::Waiting) {
+        return None;
+    }
+    let (first, others) = members.split_first()?;
+    let wait = moment.wait_of(first)?;
+    if others.iter().any(|other| other.asked != first.asked || moment.wait_of(other) != Some(wait)) {
+        return None;
+    }
+    sheet.fitting_wording(&text::wait(wait), Font::regular(view.smallest()), room)
+}
+
+/// Returns the width that a card of one line keeps for the request before it shows a waiting time.
+fn width_before_time(sheet: &Sheet<'_>, client: &ClientState<'_>) -> f64 {
+    let view = sheet.view;
+    if view.is_sandbox {
+        return REQUEST_WITH_SERVER;
+    }
+    if view.is_exam || sheet.subjects.is_about(Mechanism::Waiting) {
+        return 0.0;
+    }
+    let request = client.operation.map(ToString::to_string).unwrap_or_default();
+    (Font::regular(view.smallest()).width(&request) + 5.0).min(REQUEST_WITH_SERVER)
 }
 
 fn name_of_several(sheet: &Sheet<'_>, n: usize, width: f64) -> String {

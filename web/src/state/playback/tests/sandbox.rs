@@ -43,6 +43,10 @@ impl User {
         self.playback.act(Action::Request { operation, to: to.map(Who::Server), by }).expect("a write");
     }
 
+    fn look(&self, size: (f64, f64)) -> Picture {
+        picture(&self.playback.moment(), &view(size, &stressed(&self.playback.caption().text)))
+    }
+
     fn press_any_button(&mut self) {
         let world = self.playback.world();
         let leaders: Vec<_> = world.servers().iter().filter(|it| it.leads()).map(|it| it.id).collect();
@@ -76,6 +80,10 @@ fn view((width, height): (f64, f64), mentions: &[Mention]) -> View<'_> {
     view
 }
 
+fn words(drawn: &Picture, name: &str) -> Vec<String> {
+    drawn.labels().iter().filter(|(label, _)| label.name == name).map(|(label, _)| label.words.clone()).collect()
+}
+
 fn first_conflict(world: &World) -> Option<Index> {
     let terms = |index: Index| world.servers().iter().filter_map(move |server| server.log().term(index));
     let mut indexes = (1..).map(Index).take_while(|index| terms(*index).count() > 1);
@@ -102,7 +110,8 @@ fn check_clients(drawn: &Picture, moment: &Moment<'_>, view: &View<'_>, place: &
     let cards = |heard| labels.iter().filter(|(label, _)| label.name == "heard" && label.words == heard).count();
     assert!(cards("saved") <= 1 && cards("no answer") <= 1 && cards("no request") == 0, "{place}");
     let has_waiting = moment.clients.iter().any(|client| client.operation.is_some() && client.verdict.is_none());
-    assert_eq!(cards("waiting") > 0, has_waiting, "{place}");
+    let is_wait = |heard: &String| ["waiting", "for ", "to retry"].iter().any(|start| heard.starts_with(start));
+    assert_eq!(words(drawn, "heard").iter().any(is_wait), has_waiting, "{place}");
     assert!(drawn.seating.clients.len() <= if view.is_phone { 2 } else { 4 }, "{place}");
 
     let mut without_clients = moment.clone();
@@ -181,4 +190,22 @@ fn the_write_button_prefers_a_client_that_knows_the_leader() {
     let world = user.playback.world();
     let asked: Vec<_> = world.clients().iter().map(|client| Some(client.waits_for()?.asked)).collect();
     assert_eq!(asked, [None, world.leader()]);
+}
+
+#[test]
+fn a_card_says_what_its_client_waits_for() {
+    let mut user = User::new(0);
+    let check = |user: &User, reason: &str| {
+        for size in [DESKTOP, BESIDE_TOOLS, PHONE] {
+            let heard = words(&user.look(size), "heard");
+            assert!(matches!(&heard[..], [only] if only.ends_with(reason)), "{size:?}: {heard:?}");
+        }
+    };
+    user.playback.act(wall(user.playback.world())).expect("a partition");
+    user.write(user.playback.world().leader());
+    check(&user, "for answer");
+    user.wait(40);
+    check(&user, "for commit");
+    user.playback.act(Action::Crash(Who::Leader)).expect("a crash");
+    check(&user, "for timeout");
 }
