@@ -1,6 +1,6 @@
 //! The place at which logs fork.
 
-use raft_core::{Index, Log};
+use raft_core::{Index, Log, Position};
 use raft_sim_scenario::Protocol;
 
 use super::Moment;
@@ -22,6 +22,12 @@ pub fn first_conflict(one: &Log, other: &Log) -> Option<Index> {
 }
 
 impl Moment<'_> {
+    /// Returns true if an entry of another term is committed at the index of this one.
+    pub(crate) fn conflicts_with_commit(&self, at: Position) -> bool {
+        let committed = self.history.and_then(|history| history.committed_entry(at.index));
+        self.protocol == Protocol::Raft && committed.is_some_and(|entry| entry.term != at.term)
+    }
+
     /// Returns the first index at which two logs conflict, or did so a moment ago.
     pub(crate) fn fork(&self) -> Option<u64> {
         // A leader of Multi-Paxos gives old entries its own term, which is no conflict.

@@ -67,11 +67,18 @@ pub fn draw_counts(sheet: &mut Sheet<'_>, grid: &Grid) {
         if chosen.is_none() && !sheet.subjects.limits_counts() {
             chosen = next_to_commit(sheet, grid, island).filter(|held| !counted.contains(&held.at));
         }
-        if let Some(held) = chosen {
+        if let Some(held) = chosen
+            && !is_left_to_bracket(sheet, held)
+        {
             counted.push(held.at);
             draw_count(sheet, grid, island, held);
         }
     }
+}
+
+/// Returns true for a commit that its island does not know. No author explains "committed" under its dashed entries.
+fn is_left_to_bracket(sheet: &Sheet<'_>, Held { holder, at, entry }: Held<'_>) -> bool {
+    sheet.view.is_sandbox && holder.commit < at.index && sheet.moment.is_committed(at.index, entry)
 }
 
 /// Returns the server of an island whose log matters most: its leader, or the one with the latest log.
@@ -144,6 +151,12 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, Held { holder
     if (has_rival || !is_whole) && has_room {
         let name = view.say_within(caption(), font, 76.0);
         line.add_text(0.0, Label::new("cmd", Point::default(), font.fit_pair(name, 76.0), font, colour));
+    } else if view.is_sandbox && has_room {
+        // The indexes are far above, and no caption may name the entry.
+        line.add_text(
+            0.0,
+            Label::new("counted-entry", Point::default(), view.say(text::entry(at.index.0)), font, colour),
+        );
     }
     let before_copies = line.width;
     if let Some(old) = copies.old {
@@ -151,7 +164,9 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, Held { holder
     }
     add_copies(&mut line, sheet, copies.old.map_or("", |_| text::NEW), copies.voters, colour);
     let middle_of_copies = (before_copies + line.width) / 2.0 + 2.0;
-    let words = view.say(text::standing(standing, copies, moment.parts));
+    // More copies would not help an entry whose index is taken.
+    let is_beaten = view.is_sandbox && standing == Standing::Few && moment.conflicts_with_commit(at);
+    let words = view.say(if is_beaten { text!("in conflict") } else { text::standing(standing, copies, moment.parts) });
     line.add_text(7.0, Label::new("standing", Point::default(), words, font, Colour::Ink));
 
     let x = grid.middle(at.index.0);

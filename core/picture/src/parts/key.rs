@@ -2,6 +2,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::ops::Range;
 
 use raft_core::{Index, RoleName, ServerId, Tally, Term};
 use raft_sim_engine::world::node_host::Condition;
@@ -21,6 +22,9 @@ use crate::wording::{Length, Wording};
 
 /// Below this width, the key uses its short words, so that it has room for a third sign.
 const NARROW: f64 = 480.0;
+
+/// The widths of a fold whose stripes can have room for "t1", but lack it for "term 1".
+const SHORT_TERM_FOLDS: Range<f64> = 22.0..100.0;
 
 /// A sign in the key.
 #[derive(Clone, Copy)]
@@ -116,6 +120,12 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Ite
         all.append(&mut lasting);
         if let Some(index) = signs.bare_index {
             all.insert(after_links, item(Sign::Tick, text!("{index}: has entry {index}", index)));
+        }
+        if sheet.view.is_sandbox {
+            // The entries keep their place and their room, whichever messages are in flight at a pause.
+            let (entries, others): (Vec<_>, Vec<_>) =
+                all.into_iter().partition(|(sign, _)| matches!(sign, Sign::Entry(_)));
+            return entries.into_iter().chain(others).collect();
         }
         return all;
     }
@@ -228,7 +238,7 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
 
 /// Returns the meaning of the short form in which some entries state their terms.
 fn term_item(sheet: &Sheet<'_>, grid: &Grid) -> Option<Item> {
-    let has_narrow_stripes = (1.0..100.0).contains(&grid.fold) && !grid.has_term_above(1);
+    let has_narrow_stripes = grid.folds().any(|fold| SHORT_TERM_FOLDS.contains(&fold.width)) && !grid.has_term_above(1);
     let is_small = grid.step < 52.0 || grid.height < 34.0 || has_narrow_stripes;
     let mut indexes = (grid.columns.first - 1).max(1)..=grid.last_shown().min(grid.columns.last);
     if indexes.all(|index| grid.has_term_above(index)) && !grid.terms.iter().any(|heading| heading.is_short) {

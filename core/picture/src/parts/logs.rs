@@ -48,10 +48,12 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
     let mut add = |name, x, anchor, words: String| {
         let label = Label::new(name, point(x, y), words, font, Colour::Soft).anchored(anchor);
         let area = label.area();
-        if sheet.is_free(area) {
+        let is_free = sheet.is_free(area);
+        if is_free {
             sheet.taken.push(Rect { left: area.left - 3.0, right: area.right + 3.0, ..area });
             headings.push(Mark::from(label));
         }
+        is_free
     };
     if is_empty {
         add("", grid.left, Anchor::Start, view.say(text::EMPTY_LOG));
@@ -75,11 +77,10 @@ fn draw_headings(sheet: &mut Sheet<'_>, grid: &Grid) {
     for Fold { after, last, left, width } in grid.folds().filter(|fold| fold.width > 0.0) {
         let words = view.say(text::entries(after + 1, last));
         let middle = left + width / 2.0;
-        if font.width(&words) <= width {
-            add("", middle, Anchor::Middle, words);
+        let has_words = font.width(&words) <= width && add("", middle, Anchor::Middle, words);
+        if !has_words && !add("", middle, Anchor::Middle, text::range(after + 1, last)) {
+            add("", left + width, Anchor::End, "…".into());
         }
-        add("", middle, Anchor::Middle, text::range(after + 1, last));
-        add("", left + width, Anchor::End, "…".into());
     }
     sheet.taken.truncate(known);
     let left = headings.iter().filter_map(|mark| if let Mark::Label(it) = mark { Some(it.area().left) } else { None });
@@ -195,7 +196,11 @@ fn fold(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, log: &Log) -> 
         let mut after = base.index.0.max(bar.after);
         for (last, term) in stripes(sheet.moment, server, log, after, log.last_index().0.min(bar.last)) {
             let (area, colour) = (area(after, last), term.map_or(0, |term| view.hue(term)));
-            marks.push(entries::plate(area, colour, state_at(server, last), false).into());
+            let mut plate = entries::plate(area, colour, state_at(server, last), false);
+            if grid.columns.kept.is_some_and(|conflict| conflict < last) {
+                plate.pen = plate.pen.map(|pen| pen.pale(false));
+            }
+            marks.push(plate.into());
             if let Some(term) = term
                 && !grid.has_term_above(last)
             {

@@ -14,6 +14,8 @@ use crate::moment::{Moment, ServerState};
 pub struct LoudEntries<'s> {
     subjects: Subjects<'s>,
     rule: Rule,
+    /// The first conflict, if the caption of a sandbox names it.
+    named_fork: Option<u64>,
 }
 
 enum Rule {
@@ -48,7 +50,9 @@ impl<'s> Subjects<'s> {
         } else {
             Rule::News(newest(self.moment))
         };
-        LoudEntries { subjects: self, rule }
+        let fork = if self.view.is_sandbox { self.moment.fork() } else { None };
+        let named_fork = fork.filter(|index| self.stressed.contains(&Mention::Entries(*index, *index, None)));
+        LoudEntries { subjects: self, rule, named_fork }
     }
 }
 
@@ -58,6 +62,10 @@ impl LoudEntries<'_> {
         let Subjects { moment, view, stressed } = self.subjects;
         let clash = moment.mechanisms.violation.as_ref();
         if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
+            return true;
+        }
+        // As the last solid entry of its row, the conflict would pass for the end of the committed ones.
+        if at.index == server.commit && self.named_fork.is_some_and(|fork| fork < at.index.0) {
             return true;
         }
         let is_running = server.condition != Condition::Down;

@@ -4,7 +4,7 @@ use raft_core::{Index, ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_explore::Chance;
-use raft_sim_picture::marks::{Mark, Subject};
+use raft_sim_picture::marks::{Colour, Mark, Subject};
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::{Arrangement, Moment, Picture, Seating, View, picture};
 use raft_sim_scenario::{Action, Heal, Reconfiguration, Who};
@@ -208,4 +208,31 @@ fn a_card_says_what_its_client_waits_for() {
     check(&user, "for commit");
     user.playback.act(Action::Crash(Who::Leader)).expect("a crash");
     check(&user, "for timeout");
+}
+
+#[test]
+fn the_counts_name_the_conflict_and_the_latest_commit() {
+    let mut user = User::new(0);
+    user.playback.act(wall(user.playback.world())).expect("a partition");
+    user.write(user.playback.world().leader());
+    user.wait(1_500);
+    for _ in 0..10 {
+        user.write(user.playback.world().leader());
+        user.wait(200);
+    }
+    for size in [DESKTOP, BESIDE_TOOLS, PHONE] {
+        let drawn = user.look(size);
+        assert_eq!(words(&drawn, "counted-entry"), ["entry 2", "entry 12"], "{size:?}");
+        assert_eq!(words(&drawn, "standing"), ["in conflict", "committed"], "{size:?}");
+        let mut solid = Vec::new();
+        drawn.visit(&mut |mark, _, around| {
+            if let (Mark::Shape(shape), Some(Subject::Entry(at, _))) = (mark, around.last())
+                && matches!(shape.fill, Some(Colour::Term(_)))
+            {
+                solid.push(at.index.0);
+            }
+        });
+        assert_eq!(solid, [2, 12].repeat(3), "{size:?}");
+        assert!(words(&drawn, "").iter().any(|key| key.ends_with("s committed")), "{size:?}: no key");
+    }
 }
