@@ -16,6 +16,7 @@ use crate::geometry::{Point, Rect, path, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject, hue};
 use crate::moment::{RaftPart, ServerState};
+use crate::seating::reserved::lease_height;
 use crate::text;
 use crate::view::Arrangement;
 use crate::wording::{Length, Wording};
@@ -78,6 +79,23 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     }
     // A low picture has no line for the key, and uses what is free under its rows.
     let y = sheet.seating.key.unwrap_or(sheet.seating.height - 11.0);
+    let items = items(sheet, grid, signs);
+    draw_line(sheet, items, y);
+    if is_on_lease_axis(sheet)
+        && let Some((grid, island)) = grid.zip(sheet.seating.islands.last())
+    {
+        let items = log_items(sheet, grid);
+        draw_line(sheet, items, island.rows_bottom + island.foot - 13.0);
+    }
+}
+
+/// Returns true if the key shares its line with the times of leases, where the sign of an entry would pass for a bar.
+fn is_on_lease_axis(sheet: &Sheet<'_>) -> bool {
+    sheet.seating.key.is_none() && lease_height(sheet.moment, sheet.view) > 0.0
+}
+
+/// Draws as many items as have room at a height.
+fn draw_line(sheet: &mut Sheet<'_>, items: Vec<Item>, y: f64) {
     let font = Font::regular(sheet.view.smallest());
     let mut line = Line::default();
     let lengths: &[Length] = if sheet.seating.width < NARROW || sheet.seating.key.is_none() {
@@ -85,7 +103,7 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) {
     } else {
         &[Length::Long, Length::Short]
     };
-    for (sign, wording) in items(sheet, grid, signs) {
+    for (sign, wording) in items {
         let least_gap = if line.width > 0.0 { 14.0 } else { 0.0 };
         let place = |length: &Length| {
             let words = sheet.view.say(wording.get(*length));
@@ -110,8 +128,7 @@ fn items(sheet: &Sheet<'_>, grid: Option<&Grid>, signs: MessageSigns) -> Vec<Ite
     if sheet.seating.key.is_some() && sheet.view.arrangement == Arrangement::Ring {
         lasting.push(item(Sign::Timer, text::TIMER));
     }
-    // On the axis of the leases, a sign would pass for one of its labels.
-    if sheet.seating.key.is_some() || sheet.moment.mechanisms.leases.is_none() {
+    if !is_on_lease_axis(sheet) {
         lasting.extend(grid.map(|grid| log_items(sheet, grid)).unwrap_or_default());
     }
     if !sheet.view.is_moving {
