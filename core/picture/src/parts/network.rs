@@ -166,11 +166,7 @@ fn line_for_size(sheet: &Sheet<'_>, island: &Island) -> Option<f64> {
         return Some(first);
     }
     let second = first + FOOT_LINE;
-    if second + FOOT_LINE / 2.0 <= island.rows_bottom + island.foot {
-        return Some(second);
-    }
-    // The chapters before terms teach the word "majority", and cannot do without it.
-    (!sheet.moment.parts.has(RaftPart::Terms)).then_some(first)
+    (second + FOOT_LINE / 2.0 <= island.rows_bottom + island.foot).then_some(second)
 }
 
 /// Returns true if the copies under an island show whether it is a majority. The chapters before terms teach this word.

@@ -182,7 +182,10 @@ impl Seating {
         // Only the counts of rails need a second line. The other facts get one where the rows can spare it.
         let high_row = row_height(Frame { foot: high_foot, ..frame });
         let needs_high_foot = !has_rows || reserved::counts_on_rails(moment);
-        if (needs_high_foot && high_row >= lowest_row) || (islands == 1 && high_row >= DISC_ROW + 8.0) {
+        // The chapters before terms teach the word "majority", so a side has its size under its count.
+        let teaches_sides = islands > 1 && !moment.parts.has(RaftPart::Terms) && !view.is_board;
+        let can_spare = (teaches_sides && high_row >= DISC_ROW) || (islands == 1 && high_row >= DISC_ROW + 8.0);
+        if (needs_high_foot && high_row >= lowest_row) || can_spare {
             frame.foot = high_foot;
         }
         if view.has_key && !self.has_key_in_foot(frame) && row_height(Frame { key: KEY, ..frame }) >= lowest_row {
