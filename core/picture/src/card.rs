@@ -80,7 +80,8 @@ impl MessageFacts {
         // Two fields share a line only if both fit, because the values are what the checks compare.
         let mut free = None;
         for (name, value) in &self.fields {
-            let indent = regular.width(name) + 4.0;
+            let name = [*name, if self.marked.contains(name) { "*" } else { "" }].concat();
+            let indent = regular.width(&name) + 4.0;
             let value = bold.fit(view.say(value), width - indent);
             let needed = indent + bold.width(&value);
             let beside = free.take().filter(|free| free + needed <= width);
@@ -90,8 +91,11 @@ impl MessageFacts {
             }
             let x = left + beside.map_or(0.0, |free: f64| free.max((width / 2.0).min(width - needed)));
             let y = sheet.y - regular.height() / 2.0;
-            sheet.put(point(x, y), (*name).into(), regular, Colour::Soft);
+            sheet.put(point(x, y), name, regular, Colour::Soft);
             sheet.put(point(x + indent, y), value, bold, Colour::Ink);
+        }
+        if !self.marked.is_empty() {
+            sheet.write(&view.say(text!("* not in Figure 2")), left, width, regular, Colour::Soft);
         }
         sheet.head = sheet.y + 6.0;
         sheet.y += 8.0;

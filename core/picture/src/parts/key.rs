@@ -245,7 +245,8 @@ fn log_items(sheet: &Sheet<'_>, grid: &Grid) -> Vec<Item> {
         && sheet.has_shape(Layer::Logs, "next-index")
     {
         let place = if sheet.view.is_moving { items.len() } else { 0 };
-        items.insert(place, item(Sign::NextIndex, Text::verbatim("nextIndex")));
+        let words = Wording { long: text!("the leader's nextIndex"), short: Text::verbatim("nextIndex") };
+        items.insert(place, (Sign::NextIndex, words));
     }
     if moment.servers.iter().any(|server| server.durable.max(Index(1)) < server.last().index) {
         items.push(item(Sign::Entry(EntryState::Unsaved), text::UNSAVED));

@@ -35,6 +35,10 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
         if server.replaced.is_some() || ends_before_view {
             continue;
         }
+        // After a gap, the places would look like a log with a hole, which only a story can explain.
+        if sheet.view.is_sandbox && window.first.0 > stored + 1 {
+            continue;
+        }
         let y = seat.at.y;
         let half = grid.height / 2.0 + 2.0;
         let area = Rect::new(grid.edge(first) - grid.step + 0.5, y - half, grid.edge(last) - 0.5, y + half);

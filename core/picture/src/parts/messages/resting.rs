@@ -130,7 +130,7 @@ fn settle(placed: &mut Placed<'_>, share: f64, area: Rect) {
 fn wanted_share(sheet: &Sheet<'_>, placed: &Placed<'_>) -> f64 {
     let Placed { way, token, queue, earlier, .. } = placed;
     if queue.first().has_ended && !way.ends_at_cross() && !sheet.view.is_exam {
-        return way.share_on_arrival(token.size);
+        return way.share_on_arrival(token.size, queue.first().is_followed);
     }
     let time = way.time_at(placed.flown());
     let is_dot = token.form == Form::Dot && !queue.first().has_words();

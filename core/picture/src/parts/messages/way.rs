@@ -125,9 +125,9 @@ impl Way {
         mix(shares.start, shares.end, bounded((time - times.start) / (times.end - times.start), 0.0, 1.0))
     }
 
-    /// Returns the share at which an arrived token of a size rests: at its arrowhead, unless that is on a trunk.
-    pub fn share_on_arrival(&self, size: Point) -> f64 {
-        if self.has_branch {
+    /// Returns the share at which an arrived token of a size rests: at its arrowhead, unless others share that one.
+    pub fn share_on_arrival(&self, size: Point, is_alone: bool) -> f64 {
+        if self.has_branch && !is_alone {
             return self.readable_share_at(0.5, size);
         }
         (1.0 - (half_along(size, self.curve.heading_at(1.0)) + 2.0 * TIP) / self.curve.length()).max(0.5)
