@@ -7,6 +7,7 @@ use super::queue::is_same_broadcast;
 use super::token::Token;
 use super::words::indexes;
 use crate::geometry::Rect;
+use crate::moment::MessageState;
 use crate::motion::Form;
 use crate::parts::Sheet;
 
@@ -54,5 +55,7 @@ fn can_merge(sheet: &Sheet<'_>, placed: &Placed<'_>) -> bool {
 
 fn say_the_same(one: &Placed<'_>, other: &Placed<'_>) -> bool {
     let (one, other) = (one.queue.first(), other.queue.first());
-    is_same_broadcast(one, other) && one.agrees == other.agrees && indexes(one) == indexes(other)
+    // A message that a wall will stop looks like the others until it gets there.
+    let with_same_fate = MessageState { is_lost: one.is_lost, cut_at: one.cut_at, ..*other };
+    is_same_broadcast(one, &with_same_fate) && one.agrees == other.agrees && indexes(one) == indexes(other)
 }

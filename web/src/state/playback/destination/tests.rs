@@ -246,12 +246,11 @@ fn the_tokens_of_a_split_vote_seldom_overlap() {
 }
 
 #[test]
-fn merged_tokens_of_figure_8_overlap_less_and_never_go_back_on_a_phone() {
+fn merged_tokens_of_figure_8_seldom_overlap_and_never_go_back_on_a_phone() {
     let mut watcher = Watcher::new(PHONE);
     watcher.read("figure-8", FRAME);
     watcher.conclude(1_000);
     let Watcher { frames_with_overlap, frames_with_tokens, .. } = watcher;
     println!("{frames_with_overlap} of {frames_with_tokens} frames have an overlap");
-    // One frame in ten has an overlap, and without merged tokens one in five.
-    assert!(frames_with_overlap * 8 < frames_with_tokens);
+    assert!(frames_with_overlap * 20 < frames_with_tokens);
 }
