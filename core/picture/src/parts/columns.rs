@@ -332,7 +332,14 @@ impl<'s> Space<'s> {
         if needed <= unbroken || latest == 0 {
             return (conflict, needed.min(unbroken));
         }
-        (self.end + 1 - latest, latest)
+        let first = self.end + 1 - latest;
+        // A deposed leader can have the longest log, but entries are committed at the end of the new leader's.
+        match self.sheet.moment.leader().map(|leader| leader.last().index.0) {
+            Some(last) if last <= conflict || last >= first => (first, latest),
+            Some(last) if last < conflict + unbroken => (conflict, unbroken),
+            Some(last) => (last, latest),
+            None => (first, latest),
+        }
     }
 
     /// Returns the first of `count` columns. They show the reader's choice, or else the latest entries that leave the

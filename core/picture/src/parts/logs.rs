@@ -96,7 +96,7 @@ fn row(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>, loud: &LoudEntr
     let hit = Shape::plate(Rect::new(grid.left - 2.0, -half, grid.right + 2.0, half), 8.0).named("hit");
     let mut signs = Vec::new();
     let mut end = grid.edge(last);
-    let ends_in_fold = last > 0 && last + 1 < grid.columns.first && server.replaced.is_none();
+    let ends_in_fold = last > 0 && last + 1 < grid.columns.first && !grid.shows(last) && server.replaced.is_none();
     let words = match server.log {
         None => Some(sheet.view.say(text::NO_LOG)),
         Some(_) => ends_in_fold.then(|| sheet.view.say(text::ends_at(last))),
@@ -294,7 +294,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
     }
     let has_pointer = sheet.moment.mechanisms.next_index(server.id).is_some();
     if !has_pointer && (grid.shows(next.0) || grid.shows(next.0.saturating_sub(1))) {
-        let x = if grid.shows(next.0) { grid.edge(next.0) - grid.step } else { grid.edge(next.0) };
+        let x = if grid.shows(next.0) { grid.edge(next.0) - grid.step } else { grid.edge(next.0.saturating_sub(1)) };
         let is_free = next > server.last().index && server.replaced.is_none();
         trace_next(&mut path, point(x, if is_free { 0.0 } else { -grid.height / 2.0 }));
     }
@@ -303,7 +303,7 @@ fn progress(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
 
 /// Returns a flag before the column of a `nextIndex` that has a label.
 fn next_pointer(grid: &Grid, next: Index) -> Option<[Mark; 2]> {
-    let x = if grid.shows(next.0) { grid.edge(next.0) - grid.step } else { grid.edge(next.0) };
+    let x = if grid.shows(next.0) { grid.edge(next.0) - grid.step } else { grid.edge(next.0.saturating_sub(1)) };
     let top = -grid.height / 2.0;
     let pole = Shape::path(path(&[("M", x), (" ", top - 5.0), ("V", -top)], "")).named("next-index");
     let marks = [pole.lined(Pen::new(Colour::Ink, 2.0)).into(), NEXT.filled(point(x + 4.0, top), Colour::Ink)];

@@ -211,11 +211,14 @@ fn a_card_says_what_its_client_waits_for() {
 }
 
 #[test]
-fn the_counts_name_the_conflict_and_the_latest_commit() {
+fn the_counts_name_the_conflict_and_the_latest_commit_although_the_deposed_leader_has_more_entries() {
     let mut user = User::new(0);
     user.playback.act(wall(user.playback.world())).expect("a partition");
-    user.write(user.playback.world().leader());
-    user.wait(1_500);
+    let deposed = user.playback.world().leader();
+    for _ in 0..20 {
+        user.write(deposed);
+        user.wait(100);
+    }
     for _ in 0..10 {
         user.write(user.playback.world().leader());
         user.wait(200);
