@@ -31,7 +31,7 @@ test("a write travels in AppendEntries, its copies are counted, and then the cli
   assert.deepEqual(await texts(page, ".exchange"), ["AppendEntries"]);
   assert.deepEqual(await texts(page, ".capsule .cmd"), Array(4).fill("x=1"));
   assert.deepEqual(await texts(page, ".count .standing"), ["lacks 2 copies"]);
-  assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["for commit"]);
+  assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["awaits commit"]);
   await goTo(page, 145_000);
   assert.deepEqual(await texts(page, ".count .standing"), ["committed"]);
   assert.deepEqual(await wordsOf(page, "client-1", "heard"), ["saved"]);
@@ -48,7 +48,7 @@ test("a partition is a wall with a count on each side, and after it the minority
   assert.deepEqual(await texts(page, ".run-term"), ["term 1"]);
   assert.deepEqual(await texts(page, ".server .value"), ["x=1", "x=1", "x=2", "x=2", "x=2"]);
   assert.deepEqual(await texts(page, ".count .standing"), ["in conflict", "committed"]);
-  assert.deepEqual(await texts(page, ".client .heard"), ["for commit", "saved"]);
+  assert.deepEqual(await texts(page, ".client .heard"), ["awaits commit", "saved"]);
   await axe(page);
   await goTo(page, 690_000);
   await atRest(page);

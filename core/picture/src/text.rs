@@ -292,13 +292,13 @@ pub fn heard(client: &ClientState<'_>, parts: ShownParts) -> Text {
     }
 }
 
-/// Returns the words for a wait. In the short ones, the hourglass stands for "waiting".
-pub(crate) fn wait(wait: Wait) -> Wording {
+/// Returns the words for a wait, the longest first. In the last ones, the hourglass stands for "waiting".
+pub(crate) fn wait(wait: Wait) -> [Text; 3] {
     match wait {
-        Wait::Commit => Wording { long: text!("waiting for commit"), short: text!("for commit") },
-        Wait::Timeout => Wording { long: text!("waiting for timeout"), short: text!("for timeout") },
-        Wait::Retry => Wording { long: text!("waiting to retry"), short: text!("to retry") },
-        Wait::Answer => Wording { long: text!("waiting for answer"), short: text!("for answer") },
+        Wait::Commit => [text!("waiting for commit"), text!("awaits commit"), text!("for commit")],
+        Wait::Timeout => [text!("waiting for timeout"), text!("awaits timeout"), text!("for timeout")],
+        Wait::Retry => [text!("waiting to retry"), text!("awaits retry"), text!("to retry")],
+        Wait::Answer => [text!("waiting for answer"), text!("awaits answer"), text!("for answer")],
     }
 }
 

@@ -189,7 +189,7 @@ fn reason_for_wait(sheet: &Sheet<'_>, members: &[&ClientState<'_>], room: f64) -
     if others.iter().any(|other| other.asked != first.asked || moment.wait_of(other) != Some(wait)) {
         return None;
     }
-    sheet.fitting_wording(&text::wait(wait), Font::regular(view.smallest()), room)
+    sheet.fitting(&text::wait(wait), Font::regular(view.smallest()), room)
 }
 
 /// Returns the width that a card of one line keeps for the request before it shows a waiting time.

@@ -110,7 +110,8 @@ fn check_clients(drawn: &Picture, moment: &Moment<'_>, view: &View<'_>, place: &
     let cards = |heard| labels.iter().filter(|(label, _)| label.name == "heard" && label.words == heard).count();
     assert!(cards("saved") <= 1 && cards("no answer") <= 1 && cards("no request") == 0, "{place}");
     let has_waiting = moment.clients.iter().any(|client| client.operation.is_some() && client.verdict.is_none());
-    let is_wait = |heard: &String| ["waiting", "for ", "to retry"].iter().any(|start| heard.starts_with(start));
+    let is_wait =
+        |heard: &String| ["waiting", "awaits", "for ", "to retry"].iter().any(|start| heard.starts_with(start));
     assert_eq!(words(drawn, "heard").iter().any(is_wait), has_waiting, "{place}");
     assert!(drawn.seating.clients.len() <= if view.is_phone { 2 } else { 4 }, "{place}");
 
@@ -203,11 +204,11 @@ fn a_card_says_what_its_client_waits_for() {
     };
     user.playback.act(wall(user.playback.world())).expect("a partition");
     user.write(user.playback.world().leader());
-    check(&user, "for answer");
+    check(&user, "answer");
     user.wait(40);
-    check(&user, "for commit");
+    check(&user, "commit");
     user.playback.act(Action::Crash(Who::Leader)).expect("a crash");
-    check(&user, "for timeout");
+    check(&user, "timeout");
 }
 
 #[test]
