@@ -179,9 +179,9 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
     let lacks_script = form.is_component && link_base::is_single_file(&run.page);
     let rows = if form.is_block { 5 } else { 2 };
     let parts = view! {
-        <EmbedPreview story until run />
         <CopyField id="share-embed" name=texts::CODE rows text=move || code.clone() />
         {lacks_script.then(|| view! { <p role="note">{t(texts::NEEDS_FOLDER)}</p> })}
+        <EmbedPreview story until run />
     };
     Some(parts.into_any())
 }
