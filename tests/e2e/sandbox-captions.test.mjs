@@ -72,7 +72,7 @@ test("a story ends at its last stop for the reader and on the projector, and can
   await author.press("Present", "Next →");
   await says(page, "Not saved yet.");
   await page.locator("[data-present] #story-count", { hasText: "The end" }).waitFor();
-  await author.press("End the presentation", "Read from the start", "Edit the story", "Link");
+  await author.press(/^Edit the story/, "Read from the start", "Edit the story", "Link");
 
   const { hash } = new URL(await page.locator("#share-link").inputValue());
   const reader = await openPage(t, { hash: `${hash}&stop=end`, reducedMotion: "reduce" });

@@ -15,7 +15,15 @@ pub fn present(page: Page) -> Memo<Caption> {
         // A caption changes in the same frame as the roles in the picture.
         page.cluster.track();
         page.followed.track();
-        page.watch(Playback::caption_beside_card)
+        let mut caption = page.watch(Playback::caption_beside_card);
+        // The author of a stop sees the same things stressed as its reader.
+        if page.shows_story_editor()
+            && let Some(kept) = page.read(|playback| Some(playback.caption_here()?.1.to_owned()))
+        {
+            caption.text = kept.into();
+            caption.situation = Situation::Note;
+        }
+        caption
     })
 }
 

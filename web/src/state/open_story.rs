@@ -67,6 +67,7 @@ impl Page {
     /// Opens the whole story where it was made: the author's own one, or else a copy.
     pub fn edit_story(&self) {
         let saved_story = untrack(|| self.saved_story());
+        self.present(false);
         let mut sandbox = Sandbox::editing(saved_story);
         if !self.labelled().is_drawn() {
             sandbox = sandbox.off_whiteboard();
