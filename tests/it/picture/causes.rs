@@ -73,6 +73,21 @@ fn a_choice_in_flight_shows_routine_messages_and_no_earlier_ones() {
 }
 
 #[test]
+fn heartbeats_in_flight_have_words_only_if_nothing_else_flies() {
+    let worded = |other_choice: &str| {
+        let steps = "at 100ms heartbeat S1\nwrite x=1 to S1\nat 105ms note A.\npoint messages in-flight heartbeat\n";
+        let mut count = 0;
+        visit_story("test", &[ELECTION, steps, other_choice].concat(), &mut |stop| {
+            assert!(listed(&stop.moment).contains("S1->S2 heartbeat flies"));
+            let drawn = raft_sim_picture::picture(&stop.moment, &stop.view((880.0, 540.0)));
+            count = drawn.labels().iter().filter(|(it, _)| it.name == "kind" && it.words == "heartbeat").count();
+        });
+        count
+    };
+    assert_eq!((worded(""), worded("point messages in-flight request")), (2, 0));
+}
+
+#[test]
 fn only_an_author_can_choose_a_message_that_arrived_before_a_cut_and_it_is_faded() {
     let cut_off = "at 25ms isolate S1\nat 26ms note S1 has won.";
     check_last_stop(cut_off, "S1->S2 append flies, S1->S3 append flies");

@@ -62,6 +62,7 @@ impl<'a> Candidates<'a> {
 
     /// Adds the messages as the sandbox shows them, which includes repetitions and whole queues.
     fn add_all_in_flight(&self, choice: &MessageChoice, cause: &mut Cause) -> bool {
+        cause.has_all_flights = true;
         let mut has_found = false;
         for flight in self.world.flights() {
             let message = message_state(self.world, flight);

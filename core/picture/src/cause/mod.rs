@@ -29,6 +29,8 @@ pub struct Cause {
     in_flight: Vec<u64>,
     /// The last entries of the candidates. A vote does not repeat them.
     last_entries: Vec<(Place, Position)>,
+    /// True if the author has chosen whatever was in flight, including heartbeats that were there by chance.
+    has_all_flights: bool,
 }
 
 /// A message whose flight is over.
@@ -82,8 +84,9 @@ impl<'a> Moment<'a> {
         for message in &cause.ended {
             self.insert_message(message.state(world));
         }
+        let keeps_dots = cause.has_all_flights && self.messages.iter().any(|message| !message.is_routine);
         for message in &mut self.messages {
-            message.is_cause = true;
+            message.is_cause = !(keeps_dots && message.is_routine && !message.has_ended);
             if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply) {
                 let last = cause.last_entries.iter().rfind(|(candidate, _)| *candidate == message.to);
                 message.position = last.map(|(_, position)| *position);
