@@ -6,7 +6,7 @@ use raft_core::{Entry, Index, Position, Term};
 
 use super::Subjects;
 use crate::mentions::Mention;
-use crate::moment::{ClientState, ServerState};
+use crate::moment::{ClientState, ServerState, Wait};
 use crate::text;
 
 /// The number of latest entries among which a value is looked for.
@@ -57,11 +57,14 @@ impl<'s> Subjects<'s> {
         // "Several clients wait" is not about those that have their answers.
         let is_waiting = |client: &ClientState<'_>| client.operation.is_some() && client.verdict.is_none();
         let are_all_done = !self.moment.clients.iter().any(is_waiting);
+        // The write of a client that asks a crashed server can be long committed, and would pass for the latest commit.
+        let waits_in_vain =
+            |client: &ClientState<'_>| self.view.is_sandbox && self.moment.wait_of(client) == Some(Wait::Timeout);
         let is_named = |client: &&ClientState<'_>| {
             mentions.contains(&Mention::Client(client.id))
                 || (mentions.contains(&Mention::Clients) && (are_all_done || is_waiting(client)))
         };
-        let clients = self.moment.clients.iter().filter(is_named);
+        let clients = self.moment.clients.iter().filter(is_named).filter(|client| !waits_in_vain(client));
         clients.filter_map(|client| self.resolve(&Mention::Value(alloc::format!("{}", client.operation?)))).collect()
     }
 
