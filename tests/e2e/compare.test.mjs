@@ -166,7 +166,7 @@ const LATE_FAULT = "raft 1\nservers 3\nset load 1000/s\nat 0ms timeout S1\nat 20
 
 /** Waits for the end of the measurement, and returns its sentence and the line about its scope. */
 async function result(page) {
-  await dialogOf(page).getByRole("heading", { name: /PreVote/ }).waitFor();
+  await dialogOf(page).getByRole("heading", { name: /PreVote/, level: 3 }).waitFor();
   return dialogOf(page).locator(".compare-result > :is(h3, p)").allInnerTexts();
 }
 
