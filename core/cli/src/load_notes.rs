@@ -25,8 +25,7 @@ pub fn note_missing_settings(scenario: &Scenario) {
 pub fn note_limits(runs: &[ExtraMetrics]) {
     if runs.iter().any(|run| run.met_backlog_limit) {
         note(format!(
-            "writes were refused at the simulator's limit of {MAX_UNCOMMITTED} uncommitted entries: without it, the \
-             latency would grow further"
+            "writes were refused at the simulator's limit of {MAX_UNCOMMITTED} uncommitted entries, which is no limit of Raft"
         ));
     }
     if runs.iter().any(|run| run.met_memory_limit) {
