@@ -1,258 +1,247 @@
-//! "Why are writes slow?": the answer names a planted limit, keeps its promise, and gives no false advice.
+//! "Why are writes slow?": the answer is true of the run, names its cause, and keeps its promises.
 
-use std::sync::Arc;
+mod planted;
 
 use raft_core::Time;
-use raft_library::bottleneck::{Analysis, Latency, Obstacle, Report, Suggestion, is_asked};
+use raft_library::bottleneck::{Analysis, Cause, Diagnosis, Latency, Obstacle, Report, is_asked};
+use raft_library::random_faults::{Next, RandomFaults};
 use raft_library::trials::Trial;
 use raft_sim::metrics::WriteFigures;
-use raft_sim::scenario::{Action, Change, Scenario, Step, Trigger, format, parse};
+use raft_sim::scenario::{Action, Change, parse};
+use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::run::Run;
 
-/// The settings that the page adds to a load.
-const FOR_LOAD: &str = "set ordered-links on\nset backtrack term\nset snapshot-every 10000\nset snapshot-margin 5000\n";
-
-/// The time at which a planted limit has lasted for a second and a half.
-const ASKED_AT: Time = Time::millis(2_500);
-
-/// A small generator, so that a seed names its cluster.
-struct Dice(u64);
-
-impl Dice {
-    fn between(&mut self, low: u64, high: u64) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        low + (self.0 >> 33) % (high - low + 1)
-    }
-}
-
-/// A random cluster that keeps up with its load, and that no setting makes faster.
-struct Healthy {
-    text: String,
-    servers: u64,
-    /// The shortest round trip, in milliseconds.
-    round_trip: u64,
-    load: u64,
-}
-
-fn healthy(seed: u64, dice: &mut Dice) -> Healthy {
-    let servers = [3, 3, 5][dice.between(0, 2) as usize];
-    let latency = dice.between(10, 20);
-    let longest = latency + dice.between(0, 1) * dice.between(1, 4);
-    let jitter = if longest > latency { format!("..{longest}ms") } else { String::new() };
-    let load = dice.between(200, 400);
-    let text = format!(
-        "raft 1\nservers {servers}\nseed {seed}\nset latency {latency}ms{jitter}\nset replication pipelined\n\
-         set window 64\nset load {load}/s\n{FOR_LOAD}at 0ms timeout S1\n"
-    );
-    Healthy { text, servers, round_trip: 2 * latency, load }
-}
-
-/// A function that returns the actions of a limit, and the words of the changes that remove it.
-type Plant = fn(&Healthy, &mut Dice) -> (String, &'static [&'static str]);
-
-const LIMITS: [Plant; 11] = [
-    |cluster, dice| {
-        let batch = (cluster.load * cluster.round_trip * dice.between(30, 70) / 100_000).max(1);
-        (
-            format!("set replication stop-and-wait; set batch {batch}"),
-            &["Pipelined", "Streaming", "entries per message"],
-        )
-    },
-    |_, dice| {
-        (format!("set batch 1; set window {}", dice.between(1, 3)), &["messages in flight", "entries per message"])
-    },
-    |_, dice| (format!("set entry-size 1KB; set window-bytes {}KB", dice.between(1, 2)), &["B in flight"]),
-    |cluster, dice| (format!("set fsync {}us", dice.between(1_500_000, 3_000_000) / cluster.load), &["Group commit"]),
-    |cluster, dice| {
-        let bandwidth = cluster.load * 2 * dice.between(60, 80) / 100;
-        (
-            format!("set entry-size 2KB; set batch 4; set window-bytes 48KB; set bandwidth {bandwidth}KB/s"),
-            &["Twice the bandwidth"],
-        )
-    },
-    |cluster, dice| {
-        let latency = dice.between(35, 50);
-        let links = (2..=cluster.servers).map(|other| format!("set latency {latency}ms on S1-S{other}"));
-        (links.collect::<Vec<_>>().join("; "), &["as the leader"])
-    },
-    |cluster, _| {
-        (if cluster.servers == 3 { "crash S2; crash S3" } else { "crash S1; crash S2; crash S5" }.into(), &["Restart"])
-    },
-    |cluster, _| {
-        (if cluster.servers == 3 { "partition S1 | S2 | S3" } else { "partition S1 S2 | S3 S4 | S5" }.into(), &["Heal"])
-    },
-    |_, dice| {
-        let size = dice.between(350, 450);
-        (format!("set load 2/s; set bandwidth 1MB/s; set entry-size {size}KB"), &["Streaming", "Election timeout"])
-    },
-    |cluster, _| {
-        let timeout = format!("{}ms..{}ms", cluster.round_trip / 4, cluster.round_trip / 2);
-        (format!("set election-timeout {timeout}; timeout S2"), &["Election timeout"])
-    },
-    |_, dice| (format!("set loss {}%", dice.between(50, 60)), &["No lost messages"]),
-];
-
 /// Runs a scenario in which `;` separates the actions of one moment.
-fn run_until(text: &str, time: Time) -> Run {
+fn run_until(text: &str, time: Time) -> Timeline {
     let text = &text.replace("; ", "\nafter 0ms ");
     let scenario = parse(text).unwrap_or_else(|error| panic!("{error}\n{text}")).scenario;
-    let mut run = Run::new(Arc::new(scenario), &mut Trace::silent());
-    run.advance(time, usize::MAX, &mut Trace::silent());
-    assert!(!run.is_halted(), "{text}");
-    run
+    let mut timeline = Timeline::new(scenario);
+    timeline.seek(time);
+    timeline
 }
 
-fn answer(run: &Run) -> Report {
-    Analysis::of(run).expect("a load").finish()
+fn answer(timeline: &Timeline) -> Report {
+    Analysis::of(timeline).expect("a load").finish()
+}
+
+/// Returns the first part of the answer, without the experiments for the cures.
+fn diagnose(timeline: &Timeline) -> Diagnosis {
+    let mut analysis = Analysis::of(timeline).expect("a load");
+    while analysis.diagnosis().is_none() {
+        analysis.advance(10_000);
+    }
+    analysis.diagnosis().unwrap().clone()
+}
+
+fn run_lines(lines: &str, millis: u64) -> Timeline {
+    run_until(&format!("raft 1\n{}\n", lines.replace(", ", "\n")), Time::millis(millis))
 }
 
 fn answer_to(lines: &str, millis: u64) -> Report {
-    answer(&run_until(&format!("raft 1\n{}\n", lines.replace(", ", "\n")), Time::millis(millis)))
+    answer(&run_lines(lines, millis))
+}
+
+fn diagnosis_of(lines: &str, millis: u64) -> Diagnosis {
+    diagnose(&run_lines(lines, millis))
 }
 
 fn names(report: &Report) -> Vec<&str> {
     report.suggestions.iter().map(|suggestion| suggestion.name.as_str()).collect()
 }
 
-/// Makes a change in the run itself, lets the backlog drain, and returns the figures of the time after that.
-fn after_applying(run: &Run, suggestion: &Suggestion) -> WriteFigures {
-    let mut scenario = run.scenario_until_now();
-    scenario.steps.push(Step { trigger: Trigger::At(run.world().now()), actions: suggestion.actions.clone() });
-    let mut run = run.clone();
-    run.rewrite(Arc::new(scenario));
-    let settings = run.world().settings().all();
-    // Few writes, and stalls by chance, need a long time to average out.
-    let (drained, end) = if settings.load < 10 || settings.loss_percent > 0 { (10, 50) } else { (10, 13) };
-    run.advance(Time::seconds(end), usize::MAX, &mut Trace::silent());
-    assert!(!run.is_halted() && run.world().checker().violations().is_empty());
-    run.world().metrics().writes().unwrap().between(Time::seconds(drained), Time::seconds(end))
+/// Plays a run to the end of a period, and returns what its charts show for that period.
+fn charts(run: &mut Run, from: Time, to: Time) -> WriteFigures {
+    run.advance(to, usize::MAX, &mut Trace::silent());
+    run.world().metrics().writes().unwrap().between(from, to)
 }
 
-fn is_within_a_tenth(one: u64, other: u64) -> bool {
-    one.abs_diff(other) * 10 <= other
+/// Returns the number that follows some words in a sentence, and the word after it.
+fn figure_after<'a>(sentence: &'a str, words: &str) -> Option<(f64, &'a str)> {
+    let mut rest = sentence.split_once(words)?.1.split_whitespace();
+    Some((rest.next()?.replace(',', "").parse().ok()?, rest.next()?.trim_end_matches([',', '.'])))
+}
+
+fn time_after(sentence: &str, words: &str) -> Option<Time> {
+    let (number, unit) = figure_after(sentence, words)?;
+    Some(Time((number * if unit == "s" { 1e6 } else { 1e3 }).round() as u64))
 }
 
 #[test]
-fn the_answer_names_a_planted_limit_and_its_first_change_keeps_its_promise() {
-    let mut failures = Vec::new();
-    for seed in 0..effort::runs(220).max(LIMITS.len() as u64) {
-        let mut dice = Dice(seed);
-        let cluster = healthy(seed, &mut dice);
-        let (limit, cures) = LIMITS[seed as usize % LIMITS.len()](&cluster, &mut dice);
-        let text = format!("{}at 1s {limit}\n", cluster.text);
-        let run = run_until(&text, ASKED_AT);
-        let report = answer(&run);
-        if !names(&report).iter().any(|name| cures.iter().any(|cure| name.contains(cure))) {
-            failures.push(format!("{:?} lacks {cures:?}:\n{text}", names(&report)));
-            continue;
+fn under_random_faults_and_membership_changes_the_first_sentence_agrees_with_the_charts() {
+    let mut blames_faults = false;
+    for seed in 0..effort::runs(60).max(3) {
+        let mode = ["stop-and-wait", "pipelined", "streaming"][seed as usize % 3];
+        let text = format!(
+            "raft 1\nservers 4\nseed {seed}\nset replication {mode}\nset ordered-links on\nset backtrack term\nset load 100/s\n"
+        );
+        let mut timeline = run_until(&text, Time::ZERO);
+        let mut faults = RandomFaults::default();
+        let mut changes =
+            parse("raft 1\nservers 4\nat 0ms add S5\n  remove S2\n").unwrap().scenario.steps.remove(0).actions;
+        for frame in 1..50 + seed * 17 % 60 {
+            timeline.seek(Time(frame * 100_003));
+            if let Next::Step(actions) = faults.next(timeline.run()) {
+                timeline.act_here(actions).unwrap();
+            }
+            let is_due = !changes.is_empty() && frame * changes.len() as u64 >= 20 + seed % 20;
+            if is_due && timeline.act(changes[0].clone()).is_ok() {
+                changes.remove(0);
+            }
         }
-        let first = &report.suggestions[0];
-        let figures = after_applying(&run, first);
-        let tenths = figures.per_second(figures.committed * 10);
-        if !is_within_a_tenth(tenths, first.figures.tenths_per_second) {
-            failures.push(format!("{} promises {:?}, and gives {figures:?}:\n{text}", first.name, first.figures));
-        }
+        assert!(changes.is_empty(), "seed {seed}");
+
+        let diagnosis = diagnose(&timeline);
+        let period = diagnosis.period_text(timeline.now());
+        let end = time_after(&period, " to ").unwrap();
+        assert_eq!(period.contains("ahead"), end > timeline.now());
+        let shown = charts(&mut timeline.run().clone(), time_after(&period, "from").unwrap(), end);
+        let said = diagnosis.headline.as_str();
+        let rate = shown.committed_per_second() as f64;
+        let agrees = if let Some((committed, _)) = figure_after(said, "The cluster commits") {
+            (committed - rate).abs() <= 2.0
+        } else if let Some(time) = time_after(said, "rites take") {
+            let quantile = if said.contains("slowest") { shown.p99 } else { shown.median };
+            quantile.is_some_and(|shown| shown.0.abs_diff(time.0) <= shown.0 / 10)
+        } else if said == "The cluster keeps up with 100 writes/s." {
+            shown.refused + shown.lost == 0 && (rate - 100.0).abs() <= 5.0
+        } else {
+            said.starts_with("Nothing commits") && shown.committed == 0
+        };
+        assert!(agrees && diagnosis.causes != [Cause::Unknown], "seed {seed}: {said} {period}\n{shown:?}");
+        blames_faults |= diagnosis.causes.contains(&Cause::Faults);
     }
-    assert!(failures.is_empty(), "{} failures\n{}", failures.len(), failures.join("\n"));
+    assert!(blames_faults);
 }
 
 #[test]
-fn a_healthy_cluster_gets_no_false_advice() {
-    for seed in 0..effort::runs(50).max(2) {
-        let cluster = healthy(seed, &mut Dice(!seed));
-        let run = run_until(&cluster.text, ASKED_AT);
-        let report = answer(&run);
-        assert!(report.keeps_up() && report.lag.is_none(), "{report:?}");
-        assert_eq!(names(&report), ["Half the network latency"], "{}", cluster.text);
-        let half = &report.suggestions[0];
-        let promised = half.figures.latency.median().expect("a steady run");
-        assert!(is_within_a_tenth(after_applying(&run, half).median.unwrap().0, promised.0), "{}", cluster.text);
+fn the_first_sentence_names_the_servers_and_values_behind_each_cause() {
+    for (header, steps, millis, ending) in [
+        (
+            "set fsync 40ms on S2, set fsync 40ms on S3, set disk-blocks on",
+            "",
+            3_000,
+            "disk writes on S2 and S3 take 40 ms.",
+        ),
+        ("set fsync 1ms rarely 100ms, set latency 1ms", "", 0, "1 % of the disk writes stall for 100 ms."),
+        ("set heartbeat 400ms, set load 2/s", "", 0, "too short for a heartbeat every 400 ms."),
+        (
+            "set election-timeout 2s..3s",
+            "at 3010ms crash leader",
+            3_100,
+            "Nothing commits, because S1 crashed at 3.0 s.",
+        ),
+        (
+            "",
+            "at 2s crash S2, when S1 commit >= 120 within 5s, after 0ms crash follower",
+            4_000,
+            "S3 crashed at 2.4 s.",
+        ),
+        ("", "at 3s crash S1, at 3050ms restart S2", 3_100, "because S1 crashed at 3.0 s."),
+        ("", "at 1s cut S1->S3, at 1s cut S2->S3", 4_000, "the incoming links of S3 were cut at 1.0 s."),
+        (
+            "bug prevote-bumps-term, set pre-vote on",
+            "at 2s isolate S3, at 3s heal",
+            4_000,
+            "the servers have the bug prevote-bumps-term.",
+        ),
+        ("set load 10/s", "at 200s crash S1", 200_100, "because S1 crashed at 200.0 s."),
+    ] {
+        let cluster = "servers 3, set latency 10ms, set replication pipelined, set load 50/s";
+        let lines = format!("{cluster}, {header}, at 0ms timeout S1, {steps}");
+        let headline = diagnosis_of(&lines, millis).headline;
+        assert!(headline.ends_with(ending), "{lines}: {headline}");
     }
 }
 
 #[test]
-fn the_trials_get_their_cures_when_asked_before_the_first_election() {
+fn the_trials_get_their_causes_and_cures_when_asked_before_the_first_election() {
     let trial = |name| answer(&run_until(Trial::find(name).unwrap().scenario, Time::ZERO));
     let millis = |latency: Latency| latency.median().map(|median| median.0 / 1_000);
 
     let report = trial("pipelining");
-    let unchanged = report.unchanged.unwrap();
-    assert!(unchanged.tenths_per_second == 21_333 && unchanged.latency == Latency::KeepsGrowing);
+    assert_eq!(
+        report.diagnosis.headline,
+        "The cluster commits 2,133 of 3,000 writes/s, because stop-and-wait sends only 64 entries per round trip."
+    );
+    assert_eq!(report.diagnosis.evidence[0], "At 64 entries per round trip of 30 ms, that is 2,133 per second.");
     assert_eq!(names(&report), ["Pipelined", "512 entries per message", "Half the network latency"]);
     assert_eq!(report.suggestions[0].figures.throughput(), "3,000");
     assert_eq!(millis(report.suggestions[0].figures.latency), Some(30));
-    assert_eq!(report.footnote(), "No improvement: heartbeat interval and another leader.");
-
-    let report = trial("batch");
-    assert_eq!(report.headline(), "The cluster commits 400 of 1,000 writes/s.");
-    assert_eq!(names(&report)[..2], ["Pipelined", "64 entries per message"]);
 
     let report = trial("far-leader");
-    assert!(report.keeps_up() && millis(report.unchanged.unwrap().latency).is_some_and(|it| it.abs_diff(160) < 5));
+    assert!(report.diagnosis.keeps_up && report.diagnosis.evidence[0].ends_with("is the round trip to a majority."));
     assert_eq!(names(&report), ["S2 as the leader", "Half the network latency"]);
 
     let report = trial("large-entries");
-    assert_eq!(report.headline(), "The cluster commits none of its 2 writes/s.");
+    assert_eq!(report.diagnosis.causes, [Cause::Bandwidth]);
     assert_eq!(names(&report)[..2], ["Streaming", "Election timeout of 1.0 s to 2.0 s"]);
 }
 
 #[test]
-fn the_restart_has_the_present_members_leader_settings_and_faults_and_is_a_valid_text() {
-    let lines = "servers 4, set load 50/s, set latency 30ms on S1-S2, at 0ms timeout S1, at 300ms add S5, \
-        at 900ms remove S4, at 1200ms transfer to S3, at 1500ms set batch 2; set batch 3; crash S1; clock S2 x1.1, \
-        at 1600ms cut S5->S2; hold S2->S5 append, at 5s crash S3";
-    let report = answer_to(lines, 2_000);
-    let text = format(&report.scenario);
-    assert_eq!(parse(&text).expect("a scenario").scenario, report.scenario);
-    for part in
-        ["servers S1 S2 S3 S5", "set batch 3", "30ms on S1", "timeout S3", "crash S1", "x1.1", "cut S5->S2", "hold"]
-    {
-        assert!(text.contains(part), "{part} in {text}");
-    }
-    assert!(!text.contains("set batch 2") && !text.contains("crash S3"), "{text}");
-    for Suggestion { scenario, .. } in &report.suggestions {
-        assert_eq!(Scenario { steps: report.scenario.steps.clone(), ..scenario.clone() }, report.scenario);
-    }
+fn later_steps_do_not_count_even_if_they_were_played() {
+    let text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset load 100/s\nat 0ms timeout S1\nat 3s crash S1\n";
+    let mut rewound = run_until(text, Time::seconds(6));
+    rewound.seek(Time::seconds(2));
+    let report = answer(&rewound);
+    assert_eq!(report.diagnosis.causes, [Cause::Limits]);
+    assert_eq!(report, answer(&run_until(text, Time::seconds(2))));
 }
 
 #[test]
-fn a_leader_stays_although_its_links_are_now_too_slow_for_an_election() {
-    let lines = "servers 3, set latency 10ms, set load 50/s, at 0ms timeout S1, at 200ms set latency 100ms, \
-        at 1s set latency 190ms, at 2s set latency 280ms";
-    let report = answer_to(lines, 4_000);
-    assert!(report.keeps_up(), "{}", report.headline());
+fn a_cluster_recovers_only_while_its_backlog_drains() {
+    let lines = "servers 3, set latency 10ms, set batch 1, set load 200/s, at 0ms timeout S1, at 6s set batch 8";
+    assert_eq!(diagnosis_of(lines, 5_900).recovering, None);
+    let draining = diagnosis_of(lines, 6_000);
+    assert!(!draining.keeps_up && draining.recovering.is_some_and(|it| it.contains("commits 400 writes/s")));
+    let drained = diagnosis_of(lines, 18_000);
+    assert!(drained.keeps_up && drained.recovering.is_none());
 }
 
 #[test]
-fn a_run_with_a_backlog_from_earlier_settings_is_still_recovering() {
-    let lines = "servers 3, set latency 10ms, set batch 1, set load 200/s, at 0ms timeout S1, at 3s set batch 8";
-    assert_eq!(answer_to(lines, 2_900).lag, None);
-    let report = answer_to(lines, 4_000);
-    assert!(report.keeps_up() && report.lag.is_some_and(|lag| lag.contains("still recovering")));
-    assert_eq!(answer_to(lines, 9_000).lag, None);
-    assert_eq!(answer_to("set loss 40%, set load 300/s", 3_000).lag, None, "it never recovers");
+fn a_batch_that_outlasts_the_election_timeout_is_named_and_is_no_recovery() {
+    let lines = "servers 3, set backtrack term, set latency 1ms, set bandwidth 1MB/s, set entry-size 8KB, set load 50/s, \
+        at 0ms timeout S1, at 500ms crash S3, at 4s restart S3";
+    let report = answer_to(lines, 20_000);
+    let diagnosis = &report.diagnosis;
+    assert!(!diagnosis.keeps_up && diagnosis.recovering.is_none() && !report.is_replayed, "{diagnosis:?}");
+    assert!(diagnosis.headline.contains("S3 has not caught up since its restart at 4.0 s"), "{diagnosis:?}");
+    assert!(diagnosis.evidence[1].starts_with("A full message of 64 entries takes 514 ms"), "{diagnosis:?}");
+    assert_eq!(report.suggestions[0].figures.throughput(), "50");
 }
 
 #[test]
-fn a_run_that_never_reaches_the_speed_of_its_restart_is_cured_as_it_is() {
+fn a_latency_that_has_levelled_off_at_the_limit_does_not_keep_growing() {
+    let lines = "servers 3, set latency 20ms, set load 4000/s, at 0ms timeout S1";
+    let latency = |millis| diagnosis_of(lines, millis).figures.unwrap().latency_text();
+    assert_eq!(latency(3_000), "keeps growing");
+    assert_eq!(latency(7_000), "2.5 s");
+}
+
+#[test]
+fn a_run_that_earlier_settings_have_blocked_is_cured_as_it_is() {
     // Both streams wait behind a few very slow batches, while heartbeats keep the leader in office.
-    let text = "raft 1\nservers 3\nset latency 10ms\nset replication streaming\nset load 500/s\n\
-        at 0ms timeout S1\nat 1s set latency 100s\nat 1010ms set latency 10ms\n";
-    let run = run_until(text, ASKED_AT);
-    let report = answer(&run);
-    assert_eq!(report.headline(), "The cluster commits none of its 500 writes/s.");
-    assert!(report.is_stuck && report.lag.is_none());
-    assert!(is_within_a_tenth(after_applying(&run, &report.suggestions[0]).committed_per_second(), 500));
+    let lines = "servers 3, set latency 10ms, set replication streaming, set load 500/s, at 0ms timeout S1, \
+        at 1s set latency 100s, at 1010ms set latency 10ms";
+    let report = answer_to(lines, 2_500);
+    assert_eq!(report.diagnosis.headline, "Nothing commits, because earlier settings have left a backlog.");
+    assert_eq!(report.suggestions[0].figures.throughput(), "500");
+}
+
+#[test]
+fn the_answer_right_after_a_repair_is_about_the_repaired_cluster() {
+    let text = "raft 1\nservers 3\nset load 50/s\nat 0ms timeout S1\nat 1s crash S2; crash S3\n";
+    let mut timeline = run_until(text, Time::seconds(25));
+    timeline.act_here(answer(&timeline).suggestions.remove(0).actions).unwrap();
+    assert!(answer(&timeline).diagnosis.keeps_up);
 }
 
 #[test]
 fn a_change_that_leaves_a_growing_disk_queue_does_not_come_first() {
-    let lines =
-        "servers 3, set latency 2ms, set fsync 4ms, set replication pipelined, set load 800/s, at 0ms timeout S1";
-    assert_eq!(names(&answer_to(lines, 1_000))[0], "Group commit");
-    let report = answer_to(&format!("set window 2, {lines}"), 1_000);
-    assert!(report.keeps_up() && report.headline().ends_with("further behind."), "{}", report.headline());
+    let lines = "servers 3, set latency 2ms, set fsync 4ms, set replication pipelined, set window 2, set load 800/s, \
+        at 0ms timeout S1";
+    let report = answer_to(lines, 1_000);
+    assert!(report.diagnosis.evidence.iter().any(|it| it.contains("long queue")), "{:?}", report.diagnosis);
     assert_eq!(names(&report)[0], "Group commit");
 }
 
@@ -267,19 +256,6 @@ fn a_change_that_deposes_the_leader_has_a_warning() {
     };
     assert_eq!(warning(210), None);
     assert_eq!(warning(2_000).as_deref(), Some("Tried on the present run, this deposed the leader S1."));
-}
-
-#[test]
-fn a_change_after_which_the_present_elections_go_on_comes_last_and_has_a_warning() {
-    let text = format!(
-        "raft 1\nseed 26\nset latency 20ms..24ms\nset replication pipelined\nset window 64\nset load 228/s\n{FOR_LOAD}\
-         at 0ms timeout S1\nat 1s set entry-size 2KB; set window-bytes 16KB; set bandwidth 319KB/s\n"
-    );
-    let report = answer(&run_until(&text, Time::seconds(3)));
-    let [first, .., last] = &report.suggestions[..] else { panic!("{report:?}") };
-    assert!(last.name == "Twice the bandwidth", "{:?}", names(&report));
-    assert!(last.figures.tenths_per_second > first.figures.tenths_per_second);
-    assert!(last.warning.as_ref().is_some_and(|warning| warning.contains("gave only")), "{:?}", last.warning);
 }
 
 #[test]
@@ -311,17 +287,32 @@ fn a_change_also_reaches_links_with_their_own_value() {
 fn the_size_of_the_slices_changes_nothing() {
     let run = run_until("raft 1\nservers 3\nset batch 1\nset load 60/s\n", Time::millis(100));
     let mut analysis = Analysis::of(&run).unwrap();
-    let sliced = std::iter::repeat_with(|| analysis.advance(7)).flatten().next();
+    let mut progress = Vec::new();
+    let slice = || {
+        progress.push(analysis.percent_done());
+        analysis.advance(7)
+    };
+    let sliced = std::iter::repeat_with(slice).flatten().next();
+    assert!(progress.is_sorted() && progress[0] == 0 && progress.last() > Some(&50));
     assert_eq!(sliced, Some(answer(&run)));
     assert_eq!(Analysis::of(&run_until("raft 1\n", Time::ZERO)).err(), Some(Obstacle::NoLoad));
 }
 
 #[test]
 #[ignore = "long: several runs reach the limit of events"]
-fn a_very_busy_cluster_is_cut_short_and_says_so() {
-    let report =
-        answer_to("servers 7, set latency 1ms, set replication pipelined, set window 512, set load 20000/s", 0);
-    assert!(report.keeps_up() && report.footnote().contains("cut short"), "{report:?}");
+fn an_experiment_that_is_cut_short_clears_nothing() {
+    let report = answer_to("servers 9, set latency 1ms, set window 512, set load 40000/s, at 0ms timeout S1", 0);
+    assert!(report.is_cut_short && report.diagnosis.causes == [Cause::Unknown], "{:?}", report.diagnosis);
+    assert_eq!(report.not_measured, ["replication mode"]);
+    assert!(report.without_effect.iter().all(|name| name != "replication mode"));
+}
+
+#[test]
+#[ignore = "long: needs thousands of writes under way"]
+fn the_limit_of_the_simulator_is_named_as_such() {
+    let lines = "servers 2, set latency 250ms, set election-timeout 2s..4s, set replication pipelined, set window 5000, \
+        set load 10000/s, at 0ms timeout S1";
+    assert_eq!(diagnosis_of(lines, 0).causes, [Cause::Simulator]);
 }
 
 #[test]

@@ -1,7 +1,5 @@
 //! The settings that belong to a load: they give a preset the figures of its real system, and are named only if missing.
 
-use std::sync::Arc;
-
 use raft_core::Time;
 use raft_library::bottleneck::Analysis;
 use raft_library::trials::TRIALS;
@@ -9,8 +7,7 @@ use raft_library::{companions, scenarios};
 use raft_sim::metrics::WriteFigures;
 use raft_sim::scenario::presets::PRESETS;
 use raft_sim::scenario::{Action, Scenario, Scope, Set, parse};
-use raft_sim::world::event_log::Trace;
-use raft_sim::world::run::Run;
+use raft_sim::timeline::Timeline;
 
 fn scenario(lines: &str) -> Scenario {
     parse(&format!("raft 1\nservers 3\n{lines}\n")).unwrap().scenario
@@ -20,14 +17,14 @@ fn missing(scenario: &Scenario) -> Vec<&'static str> {
     companions::missing(scenario).iter().map(|companion| companion.change.name()).collect()
 }
 
-fn played(scenario: Scenario) -> Run {
-    let mut run = Run::new(Arc::new(scenario), &mut Trace::silent());
-    run.advance(Time::millis(1_500), usize::MAX, &mut Trace::silent());
-    run
+fn played(scenario: Scenario) -> Timeline {
+    let mut timeline = Timeline::new(scenario);
+    timeline.seek(Time::millis(1_500));
+    timeline
 }
 
-fn last_second(run: &Run) -> WriteFigures {
-    run.world().metrics().writes().unwrap().recent()
+fn last_second(timeline: &Timeline) -> WriteFigures {
+    timeline.run().world().metrics().writes().unwrap().recent()
 }
 
 #[test]

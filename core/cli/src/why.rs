@@ -56,7 +56,7 @@ impl Why {
         let question = match ask(&asked, world) {
             Ok(question) => question,
             Err(AskError::NotUnderstood(_)) if bottleneck::is_asked(&asked) => {
-                return slow_writes::answer(timeline.run(), self.json, out);
+                return slow_writes::answer(&timeline, self.json, out);
             }
             Err(error @ AskError::NotUnderstood(_)) => return Err(format!("{error}\n  why are writes slow?").into()),
             Err(error) => return Err(error.to_string().into()),

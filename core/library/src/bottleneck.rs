@@ -1,47 +1,59 @@
 //! The answer to "Why are writes slow?", found by experiment.
 //!
-//! The present cluster starts again without its backlog (`restart.rs`): once unchanged, and once for each change that
-//! applies (`remedies.rs`). `timing.rs` says how long such a run must be, `lab.rs` runs it, and `figures.rs` measures it.
-//! `ranking.rs` asks for the runs and ranks the changes. `report.rs` has the result and its sentences.
+//! It replays the past for the cause, and continues the present for the cures:
+//!
+//! 1. `past.rs` finds the recent steps of the run, and `window.rs` chooses the period to explain.
+//! 2. `causes.rs` replays that period with ideal `factors.rs`, or without one of its `faults.rs`.
+//! 3. `cures.rs` applies each change of `remedies.rs`, and ranks those that help.
+//! 4. `wording.rs` and `reasons.rs` write the sentences of the `report.rs`.
+//!
+//! These steps read as if all results were known. A function that meets an unknown one returns it as its error, `lab.rs`
+//! runs that `experiment.rs` in slices, and the function is called again.
 //!
 //! ```
-//! use raft_library::bottleneck::Analysis;
-//! use raft_sim_engine::world::run::Run;
+//! use raft_library::bottleneck::{Analysis, Cause};
+//! use raft_sim_engine::timeline::Timeline;
 //!
 //! let text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset load 100/s\n";
-//! let (run, _) = Run::played(raft_sim_scenario::parse(text).unwrap().scenario, 1);
-//! let report = Analysis::of(&run).unwrap().finish();
-//! assert_eq!(report.headline(), "The cluster commits 50 of 100 writes/s.");
+//! let timeline = Timeline::new(raft_sim_scenario::parse(text).unwrap().scenario);
+//! let report = Analysis::of(&timeline).unwrap().finish();
+//! assert!(report.diagnosis.headline.starts_with("The cluster commits 50 of 100 writes/s, because"));
+//! assert_eq!(report.diagnosis.causes, [Cause::Limits]);
 //! assert_eq!(report.suggestions[0].name, "Pipelined");
 //! ```
 
-mod figures;
-mod lab;
-mod ranking;
+mod past;
+mod window;
+mod causes;
+mod factors;
+mod faults;
+mod cures;
 mod remedies;
+mod wording;
+mod reasons;
 mod report;
-mod restart;
+mod lab;
+mod experiment;
+mod meter;
+mod figures;
 mod timing;
 
-use std::sync::Arc;
-
-use raft_core::Time;
+use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::Trace;
-use raft_sim_engine::world::run::Run;
 
-use self::lab::Lab;
-use self::restart::established_leader;
-use self::timing::Timing;
+use self::lab::{Lab, Need};
+use self::remedies::Remedy;
+use self::window::Window;
 
+pub use self::factors::Cause;
 pub use self::figures::{Figures, Latency};
-pub use self::report::{Report, Suggestion};
+pub use self::report::{Diagnosis, Report, Suggestion};
 
 /// The question that this module answers.
 pub const QUESTION: &str = "Why are writes slow?";
 
-/// The number of events after which a run is measured as far as it has come.
-const MAX_EVENTS_PER_RUN: u64 = 250_000;
+/// The share of the progress that belongs to the search for the cause.
+const CAUSE_PERCENT: usize = 30;
 
 /// A text with more words is probably a log, which can contain "slow" by chance.
 const MAX_QUESTION_WORDS: usize = 12;
@@ -51,7 +63,7 @@ const MAX_QUESTION_WORDS: usize = 12;
 pub enum Obstacle {
     /// No writes arrive.
     NoLoad,
-    /// The servers are a user's program or its recording, which cannot be started again from here.
+    /// The servers are a user's program or its recording, which cannot be replayed with a change.
     Programs,
 }
 
@@ -84,59 +96,72 @@ pub fn is_asked(text: &str) -> bool {
 
 /// The search for the answer. It works on copies, and in slices, so the run on the screen can go on.
 pub struct Analysis {
-    /// The run at the moment of the question.
-    asked: Run,
-    stage: Stage,
+    lab: Lab,
+    explained: Option<Explained>,
 }
 
-enum Stage {
-    /// A copy of the run goes on until it has a leader, because the question can come before or during an election.
-    AwaitsLeader {
-        present: Box<Run>,
-        deadline: Time,
-    },
-    Experiments(Box<Lab>),
+/// The state of a search that knows the cause.
+struct Explained {
+    window: Window,
+    diagnosis: Diagnosis,
+    remedies: Vec<Remedy>,
+    /// The number of experiments until then.
+    experiments: usize,
 }
 
 impl Analysis {
     /// Prepares the answer for the present moment of a run. Its later steps do not count.
-    pub fn of(run: &Run) -> Result<Analysis, Obstacle> {
-        if let Some(obstacle) = Obstacle::of(run.world()) {
-            return Err(obstacle);
+    pub fn of(timeline: &Timeline) -> Result<Analysis, Obstacle> {
+        let world = timeline.run().world();
+        match Obstacle::of(world) {
+            Some(obstacle) => Err(obstacle),
+            None => Ok(Analysis { lab: Lab::new(timeline, window::horizon(world)), explained: None }),
         }
-        let mut present = Box::new(run.clone());
-        present.rewrite(Arc::new(run.scenario_until_now()));
-        let deadline = run.world().now() + Timing::of(run.world()).time_for_elections(run.world().settings());
-        Ok(Analysis { asked: run.clone(), stage: Stage::AwaitsLeader { present, deadline } })
     }
 
     /// Simulates at most this many events. Returns the report once it is complete.
     pub fn advance(&mut self, events: usize) -> Option<Report> {
-        let (present, deadline) = match &mut self.stage {
-            Stage::Experiments(lab) if lab.is_running() => {
-                lab.advance(events);
-                return None;
-            }
-            Stage::Experiments(lab) => {
-                match ranking::conclude(lab, self.asked.world()) {
-                    Ok(report) => return Some(report),
-                    Err(missing) => lab.start(missing),
-                }
-                return None;
-            }
-            Stage::AwaitsLeader { present, deadline } => (present, *deadline),
-        };
-        let mut trace = Trace::silent();
-        for _ in 0..events {
-            let spent = present.world().events() - self.asked.world().events();
-            let gives_up = present.has_reached(Some(deadline)) || spent >= MAX_EVENTS_PER_RUN;
-            if gives_up || established_leader(present.world()).is_some() {
-                self.stage = Stage::Experiments(Box::new(Lab::new(Run::clone(present), spent)));
-                break;
-            }
-            present.step(&mut trace);
+        if self.lab.is_busy() {
+            self.lab.advance(events);
+            return None;
         }
+        let need = match &self.explained {
+            Some(it) => match cures::report(&self.lab, &it.window, &it.diagnosis, &it.remedies) {
+                Ok(report) => return Some(report),
+                Err(need) => need,
+            },
+            None => match self.explain() {
+                Ok(explained) => {
+                    self.explained = Some(explained);
+                    return None;
+                }
+                Err(need) => need,
+            },
+        };
+        self.lab.start(need);
         None
+    }
+
+    fn explain(&self) -> Result<Explained, Need> {
+        let lab = &self.lab;
+        let window = Window::choose(lab)?;
+        let finding = causes::find(lab, &window)?;
+        let diagnosis = wording::diagnosis(lab.present().world(), &window, finding.as_ref());
+        Ok(Explained { window, diagnosis, remedies: remedies::all(lab.present()), experiments: lab.experiments() })
+    }
+
+    /// Returns the figures and their cause, which are known long before the cures.
+    pub fn diagnosis(&self) -> Option<&Diagnosis> {
+        self.explained.as_ref().map(|explained| &explained.diagnosis)
+    }
+
+    /// Returns the estimated progress in percent. It never falls.
+    pub fn percent_done(&self) -> usize {
+        let done = self.lab.experiments();
+        // The number of experiments for the cause is unknown, so each one adds less.
+        let Some(explained) = &self.explained else { return CAUSE_PERCENT * done / (done + 2) };
+        let planned = explained.remedies.len() + 1;
+        CAUSE_PERCENT + (100 - CAUSE_PERCENT) * (done - explained.experiments).min(planned) / planned
     }
 
     /// Runs all experiments at once.

@@ -24,7 +24,7 @@ pub const GROUP_COMMIT: Change = Change::DiskBlocks(true);
 pub const SNAPSHOTS: Change = Change::SnapshotEvery(10_000);
 
 /// The highest value of a setting in bytes, which stands for no limit.
-const UNLIMITED_BYTES: u32 = 1 << 30;
+pub(crate) const UNLIMITED_BYTES: u32 = 1 << 30;
 
 /// A setting that belongs to a load.
 #[non_exhaustive]

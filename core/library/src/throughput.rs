@@ -17,27 +17,45 @@ pub fn exceeds(one: u64, other: u64) -> bool {
 /// Returns the committed writes per second in a period, in tenths, as `load` is. A cluster that keeps up has exactly the
 /// rate of its load, and a backlog that drains is no lasting throughput.
 pub fn tenths_per_second(writes: &Writes, period: &Range<Time>, load: u64) -> u64 {
-    let whole = writes.between(period.start, period.end);
-    let measured = commit_rate(&whole).min(load);
-    let takes_all = whole.refused + whole.lost == 0 && backlog_grows(writes, period) != Some(true);
+    let early = writes.between(period.start, Time(period.start.0.midpoint(period.end.0)));
+    let late = writes.between(early.to, period.end);
+    lasting_tenths(&writes.between(period.start, period.end), latency_grows(&early, &late), load)
+}
+
+/// Returns [`tenths_per_second`] for the figures of a period.
+pub(crate) fn lasting_tenths(whole: &WriteFigures, latency_grows: bool, load: u64) -> u64 {
+    let measured = commit_rate(whole).min(load);
+    let takes_all = whole.refused + whole.lost == 0 && !latency_grows;
     if takes_all && !exceeds(load, measured) { load } else { measured }
 }
 
-/// Returns true if writes pile up in both halves of a period, or `None` if a half has no writes.
-pub(crate) fn backlog_grows(writes: &Writes, period: &Range<Time>) -> Option<bool> {
-    let part = |from, to| Some(writes.between(from, to)).filter(|part| part.offered > 0);
-    let early = part(period.start, Time(period.start.0.midpoint(period.end.0)))?;
-    let late = part(early.to, period.end)?;
-    let has_slowed = early.median.zip(late.median).is_none_or(|(early, late)| late.0 > early.0 + early.0 / 8);
+/// Returns true if writes wait longer and longer, given the two halves of a period.
+pub(crate) fn latency_grows(early: &WriteFigures, late: &WriteFigures) -> bool {
+    if late.over_limit > 0 {
+        // The backlog is at the simulator's limit. The latency levels off at the time that it takes to commit all of it.
+        let committed_meanwhile = commit_rate(late) * late.p99.unwrap_or_default().0 / Time::seconds(10).0;
+        let has_risen = early.median.zip(late.median).is_some_and(|(early, late)| late.0 > early.0 + early.0 / 8);
+        return has_risen || committed_meanwhile * 10 < late.waiting * 9;
+    }
+    // After a long overload, the growth is only a small share of the latency.
+    let noise = |median: Time| (median.0 / 8).min(late.to.since(late.from).0 / 50);
+    let has_slowed = early.median.zip(late.median).is_none_or(|(early, late)| late.0 > early.0 + noise(early));
     let gains_backlog = |it: &WriteFigures| it.offered > it.committed + it.refused + it.lost + it.offered / 100;
-    // A backlog at the simulator's limit would grow without that limit.
-    Some(late.over_limit > 0 || (gains_backlog(&early) && gains_backlog(&late) && has_slowed))
+    gains_backlog(early) && gains_backlog(late) && has_slowed
+}
+
+/// Returns true if writes were lost or refused for lack of a leader.
+pub(crate) fn has_outage(span: &WriteFigures) -> bool {
+    span.refused + span.lost > span.over_limit
 }
 
 /// Returns the tenths of commits per second. A span can end just before or after a batch, so the time counts from
 /// commit to commit. If that changes more than a tie, commits have paused at an end of the span, and the pause counts.
 fn commit_rate(span: &WriteFigures) -> u64 {
     let of_span = span.per_second(span.committed * 10);
+    if has_outage(span) {
+        return of_span;
+    }
     let mut from_commit_to_commit = *span;
     from_commit_to_commit.from = span.previous_commit;
     from_commit_to_commit.to = span.last_commit;

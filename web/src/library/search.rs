@@ -141,7 +141,7 @@ pub fn offers(library: &Library, text: &str, translate: fn(Text) -> String) -> V
 pub fn speed_offer(text: &str, world: &World) -> Option<Offer> {
     (Obstacle::of(world).is_none() && bottleneck::is_asked(text)).then(|| Offer {
         title: bottleneck::QUESTION.into(),
-        text: scenario::text!("Starts your cluster again with one change at a time, and shows which changes help."),
+        text: scenario::text!("Replays your run to find the cause, and shows which changes help."),
         line: None,
         advice: None,
         opens: Opens::SlowWrites,

@@ -1,8 +1,9 @@
-//! The answer to "Why are writes slow?": the changes that help, each with *Apply* and *Compare*.
+//! The answer to "Why are writes slow?": the cause, and the changes that help, each with *Apply* and *Compare*.
 //! `raft_library::bottleneck` runs the experiments and has the sentences.
 
 use leptos::prelude::*;
-use raft_library::bottleneck::{Analysis, Figures, Obstacle, Report, Suggestion};
+use raft_core::Time;
+use raft_library::bottleneck::{Analysis, Diagnosis, Figures, Obstacle, Report, Suggestion};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Scope, Settings, text};
 
@@ -33,41 +34,65 @@ static EXPERIMENTS: Job = Job::idle();
 #[component]
 pub fn SlowWrites() -> impl IntoView {
     let page = use_page();
-    let mut analysis = match page.read(|playback| Analysis::of(playback.run())) {
+    let mut analysis = match page.read(|playback| Analysis::of(playback.timeline())) {
         Ok(analysis) => analysis,
         Err(Obstacle::NoLoad) => return view! { <NoLoad /> }.into_any(),
         Err(Obstacle::Programs) => return ().into_any(),
     };
+    let diagnosis = RwSignal::new(None::<Diagnosis>);
     let report = RwSignal::new(None::<Report>);
+    let percent = RwSignal::new(0);
     EXPERIMENTS.start(move || {
+        if report.is_disposed() {
+            return true;
+        }
         let mut has_time = scheduler::time(SLICE);
-        while has_time() && !report.is_disposed() {
+        while has_time() {
             if let Some(done) = analysis.advance(EVENTS_PER_LOOK) {
-                page.announcement.set(done.headline());
                 report.set(Some(done));
                 return true;
             }
+            if let Some(found) = analysis.diagnosis()
+                && diagnosis.with_untracked(Option::is_none)
+            {
+                page.announcement.set(found.headline.clone());
+                diagnosis.set(Some(found.clone()));
+            }
         }
-        report.is_disposed()
+        percent.set(analysis.percent_done());
+        false
     });
+    let asked_at = page.now();
     let steps = |playback: &Playback| (playback.version(), playback.run().steps_done());
     let asked = page.read(steps);
     let settings = page.world(|world| world.settings().all().clone());
-    let content = move || match report.get() {
-        Some(report) => view! { <Results report settings=settings.clone() /> }.into_any(),
-        None => {
-            view! { <p class="slow-note">{t("Trying one change at a time on copies of the cluster …")}</p> }.into_any()
+    let cause = move || diagnosis.get().map(|diagnosis| view! { <Explanation diagnosis asked_at /> });
+    let activity = move || {
+        if diagnosis.with(Option::is_none) {
+            t("Replaying the run to find the cause …")
+        } else {
+            t("Trying one change at a time on copies of the cluster …")
         }
     };
+    let cures = move || match report.get() {
+        Some(report) => view! { <Cures report settings=settings.clone() /> }.into_any(),
+        None => view! {
+            <label class="slow-note slow-progress">
+                {activity} <progress max="100" value=move || percent.get().to_string() />
+            </label>
+        }
+        .into_any(),
+    };
     view! {
-        <div class="slow-writes" aria-busy=move || report.with(Option::is_none).to_string()>
+        <div class="slow-writes">
             <When holds=move || page.watch(steps) != asked>
                 <div class="why-row">
                     <p>{t(texts::CHANGED)}</p>
                     <button on:click=move |_| ask_about_speed(page)>{t(texts::AGAIN)}</button>
                 </div>
             </When>
-            <Anew view=content />
+            <Anew view=cause />
+            <Anew view=cures />
         </div>
     }
     .into_any()
@@ -100,13 +125,22 @@ fn NoLoad() -> impl IntoView {
     }
 }
 
-/// The report about a cluster with these settings.
+/// The run's figures, their cause, and the measured period.
 #[component]
-fn Results(report: Report, settings: Settings) -> impl IntoView {
-    let page = use_page();
+fn Explanation(diagnosis: Diagnosis, asked_at: Time) -> impl IntoView {
+    let period = diagnosis.period_text(asked_at);
+    let evidence = Text::sentences(diagnosis.evidence.into_iter().chain(diagnosis.recovering));
+    view! {
+        <p class="slow-answer">{t(diagnosis.headline)}</p>
+        <p>{t(evidence)} " " <span class="slow-note">{t(period)}</span></p>
+    }
+}
+
+/// The changes that help a cluster with these settings.
+#[component]
+fn Cures(report: Report, settings: Settings) -> impl IntoView {
     let chosen = RwSignal::new(0);
-    let answered = report.clone();
-    let lag = Memo::new(move |_| page.watch(|playback| answered.lag_at(playback.world())));
+    let load = report.diagnosis.load;
     let row = |(place, suggestion): (usize, &Suggestion)| {
         let runs = GivenRuns {
             names: [Report::no_change(), suggestion.name.clone()],
@@ -115,7 +149,7 @@ fn Results(report: Report, settings: Settings) -> impl IntoView {
             end: suggestion.period.end,
         };
         let replaced = replaced_setting(&suggestion.actions, &settings);
-        view! { <SuggestionRow suggestion=suggestion.clone() replaced load=report.load runs place chosen /> }
+        view! { <SuggestionRow suggestion=suggestion.clone() replaced load runs place chosen /> }
     };
     let unchanged = if report.suggestions.is_empty() { None } else { report.unchanged };
     let table = unchanged.map(|figures| {
@@ -125,18 +159,14 @@ fn Results(report: Report, settings: Settings) -> impl IntoView {
             </div>
             <ul class="slow-changes" role="list">
                 <li class="unchanged">
-                    <Cells name=Report::no_change() figures load=report.load />
+                    <Cells name=Report::no_change() figures load />
                 </li>
                 {report.suggestions.iter().enumerate().map(row).collect_view()}
             </ul>
         }
     });
     view! {
-        <p class="slow-answer">{t(report.headline())}</p>
-        <When holds=move || lag.with(Option::is_some)>
-            <p>{move || t(lag.get().unwrap_or_default())}</p>
-        </When>
-        <p class="slow-note">{t(report.introduction())}</p>
+        <p class="slow-note slow-introduction">{t(report.introduction())}</p>
         {table}
         <p class="slow-note">{t(report.footnote())}</p>
     }
@@ -197,7 +227,7 @@ fn Cells(name: Text, figures: Figures, load: u64) -> impl IntoView {
             <span>
                 " " {t(figures.throughput())} <span class="unseen">" " {t(rate_unit)} ", " {t(latency_unit)} " "</span>
             </span>
-            <span>{t(figures.latency.text())}</span>
+            <span>{t(figures.latency_text())}</span>
             <span class="slow-bar" style:width=format!("{percent}%") />
         </span>
     }

@@ -1,11 +1,11 @@
-//! `raftlab why FILE why are writes slow?`: the results of the experiments as a table, or as JSON.
+//! `raftlab why FILE why are writes slow?`: the cause and a table of cures, or both as JSON.
 
 use std::io::Write;
 use std::process::ExitCode;
 
 use raft_core::Time;
 use raft_library::bottleneck::{Analysis, Figures, Latency, Obstacle, QUESTION, Report, Suggestion};
-use raft_sim_engine::world::run::Run;
+use raft_sim_engine::timeline::Timeline;
 use raft_sim_explain::export::millis;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{format, format_action};
@@ -16,15 +16,15 @@ use crate::outcome::Outcome;
 use crate::output::Output;
 
 /// Answers the question for the present moment of a run.
-pub(super) fn answer(run: &Run, as_json: bool, out: &mut Output) -> Outcome {
-    let now = run.world().now();
-    let analysis = Analysis::of(run).map_err(|obstacle| match obstacle {
+pub(super) fn answer(timeline: &Timeline, as_json: bool, out: &mut Output) -> Outcome {
+    let now = timeline.now();
+    let analysis = Analysis::of(timeline).map_err(|obstacle| match obstacle {
         Obstacle::NoLoad => {
             format!("the run has no load at {}: add a line such as \"set load 1000/s\", or use --at", millis(now))
         }
         Obstacle::Programs => "this question needs the built-in servers, and the run has a program".to_owned(),
     })?;
-    note_missing_settings(run.scenario());
+    note_missing_settings(timeline.scenario());
     let report = analysis.finish();
     if as_json {
         writeln!(out, "{}", json_of(&report, now))?;
@@ -35,18 +35,23 @@ pub(super) fn answer(run: &Run, as_json: bool, out: &mut Output) -> Outcome {
 }
 
 fn text_of(report: &Report, now: Time) -> String {
-    let mut lines = vec![report.headline().to_string()];
-    lines.extend(report.lag.iter().map(Text::to_string));
+    let diagnosis = &report.diagnosis;
+    let mut lines = vec![diagnosis.headline.to_string()];
+    lines.extend(diagnosis.evidence.iter().chain(&diagnosis.recovering).map(Text::to_string));
+    lines.push(diagnosis.period_text(now).to_string());
     lines.push(report.introduction().to_string());
     if let Some(unchanged) = report.unchanged
         && !report.suggestions.is_empty()
     {
         let names = report.suggestions.iter().map(|suggestion| suggestion.name.chars().count());
         let width = names.max().unwrap_or_default().max(Report::no_change().len());
+        let figures = report.suggestions.iter().map(|suggestion| suggestion.figures).chain([unchanged]);
+        let [.., heading] = Report::columns();
+        let latency_width = figures.map(|it| it.latency_text().chars().count()).fold(heading.len(), usize::max);
         let row = |[name, throughput, latency]: [Text; 3]| {
-            format!("  {:width$}  {:>8}  {:>13}", name.as_str(), throughput.as_str(), latency.as_str())
+            format!("  {:width$}  {:>8}  {:>latency_width$}", name.as_str(), throughput.as_str(), latency.as_str())
         };
-        let cells = |name: Text, figures: Figures| [name, figures.throughput(), figures.latency.text()];
+        let cells = |name: Text, figures: Figures| [name, figures.throughput(), figures.latency_text()];
         lines.push(row(Report::columns()));
         lines.push(row(cells(Report::no_change(), unchanged)));
         for suggestion in &report.suggestions {
@@ -55,7 +60,8 @@ fn text_of(report: &Report, now: Time) -> String {
             lines.extend(suggestion.warning.iter().map(|warning| format!("    {warning}")));
         }
     }
-    lines.extend(Some(report.footnote().to_string()).filter(|footnote| !footnote.is_empty()));
+    lines.push(report.footnote().to_string());
+    lines.retain(|line| !line.is_empty());
     format!("{QUESTION} (at {})\n  {}\n", millis(now), lines.join("\n  "))
 }
 
@@ -65,11 +71,13 @@ fn script(suggestion: &Suggestion) -> Vec<String> {
 }
 
 fn json_of(report: &Report, now: Time) -> Value {
+    let diagnosis = &report.diagnosis;
     let changes = report.suggestions.iter().map(|suggestion| {
         json!({
             "text": suggestion.name.as_str(),
             "script": script(suggestion),
             "figures": json_of_figures(suggestion.figures),
+            "replayed": report.is_replayed,
             "warning": suggestion.warning.as_deref(),
             "scenario": format(&suggestion.scenario),
         })
@@ -77,16 +85,20 @@ fn json_of(report: &Report, now: Time) -> Value {
     json!({
         "question": QUESTION,
         "at_us": now.0,
-        "text": report.headline().as_str(),
-        "load": report.load,
-        "keeps_up": report.keeps_up(),
-        "recovering": report.lag.as_deref(),
-        "continues_run": report.is_stuck,
-        "figures": report.unchanged.map(json_of_figures),
+        "text": diagnosis.headline.as_str(),
+        "causes": diagnosis.causes.iter().map(|cause| cause.key()).collect::<Vec<_>>(),
+        "evidence": diagnosis.evidence.iter().map(Text::as_str).collect::<Vec<_>>(),
+        "load": diagnosis.load,
+        "keeps_up": diagnosis.keeps_up,
+        "recovering": diagnosis.recovering.as_deref(),
+        "continues_run": true,
+        "figures": diagnosis.figures.map(json_of_figures),
+        "no_change": report.unchanged.map(json_of_figures),
         "scenario": format(&report.scenario),
         "changes": changes.collect::<Vec<_>>(),
         "no_improvement": report.without_effect.iter().map(Text::as_str).collect::<Vec<_>>(),
-        "seeds": report.seeds,
+        "not_measured": report.not_measured.iter().map(Text::as_str).collect::<Vec<_>>(),
+        "seeds": 1,
         "cut_short": report.is_cut_short,
         "events": report.events,
     })
@@ -96,6 +108,9 @@ fn json_of_figures(figures: Figures) -> Value {
     json!({
         "writes_per_second": figures.tenths_per_second as f64 / 10.0,
         "median_us": figures.latency.median().map(|median| median.0),
+        "p99_us": figures.writes.p99.map(|p99| p99.0),
+        "from_us": figures.writes.from.0,
+        "to_us": figures.writes.to.0,
         "latency_grows": figures.latency == Latency::KeepsGrowing,
     })
 }

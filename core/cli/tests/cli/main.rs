@@ -528,14 +528,17 @@ const OVERLOADED: &str = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset 
 
 const SLOW_WRITES: &str = "\
 Why are writes slow? (at 0.000 ms)
-  The cluster commits 50 of 100 writes/s.
-  The same cluster, started again with one change:
+  The cluster commits 50 of 100 writes/s, because stop-and-wait sends only 1 entry per round trip.
+  At 1 entry per round trip of 20 ms, that is 50 per second.
+  With unlimited pipelining, all writes would commit.
+  Measured from 5.0 s to 10.0 s, by playing ahead without further steps.
+  The same run, continued with one change:
     Change                    writes/s  write latency
     No change                       50  keeps growing
     Pipelined                      100          20 ms  [set replication pipelined]
-    8 entries per message          100          30 ms  [set batch 8]
-    Half the network latency       100          10 ms  [set latency 5ms]
-  No improvement: heartbeat interval and another leader.
+    8 entries per message          100          23 ms  [set batch 8]
+    Half the network latency       100          12 ms  [set latency 5ms]
+  Tried alone, without a clear gain: heartbeat interval and another leader.
 ";
 
 #[test]
@@ -545,6 +548,8 @@ fn why_tries_changes_on_a_slow_cluster() {
     let told: serde_json::Value = serde_json::from_str(&raftlab(&ask, OVERLOADED).out).expect("JSON");
     assert_eq!((&told["keeps_up"], &told["figures"]["writes_per_second"]), (&false.into(), &50.0.into()));
     assert_eq!(told["changes"][0]["script"][0], "set replication pipelined");
+    assert_eq!(told["causes"], serde_json::json!(["limits"]));
+    assert_eq!((&told["continues_run"], &told["changes"][0]["replayed"]), (&true.into(), &false.into()));
     let cured = told["changes"][0]["scenario"].as_str().expect("a scenario");
     assert!(raftlab(&ask[..6], cured).out.contains("keeps up with 100 writes/s"), "{cured}");
     let idle = raftlab(&ask, MEASURED);

@@ -1,9 +1,7 @@
 //! The throughput and the latency of one experiment, and their comparison.
 
-use std::cmp::Reverse;
-use std::ops::Range;
-
 use raft_core::Time;
+use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::world::World;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text;
@@ -11,10 +9,16 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 
 use super::timing::{everywhere, times};
-use crate::throughput::{self, backlog_grows, exceeds};
+use crate::throughput::{exceeds, has_outage, lasting_tenths, latency_grows};
 
 /// The share in percent by which a change must lower the latency if it adds no throughput.
 const LATENCY_GAIN_PERCENT: u64 = 10;
+
+/// The share of the writes that can be missing in a healthy cluster.
+const TOLERATED_PERCENT: u64 = 2;
+
+/// The factor by which a long tail exceeds the median latency.
+const TAIL_FACTOR: u64 = 5;
 
 /// The performance of a cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -24,6 +28,8 @@ pub struct Figures {
     pub tenths_per_second: u64,
     /// The write latency.
     pub latency: Latency,
+    /// The counts and quantiles of the measured period, as the charts have them.
+    pub writes: WriteFigures,
     /// True if a disk gets more writes than it can do. The other servers can still commit without delay.
     pub(super) has_disk_backlog: bool,
 }
@@ -33,6 +39,8 @@ pub struct Figures {
 pub enum Latency {
     /// The median of a steady run.
     Median(Time),
+    /// A backlog drains, so the latency will be lower than it was.
+    Falls,
     /// The backlog grows, so any figure would only tell how long the run was.
     KeepsGrowing,
     /// No write was committed.
@@ -40,27 +48,41 @@ pub enum Latency {
 }
 
 impl Figures {
-    /// Measures a period that has just ended. Returns `None` if it is too short to have two halves.
-    pub(super) fn measure(world: &World, period: &Range<Time>) -> Option<Figures> {
-        let writes = world.metrics().writes()?;
-        let keeps_growing = backlog_grows(writes, period)?;
-        let latency = match writes.between(period.start, period.end).median {
+    /// Sums up a period that has just ended, given its two halves.
+    pub(super) fn new(world: &World, writes: WriteFigures, early: &WriteFigures, late: &WriteFigures) -> Figures {
+        let keeps_growing = latency_grows(early, late);
+        let latency = match writes.median {
             None => Latency::NoCommits,
+            Some(_) if backlog_drains(&writes, early, late) => Latency::Falls,
             Some(_) if keeps_growing => Latency::KeepsGrowing,
             Some(median) => Latency::Median(median),
         };
-        let load = u64::from(world.settings().all().load) * 10;
-        let tenths_per_second = throughput::tenths_per_second(writes, period, load);
+        let tenths_per_second = lasting_tenths(&writes, keeps_growing, u64::from(world.settings().all().load) * 10);
         // A single slow write is no backlog.
-        let slowest_write = everywhere(world).map(|it| it.fsync + it.fsync_jitter + it.fsync_slow).max()?;
-        let long_queue = times(4, slowest_write).max(Time(period.end.since(period.start).0 / 4));
-        Some(Figures { tenths_per_second, latency, has_disk_backlog: world.longest_disk_queue() > long_queue })
+        let slowest_write = everywhere(world).map(|it| it.fsync + it.fsync_jitter + it.fsync_slow).max();
+        let long_queue = times(4, slowest_write.unwrap_or_default()).max(Time(writes.to.since(writes.from).0 / 4));
+        Figures { tenths_per_second, latency, writes, has_disk_backlog: world.longest_disk_queue() > long_queue }
     }
 
-    /// Returns the worst of runs with different seeds. A mean would promise too much: a backlog that grows with one
-    /// seed grows with every seed in the end.
-    pub(super) fn worst(runs: &[Figures]) -> Option<Figures> {
-        runs.iter().copied().min_by_key(|run| (run.tenths_per_second, Reverse(run.latency)))
+    /// Returns the tenths of writes per second by which the commits fall short of a load.
+    pub(super) fn shortfall(self, load: u64) -> u64 {
+        (load * 10).saturating_sub(self.tenths_per_second)
+    }
+
+    /// Returns true if that shortfall is worth an explanation.
+    pub(super) fn misses_writes(self, load: u64) -> bool {
+        self.shortfall(load) * 10 > load * TOLERATED_PERCENT
+    }
+
+    /// Returns true if the period had an election, or a time without a leader.
+    pub(super) fn is_unstable(self) -> bool {
+        self.writes.elections > 0 || has_outage(&self.writes)
+    }
+
+    /// Returns the p99 latency if it is far above the median.
+    pub(super) fn long_tail(self) -> Option<Time> {
+        let median = self.latency.median()?;
+        self.writes.p99.filter(|p99| *p99 > times(TAIL_FACTOR, median))
     }
 
     /// Returns true if the throughput is higher by more than a tie.
@@ -76,16 +98,42 @@ impl Figures {
         }
     }
 
-    /// Returns true for more throughput, or for the same with a clearly lower latency or with disks that keep up.
+    /// Returns true for more throughput, or for the same with a stable leader, a clearly lower latency or disks that
+    /// keep up.
     pub(super) fn improves_on(self, unchanged: Figures) -> bool {
         if self.commits_more_than(unchanged) || unchanged.commits_more_than(self) {
             return self.commits_more_than(unchanged);
         }
+        if has_outage(&unchanged.writes) && !self.is_unstable() && self.tenths_per_second > unchanged.tenths_per_second
+        {
+            return true;
+        }
+        let shortens_tail =
+            unchanged.long_tail().zip(self.writes.p99).is_some_and(|(old, new)| times(3, new) < times(2, old));
         match (self.latency, unchanged.latency) {
+            (Latency::Median(_), _) if shortens_tail && !self.is_slower_than(unchanged) => true,
             (Latency::Median(_), _) if unchanged.has_disk_backlog && !self.has_disk_backlog => true,
             (Latency::Median(new), Latency::Median(old)) => new.0 * 100 < old.0 * (100 - LATENCY_GAIN_PERCENT),
-            (Latency::Median(_), Latency::KeepsGrowing) => self.tenths_per_second > unchanged.tenths_per_second,
+            (Latency::Median(_) | Latency::Falls, Latency::KeepsGrowing) => {
+                self.writes.refused == 0 && self.tenths_per_second > unchanged.tenths_per_second
+            }
+            (Latency::Median(new), Latency::Falls) => Some(times(2, new)) < unchanged.writes.median,
             _ => false,
+        }
+    }
+
+    /// Returns the latency as a table shows it, with its p99 if that is far higher.
+    pub fn latency_text(self) -> Text {
+        match (self.latency, self.long_tail()) {
+            (Latency::Median(median), Some(p99)) => {
+                // A narrow column breaks only between the two figures.
+                let tail = format!("p99 {}", length(p99)).replace(' ', "\u{a0}");
+                Text::verbatim(format!("{}, {tail}", length(median)))
+            }
+            (Latency::Median(median), None) => Text::verbatim(length(median)),
+            (Latency::Falls, _) => text!("still falling"),
+            (Latency::KeepsGrowing, _) => text!("keeps growing"),
+            (Latency::NoCommits, _) => Text::verbatim("–"),
         }
     }
 
@@ -103,13 +151,11 @@ impl Latency {
     pub fn median(self) -> Option<Time> {
         if let Latency::Median(median) = self { Some(median) } else { None }
     }
+}
 
-    /// Returns its text in a table.
-    pub fn text(self) -> Text {
-        match self {
-            Latency::Median(median) => Text::verbatim(length(median)),
-            Latency::KeepsGrowing => text!("keeps growing"),
-            Latency::NoCommits => Text::verbatim("–"),
-        }
-    }
+/// Returns true if more writes were committed than offered, and not just because a period ends right after a batch.
+fn backlog_drains(whole: &WriteFigures, early: &WriteFigures, late: &WriteFigures) -> bool {
+    let surplus = |span: &WriteFigures| span.committed.saturating_sub(span.offered + span.offered / 50 + 1);
+    let falls_throughout = surplus(early) > 0 && surplus(late) > 0 && late.median < early.median;
+    falls_throughout || surplus(whole) > whole.waiting
 }

@@ -2,21 +2,20 @@
 
 use std::ops::Range;
 
-use raft_core::{ServerId, Time, compact};
+use raft_core::{Backtrack, ServerId, Time, compact};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
-use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::text::grouped;
-use raft_sim_scenario::clock::Pace;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
-use raft_sim_scenario::{
-    Action, Change, Heal, Network, Protocol, Replication, Scope, Select, Set, Settings, Which, Who, text,
-};
+use raft_sim_scenario::{Action, Change, Protocol, Replication, Scope, Set, Settings, Who, text};
 
-use super::restart::{established_leader, members};
-use super::timing::{Timing, entry_bytes, everywhere, times, trip_to_majority, writes_in};
+use super::faults::{self, Fault};
+use super::timing::{
+    Timing, entries_per_message, entry_bytes, everywhere, lowest_bandwidth, members, times, trip_to_majority, writes_in,
+};
 use crate::companions::{GROUP_COMMIT, can_reorder_entries, has_disk_time};
 
 /// The factor by which a batch or a window grows or shrinks. A smaller step could leave the limit where it is.
@@ -40,7 +39,10 @@ pub(super) enum Subject {
     GroupCommit,
     LinkOrder,
     Heartbeat,
-    ElectionTimeout,
+    LongerTimeout,
+    ShorterTimeout,
+    PreVote,
+    LogRepair,
     Leader,
     Latency,
     Disk,
@@ -64,7 +66,10 @@ impl Subject {
             Subject::GroupCommit => text!("group commit"),
             Subject::LinkOrder => text!("ordered links"),
             Subject::Heartbeat => text!("heartbeat interval"),
-            Subject::ElectionTimeout => text!("a longer election timeout"),
+            Subject::LongerTimeout => text!("a longer election timeout"),
+            Subject::ShorterTimeout => text!("a shorter election timeout"),
+            Subject::PreVote => text!("PreVote"),
+            Subject::LogRepair => text!("log repair by term"),
             Subject::Leader => text!("another leader"),
             Subject::Latency => text!("half the network latency"),
             Subject::Disk => text!("half the disk time"),
@@ -79,15 +84,16 @@ impl Subject {
 pub(super) struct Remedy {
     pub(super) subject: Subject,
     pub(super) name: Text,
-    /// The step that makes it, in the restarted cluster as in the present one.
+    /// The step that makes it.
     pub(super) actions: Vec<Action>,
     /// The server that it makes the leader.
     pub(super) new_leader: Option<ServerId>,
 }
 
 /// Returns the changes that apply. Of two with the same result, the earlier one is the simpler.
-pub(super) fn all(run: &Run, timing: &Timing) -> Vec<Remedy> {
-    let mut list = List { world: run.world(), timing, remedies: Vec::new() };
+pub(super) fn all(run: &Run) -> Vec<Remedy> {
+    let mut list = List { world: run.world(), timing: Timing::of(run.world()), remedies: Vec::new() };
+    list.set(Subject::PreVote, text!("PreVote"), Change::PreVote(true));
     list.add_modes();
     list.add_batches();
     list.add_windows();
@@ -101,7 +107,7 @@ pub(super) fn all(run: &Run, timing: &Timing) -> Vec<Remedy> {
 
 struct List<'a> {
     world: &'a World,
-    timing: &'a Timing,
+    timing: Timing,
     remedies: Vec<Remedy>,
 }
 
@@ -120,8 +126,10 @@ impl List<'_> {
         let all = self.world.settings().all();
         let mut counts = vec![larger(all.batch, 2 * self.writes_per_commit(), MAX_BATCH)];
         // A long message delays the heartbeats behind it.
-        if self.has_narrow_link() {
-            counts.push(smaller(all.batch));
+        if let Some(bandwidth) = lowest_bandwidth(self.world) {
+            let harmless = half(self.timing.timeouts(self.world.settings()).start);
+            let fitting = u64::from(bandwidth) * harmless.0 / Time::seconds(1).0 / entry_bytes(all);
+            counts.push(fitting.clamp(1, smaller(entries_per_message(all) as u32).into()) as u32);
         }
         for count in counts {
             let name = match count {
@@ -142,7 +150,15 @@ impl List<'_> {
         if all.replication == Replication::StopAndWait {
             return;
         }
-        for count in [larger(all.window, self.writes_per_commit(), MAX_WINDOW), smaller(all.window)] {
+        let more_messages = larger(all.window, self.writes_per_commit(), MAX_WINDOW);
+        let more_bytes = larger(all.window_bytes, 2 * self.writes_per_commit() * entry_bytes(all), MAX_BYTES);
+        let can_fill_bytes = u64::from(all.window_bytes) < MAX_UNCOMMITTED * entry_bytes(all);
+        let mut counts = vec![more_messages];
+        // If a full window cannot grow, trying only a smaller one would seem to clear it.
+        if more_messages > all.window || self.writes_per_commit() <= all.window.into() {
+            counts.push(smaller(all.window));
+        }
+        for count in counts {
             let name = match count {
                 1 => text!("1 message in flight"),
                 _ => text!("{count} messages in flight", count = grouped(count.into())),
@@ -150,8 +166,8 @@ impl List<'_> {
             self.set(Subject::Window, name, Change::Window(count));
         }
         let mut limits = Vec::new();
-        if u64::from(all.window_bytes) < MAX_UNCOMMITTED * entry_bytes(all) {
-            limits.push(larger(all.window_bytes, 2 * self.writes_per_commit() * entry_bytes(all), MAX_BYTES));
+        if can_fill_bytes {
+            limits.push(more_bytes);
         }
         if self.has_narrow_link() {
             limits.push(smaller(all.window_bytes));
@@ -159,12 +175,23 @@ impl List<'_> {
         for change in limits.into_iter().map(Change::WindowBytes) {
             self.set(Subject::Window, text!("{size} in flight", size = size(&change)), change);
         }
+        // Each of the two windows can hide the effect of the other.
+        if can_fill_bytes && more_messages > all.window && more_bytes > all.window_bytes {
+            let bytes = Change::WindowBytes(more_bytes);
+            let name = text!(
+                "{count} messages and {size} in flight",
+                count = grouped(more_messages.into()),
+                size = size(&bytes)
+            );
+            self.set_both(Subject::Window, name, [Change::Window(more_messages), bytes]);
+        }
     }
 
     fn add_switches(&mut self) {
+        self.set(Subject::LogRepair, Subject::LogRepair.name().capital(), Change::Backtrack(Backtrack::Term));
         if everywhere(self.world).any(has_disk_time) {
             self.set(Subject::GroupCommit, text!("Group commit"), GROUP_COMMIT);
-            self.set(Subject::GroupCommit, text!("No group commit"), Change::DiskBlocks(false));
+            self.set(Subject::GroupCommit, text!("Non-blocking disks, no group commit"), Change::DiskBlocks(false));
         }
         if everywhere(self.world).any(can_reorder_entries) {
             self.set(Subject::LinkOrder, text!("Ordered links"), Change::OrderedLinks(true));
@@ -186,20 +213,24 @@ impl List<'_> {
             self.set(Subject::Heartbeat, name, Change::Heartbeat(interval));
         }
 
-        let longer = round_up(times(2, timeout.max(self.timing.longest_silence() + heartbeat)));
-        let range = longer..times(2, longer);
-        let name = text!("Election timeout of {low} to {high}", low = length(range.start), high = length(range.end));
-        self.set(Subject::ElectionTimeout, name, Change::ElectionTimeout(range));
+        let name = |range: &Range<Time>| {
+            text!("Election timeout of {low} to {high}", low = length(range.start), high = length(range.end))
+        };
+        let longer = self.timing.generous_timeout(settings);
+        self.set(Subject::LongerTimeout, name(&longer), Change::ElectionTimeout(longer));
+        let shorter = whole_milliseconds(half(timeout))..timeout;
+        // It must leave room for a lost heartbeat.
+        if shorter.start > times(2, heartbeat) + self.timing.longest_silence() + self.timing.stall {
+            self.set(Subject::ShorterTimeout, name(&shorter), Change::ElectionTimeout(shorter));
+        }
     }
 
     fn add_leaders(&mut self) {
         let world = self.world;
         let settings = world.settings();
-        let Some(leader) = established_leader(world).filter(|id| world.server(*id).is_some_and(Server::runs)) else {
-            return;
-        };
+        let leader = world.leading().filter(|leader| leader.runs()).map(|leader| leader.id);
         let can_lead = |id: &ServerId| {
-            *id != leader && world.server(*id).is_some_and(Server::runs) && !settings.of_server(*id).never_leads
+            Some(*id) != leader && world.server(*id).is_some_and(Server::runs) && !settings.of_server(*id).never_leads
         };
         let voters = members(world).voters.iter().copied().filter(can_lead);
         let mut nearest: Vec<(Time, ServerId)> =
@@ -209,8 +240,8 @@ impl List<'_> {
         for (_, id) in nearest.into_iter().take(if are_alike { 1 } else { MAX_LEADERS }) {
             let to = Who::Server(id);
             // Multi-Paxos has no transfer, because any server can win an election.
-            let is_raft = world.protocol() == Protocol::Raft;
-            let action = if is_raft { Action::Transfer { to, via: None } } else { Action::Timeout(to) };
+            let can_transfer = leader.is_some() && world.protocol() == Protocol::Raft;
+            let action = if can_transfer { Action::Transfer { to, via: None } } else { Action::Timeout(to) };
             let name = text!("{server} as the leader", server = id);
             self.remedies.push(Remedy { subject: Subject::Leader, name, actions: vec![action], new_leader: Some(id) });
         }
@@ -235,38 +266,35 @@ impl List<'_> {
 
     fn add_repairs(&mut self, run: &Run) {
         let world = self.world;
-        let servers = || world.servers().iter().filter(|server| members(world).contains(server.id));
-        let those = |fits: &dyn Fn(&Server) -> bool| -> Vec<ServerId> {
-            servers().filter(|server| fits(server)).map(|server| server.id).collect()
-        };
-        let each =
-            |ids: &[ServerId], action: fn(Who) -> Action| ids.iter().map(|id| action(Who::Server(*id))).collect();
+        let mut standing = faults::standing(world);
+        standing.retain(|fault| !matches!(fault, Fault::Crash(id) if may_have_lost_data(run, *id)));
         let first = self.remedies.len();
-
-        let down = those(&|server| !server.is_up() && !may_have_lost_data(run, server.id));
-        self.add(
-            Subject::Faults,
-            text!("Restart {servers}", servers = Text::list(&down)),
-            each(&down, Action::Restart),
-        );
-        let paused = those(&|server| server.condition() == Condition::Paused);
-        let name = text!("Resume {servers}", servers = Text::list(&paused));
-        self.add(Subject::Faults, name, each(&paused, Action::Resume));
-        let drifting = those(&|server| server.pace() != Pace::TRUE);
-        self.add(Subject::Faults, text!("Correct the clocks"), each(&drifting, |who| Action::Clock(who, Pace::TRUE)));
-        if !world.network().cuts.is_empty() {
-            self.add(Subject::Faults, text!("Heal all links"), vec![Action::Heal(Heal::All)]);
+        for alike in standing.chunk_by(|one, other| one.is_like(*other)) {
+            let servers = Text::list(alike.iter().filter_map(|fault| fault.server()));
+            let name = match alike[0] {
+                Fault::Crash(_) => text!("Restart {servers}", servers),
+                Fault::Pause(_) => text!("Resume {servers}", servers),
+                Fault::Clock(_) => text!("Correct the clocks"),
+                Fault::Held => text!("Release all messages"),
+                Fault::Manual => text!("Automatic delivery"),
+                _ => text!("Heal all links"),
+            };
+            self.add(Subject::Faults, name, alike.iter().filter_map(|fault| fault.repair()).collect());
         }
-        if !world.network().holds.is_empty() {
-            let release = Action::Release(Select { link: None, kind: None, which: Which::All });
-            self.add(Subject::Faults, text!("Release all messages"), vec![release]);
-        }
-        self.set(Subject::Faults, text!("Automatic delivery"), Change::Network(Network::Auto));
 
         // A majority can need several repairs.
         if let repairs @ [_, _, ..] = &self.remedies[first..] {
             let actions = repairs.iter().flat_map(|repair| repair.actions.clone()).collect();
             self.add(Subject::Faults, text!("Repair all faults"), actions);
+        }
+        // The repaired cluster may be too slow to elect a leader.
+        if let Some(repair) = self.remedies[first..].last()
+            && self.timing.longest_silence() > self.timing.timeouts(world.settings()).start
+        {
+            let name = text!("{repair}, with a longer election timeout", repair = &repair.name);
+            let timeout = Change::ElectionTimeout(self.timing.generous_timeout(world.settings()));
+            let actions = [set_everywhere(world, &|_| timeout.clone()), repair.actions.clone()].concat();
+            self.add(Subject::Faults, name, actions);
         }
     }
 
@@ -283,6 +311,11 @@ impl List<'_> {
         self.add(subject, name, set_everywhere(self.world, &|_| change.clone()));
     }
 
+    fn set_both(&mut self, subject: Subject, name: Text, changes: [Change; 2]) {
+        let actions = changes.iter().flat_map(|change| set_everywhere(self.world, &|_| change.clone())).collect();
+        self.add(subject, name, actions);
+    }
+
     /// Returns the actions that derive new values from the present ones of each server and link.
     fn scaled(&self, changes: &[fn(&Settings) -> Change]) -> Vec<Action> {
         changes.iter().flat_map(|change| set_everywhere(self.world, change)).collect()
@@ -293,12 +326,12 @@ impl List<'_> {
     }
 
     fn has_narrow_link(&self) -> bool {
-        everywhere(self.world).any(|it| it.bandwidth > 0)
+        lowest_bandwidth(self.world).is_some()
     }
 }
 
 /// Returns the fewest actions that change a setting globally, and for the servers and links with a value of their own.
-fn set_everywhere(world: &World, change: &dyn Fn(&Settings) -> Change) -> Vec<Action> {
+pub(super) fn set_everywhere(world: &World, change: &dyn Fn(&Settings) -> Change) -> Vec<Action> {
     let old = world.settings();
     let mut new = old.clone();
     let links = old.special_links().map(|(from, to)| Scope::Link { from, to });
@@ -353,14 +386,8 @@ fn whole_milliseconds(time: Time) -> Time {
     Time::millis((time.0 / 1_000).max(1))
 }
 
-/// Returns the next of 1 ms, 2 ms, 5 ms, 10 ms and so on, up to 500 s.
-fn round_up(time: Time) -> Time {
-    let mut round = (0..6).flat_map(|exponent| [1, 2, 5].map(|digit| Time::millis(digit * 10_u64.pow(exponent))));
-    round.find(|round| *round >= time).unwrap_or(Time::seconds(500))
-}
-
 /// Returns the value of a setting in bytes: `8 MiB`.
-fn size(change: &Change) -> Text {
+pub(super) fn size(change: &Change) -> Text {
     let mut written = change.to_string();
     written.insert(written.find(char::is_alphabetic).unwrap_or_default(), ' ');
     Text::verbatim(written)

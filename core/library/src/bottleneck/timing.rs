@@ -1,42 +1,36 @@
-//! Estimates of how long a cluster takes for things. They size the experiments and their changes, and are never shown.
+//! Estimates of how long a cluster takes for things. They size the experiments and their changes.
 
 use std::ops::Range;
 
-use raft_core::{ServerId, Time};
+use raft_core::{Membership, ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::{Scoped, Settings};
 
-use super::restart::members;
-
 /// The resolution of the series of writes.
-const TICK: Time = Time::millis(100);
+pub(super) const TICK: Time = Time::millis(100);
 
-const MIN_PERIOD: Time = Time::seconds(1);
-const MAX_PERIOD: Time = Time::seconds(60);
-
-/// The period if rare events, such as lost messages, can stall the cluster: as long as this many writes take.
-const WRITES_WITH_STALLS: u64 = 3_000;
-const MAX_PERIOD_WITH_STALLS: Time = Time::seconds(10);
-
-/// The number of batches or writes in a period from which one more or less changes a rate by less than a tie.
-const MIN_SAMPLES: u64 = 25;
+const MAX_TRANSMISSION: Time = Time::seconds(60);
 
 /// The bytes of an entry on the wire, besides its padding.
 const ENTRY_OVERHEAD: u64 = 32;
+
+/// The approximate size of a command of the load without padding.
+const COMMAND_BYTES: u64 = 16;
 
 /// The durations of a cluster's work.
 pub(super) struct Timing {
     ids: Vec<ServerId>,
     /// The longest round trip of any link.
-    slowest_trip: Time,
+    pub(super) slowest_trip: Time,
     /// The longest ordinary disk write.
     disk_write: Time,
     /// The time for which one message with entries occupies the narrowest link.
     transmission: Time,
     /// The time from the leader's sending of a batch to its commit.
     pub(super) commit: Time,
-    has_stalls: bool,
+    /// The longest of the rare slow disk writes and messages.
+    pub(super) stall: Time,
 }
 
 impl Timing {
@@ -54,18 +48,13 @@ impl Timing {
             disk_write,
             transmission,
             commit: trip + times(2, disk_write) + transmission,
-            has_stalls: everywhere(world).any(|it| it.loss_percent > 0 || it.fsync_slow + it.latency_slow > Time::ZERO),
+            stall: everywhere(world).map(|it| it.fsync_slow.max(it.latency_slow)).max().unwrap_or_default(),
         }
     }
 
-    /// Returns the time in which one candidate wins, and all followers hear from it.
-    pub(super) fn first_election(&self) -> Time {
-        whole_ticks(times(2, self.slowest_trip) + times(6, self.disk_write))
-    }
-
-    /// Returns the time after which a cluster that can elect a leader probably has one that commits.
-    pub(super) fn time_for_elections(&self, settings: &Scoped) -> Time {
-        times(3, self.timeouts(settings).end) + self.first_election() + self.commit
+    /// Returns the time in which a timeout expires, its candidate wins, and all followers hear from it.
+    pub(super) fn election(&self, settings: &Scoped) -> Time {
+        whole_ticks(self.timeouts(settings).end + times(2, self.slowest_trip) + times(6, self.disk_write))
     }
 
     /// Returns the longest time for which a follower or a candidate can hear nothing although nothing fails.
@@ -73,20 +62,12 @@ impl Timing {
         self.slowest_trip + times(2, self.disk_write) + self.transmission
     }
 
-    /// Returns the time in which a change takes effect, and the pipeline fills.
-    pub(super) fn warm_up(&self, settings: &Scoped) -> Time {
-        whole_ticks(times(3, self.commit) + self.slowest_trip + self.timeouts(settings).start)
-    }
-
-    /// Returns the length of a measurement: many commits and writes, and several election timeouts.
-    pub(super) fn period(&self, settings: &Scoped) -> Time {
-        let timeouts = self.timeouts(settings);
-        let between_writes = Time(Time::seconds(1).0 / u64::from(settings.all().load.max(1)));
-        let for_stalls = times(WRITES_WITH_STALLS, between_writes).clamp(times(2, MIN_PERIOD), MAX_PERIOD_WITH_STALLS);
-        let shortest = if self.has_stalls { for_stalls } else { MIN_PERIOD };
-        let for_samples = times(MIN_SAMPLES, self.commit.max(between_writes));
-        let for_timeouts = times(3, timeouts.start).max(timeouts.end);
-        whole_ticks(for_samples.max(for_timeouts).max(times(3, self.slowest_trip)).clamp(shortest, MAX_PERIOD))
+    /// Returns an election timeout that outlasts that silence and a stall, and is at least twice the present one.
+    pub(super) fn generous_timeout(&self, settings: &Scoped) -> Range<Time> {
+        let heartbeat = self.ids.iter().map(|id| settings.heartbeat(*id)).max().unwrap_or_default();
+        let silence = self.longest_silence() + heartbeat;
+        let shortest = round_up(times(2, self.timeouts(settings).start.max(silence)).max(self.stall + silence));
+        shortest..times(2, shortest)
     }
 
     /// Returns the range from the shortest election timeout of any server to the longest.
@@ -104,12 +85,30 @@ pub(super) fn everywhere(world: &World) -> impl Iterator<Item = &Settings> {
     world.ids().map(|id| settings.of_server(id)).chain(links)
 }
 
-/// Returns the round trip from a server to the nearest majority; `None` if it reaches none.
+/// Returns the leader if it is a voter and has committed an entry of its term. A leader without any may not last.
+pub(super) fn established_leader(world: &World) -> Option<ServerId> {
+    let leader = world.leading()?;
+    let has_committed = leader.log().term(leader.commit()) == Some(leader.term());
+    (has_committed && members(world).voters.contains(&leader.id)).then_some(leader.id)
+}
+
+/// Returns the configuration of the leader, or else that of the latest log.
+pub(super) fn members(world: &World) -> &Membership {
+    // A server that waits to join has no configuration.
+    let views = world.leading().into_iter().chain(world.servers()).filter_map(Server::view);
+    let latest = views.filter(|view| !view.members.voters.is_empty()).max_by_key(|view| {
+        let is_leader = world.leader() == Some(view.id);
+        (is_leader, view.last)
+    });
+    latest.map_or(world.members_at_start(), |view| view.members)
+}
+
+/// Returns the mean round trip from a server to the nearest majority; `None` if it reaches none.
 pub(super) fn trip_to_majority(world: &World, from: ServerId) -> Option<Time> {
     let voters = &members(world).voters;
     let is_in_reach =
         |to: ServerId| world.server(to).is_some_and(Server::runs) && !world.is_cut(from, to) && !world.is_cut(to, from);
-    let trip = |to: ServerId| if to == from { Time::ZERO } else { round_trip(world.settings(), from, to) };
+    let trip = |to: ServerId| if to == from { Time::ZERO } else { mean_round_trip(world.settings(), from, to) };
     let trips: Vec<Time> = voters.iter().copied().filter(|to| is_in_reach(*to)).map(trip).collect();
     let is_enough = |limit: &Time| trips.iter().filter(|trip| *trip <= limit).count() > voters.len() / 2;
     trips.iter().copied().filter(is_enough).min()
@@ -125,6 +124,11 @@ pub(super) fn writes_in(time: Time, settings: &Settings) -> u64 {
     (time.0 * u64::from(settings.load)).div_ceil(Time::seconds(1).0)
 }
 
+/// Returns the time in which a number of writes arrive.
+pub(super) fn time_of_writes(count: u64, world: &World) -> Time {
+    whole_ticks(Time(Time::seconds(count).0 / u64::from(world.settings().all().load.max(1))))
+}
+
 pub(super) fn times(count: u64, time: Time) -> Time {
     Time(count * time.0)
 }
@@ -134,17 +138,60 @@ fn round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
     (settings.latency(from, to).end + settings.latency(to, from).end).since(Time(2))
 }
 
+fn mean_round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
+    let mean = |range: Range<Time>| Time(range.start.0.midpoint(range.end.0));
+    mean(settings.latency(from, to)) + mean(settings.latency(to, from))
+}
+
+/// Returns the bytes per second of the narrowest link, if any has a limit.
+pub(super) fn lowest_bandwidth(world: &World) -> Option<u32> {
+    everywhere(world).map(|it| it.bandwidth).filter(|bandwidth| *bandwidth > 0).min()
+}
+
+/// Returns the number of entries in a full message.
+pub(super) fn entries_per_message(settings: &Settings) -> u64 {
+    u64::from(settings.batch).min(entries_in(settings.batch_bytes, settings))
+}
+
+/// Returns the entries in flight that the window of messages allows, and those that the window of bytes allows.
+pub(super) fn windows(settings: &Settings) -> [u64; 2] {
+    let batch = entries_per_message(settings);
+    // The first message leaves whatever its size.
+    [u64::from(settings.window) * batch, entries_in(settings.window_bytes, settings).max(batch)]
+}
+
+/// Returns the number of entries that a limit in bytes allows. It counts only their commands.
+fn entries_in(bytes: u32, settings: &Settings) -> u64 {
+    (u64::from(bytes) / u64::from(settings.entry_size).max(COMMAND_BYTES)).max(1)
+}
+
 fn transmission(world: &World, round_trip: Time) -> Time {
-    let limits = everywhere(world).map(|it| u64::from(it.bandwidth)).filter(|bandwidth| *bandwidth > 0);
-    let Some(bandwidth) = limits.min() else { return Time::ZERO };
+    let Some(bandwidth) = lowest_bandwidth(world).map(u64::from) else { return Time::ZERO };
     let all = world.settings().all();
     let entry = entry_bytes(all);
     let is_saturated = entry * u64::from(all.load) >= bandwidth;
     let waiting = if is_saturated { u64::MAX } else { writes_in(round_trip, all) };
-    let entries = waiting.min(all.batch.into()).min(u64::from(all.batch_bytes) / entry).max(1);
-    Time(entries * entry * Time::seconds(1).0 / bandwidth).min(MAX_PERIOD)
+    let entries = waiting.min(entries_per_message(all)).max(1);
+    Time(entries * entry * Time::seconds(1).0 / bandwidth).min(MAX_TRANSMISSION)
 }
 
-fn whole_ticks(time: Time) -> Time {
-    times(time.0.div_ceil(TICK.0).max(1), TICK)
+/// Rounds a time up to a tick.
+pub(super) fn whole_ticks(time: Time) -> Time {
+    Time(time.0.next_multiple_of(TICK.0))
+}
+
+/// Rounds a time down to a tick.
+pub(super) fn complete_ticks(time: Time) -> Time {
+    times(time.0 / TICK.0, TICK)
+}
+
+/// Returns the next of 1 ms, 2 ms, 5 ms, 10 ms and so on, up to 500 s.
+fn round_up(time: Time) -> Time {
+    let mut round = (0..6).flat_map(|exponent| [1, 2, 5].map(|digit| Time::millis(digit * 10_u64.pow(exponent))));
+    round.find(|round| *round >= time).unwrap_or(Time::seconds(500))
+}
+
+/// Returns true if lost messages or rare stalls make one period differ from the next.
+pub(super) fn depends_on_chance(world: &World) -> bool {
+    everywhere(world).any(|it| it.loss_percent > 0 || it.fsync_slow + it.latency_slow > Time::ZERO)
 }

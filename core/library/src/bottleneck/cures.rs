@@ -1,0 +1,257 @@
+//! The changes that help, in their order, with their warnings.
+//!
+//! Each change is applied to the present run, because a replay would spare it the backlog, and promise too much. Only
+//! the harm of a fault that is over has to be replayed.
+
+use std::cmp::Reverse;
+
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Scenario};
+
+use super::experiment::{Outcome, Plan, leader_of};
+use super::factors::Cause;
+use super::figures::Figures;
+use super::lab::{Lab, Need};
+use super::remedies::{Remedy, Subject};
+use super::report::{Diagnosis, Report, Suggestion};
+use super::timing::{Timing, depends_on_chance, established_leader, times, whole_ticks};
+use super::window::{self, Edit, Window};
+use super::wording::Warning;
+use crate::companions::{GROUP_COMMIT, group_commit_caveat};
+use crate::throughput::has_outage;
+
+/// The number of changes in an answer.
+const MAX_SUGGESTIONS: usize = 3;
+
+/// The longest wait for the queues of disks and links. An overloaded queue never empties.
+const MAX_QUEUE_WAIT: Time = Time::seconds(10);
+
+/// The number of batches from which one more or less changes a rate by less than a tie, and the longest time for them.
+const MIN_BATCHES: u64 = 25;
+const MAX_TIME_FOR_BATCHES: Time = Time::seconds(20);
+
+/// The p99 latency, in undisturbed commits, from which lost messages and stalls shape the figures.
+const ERRATIC_COMMITS: u64 = 3;
+
+/// Completes the answer with its cures.
+pub(super) fn report(lab: &Lab, window: &Window, diagnosis: &Diagnosis, remedies: &[Remedy]) -> Result<Report, Need> {
+    let mut report = Report::without_cures(diagnosis.clone(), Scenario::clone(&lab.past.script));
+    if let Some(actual) = &window.actual
+        && let Some(later) = continued(lab, window, &[], false)?
+    {
+        let recovers = !later.figures.misses_writes(lab.load())
+            && !has_outage(&later.figures.writes)
+            && later.figures.improves_on(actual.figures);
+        let is_replayed = recovers && diagnosis.causes.contains(&Cause::Faults);
+        let unchanged = if is_replayed { actual } else { later };
+        report.is_replayed = is_replayed;
+        report.unchanged = Some(unchanged.figures);
+        Ranking { lab, window, unchanged, is_replayed }.fill(&mut report, remedies)?;
+    }
+    report.is_cut_short = lab.is_cut_short();
+    report.events = lab.events;
+    Ok(report)
+}
+
+/// Applies a change now, waits for queued work and for a leader, skips a window, and measures the next.
+fn continued<'a>(
+    lab: &'a Lab,
+    window: &Window,
+    actions: &[Action],
+    may_depose: bool,
+) -> Result<Option<&'a Outcome>, Need> {
+    let present = lab.present().world();
+    let changed = with_actions(present, actions);
+    let timing = Timing::of(present);
+    let figures = window.actual.as_ref().map(|actual| actual.figures);
+    let needs_election = figures.is_some_and(Figures::is_unstable);
+    // A steady run shows its figures at once. In any other, a lucky second must not pass for a cure.
+    let is_steady =
+        figures.is_some_and(|it| !is_erratic(present, it) && !(needs_election && it.misses_writes(lab.load())));
+    let shortest = window::shortest(present);
+    let length = if is_steady { shortest } else { window.length().max(times(2, shortest)) };
+    let for_batches = whole_ticks(times(MIN_BATCHES, timing.commit)).min(MAX_TIME_FOR_BATCHES);
+
+    let mut wait = changed.longest_disk_queue().max(changed.longest_link_queue()).min(MAX_QUEUE_WAIT) + shortest;
+    if needs_election || may_depose || established_leader(present).is_none() {
+        wait = wait + timing.election(changed.settings());
+    }
+    let start = whole_ticks(present.now() + wait);
+    lab.outcome(Plan::Continue(actions.to_vec()), &(start..start + length.max(for_batches)))
+}
+
+/// Returns true if lost messages or stalls shape the figures of a cluster.
+fn is_erratic(world: &World, figures: Figures) -> bool {
+    depends_on_chance(world) && figures.writes.p99 > Some(times(ERRATIC_COMMITS, Timing::of(world).commit))
+}
+
+fn with_actions(world: &World, actions: &[Action]) -> World {
+    let mut changed = world.clone();
+    for action in actions {
+        // The experiment reports an impossible action.
+        _ = changed.act(action, &mut Trace::silent());
+    }
+    changed
+}
+
+/// A change that helps.
+#[derive(Clone, Copy)]
+struct Candidate<'a> {
+    remedy: &'a Remedy,
+    outcome: &'a Outcome,
+}
+
+struct Ranking<'a> {
+    lab: &'a Lab,
+    window: &'a Window,
+    unchanged: &'a Outcome,
+    is_replayed: bool,
+}
+
+impl Ranking<'_> {
+    fn fill(&self, report: &mut Report, remedies: &[Remedy]) -> Result<(), Need> {
+        let mut candidates = Vec::new();
+        let mut useless = Vec::new();
+        let mut unmeasured = Vec::new();
+        for remedy in remedies.iter().filter(|remedy| self.is_worth_trying(remedy.subject)) {
+            match self.outcome(remedy)? {
+                None => unmeasured.push(remedy.subject),
+                // It is impossible now, or lets a rule that is switched off do harm.
+                Some(outcome) if outcome.has_failed && !self.unchanged.has_failed => {}
+                Some(outcome) if self.helps(remedy, outcome) => candidates.push(Candidate { remedy, outcome }),
+                // An outage that outlasts the window may still have become shorter.
+                Some(outcome) if self.is_replayed && outcome.figures.writes.committed == 0 => {}
+                Some(_) => useless.push(remedy.subject),
+            }
+        }
+        useless.retain(|subject| !unmeasured.contains(subject));
+        let names = |mut subjects: Vec<Subject>| {
+            subjects.retain(|subject| candidates.iter().all(|it| it.remedy.subject != *subject));
+            subjects.dedup();
+            subjects.into_iter().map(Subject::name).collect()
+        };
+        report.without_effect = names(useless);
+        report.not_measured = names(unmeasured);
+        let winners = winners(candidates);
+        report.suggestions = winners.iter().take(MAX_SUGGESTIONS).map(|winner| self.suggest(*winner)).collect();
+        report.also_helpful = winners.iter().skip(MAX_SUGGESTIONS).map(|it| it.remedy.subject.name()).collect();
+        Ok(())
+    }
+
+    fn is_worth_trying(&self, subject: Subject) -> bool {
+        match subject {
+            Subject::ShorterTimeout => self.is_replayed,
+            // A timeout that never expires limits nothing.
+            Subject::LongerTimeout | Subject::PreVote => self.unchanged.figures.is_unstable(),
+            Subject::LogRepair => self.unchanged.figures.is_unstable() || self.unchanged.figures.writes.committed == 0,
+            // Only hindsight knows which server a fault will hit.
+            Subject::Leader | Subject::Faults => !self.is_replayed,
+            _ => true,
+        }
+    }
+
+    fn outcome(&self, remedy: &Remedy) -> Result<Option<&Outcome>, Need> {
+        if self.is_replayed {
+            self.window.replay(self.lab, Edit::of_settings(remedy.actions.clone()))
+        } else {
+            continued(self.lab, self.window, &remedy.actions, remedy.subject == Subject::Faults)
+        }
+    }
+
+    fn helps(&self, remedy: &Remedy, outcome: &Outcome) -> bool {
+        let load = self.lab.load();
+        let before = self.unchanged.figures;
+        let after = outcome.figures;
+        if remedy.new_leader.is_some() && remedy.new_leader != outcome.leader.map(|(leader, _)| leader) {
+            return false;
+        }
+        // Any change draws other elections, so it must save a third of the missing writes to be more than luck.
+        if has_outage(&after.writes) && before.misses_writes(load) {
+            return 3 * after.shortfall(load) <= 2 * before.shortfall(load);
+        }
+        after.improves_on(before)
+    }
+
+    fn suggest(&self, winner: Candidate) -> Suggestion {
+        let Candidate { remedy, outcome } = winner;
+        let warnings = self.warnings(winner).into_iter().map(Warning::text);
+        let warning = Text::sentences(warnings.chain(self.caveat(remedy)));
+        Suggestion {
+            name: remedy.name.clone(),
+            actions: remedy.actions.clone(),
+            figures: outcome.figures,
+            scenario: Scenario::clone(&outcome.scenario),
+            period: outcome.figures.writes.from..outcome.figures.writes.to,
+            warning: (!warning.is_empty()).then_some(warning),
+        }
+    }
+
+    /// Returns what a change does to the present run that its figures do not show.
+    fn warnings(&self, Candidate { remedy, outcome }: Candidate) -> Vec<Warning> {
+        let mut warnings = Vec::new();
+        if remedy.subject == Subject::LongerTimeout {
+            warnings.push(Warning::SlowFailover);
+        }
+        if self.is_replayed {
+            return warnings;
+        }
+        let present = self.lab.present().world();
+        if has_outage(&outcome.figures.writes) && !outcome.is_full {
+            warnings.push(Warning::Elections);
+        } else if is_erratic(&with_actions(present, &remedy.actions), outcome.figures) {
+            warnings.push(Warning::Chance);
+        }
+        if outcome.figures.has_disk_backlog {
+            warnings.push(Warning::DiskBacklog);
+        }
+        if let before @ Some((leader, _)) = leader_of(present)
+            && remedy.new_leader.is_none()
+            && outcome.leader != before
+            && self.unchanged.leader == before
+        {
+            warnings.push(Warning::Deposes(leader));
+        }
+        warnings
+    }
+
+    /// Describes how a change differs from its counterpart in the real system.
+    fn caveat(&self, remedy: &Remedy) -> Option<Text> {
+        let is_group_commit = |action: &Action| matches!(action, Action::Set(set) if set.change == GROUP_COMMIT);
+        if remedy.actions.iter().any(is_group_commit) { group_commit_caveat(&self.lab.past.script) } else { None }
+    }
+}
+
+/// Ranks the best candidate of each subject. The largest effect is among those shown, even if it is no setting.
+fn winners(mut candidates: Vec<Candidate>) -> Vec<Candidate> {
+    let mut winners = Vec::new();
+    while let Some(winner) = best(&candidates) {
+        candidates.retain(|other| other.remedy.subject != winner.remedy.subject);
+        winners.push(winner);
+    }
+    let effect = |place: &usize| {
+        let figures = winners[*place].outcome.figures;
+        (Reverse(figures.tenths_per_second), figures.latency)
+    };
+    if let Some(largest @ MAX_SUGGESTIONS..) = (0..winners.len()).min_by_key(effect) {
+        winners.swap(MAX_SUGGESTIONS - 1, largest);
+    }
+    winners
+}
+
+/// Returns the candidate with the most throughput. Among ties, those with a stable leader come first, then those whose
+/// disks keep up, then settings, and then latency decides.
+fn best<'a>(candidates: &[Candidate<'a>]) -> Option<Candidate<'a>> {
+    let most = candidates.iter().map(|it| it.outcome.figures).max_by_key(|figures| figures.tenths_per_second)?;
+    let mut ties = candidates.to_vec();
+    ties.retain(|it| !most.commits_more_than(it.outcome.figures));
+    let drawbacks = |it: &Candidate| {
+        (has_outage(&it.outcome.figures.writes), it.outcome.figures.has_disk_backlog, !it.remedy.subject.is_setting())
+    };
+    let fewest = ties.iter().map(drawbacks).min()?;
+    ties.retain(|it| drawbacks(it) == fewest);
+    let quickest = ties.iter().map(|it| it.outcome.figures).min_by_key(|figures| figures.latency)?;
+    ties.into_iter().find(|it| !it.outcome.figures.is_slower_than(quickest))
+}

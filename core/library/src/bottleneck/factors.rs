@@ -1,0 +1,89 @@
+//! The possible causes, and the ideal settings that remove each of them.
+
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::load::MAX_UNCOMMITTED;
+use raft_sim_scenario::{Change, Replication};
+
+use super::timing::Timing;
+use crate::companions::UNLIMITED_BYTES;
+
+/// The highest batch that a scenario can set.
+const IDEAL_BATCH: u32 = 10_000;
+
+/// A latency that is no limit. With none at all, messages could circle without any time passing.
+const IDEAL_LATENCY: Time = Time::millis(1);
+
+/// A thing that can make writes slow.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Cause {
+    /// Crashes, pauses, cut links and the like.
+    Faults,
+    /// A rule that is switched off or edited.
+    Rules,
+    /// Lost messages.
+    Loss,
+    /// The bandwidth of the links.
+    Bandwidth,
+    /// The time of disk writes.
+    Disk,
+    /// The limits on what a leader sends: its mode, batch and windows.
+    Limits,
+    /// An election timeout that expires although the leader works.
+    Timers,
+    /// The simulator's limits of uncommitted entries and of memory.
+    Simulator,
+    /// The latency of the network.
+    Latency,
+    /// Something that no experiment has found.
+    Unknown,
+}
+
+impl Cause {
+    /// Returns its name in JSON.
+    pub fn key(self) -> &'static str {
+        match self {
+            Cause::Faults => "faults",
+            Cause::Rules => "rules",
+            Cause::Loss => "loss",
+            Cause::Bandwidth => "bandwidth",
+            Cause::Disk => "disk",
+            Cause::Limits => "limits",
+            Cause::Timers => "timers",
+            Cause::Simulator => "simulator",
+            Cause::Latency => "latency",
+            Cause::Unknown => "unknown",
+        }
+    }
+
+    /// Returns the settings with which it no longer slows a cluster down.
+    pub(super) fn ideal_settings(self, world: &World) -> Vec<Change> {
+        let all = world.settings().all();
+        match self {
+            Cause::Loss => vec![Change::Loss(0)],
+            Cause::Bandwidth => vec![Change::Bandwidth(0)],
+            Cause::Disk => {
+                vec![Change::Fsync(Time::ZERO), Change::FsyncJitter(Time::ZERO), Change::FsyncSlow(Time::ZERO)]
+            }
+            Cause::Limits => vec![
+                // A follower rejects a pipelined message that overtakes another.
+                Change::OrderedLinks(true),
+                Change::Replication(match all.replication {
+                    Replication::StopAndWait => Replication::Pipelined,
+                    mode => mode,
+                }),
+                Change::Batch(IDEAL_BATCH),
+                Change::BatchBytes(UNLIMITED_BYTES),
+                Change::Window(MAX_UNCOMMITTED as u32),
+                Change::WindowBytes(UNLIMITED_BYTES),
+            ],
+            Cause::Timers => vec![Change::ElectionTimeout(Timing::of(world).generous_timeout(world.settings()))],
+            Cause::Latency => {
+                let latency = all.latency.start.min(IDEAL_LATENCY);
+                vec![Change::Latency(latency..latency + Time(1)), Change::LatencySlow(Time::ZERO)]
+            }
+            Cause::Faults | Cause::Rules | Cause::Simulator | Cause::Unknown => Vec::new(),
+        }
+    }
+}
