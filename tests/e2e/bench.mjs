@@ -282,7 +282,7 @@ async function cpuPerSecond(page) {
 /** The wait for the answer to "Why are writes slow?" while an overloaded cluster keeps playing. */
 async function why() {
   console.log("\nThe answer to “Why are writes slow?” at 3,000 writes per second, in milliseconds");
-  row("latency", "wait and aim", "simulated meanwhile");
+  row("latency", "cause and aim", "cures and aim", "simulated meanwhile");
   for (const latency of ["15ms", "10ms..20ms"]) {
     const text = `raft 1\nset latency ${latency}\nset ordered-links on\nset load 3000/s\nat 0ms timeout S1\n`;
     await opened({ text, stored: ["tools", "panel"] }, { at: 3 }, async (page) => {
@@ -290,9 +290,11 @@ async function why() {
       await page.locator(".why-slow:visible").first().click();
       const before = await state(page);
       const began = performance.now();
+      await page.waitForFunction(() => document.querySelector(".slow-answer"));
+      const cause = Math.round(performance.now() - began);
       await page.waitForFunction(() => document.querySelector(".slow-changes"));
       const wait = Math.round(performance.now() - began);
-      row(latency, verdict(wait, 2_000), Math.round(((await state(page)).t - before.t) / 1_000));
+      row(latency, verdict(cause, 1_000), verdict(wait, 3_000), Math.round(((await state(page)).t - before.t) / 1_000));
     });
   }
 }

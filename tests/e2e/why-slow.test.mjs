@@ -23,7 +23,7 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   await settings.getByRole("slider", { name: "Writes per second" }).click();
   await page.locator(".hint").getByRole("button", { name: QUESTION }).click(WAIT);
   await panel(page)
-    .getByText(/^The cluster commits 50 of \d+ writes\/s\.$/)
+    .getByText(/^The cluster commits 50 of \d+ writes\/s, because stop-and-wait sends only 1 entry per round trip\.$/)
     .waitFor(WAIT);
   assert.equal((await state(page)).playing, true);
   assert.equal(await page.locator(".why-slow:visible").count(), 1);
@@ -45,7 +45,7 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
 
   await button(panel(page), "Apply").click();
   await panel(page)
-    .getByText(/^The cluster keeps up with \d+ writes\/s/)
+    .getByText(/^The cluster keeps up with \d+ writes\/s|^Writes take/)
     .waitFor(WAIT);
   assert.ok((await scenario(page)).includes(`set batch ${entries}\n`));
 
@@ -60,7 +60,7 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
 test("without load the answer offers some, and then Ask and the charts lead to it", async (t) => {
   const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset window 1\nat 0ms timeout S1\n";
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=100ms&in=tools` });
-  const answer = panel(page).getByText("The cluster commits 50 of 3,000 writes/s.");
+  const answer = panel(page).getByText("The cluster commits 50 of 3,000 writes/s, because");
   await page.getByRole("tab", { name: "Why?" }).click();
   await panel(page).getByRole("combobox", { name: "Question", exact: true }).selectOption({ label: QUESTION });
   await button(panel(page), "Add 3,000 writes/s").click();
@@ -75,4 +75,40 @@ test("without load the answer offers some, and then Ask and the charts lead to i
   // Only one of the two places shows the link at a time.
   await page.locator(".load-limits, .hint").getByRole("button", { name: QUESTION }).click();
   await answer.waitFor(WAIT);
+});
+
+test("the cause of a flapping link appears before its cure, which comes from a replay", async (t) => {
+  const flaps = [1, 2, 3, 4].map((second) => `at ${second}s isolate S3\nafter 600ms heal\n`).join("");
+  const text = `raft 1\nservers 3\nset backtrack term\nset load 1000/s\nat 0ms timeout S1\n${flaps}`;
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=5s&in=tools` });
+  const searching = page.waitForFunction(() => document.querySelector(".slow-answer ~ label > progress"), null, WAIT);
+  await button(page, QUESTION).click(WAIT);
+  await searching;
+  await panel(page).getByText("writes/s, because S3 keeps being cut off.").waitFor();
+  await panel(page).getByText("Measured from 2.5 s to 5.0 s.").waitFor();
+  await panel(page).getByText("this period would have had:").waitFor(WAIT);
+  assert.equal(await panel(page).getByRole("progressbar").count(), 0);
+  await button(panel(page), /^PreVote/).click();
+  await button(panel(page), "Apply").click();
+  assert.ok((await scenario(page)).includes("set pre-vote on"));
+});
+
+test("the link stays in view under a warning", async (t) => {
+  const text = "raft 1\nservers 3\nset latency 400ms\nset load 100/s\n";
+  const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=8s&in=tools` });
+  await page.getByRole("note").filter({ hasText: "No leader for" }).waitFor(WAIT);
+  await button(page, QUESTION).click();
+  await panel(page).getByText("Nothing commits, because messages travel for up to 400 ms.").waitFor(WAIT);
+});
+
+test("the link stays in view on a small phone with Settings open", async (t) => {
+  const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset load 200/s\nat 0ms timeout S1\n";
+  const hash = `#text=${encodeURIComponent(text)}&at=3s&in=tools`;
+  const page = await openPage(t, { hash, viewport: { width: 390, height: 664 } });
+  await openSettings(page);
+  // A locator's click would scroll to it.
+  const link = await button(page, QUESTION).boundingBox();
+  assert.ok(link);
+  await page.mouse.click(link.x + link.width / 2, link.y + link.height / 2);
+  await page.getByText("The cluster commits 50 of 200 writes/s, because").first().waitFor(WAIT);
 });
