@@ -41,7 +41,8 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   await comparison
     .getByRole("heading", { name: new RegExp(`^The run “${name}” commits \\d+ writes/s, and the run “No change” 50`) })
     .waitFor(WAIT);
-  await button(comparison, /^Close/).click();
+  await page.goBack();
+  await comparison.waitFor({ state: "detached" });
 
   await button(panel(page), "Apply").click();
   await panel(page)
