@@ -95,7 +95,7 @@ describe("the still of a story", { skip: DRAFT }, () => {
 
   for (const [form, width, height] of [
     ["Iframe", 640, 588],
-    ["Component", 640, 474],
+    ["Component", 640, 600],
     ["Component", 358, 600],
   ]) {
     test(`stands in for the embed of Share: ${form}, ${width} px`, async (t) => {

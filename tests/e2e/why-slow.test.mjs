@@ -106,7 +106,7 @@ test("the link stays in view on a small phone with Settings open", async (t) => 
   const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset load 200/s\nat 0ms timeout S1\n";
   const hash = `#text=${encodeURIComponent(text)}&at=3s&in=tools`;
   const page = await openPage(t, { hash, viewport: { width: 390, height: 664 } });
-  await openSettings(page);
+  await (await openSettings(page)).getByRole("slider").first().waitFor();
   // A locator's click would scroll to it.
   const link = await button(page, QUESTION).boundingBox();
   assert.ok(link);

@@ -67,7 +67,12 @@ fn an_entry_is_followed_to_its_commit() {
     let reply = go_on(timeline, &request);
     check_says(
         request.facts(timeline.run().world()),
-        &["has reached S2", "> Does entry 1 have", "Appended: entry 2.", "S2 restarts its timer, and replies true."],
+        &[
+            "has reached S2",
+            "> Does entry 1 (prevLogIndex) have",
+            "Appended: entry 2.",
+            "S2 restarts its timer, and replies true.",
+        ],
     );
     check_says(
         &reply.ended,
