@@ -11,7 +11,7 @@ use raft_sim_scenario::Scenario;
 
 use crate::dom::scheduler;
 use crate::dom::signal::SetIfNew as _;
-use crate::drawing::history::{ListedRecord, main_records};
+use crate::drawing::history::main_records;
 use crate::state::app_state::{EventLine, EventList, Model, Page};
 use crate::state::playback::Playback;
 use crate::text::{common, setting_text};
@@ -135,9 +135,9 @@ fn keep_filling(list: &mut EventList, width: f64, mut height: f64) {
 fn lines(playback: &Playback, most: (usize, usize)) -> EventList {
     let listed = &playback.history.listed;
     let (past, future) = listed.split_at(playback.history.current(playback.record_count()));
-    let of = |items: &[ListedRecord], n: usize| line_of_record(playback.scenario(), items, n, items[n].place);
-    let before = main_records(past).rev().filter_map(|(n, _)| of(past, n));
-    around(before, main_records(future).filter_map(|(n, _)| of(future, n)), most)
+    let of = |n: usize| line_of_record(playback.scenario(), listed, n, listed[n].place);
+    let before = main_records(past).rev().filter_map(|(n, _)| of(n));
+    around(before, main_records(future).filter_map(|(n, _)| of(past.len() + n)), most)
 }
 
 /// Returns all events: those of the event list, and near the present moment also arrivals, disk writes and heartbeats.
@@ -193,8 +193,10 @@ fn line_of_record(scenario: &Scenario, records: &[impl Borrow<Record>], n: usize
 
 /// Returns true if a note is the very sentence of an event of its moment, as in a run that the search has found.
 fn repeats_event(note: &str, own: &Record, earlier: &[impl Borrow<Record>]) -> bool {
-    let of_moment = earlier.iter().rev().map(Borrow::borrow).take_while(|record| record.at == own.at);
-    of_moment.take(BEFORE).any(|record| !record.what.is_text() && line(record).text.as_str() == note)
+    // The note about a violation waits for the end of its run.
+    let can_be_meant = |record: &&Record| record.at == own.at || matches!(record.what, What::Violates(_));
+    let mut candidates = earlier.iter().rev().take(BEFORE).map(Borrow::borrow).filter(can_be_meant);
+    candidates.any(|record| !record.what.is_text() && line(record).text.as_str() == note)
 }
 
 /// Adds the remaining lines if the reader has stayed at this moment.
