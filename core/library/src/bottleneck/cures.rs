@@ -69,8 +69,8 @@ fn continued<'a>(
     let figures = window.actual.as_ref().map(|actual| actual.figures);
     let needs_election = figures.is_some_and(Figures::is_unstable);
     // A steady run shows its figures at once. In any other, a lucky second must not pass for a cure.
-    let is_steady =
-        figures.is_some_and(|it| !is_erratic(present, it) && !(needs_election && it.misses_writes(lab.load())));
+    let varies = |it: Figures| is_erratic(present, it) || (needs_election && it.misses_writes(lab.load()));
+    let is_steady = figures.is_some_and(|it| !varies(it));
     let shortest = window::shortest(present);
     let length = if is_steady { shortest } else { window.length().max(times(2, shortest)) };
     let for_batches = whole_ticks(times(MIN_BATCHES, timing.commit)).min(MAX_TIME_FOR_BATCHES);
