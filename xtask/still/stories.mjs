@@ -11,9 +11,10 @@ import { command } from "../built-page/visitor.mjs";
 
 const DESKTOP = { query: "", width: 1280, height: 800 };
 const PHONE = { query: "", width: 390, height: 844 };
-/** The component, and the iframe of a story without logs. `web/src/share/embed_snippets.rs` chooses the heights. */
+/** A story without logs, and a component without a height. `web/src/share/embed_snippets.rs` chooses the heights. */
 const EMBED = { query: "?embed=1", width: 640, height: 474 };
 const IFRAME_WITH_LOGS = { ...EMBED, height: 588 };
+const COMPONENT_WITH_LOGS = { ...EMBED, height: 600 };
 const EMBED_ON_PHONE = { ...EMBED, width: 358, height: 600 };
 
 /**
@@ -94,8 +95,9 @@ export async function recordStories(browser, server, names) {
   /** @param {Story} story */
   const hasLogs = ({ recordings }) => recordings.some(({ view }) => view.includes("rows"));
   await Promise.all([DESKTOP, PHONE, EMBED].map((screen) => record(screen, all)));
-  await Promise.all([record(EMBED_ON_PHONE, all), record(IFRAME_WITH_LOGS, all.filter(hasLogs))]);
+  const withLogs = [IFRAME_WITH_LOGS, COMPONENT_WITH_LOGS].map((screen) => record(screen, all.filter(hasLogs)));
+  await Promise.all([record(EMBED_ON_PHONE, all), ...withLogs]);
   // The files must not depend on which page was faster.
-  for (const { recordings } of all) recordings.sort((a, b) => a.height - b.height);
+  for (const { recordings } of all) recordings.sort((a, b) => a.height - b.height || a.width - b.width);
   return all;
 }
