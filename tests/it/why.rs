@@ -162,7 +162,7 @@ fn the_decisive_reason_comes_first() {
     let apart = "at 100ms crash S1\nat 100ms partition S2 S3 | S4 S5";
     for (steps, time, question, first) in [
         ("", 5, "why is S1 not leader", "S1 has too few votes."),
-        ("", 5, "why is nobody leader", "No server has won an election yet."),
+        ("", 5, "why is nobody leader", "No candidate has enough votes yet."),
         ("", 50, "why is S2 not leader", "S1 is the leader of term 1."),
         ("", 50, "why is S1 not leader", "S1 becomes the leader of term 1"),
         (three_down, 110, "why is nobody leader", "Too few voters are running."),

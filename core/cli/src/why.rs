@@ -1,5 +1,6 @@
-//! `raftlab why`: explains why a condition does not hold, and finds the steps that would achieve it.
+//! `raftlab why`: explains a server, an entry or a client, and finds the steps that would end its wait.
 
+mod report;
 mod slow_writes;
 
 use std::io::Write;
@@ -8,20 +9,15 @@ use std::process::ExitCode;
 use clap::Args;
 use raft_core::Time;
 use raft_library::bottleneck;
-use raft_sim_engine::world::World;
-use raft_sim_explain::export::millis;
-use raft_sim_explain::narration::answer::{AnswerLine, lines};
-use raft_sim_explain::narration::why as text;
-use raft_sim_explain::why::{Answer, AskError, Found, Goal, Search, Step, ask};
-use raft_sim_scenario::format_action;
-use serde_json::{Value, json};
+use raft_sim_explain::why::{ASKED_ABOUT, AskError, ask, ask_about};
 
+use self::report::Report;
 use crate::arguments::time;
 use crate::input::Input;
 use crate::outcome::Outcome;
 use crate::output::Output;
 
-/// Explain why a condition does not hold or why writes are slow, and find what helps
+/// Explain a server, an entry, a client or slow writes, and find what helps
 #[derive(Args)]
 #[command(after_help = QUESTIONS)]
 pub struct Why {
@@ -40,9 +36,12 @@ pub struct Why {
 
 const QUESTIONS: &str = "\
 Questions:
+  why is S3 the leader?
   why is S3 not leader?
   why is nobody leader?
+  why is entry 3 committed?
   why is entry 4 not committed?
+  what happened to entry 2@1?
   why does S3 not know that entry 4 is committed?
   why does C1 #2 wait?
   why are writes slow?";
@@ -53,70 +52,25 @@ impl Why {
         let timeline = self.input.load()?.timeline(self.at);
         let world = timeline.run().world();
         let asked = self.question.join(" ");
-        let question = match ask(&asked, world) {
-            Ok(question) => question,
+        let report = match ask(&asked, world) {
+            Err(AskError::NotUnderstood(_)) => ask_about(&asked, world).map(|asked| Report::about(asked, &timeline)),
+            question => question.map(|question| Report::of(question, &timeline)),
+        };
+        let report = match report {
+            Ok(report) => report,
             Err(AskError::NotUnderstood(_)) if bottleneck::is_asked(&asked) => {
                 return slow_writes::answer(&timeline, self.json, out);
             }
-            Err(error @ AskError::NotUnderstood(_)) => return Err(format!("{error}\n  why are writes slow?").into()),
+            Err(error @ AskError::NotUnderstood(_)) => {
+                return Err(format!("{error}\n  {}\n  why are writes slow?", ASKED_ABOUT.join("\n  ")).into());
+            }
             Err(error) => return Err(error.to_string().into()),
         };
-        let answer = Answer::to(question, world, timeline.records());
-        let found = Search::new(Goal::of(question, world), world).finish();
         if self.json {
-            writeln!(out, "{}", as_json(&answer, &found, world))?;
+            writeln!(out, "{}", report.as_json(world))?;
         } else {
-            out.write_all(as_text(&answer, &found, world).as_bytes())?;
+            out.write_all(report.as_text(world).as_bytes())?;
         }
         Ok(ExitCode::SUCCESS)
     }
-}
-
-fn as_text(answer: &Answer, found: &Found, world: &World) -> String {
-    let mut text = format!("{} (at {})\n", answer.question, millis(world.now()));
-    for AnswerLine { text: sentence, section, since } in lines(answer) {
-        let section = section.map(|section| format!(" · {section}")).unwrap_or_default();
-        let since = since.map(|since| format!("  (event {}, {})", since.event, millis(since.at)));
-        text.push_str(&format!("  {sentence}{section}{}\n", since.unwrap_or_default()));
-    }
-    if answer.so {
-        text.push_str(&format!("What would it take? {}\n", text::found(found)));
-        for (number, step) in way(found).iter().enumerate() {
-            text.push_str(&format!("  {}. {}  [{}]\n", number + 1, text::step(world, step), script(step)));
-        }
-    }
-    text
-}
-
-fn way(found: &Found) -> &[Step] {
-    match found {
-        Found::Way(steps) => steps,
-        _ => &[],
-    }
-}
-
-/// The step as a scenario has it.
-fn script(step: &Step) -> String {
-    match step {
-        Step::Do(action) => format_action(action),
-        Step::Wait(until) => format!("at {until}"),
-    }
-}
-
-fn as_json(answer: &Answer, found: &Found, world: &World) -> Value {
-    let reasons = answer.reasons.iter().map(|reason| {
-        let (text, section) = text::fact(&reason.fact);
-        let (event, at) = (reason.since.map(|since| since.event), reason.since.map(|since| since.at.0));
-        json!({ "text": text, "section": section, "event": event, "at_us": at })
-    });
-    let steps = way(found).iter();
-    let steps = steps.map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
-    json!({
-        "question": answer.question.to_string(),
-        "at_us": world.now().0,
-        "so": answer.so,
-        "reasons": reasons.collect::<Vec<_>>(),
-        "found": matches!(found, Found::Way(_)),
-        "takes": steps.collect::<Vec<_>>(),
-    })
 }

@@ -9,7 +9,7 @@ mod requests;
 
 use alloc::vec::Vec;
 
-use raft_core::{Effect, Envelope, Input, Message, Node, Note, Outbox, RoleName, ServerId, Term, Timer};
+use raft_core::{Effect, Envelope, Index, Input, Message, Node, Note, Outbox, RoleName, ServerId, Term, Timer};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Trace, What};
 use raft_sim_engine::world::network::{Flight, Parcel};
@@ -182,6 +182,11 @@ impl<'a> Arrival<'a> {
             _ => text!("{term} is newer than {own}.", term, own),
         }
     }
+}
+
+/// Returns the commit index that a message would give its receiver now; `None` unless that runs this project's Raft.
+pub(crate) fn commit_after(world: &World, flight: &Flight) -> Option<Index> {
+    Arrival::of(world, flight).map(|arrival| arrival.after.brief().commit)
 }
 
 /// Returns the Raft of a server; `None` if it is down, or runs another implementation.

@@ -3,6 +3,7 @@
 //! - [`narration`]: the story, one line for each fact.
 //! - [`why`]: the answers to "Why?". It finds facts in the current state and in past events, and tries short sequences
 //!   of steps on copies of the world.
+//! - `inspect`: the reason and the history of the cluster, a server, an entry or a client.
 //! - [`knowledge`]: what one server knows; [`intervals`]: the intervals of the space-time diagram.
 //! - `figure_2`: the fields of a message and its receiver's checks; `exchange`: its way to its effect and its reply.
 //! - `storyboard`: the stops of a run, and the moves between them.
@@ -25,6 +26,8 @@ pub mod figure_2;
 #[doc(hidden)]
 pub mod exchange;
 pub mod why;
+#[doc(hidden)]
+pub mod inspect;
 pub mod knowledge;
 pub mod intervals;
 pub mod state;

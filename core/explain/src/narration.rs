@@ -29,6 +29,7 @@ pub use self::brief::brief;
 pub use self::decisions::vote_refusal;
 #[doc(hidden)]
 pub use self::events::is_retry;
+pub(crate) use self::events::{outcome, quoted};
 #[doc(hidden)]
 pub use self::headlines::{headline, headline_between, headlines};
 pub use self::joined::{has_line, line_at};

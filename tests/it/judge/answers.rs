@@ -311,10 +311,9 @@ pub fn takes(s: &Sentence, step: &Step, world: &mut World) -> Option<bool> {
     let who = s.subject().map(Who::Server);
     let fits = match step {
         Step::Wait(until) => {
-            moment.after.step_until(*until, 1_000, trace);
+            moment.after.step_until(*until, usize::MAX, trace);
             moment.after.reach(*until);
-            let mut writes = world.servers().iter().filter_map(|server| server.process()?.disk.unsynced.front());
-            s.lasts(until.since(world.now()))? && writes.any(|write| write.due == *until)
+            s.lasts(until.since(world.now()))?
         }
         Step::Do(action) => {
             moment.advance(Some(action.clone()), trace);
@@ -323,6 +322,11 @@ pub fn takes(s: &Sentence, step: &Step, world: &mut World) -> Option<bool> {
                 "{server} sends heartbeats." => *action == Action::Heartbeat(who?),
                 "{server} restarts." => *action == Action::Restart(who?),
                 "{server} resumes." => *action == Action::Resume(who?),
+                "{client} resumes." => matches!(action, Action::ResumeClient(client) if s.says("client", client)),
+                "{client} makes one more request: {operation}." => {
+                    let Action::Request { operation, by: Some(client), .. } = action else { return Some(false) };
+                    s.says("client", client) && s.says("operation", operation)
+                }
                 "All links are healed." => moment.after.network().cuts.is_empty(),
                 "{sender}'s {message} arrives at {receiver}." => events::flights(s, world)
                     .iter()

@@ -38,7 +38,7 @@ pub fn holds(s: &Sentence, answer: &Answer, world: &World) -> Option<bool> {
         }),
         "{server} has too few votes." => is_short(Counted::Votes) && !world.server(s.subject()?)?.leads(),
         "{server} has too few pre-votes." => is_short(Counted::WouldVote) && !world.server(s.subject()?)?.leads(),
-        "No server has won an election yet." => !world.servers().iter().any(Server::leads),
+        "No candidate has enough votes yet." => !world.servers().iter().any(Server::leads),
         "Too few voters would accept {server}'s log." => is_short(Counted::LogsBehind(s.subject()?)),
         "Too few voters are known to store entry {index}." => is_short(Counted::Copies(s.index("index")?)),
 

@@ -336,7 +336,7 @@ pub fn steps(way: &[Step], world: &World) -> Vec<Text> {
 
 /// Returns the instruction to wait.
 fn wait(from: Time, until: Time) -> Text {
-    text!("Wait {time}, until a disk write is complete.", time = length(until.since(from)))
+    text!("Let the cluster run for {time}.", time = length(until.since(from)))
 }
 
 #[cfg(test)]

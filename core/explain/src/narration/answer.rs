@@ -93,7 +93,7 @@ fn missing_majority(answer: &Answer) -> Option<Text> {
             (_, Counted::InReach(_)) => return None,
             (Question::NotLeader(server), Counted::Votes) => text!("{server} has too few votes.", server),
             (Question::NotLeader(server), Counted::WouldVote) => text!("{server} has too few pre-votes.", server),
-            (_, Counted::Votes | Counted::WouldVote) => text!("No server has won an election yet."),
+            (_, Counted::Votes | Counted::WouldVote) => text!("No candidate has enough votes yet."),
             (_, Counted::LogsBehind(server)) => text!("Too few voters would accept {server}'s log.", server),
             (_, Counted::Copies(index)) => text!("Too few voters are known to store entry {index}.", index),
         })

@@ -241,13 +241,13 @@ pub(super) fn lost(trip: &Trip, loss: Loss) -> Text {
 }
 
 /// Returns an operation as a scenario writes it, in quotation marks if it has several words.
-fn quoted(operation: &Operation) -> Text {
+pub(crate) fn quoted(operation: &Operation) -> Text {
     let words = operation.to_string();
     Text::verbatim(if words.contains(' ') { format!("\"{words}\"") } else { words })
 }
 
 /// Returns the sentence about the end of a client's operation.
-pub(super) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict) -> Text {
+pub(crate) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict) -> Text {
     let (is_read, operation) = (operation.is_read(), quoted(operation));
     match verdict {
         Verdict::Ok(Outcome::Done) => text!("{client} is told that {operation} succeeded.", client, operation),

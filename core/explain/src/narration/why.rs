@@ -278,12 +278,16 @@ pub fn premise(question: Question, so: bool) -> Option<Text> {
 pub fn step(world: &World, step: &Step) -> Text {
     match step {
         Step::Wait(until) => {
-            text!("Wait {time}, until a disk write is complete.", time = time(until.since(world.now())))
+            text!("Let the cluster run for {time}.", time = time(until.since(world.now())))
         }
         Step::Do(Action::Timeout(who)) => text!("{server}'s election timer expires.", server = server(*who)).capital(),
         Step::Do(Action::Heartbeat(who)) => text!("{server} sends heartbeats.", server = server(*who)).capital(),
         Step::Do(Action::Restart(who)) => text!("{server} restarts.", server = server(*who)).capital(),
         Step::Do(Action::Resume(who)) => text!("{server} resumes.", server = server(*who)).capital(),
+        Step::Do(Action::Request { operation, by: Some(client), .. }) => {
+            text!("{client} makes one more request: {operation}.", client, operation)
+        }
+        Step::Do(Action::ResumeClient(client)) => text!("{client} resumes.", client),
         Step::Do(Action::Heal(_)) => "All links are healed.".into(),
         Step::Do(Action::Deliver(select)) => match (select.link, select.kind) {
             (Some((from, to)), Some(message)) => {

@@ -5,12 +5,12 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt;
 
-use raft_core::{Index, ServerId};
+use raft_core::{Index, Position, ServerId, Term};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
-use super::Question;
+use super::{Question, meant};
 
 /// The forms of a question, each as an example.
 pub const ASKED: [&str; 5] = [
@@ -20,6 +20,21 @@ pub const ASKED: [&str; 5] = [
     "why does S3 not know that entry 4 is committed?",
     "why does C1 #2 wait?",
 ];
+
+/// The forms of a question about something that is so, each as an example.
+pub const ASKED_ABOUT: [&str; 3] =
+    ["why is S3 the leader?", "why is entry 3 committed?", "what happened to entry 2@1?"];
+
+/// A question of the forms in [`ASKED_ABOUT`]. An entry has term 0 if neither the question nor a log gives one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Asked {
+    /// The reason why this server is the leader.
+    Leader(ServerId),
+    /// The reason why this entry is committed.
+    Committed(Position),
+    /// The fate of this entry.
+    Fate(Position),
+}
 
 /// The reason why a question has no answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -62,9 +77,8 @@ impl fmt::Display for AskError {
 /// Parses a question about a world.
 pub fn ask(text: &str, world: &World) -> Result<Question, AskError> {
     let shown = || AskError::NotUnderstood(text.chars().take(80).collect());
-    let lower = text.trim().trim_end_matches(['?', '.', ' ']).to_lowercase();
-    let words: Vec<&str> = lower.split_whitespace().filter(|word| !["the", "a", "that"].contains(word)).collect();
-    let words = words.strip_prefix(&["why"]).unwrap_or(&words);
+    let lower = text.to_lowercase();
+    let words = &keywords(&lower)[..];
     let number = |word: &str, letter| word.strip_prefix(letter).and_then(|n| n.parse().ok()).ok_or_else(shown);
     let server = |word| number(word, "s").map(ServerId);
     let client = |word| number(word, "c").map(ClientId);
@@ -87,6 +101,43 @@ pub fn ask(text: &str, world: &World) -> Result<Question, AskError> {
         _ => return Err(shown()),
     };
     possible(question, world)
+}
+
+/// Parses a question of the forms in [`ASKED_ABOUT`].
+pub fn ask_about(text: &str, world: &World) -> Result<Asked, AskError> {
+    let unknown = || AskError::NotUnderstood(text.chars().take(80).collect());
+    let entry = |word: &str| {
+        let (index, term) = word.split_once('@').map_or((word, None), |(index, term)| (index, Some(term)));
+        let index = index.parse().map(Index).map_err(|_| unknown())?;
+        possible(Question::NotCommitted(index), world)?;
+        Ok(match term {
+            Some(term) => {
+                Position { term: term.parse().ok().filter(|term| *term > 0).map(Term).ok_or_else(unknown)?, index }
+            }
+            None => meant(world, index),
+        })
+    };
+    match keywords(&text.to_lowercase())[..] {
+        ["is", id, "leader" | "leading"]
+        | ["is", id, "still", "leader" | "leading"]
+        | ["does", id, "lead"]
+        | ["does", id, "still", "lead"] => {
+            let server = id.strip_prefix('s').and_then(|id| id.parse().ok()).map(ServerId).ok_or_else(unknown)?;
+            possible(Question::NotLeader(server), world)?;
+            Ok(Asked::Leader(server))
+        }
+        ["is", "entry", word, "committed"] => entry(word).map(Asked::Committed),
+        ["what", "happened", "to", "entry", word] | ["is", "entry", word, "not", "committed"] => {
+            entry(word).map(Asked::Fate)
+        }
+        _ => Err(unknown()),
+    }
+}
+
+/// Returns the words of a question in lower case that tell its form.
+fn keywords(question: &str) -> Vec<&str> {
+    let words = question.trim().trim_end_matches(['?', '.', ' ']).split_whitespace();
+    words.filter(|word| !["the", "a", "that"].contains(word)).skip_while(|word| *word == "why").collect()
 }
 
 /// Returns an error if the server, client or entry of a question does not exist.

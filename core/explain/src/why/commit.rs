@@ -2,20 +2,21 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Entry, Index, Log, Note, Position, RuleSet, ServerId, Time};
+use raft_core::{Entry, Index, Log, Message, Note, Position, RuleSet, ServerId, Time};
 use raft_paxos::Note::TakesOver;
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::network::{Flight, Parcel, Place};
 use raft_sim_engine::world::node_host::{Server, Waiting};
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
 use super::goal::{meant, stored};
 use super::past::Past;
+use crate::figure_2::commit_after;
 
 /// The messages that carry entries to a follower.
-const THERE: [MessageKind; 4] =
-    [MessageKind::Append, MessageKind::Stream, MessageKind::Snapshot, MessageKind::Heartbeat];
+const THERE: [MessageKind; 3] = [MessageKind::Append, MessageKind::Stream, MessageKind::Snapshot];
 
 /// The messages that acknowledge entries to a leader.
 const BACK: [MessageKind; 5] = [
@@ -120,17 +121,7 @@ impl Past<'_> {
     /// Returns the reasons why the leader has an entry and does not commit it.
     fn not_counted(&self, leader: &Server, at: Position) -> Vec<Reason> {
         let Some(view) = leader.view() else { return Vec::new() };
-        let mut reasons = Vec::new();
-        let rules = &self.world.in_force().rules;
-        if self.world.protocol() == Protocol::Raft
-            && at.term < view.term
-            && !rules.counts_for_commit(at.term, view.term)
-        {
-            let noted = |note: &Note| matches!(note, Note::NotCommitted { at: other, .. } if *other == at);
-            let leads = |note: &Note| matches!(note, Note::Leads { .. });
-            let since = self.when_decided(leader.id, noted).or_else(|| self.when_decided(leader.id, leads));
-            reasons.push(Fact::OldTerm { at, leader: leader.id, current: view.term }.since(since));
-        }
+        let mut reasons = Vec::from_iter(self.old_term(leader, at.index));
         let renews = |note: &raft_paxos::Note| matches!(note, TakesOver { last, term, .. } if *term == at.term && at.index <= *last);
         reasons.extend(self.told_of_paxos(leader.id, renews));
         let has = |id: ServerId| stored(&view, id) >= at.index;
@@ -150,6 +141,20 @@ impl Past<'_> {
         reasons
     }
 
+    /// Returns a reason if a leader does not count the copies of an entry that it has not committed (§5.4.2).
+    fn old_term(&self, leader: &Server, index: Index) -> Option<Reason> {
+        let at = leader.log().position(index).filter(|_| leader.commit() < index)?;
+        let current = leader.term();
+        let counts = at.term >= current || self.world.in_force().rules.counts_for_commit(at.term, current);
+        if counts || self.world.protocol() != Protocol::Raft {
+            return None;
+        }
+        let noted = |note: &Note| matches!(note, Note::NotCommitted { at: other, .. } if *other == at);
+        let leads = |note: &Note| matches!(note, Note::Leads { .. });
+        let since = self.when_decided(leader.id, noted).or_else(|| self.when_decided(leader.id, leads));
+        Some(Fact::OldTerm { at, leader: leader.id, current }.since(since))
+    }
+
     fn appended(&self, leader: ServerId, entry: Position) -> Time {
         let of = |note: &Note| match note {
             Note::AppendsCommand { at } | Note::AppendsNoop { at } | Note::ChangesMembers { at, .. } => *at == entry,
@@ -166,7 +171,7 @@ impl Past<'_> {
         reasons.extend(self.cut(leader, voter));
         reasons.extend(self.cut(voter, leader));
         reasons.extend(self.flights(there, here, &BACK));
-        reasons.extend(self.flights(here, there, &THERE[..3]));
+        reasons.extend(self.flights(here, there, &THERE));
         reasons.extend(self.disk(server));
         if reasons.is_empty() {
             let lost = self.lost(there, here, &BACK[..2], since);
@@ -249,6 +254,7 @@ impl Past<'_> {
         if server.is_up() {
             reasons.push(Fact::Commit { server: id, commit: server.commit() }.alone());
         }
+        reasons.extend(self.world.leading().and_then(|leader| self.old_term(leader, index)));
         let others = self.world.servers().iter();
         let knows = others.max_by_key(|other| (other.commit(), other.term())).filter(|other| other.commit() >= index);
         let Some(knows) = knows else {
@@ -272,12 +278,34 @@ impl Past<'_> {
             return reasons;
         }
         reasons.extend(self.cut(leader, id));
-        let under_way = self.flights(Place::Server(leader), Place::Server(id), &THERE);
-        let none = under_way.is_empty();
-        reasons.extend(under_way);
-        if let Some((_, due)) = leading.heartbeat_timer().filter(|_| none && leading.runs()) {
+        if leading.commit() < index {
+            reasons.push(Fact::Commit { server: leader, commit: leading.commit() }.alone());
+            return reasons;
+        }
+        let mut telling = self.world.flights();
+        telling.retain(|flight| flight.to == Place::Server(id) && tells_commit(self.world, flight, index));
+        reasons.extend(telling.iter().map(|flight| self.flight(flight)));
+        // A follower takes over the commit index only as far as its log is known to match.
+        let is_matched = leading.view().is_some_and(|view| stored(&view, id) >= index);
+        let is_reached = leading.runs() && server.runs() && !self.world.is_cut(leader, id);
+        let would_learn =
+            is_matched && is_reached && server.term() <= leading.term() && server.log().last_index() >= index;
+        if let Some((_, due)) = leading.heartbeat_timer().filter(|_| telling.is_empty() && would_learn) {
             reasons.push(Fact::NextWord { leader, server: id, left: due.since(self.now()) }.alone());
         }
         reasons
     }
+}
+
+/// Returns true if a message would tell its receiver now that the entry at an index is committed.
+pub(crate) fn tells_commit(world: &World, flight: &Flight, index: Index) -> bool {
+    let Parcel::Raft(envelope) = &flight.parcel else { return false };
+    let carried = match envelope.message {
+        Message::AppendEntries { commit, .. }
+        | Message::StreamEntries { commit, .. }
+        | Message::Heartbeat { commit, .. } => commit,
+        Message::InstallSnapshot { last, .. } => last.index,
+        _ => return false,
+    };
+    carried >= index && commit_after(world, flight).is_none_or(|commit| commit >= index)
 }

@@ -130,7 +130,7 @@ fn to_hold(world: &World, predicate: &Predicate) -> u32 {
 
 /// Returns the entry that a question about an index means: the committed one, otherwise the leader's, otherwise the
 /// newest.
-pub(super) fn meant(world: &World, index: Index) -> Position {
+pub(crate) fn meant(world: &World, index: Index) -> Position {
     // The next leader of Multi-Paxos gives the entry another term.
     if world.protocol() == Protocol::MultiPaxos {
         return Position { index, ..Position::default() };
@@ -239,7 +239,7 @@ fn to_commit(world: &World, index: Index) -> u32 {
     most_missing(view.members, &has, |voter| steps_to_reply(world, leader.id, voter, &replies))
 }
 
-pub(super) fn stored(view: &View<'_>, id: ServerId) -> Index {
+pub(crate) fn stored(view: &View<'_>, id: ServerId) -> Index {
     if id == view.id {
         return view.durable;
     }

@@ -10,6 +10,7 @@ mod fact;
 mod goal;
 mod leader;
 mod past;
+mod repairs;
 mod request;
 mod takes;
 
@@ -21,10 +22,14 @@ use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::kv_store::ClientId;
 
 pub use self::ask::{ASKED, AskError, ask};
+#[doc(hidden)]
+pub use self::ask::{ASKED_ABOUT, Asked, ask_about};
 pub use self::averted::Averting;
 pub use self::causes::Cone;
+pub(crate) use self::commit::tells_commit;
 pub use self::fact::{Counted, Fact, Reason, Since};
 pub use self::goal::Goal;
+pub(crate) use self::goal::{meant, stored};
 use self::past::Past;
 pub use self::takes::{Found, Search, Step};
 

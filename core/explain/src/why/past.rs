@@ -115,7 +115,7 @@ impl Past<'_> {
         flights.map(|flight| self.flight(flight)).collect()
     }
 
-    fn flight(&self, flight: &Flight) -> Reason {
+    pub(super) fn flight(&self, flight: &Flight) -> Reason {
         let trip = flight.trip();
         if flight.held.is_some() {
             let held = |what: &What| matches!(what, What::Held(held) if held.id == trip.id);

@@ -1,5 +1,5 @@
 //! The search for a few deliveries, timeouts, link repairs and restarts that achieve a condition: a bounded A*
-//! search that starts at the current world.
+//! search that starts at the current world. It first tries the plain repairs of `repairs.rs`.
 //!
 //! The search executes the steps on copies of the world, so the same steps have the same effect in the world itself.
 
@@ -18,6 +18,7 @@ use raft_sim_scenario::hasher::Digest;
 use raft_sim_scenario::{Action, Heal, Who};
 
 use super::goal::Goal;
+use super::repairs::{repairs, shortest_way};
 
 /// The maximum number of steps in a solution.
 pub const MOST_STEPS: u32 = 16;
@@ -33,7 +34,7 @@ const MOST_AT_ONCE: usize = 1_000;
 pub enum Step {
     /// An action of the user.
     Do(Action),
-    /// Simulated time passes until a disk write is complete.
+    /// Simulated time passes until this moment, for example until a disk write is complete.
     Wait(Time),
 }
 
@@ -56,6 +57,10 @@ pub enum Found {
 pub struct Search {
     goal: Goal,
     root: World,
+    /// The plain repairs that are still to be tried, the next one last.
+    repairs: Vec<Vec<Action>>,
+    /// The wait after which the cluster reaches the goal by itself.
+    unaided: Option<Vec<Step>>,
     nodes: Vec<SearchNode>,
     /// The worlds to visit, ordered by the lower bound of all steps, then by the number of steps so far, then by age.
     open: BinaryHeap<(Reverse<u32>, u32, Reverse<u32>)>,
@@ -79,7 +84,18 @@ impl Search {
         let found = if goal.is_reached(&root) { Found::Way(Vec::new()) } else { Found::NotYet };
         let seen = BTreeSet::from([fingerprint(&root)]);
         let open = BinaryHeap::from([(Reverse(goal.distance(&root)), 0, Reverse(0))]);
-        Search { goal, root, nodes: [SearchNode { before: 0, step: None }].into(), open, seen, found, trace }
+        let repairs = repairs(&root, &goal);
+        Search {
+            goal,
+            root,
+            repairs,
+            unaided: None,
+            nodes: [SearchNode { before: 0, step: None }].into(),
+            open,
+            seen,
+            found,
+            trace,
+        }
     }
 
     /// Finishes the search and returns the solution.
@@ -90,6 +106,14 @@ impl Search {
 
     /// Visits about this number of additional worlds.
     pub fn advance(&mut self, worlds: usize) -> &Found {
+        let mut worlds = worlds;
+        while self.found == Found::NotYet
+            && worlds > 0
+            && let Some(repair) = self.repairs.pop()
+        {
+            self.try_repair(repair);
+            worlds -= 1;
+        }
         let until = self.nodes.len().saturating_add(worlds);
         while self.found == Found::NotYet && self.nodes.len() < until {
             match self.open.pop() {
@@ -98,11 +122,27 @@ impl Search {
                 {
                     self.look_on(place, taken);
                 }
-                Some((Reverse(steps), ..)) => self.found = Found::None { within: steps.saturating_sub(1) },
-                None => self.found = Found::None { within: MOST_STEPS },
+                Some((Reverse(steps), ..)) => self.give_up(steps.saturating_sub(1)),
+                None => self.give_up(MOST_STEPS),
             }
         }
         &self.found
+    }
+
+    fn try_repair(&mut self, repair: Vec<Action>) {
+        let is_unaided = repair.is_empty();
+        let Some(way) = shortest_way(&self.root, &self.goal, repair) else { return };
+        self.repairs.clear();
+        if is_unaided {
+            // The deliveries that the search finds say more than "wait".
+            self.unaided = Some(way);
+        } else {
+            self.found = Found::Way(way);
+        }
+    }
+
+    fn give_up(&mut self, within: u32) {
+        self.found = self.unaided.take().map_or(Found::None { within }, Found::Way);
     }
 
     fn look_on(&mut self, place: u32, taken: u32) {

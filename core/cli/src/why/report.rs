@@ -1,0 +1,136 @@
+//! The answer to a question about one moment, as text or JSON.
+
+use raft_core::Position;
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::world::World;
+use raft_sim_explain::export::millis;
+use raft_sim_explain::inspect::{self, Explanation, Subject};
+use raft_sim_explain::narration::answer::{AnswerLine, lines};
+use raft_sim_explain::narration::why as text;
+use raft_sim_explain::why::{Answer, Asked, Found, Goal, Question, Search, Step};
+use raft_sim_scenario::format_action;
+use serde_json::{Value, json};
+
+/// Everything that the command says about a question.
+pub struct Report {
+    question: String,
+    /// True if the assumption of the question is correct.
+    is_so: bool,
+    explanation: Explanation,
+    /// The single facts, unless they would be about another entry at the same index.
+    facts: Option<Answer>,
+    /// The result of the search, if the question is about something that is missing.
+    found: Option<Found>,
+}
+
+impl Report {
+    /// Answers why something is not so.
+    pub fn of(question: Question, timeline: &Timeline) -> Report {
+        let world = timeline.run().world();
+        let facts = Answer::to(question, world, timeline.records());
+        let mut explanation = inspect::explain(Subject::of(question, world), timeline);
+        explanation.reason = inspect::answer(question, timeline);
+        let found = Some(Search::new(Goal::of(question, world), world).finish());
+        Report { question: question.to_string(), is_so: facts.so, explanation, facts: Some(facts), found }
+    }
+
+    /// Answers why something is so.
+    pub fn about(asked: Asked, timeline: &Timeline) -> Report {
+        let world = timeline.run().world();
+        let name = |entry: Position| if entry.term.0 == 0 { entry.index.to_string() } else { entry.to_string() };
+        let (question, is_so) = match asked {
+            Asked::Leader(server) => (format!("Why is {server} the leader?"), Goal::Leads(server).is_reached(world)),
+            Asked::Committed(entry) => {
+                (format!("Why is entry {} committed?", name(entry)), Goal::Committed(entry).is_reached(world))
+            }
+            Asked::Fate(entry) => (format!("What happened to entry {}?", name(entry)), true),
+        };
+        let (subject, opposite) = match asked {
+            Asked::Leader(server) => (Subject::Server(server), Question::NotLeader(server)),
+            Asked::Committed(entry) | Asked::Fate(entry) => {
+                (Subject::Entry(entry), Question::NotCommitted(entry.index))
+            }
+        };
+        let explanation = inspect::explain(subject, timeline);
+        let has_facts = explanation.reason.is_none() || Subject::of(opposite, world) == subject;
+        let facts = has_facts.then(|| Answer::to(opposite, world, timeline.records()));
+        Report { question, is_so, explanation, facts, found: None }
+    }
+
+    /// Returns the reason, the history, and for an open wait its facts and the steps that end it.
+    pub fn as_text(&self, world: &World) -> String {
+        let Explanation { reason, history, gap, .. } = &self.explanation;
+        let found = self.found.as_ref().filter(|_| self.is_so);
+        let mut rows = vec![format!("{} (at {})", self.question, millis(world.now()))];
+        match reason {
+            Some(reason) => rows.push(format!("  {}{}", reason.text(), cited(reason.section))),
+            None => rows.extend(self.fact_rows()),
+        }
+        if !history.is_empty() || gap.is_some() {
+            rows.push("History".into());
+            rows.extend(gap.iter().map(|gap| format!("  {gap}")));
+            rows.extend(history.iter().map(|line| format!("  {:>10}  {}", millis(line.at), line.text)));
+        }
+        if let Some(found) = found {
+            if reason.is_some() {
+                rows.push("Facts".into());
+                rows.extend(self.fact_rows());
+            }
+            rows.push(format!("What would it take? {}", text::found(found)));
+            for (number, step) in self.way().iter().enumerate() {
+                rows.push(format!("  {}. {}  [{}]", number + 1, text::step(world, step), script(step)));
+            }
+        }
+        rows.join("\n") + "\n"
+    }
+
+    fn fact_rows(&self) -> impl Iterator<Item = String> {
+        self.facts.iter().flat_map(lines).map(|AnswerLine { text, section, since }| {
+            let since = since.map(|since| format!("  (event {}, {})", since.event, millis(since.at)));
+            format!("  {text}{}{}", cited(section), since.unwrap_or_default())
+        })
+    }
+
+    /// Returns the same keys for every question.
+    pub fn as_json(&self, world: &World) -> Value {
+        let Explanation { reason, history, gap, .. } = &self.explanation;
+        let answer = reason.as_ref().map(|reason| json!({ "text": reason.text(), "section": reason.section }));
+        let history = history.iter().map(|line| json!({ "text": line.text, "event": line.event, "at_us": line.at.0 }));
+        let reasons = self.facts.iter().flat_map(|facts| &facts.reasons).map(|reason| {
+            let (text, section) = text::fact(&reason.fact);
+            let (event, at) = (reason.since.map(|since| since.event), reason.since.map(|since| since.at.0));
+            json!({ "text": text, "section": section, "event": event, "at_us": at })
+        });
+        let steps = self.way().iter().map(|step| json!({ "text": text::step(world, step), "script": script(step) }));
+        json!({
+            "question": self.question,
+            "at_us": world.now().0,
+            "so": self.is_so,
+            "answer": answer,
+            "history": history.collect::<Vec<_>>(),
+            "history_gap": gap,
+            "reasons": reasons.collect::<Vec<_>>(),
+            "found": matches!(self.found, Some(Found::Way(_))),
+            "takes": steps.collect::<Vec<_>>(),
+        })
+    }
+
+    fn way(&self) -> &[Step] {
+        match &self.found {
+            Some(Found::Way(steps)) => steps,
+            _ => &[],
+        }
+    }
+}
+
+fn cited(section: Option<&str>) -> String {
+    section.map(|section| format!(" · {section}")).unwrap_or_default()
+}
+
+/// The step as a scenario has it.
+fn script(step: &Step) -> String {
+    match step {
+        Step::Do(action) => format_action(action),
+        Step::Wait(until) => format!("at {until}"),
+    }
+}

@@ -1,0 +1,129 @@
+//! The reason and the history of the cluster, a server, an entry or a client.
+//!
+//! A reason comes from the present world and the stored records, and never from the future of the run. Its first
+//! sentence is a state with its cause. Whatever waits for a majority gets that cause from `obstacle.rs`, and passes it
+//! on: a client waits for what its entry waits for. No text has a countdown, so it changes only with its facts.
+//! `tests/it/reasons.rs` checks the reasons by acting on them.
+
+mod reason;
+mod inspector;
+mod obstacle;
+mod server;
+mod candidate;
+mod no_leader;
+mod failed_election;
+mod entry;
+mod replication;
+mod client;
+mod history;
+mod entry_history;
+
+use alloc::vec::Vec;
+
+use raft_core::{Note, Position, ServerId};
+use raft_sim_engine::timeline::Timeline;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::mentions::Mention;
+use raft_sim_scenario::text::Text;
+
+pub use self::history::HistoryLine;
+use self::inspector::Inspector;
+pub use self::reason::{Claim, Reason};
+use crate::exchange::Followed;
+use crate::why::{Question, meant};
+
+/// Something that has a reason and a history.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Subject {
+    /// The whole cluster.
+    Cluster,
+    /// A server.
+    Server(ServerId),
+    /// An entry, in whichever logs have it.
+    Entry(Position),
+    /// A client, with its latest request.
+    Client(ClientId),
+}
+
+/// The reason and the history of a subject.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Explanation {
+    /// The reason; `None` for a cluster with a leader, and for servers that do not run this project's Raft.
+    pub reason: Option<Reason>,
+    /// The latest events, the oldest first.
+    pub history: Vec<HistoryLine>,
+    /// A sentence about what the history lacks.
+    pub gap: Option<Text>,
+}
+
+impl Subject {
+    /// Returns the subject of a question.
+    pub fn of(question: Question, world: &World) -> Subject {
+        match question {
+            Question::NoLeader => Subject::Cluster,
+            Question::NotLeader(server) => Subject::Server(server),
+            Question::NotCommitted(index) | Question::NotKnown(_, index) => Subject::Entry(meant(world, index)),
+            Question::Waits(client, _) => Subject::Client(client),
+        }
+    }
+}
+
+/// Explains a subject at the present moment. The work grows only with the stored records, which are bounded.
+pub fn explain(subject: Subject, timeline: &Timeline) -> Explanation {
+    explain_in(subject, timeline.run().world(), timeline)
+}
+
+/// Explains a subject in a world that may be inside the last step of the timeline, as the stops of a story are.
+pub fn explain_in(subject: Subject, world: &World, timeline: &Timeline) -> Explanation {
+    let inspector = Inspector::within(world, timeline);
+    let (history, gap) = inspector.history(subject);
+    Explanation { reason: inspector.qualified(inspector.reason(subject)), history, gap }
+}
+
+/// Returns the reason that answers a question; `None` if only the facts of [`Answer`](crate::why::Answer) do.
+pub fn answer(question: Question, timeline: &Timeline) -> Option<Reason> {
+    let inspector = Inspector::new(timeline);
+    let world = inspector.world;
+    inspector.qualified(match question {
+        Question::NotKnown(server, index) => Some(inspector.knowledge(world.server(server)?, meant(world, index))),
+        Question::Waits(client, Some(serial)) => inspector.request(world.client(client)?, serial),
+        _ => inspector.reason(Subject::of(question, world)),
+    })
+}
+
+/// Returns the subject that some words name. `entries` are those of their [`Reason`] or [`HistoryLine`].
+pub fn named(mention: &Mention, entries: &[Position]) -> Option<Subject> {
+    match *mention {
+        Mention::Server(server) => Some(Subject::Server(server)),
+        Mention::Client(client) => Some(Subject::Client(client)),
+        Mention::Entries(first, last, term) if first == last => {
+            let index = raft_core::Index(first);
+            let term = term.or_else(|| Some(entries.iter().find(|entry| entry.index == index)?.term))?;
+            Some(Subject::Entry(Position { term, index }))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the servers that have an entry in their logs or snapshots.
+pub fn holders(world: &World, entry: Position) -> Vec<ServerId> {
+    world.servers().iter().filter(|server| holds(world, server, entry)).map(|server| server.id).collect()
+}
+
+fn holds(world: &World, server: &Server, entry: Position) -> bool {
+    let is_committed = world.checker().committed_term(entry.index) == Some(entry.term);
+    server.log().term(entry.index) == Some(entry.term) || is_committed && entry.index < server.log().base().index
+}
+
+/// Returns the last request for a vote or pre-vote that a server has refused or ignored.
+pub fn refused_request(voter: ServerId, timeline: &Timeline) -> Option<Followed> {
+    let inspector = Inspector::new(timeline);
+    let (place, _) = inspector.last_decision(voter, &|note| {
+        matches!(note, Note::RefusesVote { .. } | Note::WouldNotVote { .. })
+            || matches!(note, Note::IgnoresCandidate { .. } | Note::KeepsPromise { .. })
+    })?;
+    inspector.message_of(place)
+}

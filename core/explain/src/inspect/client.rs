@@ -1,0 +1,265 @@
+//! What a client waits for, or what became of its request (§8, thesis §6.3, §6.4).
+
+use raft_core::{Note, Position, ServerId, Time};
+use raft_sim_engine::checks::safety::Conflict;
+use raft_sim_engine::world::client::{Attempt, Call, Client, Verdict};
+use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_engine::world::network::{Flight, Loss, Parcel, Place, Reply};
+use raft_sim_engine::world::node_host::{Reading, Server};
+use raft_sim_scenario::Reads;
+use raft_sim_scenario::text::Text;
+
+use super::obstacle::both;
+use super::{Claim, Inspector, Reason};
+use crate::narration::{outcome, quoted};
+
+impl Inspector<'_> {
+    pub(super) fn client(&self, client: &Client) -> Reason {
+        let unused = || Reason::plain(text!("{client} has sent no request yet.", client = client.id));
+        self.request(client, client.serial).unwrap_or_else(unused)
+    }
+
+    /// Explains the request with a serial number; `None` if the client has not sent it.
+    pub(super) fn request(&self, client: &Client, serial: u64) -> Option<Reason> {
+        if client.is_paused() && serial >= client.serial {
+            return Some(Reason::plain(text!("{client} is paused.", client = client.id)).claiming(Claim::Blocked));
+        }
+        let call = client.calls(serial).last()?;
+        let reason = match &call.result {
+            Some((ended, verdict)) => self.result(client.id, call, *ended, verdict),
+            None => self.wait(client, client.waits_for()?)?,
+        };
+        Some(match call.tries {
+            ..=1 => reason,
+            count => reason.and(text!("{client} has sent this request {count} times.", client = client.id, count)),
+        })
+    }
+
+    fn wait(&self, waiting: &Client, attempt: &Attempt) -> Option<Reason> {
+        let (client, server) = (waiting.id, attempt.asked);
+        let request = quoted(&attempt.wish.operation);
+        let state = text!("{client} waits for the answer to {request}", client, request = &request);
+        let answer = self.flight(Place::Server(server), Place::Client(client), &|it| is_of(it, waiting, attempt));
+        if let Some(flight @ Flight { parcel: Parcel::Answer { reply: Reply::Outcome(_), .. }, .. }) = answer {
+            let cause = in_flight(flight, text!("the answer of {server}", server));
+            return Some(Reason::new(Claim::Announced, state, cause).see("§8"));
+        }
+        let host = self.world.server(server)?;
+        if let Some(process) = host.process().filter(|_| host.runs() && attempt.open && answer.is_none()) {
+            let is_own = |id, serial| (id, serial) == (client, waiting.serial);
+            let mut writes = process.waiting.iter();
+            if let Some((index, write)) =
+                writes.find(|(_, it)| is_own(it.client, it.serial) && it.tries == attempt.tries)
+            {
+                let entry = Position { term: write.term, index: *index };
+                if *index > process.applied {
+                    let state = text!(
+                        "{client} waits for {server} to commit {request} as entry {index}",
+                        client,
+                        server,
+                        request,
+                        index
+                    );
+                    return Some(self.wait_for_entry(host, entry, state));
+                }
+            }
+            if let Some(read) = process.reads.values().find(|it| is_own(it.client, it.serial)) {
+                return self.wait_for_read(host, read, state);
+            }
+        }
+        let cause = match (answer, self.fault(server, server)) {
+            (Some(flight), _) => both(refusal(host), in_flight(flight, text!("the refusal"))),
+            (None, _) if !attempt.open => both(refusal(host), text!("{client} pauses before it goes on", client)),
+            (None, Some(fault)) => {
+                text!("it has asked {server}, but {fault}", server, fault = fault.clause(server, &[server]))
+            }
+            (None, None) => self.missing_answer(waiting, attempt),
+        };
+        // No server would do better, so the fate of this attempt is not the reason.
+        let needs_majority =
+            !attempt.wish.operation.is_read() || matches!(self.world.settings().all().reads, Reads::Log | Reads::Index);
+        Some(match self.nobody_can_win().filter(|_| needs_majority) {
+            Some(reason) => {
+                reason.explaining(text!("{client} finds no leader with a majority for {request}", client, request))
+            }
+            None if self.world.leading().is_none() && needs_majority => {
+                Reason::new(Claim::Waiting, state, both(text!("no server leads"), cause)).see("§8")
+            }
+            None => Reason::new(Claim::Waiting, state, cause).see("§8"),
+        })
+    }
+
+    fn wait_for_entry(&self, host: &Server, entry: Position, state: Text) -> Reason {
+        let reason = if self.committed_at(entry.index) == Some(entry) {
+            self.knowledge(host, entry)
+        } else if host.leads() {
+            self.uncommitted(host, entry).naming(entry)
+        } else {
+            self.entry(entry)
+        };
+        // The claims about an entry do not carry over, because a client can also get its answer from another server.
+        let claim = if reason.claim == Claim::Blocked { Claim::Blocked } else { Claim::Waiting };
+        reason.claiming(claim).explaining(state)
+    }
+
+    fn wait_for_read(&self, host: &Server, read: &Reading, state: Text) -> Option<Reason> {
+        let server = host.id;
+        let leader = host.view()?.leader.unwrap_or(server);
+        let leading = self.world.server(leader)?;
+        let view = leading.view().filter(|_| leading.leads());
+        let need = match read.from {
+            Some(index) => text!("{server} must first apply the log up to index {index}", server, index),
+            None if view.is_some_and(|it| leading.log().term(it.commit) != Some(it.term)) => {
+                text!("{leader} must first commit an entry of its own term", leader)
+            }
+            None if leader == server => text!("a majority must first confirm that {server} still leads", server),
+            None => text!("{server} must first get a read index from {leader}", server, leader),
+        };
+        let fault = self.fault(server, leader).map(|fault| fault.clause(server, &[leader]));
+        let fault = fault.or_else(|| Some(self.lost_majority(&view.filter(|_| read.from.is_none())?)?.cause));
+        let cause = match fault {
+            Some(fault) => text!("{need}, but {fault}", need, fault),
+            None => need,
+        };
+        Some(Reason::new(Claim::Waiting, state, cause).see("thesis §6.4"))
+    }
+
+    /// Says why a running server does not work on a client's request.
+    fn missing_answer(&self, client: &Client, attempt: &Attempt) -> Text {
+        let server = attempt.asked;
+        let is_own = |flight: &&&Flight| [flight.from, flight.to].contains(&Place::Client(client.id));
+        match self.flights.iter().filter(is_own).rfind(|flight| is_of(flight, client, attempt)) {
+            Some(flight) if flight.to == Place::Server(server) => {
+                in_flight(flight, text!("its request to {server}", server))
+            }
+            Some(flight) => in_flight(flight, text!("the answer of {server}", server)),
+            None => self.silence_until(client.id, self.records.len()),
+        }
+    }
+
+    /// Says why a client's last attempt before a place got no answer.
+    fn silence_until(&self, client: ClientId, end: usize) -> Text {
+        let asked = self.records[..end].iter().enumerate().rev().find_map(|(place, record)| match record.what {
+            What::Asks { client: id, server, .. } if id == client => Some((place, server)),
+            _ => None,
+        });
+        let Some((start, server)) = asked else { return text!("no answer has arrived") };
+        let link = (Place::Client(client), Place::Server(server));
+        let cause = self.records[start..end].iter().find_map(|record| match record.what {
+            What::Lost(trip, Loss::Down) if (trip.from, trip.to) == link => {
+                Some(text!("{server} was down when the request arrived", server))
+            }
+            What::Waits(trip) if (trip.from, trip.to) == link => {
+                Some(text!("{server} was paused when the request arrived", server))
+            }
+            What::Lost(trip, _) if (trip.from, trip.to) == link => Some(lost(text!("its request to {server}", server))),
+            What::Lost(trip, _) if (trip.to, trip.from) == link => Some(lost(text!("the answer of {server}", server))),
+            What::Crashed(id, _) if id == server => Some(text!("{server} crashed before it answered", server)),
+            What::Decided(id, Note::StepsDown { led: true, .. }) if id == server => {
+                Some(text!("{server} stepped down before it answered", server))
+            }
+            What::Arrived(trip) if (trip.to, trip.from) == link => Some(text!("{server} refused the request", server)),
+            _ => None,
+        });
+        cause.unwrap_or_else(|| text!("{server} did not answer in time", server))
+    }
+
+    fn result(&self, client: ClientId, call: &Call, ended: Time, verdict: &Verdict) -> Reason {
+        let request = quoted(&call.operation);
+        let until = self.records.partition_point(|record| record.at <= ended);
+        let end = self.records[..until].iter().rposition(|record| {
+            matches!(&record.what, What::Ended { client: id, operation, .. } if *id == client && *operation == call.operation)
+        });
+        let answerer = end.and_then(|end| self.trigger(end)?.from.server());
+        let applied = self.world.checker().first_applied(client, call.serial);
+        let told = outcome(client, &call.operation, verdict);
+        let reason = match (verdict, applied) {
+            (Verdict::Expired, _) => Reason::plain(told).see("thesis §6.3"),
+            (Verdict::Ok(Outcome::Done), Some(index)) => {
+                let state = text!("{client} has heard that {request} is saved", client, request);
+                Reason::new(Claim::State, state, text!("it was committed as entry {index}", index)).see("§8")
+            }
+            (Verdict::Ok(_), _) => {
+                let state = text!("{client} has its answer to {request}", client, request);
+                let cause = match (applied, answerer) {
+                    (Some(index), _) => text!("it was committed as entry {index}", index),
+                    (None, Some(server)) => self.read_source(client, server, call.invoked, ended),
+                    (None, None) => return Reason::plain(told),
+                };
+                Reason::new(Claim::State, state, cause).and(told).see("§8")
+            }
+            (Verdict::Failed | Verdict::Unknown, _) => {
+                let cause = match answerer {
+                    Some(server) => text!("it asked only {server}, which could not act as the leader", server),
+                    None => self.silence_until(client, end.unwrap_or(0)),
+                };
+                let state = match call.tries {
+                    ..=1 => text!("{client} has given up on {request}", client, request),
+                    _ => text!("{client} has given up on {request} after its last attempt", client, request),
+                };
+                self.with_fate(Reason::new(Claim::State, state, cause), client, call).see("§8")
+            }
+        };
+        applied.and_then(|index| self.committed_at(index)).into_iter().fold(reason, Reason::naming)
+    }
+
+    /// Says where the answer to a read without an entry came from.
+    fn read_source(&self, client: ClientId, server: ServerId, invoked: Time, ended: Time) -> Text {
+        let violations = self.world.checker().violations().iter();
+        let missed = violations.filter(|it| (invoked..=ended).contains(&it.at)).find_map(|it| match it.clash {
+            Conflict::StaleRead { client: id, missed, .. } if id == client => Some(missed),
+            _ => None,
+        });
+        match missed {
+            Some(index) => {
+                text!("{server} read a stale state, without the committed write at index {index}", server, index)
+            }
+            None => text!("{server} read its own state, without a log entry", server),
+        }
+    }
+
+    /// Adds what became of a request whose client has given up.
+    fn with_fate(&self, reason: Reason, client: ClientId, call: &Call) -> Reason {
+        if let Some(index) = self.world.checker().first_applied(client, call.serial) {
+            return reason.and(text!("It has taken effect all the same, as entry {index}.", index));
+        }
+        let is_own =
+            |entry| self.request_in(entry).is_some_and(|it| (it.client, it.serial) == (Some(client), call.serial));
+        let appended = self.records.iter().rev().find_map(|record| match record.what {
+            What::Decided(_, Note::AppendsCommand { at }) if is_own(at) => Some(at),
+            _ => None,
+        });
+        match appended {
+            Some(entry) => reason.and(self.entry(entry).first).naming(entry),
+            None => reason,
+        }
+    }
+}
+
+/// Returns true if a message between a client and a server belongs to the present attempt.
+fn is_of(flight: &Flight, client: &Client, attempt: &Attempt) -> bool {
+    let (Parcel::Request { serial, tries, .. } | Parcel::Answer { serial, tries, .. }) = flight.parcel else {
+        return false;
+    };
+    (serial, tries) == (client.serial, attempt.tries)
+}
+
+fn refusal(host: &Server) -> Text {
+    match host.view().and_then(|view| view.transfer) {
+        Some(_) => text!("{server} refused it during a leadership transfer", server = host.id),
+        None => text!("{server} could not accept it as the leader", server = host.id),
+    }
+}
+
+fn in_flight(flight: &Flight, message: Text) -> Text {
+    match (flight.lost, flight.held) {
+        (Some(_), _) => lost(message),
+        (None, Some(_)) => text!("the network holds {message}", message),
+        (None, None) => text!("{message} is still on its way", message),
+    }
+}
+
+fn lost(message: Text) -> Text {
+    text!("the network lost {message}", message)
+}

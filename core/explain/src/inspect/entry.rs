@@ -1,0 +1,224 @@
+//! The reason why an entry is committed, lost or still open (§5.3, §5.4).
+
+use alloc::vec::Vec;
+
+use raft_core::{Index, Note, Payload, Position, RuleSet, ServerId};
+use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::kv_store::{Request, Sessions};
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::text::Text;
+
+use super::{Claim, Inspector, Reason, holders, holds};
+use crate::narration::names;
+
+impl Inspector<'_> {
+    pub(super) fn entry(&self, entry: Position) -> Reason {
+        let Position { index, term } = entry;
+        let checker = self.world.checker();
+        let committed = self.committed_at(index);
+        let exists = checker.created_payload(entry).is_some() || !holders(self.world, entry).is_empty();
+        let reason = if committed == Some(entry) {
+            self.committed(entry)
+        } else if committed.is_none() && index <= checker.committed() {
+            let state = text!("Index {index} is committed, but its entry is no longer known", index);
+            return Reason::new(Claim::State, state, text!("snapshots have replaced it")).see("§7");
+        } else if !exists && term.0 == 0 {
+            return Reason::plain(text!("No log has an entry at index {index}.", index));
+        } else if !exists {
+            return Reason::plain(text!("No leader has appended entry {index} of term {term}.", index, term));
+        } else if let Some(winner) = self.ruled_out_by(entry) {
+            self.lost(entry, winner)
+        } else {
+            self.open(entry)
+        };
+        self.with_twin(reason.naming(entry), entry)
+    }
+
+    fn committed(&self, entry: Position) -> Reason {
+        let index = entry.index;
+        let reason = self.counted(entry).unwrap_or_else(|| {
+            let cause = match self.deviation() {
+                _ if self.is_given_as_committed(index) => text!("the scenario starts that way"),
+                Some(_) => text!("a server has applied it"),
+                None => text!("a majority stored it, or a later entry, in the leader's own term"),
+            };
+            Reason::new(Claim::State, text!("Entry {index} is committed", index), cause).see("§5.4")
+        });
+        if self.deviation().is_some() {
+            let conflicts = |it: &&Server| it.leads() && it.term() > entry.term && !holds(self.world, it, entry);
+            let state = match self.world.leading().filter(conflicts) {
+                _ if holders(self.world, entry).is_empty() => {
+                    text!("Entry {index} is lost, although it was committed", index)
+                }
+                Some(Server { id: leader, .. }) => {
+                    text!("The leader {leader} lacks entry {index}, although it was committed", leader, index)
+                }
+                None => return reason.and(self.danger(entry)),
+            };
+            return reason.explaining(state).and(self.removal(entry));
+        }
+        let reason = reason.claiming(Claim::Committed);
+        let reason = reason.and(text!("Every future leader has it, because no majority votes for a log without it."));
+        match self.world.servers().iter().any(|server| server.commit() >= index) {
+            true => reason,
+            false => reason.and(text!("No running server knows of this commit.")),
+        }
+    }
+
+    pub(super) fn is_given_as_committed(&self, index: Index) -> bool {
+        self.starts.iter().any(|start| start.commit >= index)
+    }
+
+    /// Explains a commit with the count of the leader that made it; `None` if the records do not have it.
+    fn counted(&self, entry: Position) -> Option<Reason> {
+        let place = self.commit_of(entry)?;
+        let What::Decided(leader, Note::Commits { index: last, copies, of }) = self.records[place].what else {
+            return None;
+        };
+        let counted = self.committed_at(last)?;
+        let copies = match self.records[place.saturating_sub(1)].what {
+            What::Decided(_, Note::CountsJointCopies { old, new, .. }) => text!(
+                "copies on {old} of {all_old} old and {new} of {all_new} new voters",
+                old = old.have,
+                all_old = old.of,
+                new = new.have,
+                all_new = new.of
+            ),
+            _ => text!("{copies} of {all} copies", copies, all = of),
+        };
+        let is_old = self.trigger(place).is_some_and(|reply| reply.gist.term() > counted.term);
+        let cause = match counted == entry {
+            _ if is_old => text!("{leader} counted {copies} of an entry from an older term", leader, copies),
+            true => text!("{leader} counted {copies} in its own term", leader, copies),
+            false => text!(
+                "{leader} counted {copies} for the later entry {last} in its own term, which commits all before it",
+                leader,
+                copies,
+                last
+            ),
+        };
+        let state = text!("Entry {index} is committed", index = entry.index);
+        let section = if counted.term == entry.term { "§5.4" } else { "§5.4.2" };
+        Some(Reason::new(Claim::State, state, cause).naming(counted).see(section))
+    }
+
+    /// Returns the committed entry that no log can have together with this one.
+    pub(super) fn ruled_out_by(&self, entry: Position) -> Option<Position> {
+        if let Some(committed) = self.committed_at(entry.index) {
+            return (committed != entry).then_some(committed);
+        }
+        // Terms never decrease within a log, so a newer term at an earlier index excludes the entry too.
+        let last = self.world.checker().committed();
+        let earlier = (1..=last.0).rev().map_while(|index| self.committed_at(Index(index)));
+        earlier.take_while(|it| it.index < entry.index && it.term > entry.term).last()
+    }
+
+    fn lost(&self, entry: Position, winner: Position) -> Reason {
+        let Position { index, term } = winner;
+        let cause = match index == entry.index {
+            true => text!("entry {index} of term {term} is committed in its place", index, term),
+            false => text!("it cannot follow the newer entry {index} of term {term}, which is committed", index, term),
+        };
+        let Position { index, term } = entry;
+        let reason = match self.deviation() {
+            None => Reason::new(
+                Claim::Lost,
+                text!("Entry {index} of term {term} will never be committed", index, term),
+                cause,
+            ),
+            Some(_) if self.world.servers().iter().any(|it| it.commit() >= index && it.log().holds(entry)) => {
+                let state =
+                    text!("Entry {index} of term {term} is applied, but conflicts with an earlier commit", index, term);
+                Reason::new(Claim::State, state, cause)
+            }
+            Some(_) => Reason::new(Claim::State, text!("Entry {index} is not committed", index), cause),
+        };
+        reason.and(self.removal(entry)).see("§5.3")
+    }
+
+    fn open(&self, entry: Position) -> Reason {
+        let index = entry.index;
+        let state = text!("Entry {index} is not committed", index);
+        let reason = match self.world.leading().filter(|leader| leader.term() >= entry.term) {
+            Some(leader) if holds(self.world, leader, entry) => {
+                return self.uncommitted(leader, entry).and(self.removal(entry));
+            }
+            _ if holders(self.world, entry).is_empty() => {
+                return Reason::new(Claim::State, state, text!("no log has it any more")).and(self.removal(entry));
+            }
+            Some(leader) => {
+                let cause = text!("{leader} leads term {term} without it", leader = leader.id, term = leader.term());
+                Reason::new(Claim::State, state, cause).and(text!("No committed entry rules it out yet.")).see("§5.3")
+            }
+            None => self.no_leader().explaining(text!("Entry {index} has no leader that could commit it", index)),
+        };
+        reason.and(self.removal(entry))
+    }
+
+    /// Returns the voters whose logs could win an election without an entry.
+    pub(super) fn rivals(&self, entry: Position) -> Vec<ServerId> {
+        let world = self.world;
+        let can_win = |rival: &&Server| {
+            let members = rival.view().map_or(world.cluster(), |view| view.members);
+            let accepts = |voter: &Server| world.in_force().rules.up_to_date(rival.log().last(), voter.log().last());
+            members.votes(rival.id) && self.tally(members, &|id| world.server(id).is_some_and(accepts)).agreed
+        };
+        world.servers().iter().filter(|it| !holds(world, it, entry)).filter(can_win).map(|it| it.id).collect()
+    }
+
+    /// Names the servers that could still replace an entry, as in Figure 8.
+    pub(super) fn danger(&self, entry: Position) -> Text {
+        match &self.rivals(entry)[..] {
+            [] => Text::default(),
+            rivals => text!("{rivals} could still win an election without it, and replace it.", rivals = names(rivals)),
+        }
+    }
+
+    /// Names the servers that have removed an entry for a leader's entries.
+    fn removal(&self, entry: Position) -> Text {
+        let mut servers = Vec::new();
+        let mut leaders = Vec::new();
+        for place in self.events_of_entry(entry) {
+            if let What::Decided(server, Note::Truncates { .. }) = self.records[place].what
+                && !servers.contains(&server)
+                && let Some(leader) = self.trigger(place).and_then(|trip| trip.from.server())
+            {
+                servers.push(server);
+                if !leaders.contains(&leader) {
+                    leaders.push(leader);
+                }
+            }
+        }
+        if servers.is_empty() {
+            return Text::default();
+        }
+        text!("{servers} removed it to match {leaders}.", servers = names(&servers), leaders = names(&leaders))
+    }
+
+    pub(super) fn request_in(&self, entry: Position) -> Option<Request> {
+        match self.world.checker().created_payload(entry)? {
+            Payload::Command(command) => Request::decode(command),
+            _ => None,
+        }
+    }
+
+    /// Adds the other entry in which the same request has taken effect (thesis §6.3).
+    fn with_twin(&self, reason: Reason, entry: Position) -> Reason {
+        let Some(Request { client: Some(client), serial, sessions, operation }) = self.request_in(entry) else {
+            return reason;
+        };
+        let twin = self.world.checker().first_applied(client, serial).and_then(|index| self.committed_at(index));
+        let Some(twin) = twin.filter(|twin| *twin != entry && !operation.is_read()) else { return reason };
+        let Position { index, term } = twin;
+        reason.and(match self.committed_at(entry.index) == Some(entry) {
+            false if twin > entry => {
+                text!("{client}'s retry was saved as entry {index} of term {term}.", client, index, term)
+            }
+            false => text!("It repeats the request in entry {index} of term {term}.", index, term),
+            true if sessions == Sessions::Off => {
+                text!("It repeats entry {index} of term {term}, and without sessions both take effect.", index, term)
+            }
+            true => text!("It repeats entry {index} of term {term}, so sessions skip it as a duplicate.", index, term),
+        })
+    }
+}

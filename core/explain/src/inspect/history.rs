@@ -1,0 +1,273 @@
+//! The history of a subject: the lines of the event list that concern it, with similar neighbours joined.
+
+use alloc::vec::Vec;
+use core::mem::discriminant;
+
+use raft_core::{Cause, Note, Position, ServerId, Time};
+use raft_sim_engine::checks::safety::Conflict;
+use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_engine::world::network::{Loss, Place};
+use raft_sim_scenario::text::Text;
+use raft_sim_scenario::{Action, Trigger, Who};
+
+use super::failed_election::FailedElection;
+use super::{Inspector, Subject};
+use crate::exchange::Followed;
+use crate::narration::{line, line_at, names};
+
+/// The maximum number of lines of a history.
+const MAX_LINES: usize = 12;
+
+/// One line of a history. If it joins several events, its time and message are those of the last one.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct HistoryLine {
+    /// The time.
+    pub at: Time,
+    /// The number of the event.
+    pub event: u64,
+    /// The sentence.
+    pub text: Text,
+    /// The message that the line is about, or whose arrival has caused it.
+    pub message: Option<Followed>,
+    /// True for an action of the user or the script.
+    pub is_action: bool,
+    /// The entries that the sentence calls only by their indexes.
+    pub entries: Vec<Position>,
+}
+
+impl Inspector<'_> {
+    /// Returns the lines of a subject, and a sentence about what they lack.
+    pub(super) fn history(&self, subject: Subject) -> (Vec<HistoryLine>, Option<Text>) {
+        let is_cluster = subject == Subject::Cluster;
+        let failed = if is_cluster && self.runs_own_raft() { self.failed_elections() } else { Vec::new() };
+        let failed_at = |place: usize| failed.binary_search_by_key(&place, |it| it.end).ok().map(|found| failed[found]);
+        let places = match subject {
+            Subject::Cluster => self.places(&|place| self.is_turning_point(place) || failed_at(place).is_some()),
+            Subject::Server(server) => self.places(&|place| self.concerns_server(place, server)),
+            Subject::Client(client) => self.places(&|place| self.concerns_client(place, client)),
+            Subject::Entry(entry) if self.runs_own_raft() => self.events_of_entry(entry),
+            Subject::Entry(entry) => self.creation_of(entry).into_iter().collect(),
+        };
+        let mut groups = places.chunk_by(|first, second| self.are_similar(*first, *second, subject)).rev();
+        let mut lines = Vec::new();
+        for group in groups.by_ref().take(MAX_LINES) {
+            lines.insert(0, self.line(group, subject, failed_at(group[group.len() - 1])));
+        }
+        (lines, self.gap(subject, groups.next().is_some()))
+    }
+
+    fn places(&self, fits: &dyn Fn(usize) -> bool) -> Vec<usize> {
+        (0..self.records.len()).filter(|place| fits(*place)).collect()
+    }
+
+    fn gap(&self, subject: Subject, is_shortened: bool) -> Option<Text> {
+        let earlier = text!("Earlier events are left out.");
+        let Subject::Entry(entry) = subject else { return (is_shortened || !self.has_all_records).then_some(earlier) };
+        let has_start = self.creation_of(entry).is_some();
+        let exists = entry.index <= self.world.checker().stored_up_to() && entry.term.0 > 0;
+        if is_shortened {
+            Some(earlier)
+        } else if !self.initial_holders(entry).is_empty() {
+            Some(text!("The scenario starts with this entry, so it has no earlier history."))
+        } else if self.is_under_load() || !has_start && exists && self.world.metrics().writes().is_some() {
+            Some(text!("Under load, single writes are not recorded."))
+        } else {
+            (!has_start && exists && !self.has_all_records).then_some(earlier)
+        }
+    }
+
+    fn is_action(&self, place: usize) -> bool {
+        let record = &self.records[place];
+        let action = match record.what {
+            What::Crashed(..)
+            | What::Restarted(_)
+            | What::Paused(_)
+            | What::Resumed(_)
+            | What::ClockRuns(..)
+            | What::Wiped(_)
+            | What::LostEntries { .. }
+            | What::ForgotVote { .. }
+            | What::IsOnlyMember(_)
+            | What::Cut(_)
+            | What::Partitioned(_)
+            | What::Healed(_)
+            | What::Lost(_, Loss::Dropped)
+            | What::Changed(_)
+            | What::HoldRule(_)
+            | What::Wants(..)
+            | What::Decided(_, Note::HandsOver { .. })
+            | What::Asks { tries: 1, .. }
+            | What::ClientPaused(_)
+            | What::ClientResumed(_) => return true,
+            // Servers also do these by themselves, and the records are the same.
+            What::Decided(server, Note::Campaigns { cause: Cause::Timeout, .. } | Note::AsksFirst { .. }) => {
+                Action::Timeout(Who::Server(server))
+            }
+            What::Decided(server, Note::TakesSnapshot { .. }) => Action::Snapshot(Who::Server(server)),
+            _ => return false,
+        };
+        self.steps
+            .iter()
+            .any(|it| matches!(it.trigger, Trigger::At(at) if at == record.at) && it.actions.contains(&action))
+    }
+
+    fn is_turning_point(&self, place: usize) -> bool {
+        match self.records[place].what {
+            What::Decided(
+                _,
+                Note::Leads { .. }
+                | Note::StepsDown { led: true, .. }
+                | Note::GivesUpTransfer { .. }
+                | Note::Truncates { .. }
+                | Note::InstallsSnapshot { .. }
+                | Note::ChangesMembers { .. }
+                | Note::RefusesChange { .. }
+                | Note::GivesUpCatchUp { .. },
+            )
+            | What::GivesUp(_)
+            | What::Ended { .. }
+            | What::Violates(_)
+            | What::Asks { .. } => true,
+            _ => self.is_action(place),
+        }
+    }
+
+    fn concerns_server(&self, place: usize, server: ServerId) -> bool {
+        match &self.records[place].what {
+            What::Partitioned(_) => true,
+            What::Cut(links) | What::Healed(links) => {
+                links.is_empty() || links.iter().any(|(from, to)| *from == server || *to == server)
+            }
+            What::IsOnlyMember(id) | What::GivesUp(id) => *id == server,
+            what if what.subject() != Some(Place::Server(server)) => false,
+            What::Decided(
+                _,
+                Note::Campaigns { .. }
+                | Note::AsksFirst { .. }
+                | Note::Leads { .. }
+                | Note::Follows { .. }
+                | Note::StepsDown { .. }
+                | Note::GivesUpTransfer { .. }
+                | Note::GrantsVote { .. }
+                | Note::RefusesVote { .. }
+                | Note::WouldNotVote { .. }
+                | Note::IgnoresCandidate { .. }
+                | Note::HearsRefusal { .. }
+                | Note::Truncates { .. }
+                | Note::SendsSnapshot { .. }
+                | Note::InstallsSnapshot { .. }
+                | Note::ChangesMembers { .. }
+                | Note::HasMembers { .. },
+            ) => true,
+            What::Decided(
+                _,
+                Note::AppendsCommand { .. }
+                | Note::Stores { .. }
+                | Note::RefusesAppend { .. }
+                | Note::TakesSnapshot { .. }
+                | Note::AnswersRead { .. },
+            ) if !self.is_under_load() => true,
+            _ => self.is_action(place),
+        }
+    }
+
+    fn concerns_client(&self, place: usize, client: ClientId) -> bool {
+        let here = Place::Client(client);
+        match self.records[place].what {
+            What::Asks { client: id, .. } | What::Ended { client: id, .. } => id == client,
+            What::ClientPaused(id) | What::ClientResumed(id) => id == client,
+            What::Lost(trip, _) | What::Waits(trip) => trip.from == here || trip.to == here,
+            What::Decided(_, Note::Truncates { from, .. }) => {
+                self.request_in(from).is_some_and(|it| it.client == Some(client))
+            }
+            What::Decided(
+                _,
+                Note::AppendsCommand { .. }
+                | Note::Redirects { .. }
+                | Note::RefusesCommand { .. }
+                | Note::HoldsRead { .. }
+                | Note::ReadTooEarly { .. }
+                | Note::ForwardsRead { .. }
+                | Note::AnswersRead { .. }
+                | Note::FailsRead { .. },
+            ) => self.trigger(place).is_some_and(|request| request.from == here),
+            What::Violates(ref violation) => {
+                matches!(violation.clash, Conflict::StaleRead { client: id, .. } | Conflict::DoneTwice { client: id, .. } if id == client)
+            }
+            _ => false,
+        }
+    }
+
+    /// Returns true if two neighbours in a history share a line.
+    fn are_similar(&self, first: usize, second: usize, subject: Subject) -> bool {
+        match (&self.records[first].what, &self.records[second].what) {
+            (What::Decided(_, one), What::Decided(_, other)) if discriminant(one) == discriminant(other) => {
+                let repeats = match subject {
+                    Subject::Cluster => matches!(one, Note::Campaigns { .. }),
+                    Subject::Server(_) => !matches!(one, Note::Follows { .. } | Note::GrantsVote { .. }),
+                    Subject::Entry(_) => matches!(one, Note::Stores { .. } | Note::LearnsCommit { .. }),
+                    Subject::Client(_) => false,
+                };
+                repeats && !self.is_action(first) && !self.is_action(second)
+            }
+            // The sentence of a retry has the number of the attempt.
+            (What::Asks { client: one, tries: 2.., .. }, What::Asks { client: other, tries: 2.., .. }) => one == other,
+            _ => false,
+        }
+    }
+
+    /// Returns the line of similar records. `failed` is the election that the last of them has ended.
+    fn line(&self, group: &[usize], subject: Subject, failed: Option<FailedElection>) -> HistoryLine {
+        let place = group[group.len() - 1];
+        let record = &self.records[place];
+        let is_action = self.is_action(place);
+        let failed = failed.filter(|_| !is_action);
+        let mut entries = Vec::from_iter(self.entry_in(place));
+        let text = match (subject, &record.what, failed) {
+            (Subject::Entry(entry), What::Decided(_, note @ (Note::Stores { .. } | Note::LearnsCommit { .. })), _) => {
+                entries = Vec::from([entry]);
+                let servers = group.iter().filter_map(|place| self.records[*place].what.subject()?.server());
+                let servers = names(&Vec::from_iter(servers));
+                match note {
+                    Note::Stores { .. } => text!("Entry {index} is copied to {servers}.", index = entry.index, servers),
+                    _ => text!("The commit becomes known to {servers}.", servers),
+                }
+            }
+            (Subject::Entry(entry), What::Decided(leader, Note::Commits { .. }), _) => match self.ruled_out_by(entry) {
+                Some(Position { term, index }) => {
+                    text!("{leader} commits entry {index} of term {term} instead.", leader, index, term)
+                }
+                None => line(record).text,
+            },
+            (.., Some(failed)) => repeated(
+                text!("Nobody won term {term}: {cause}.", term = failed.term, cause = self.failure(failed)),
+                group.len(),
+            ),
+            (_, What::Asks { .. }, _) => line(record).text,
+            // In its run, a vote has its term.
+            (_, What::Decided(_, Note::GrantsVote { .. }), _) => {
+                line_at(self.records, place).unwrap_or_else(|| line(record)).text
+            }
+            _ => repeated(line(record).text, group.len()),
+        };
+        let message = self.message_of(place).filter(|_| failed.is_none());
+        HistoryLine { at: record.at, event: record.event, text, message, is_action, entries }
+    }
+
+    /// Returns the entry that the sentence of a record calls by its index.
+    fn entry_in(&self, place: usize) -> Option<Position> {
+        let What::Decided(_, note) = &self.records[place].what else { return None };
+        match *note {
+            Note::Truncates { from, .. } => Some(from),
+            Note::Stores { .. } => Some(self.trigger(place)?.gist.last()),
+            Note::Commits { index, .. } | Note::AnswersRead { index, .. } => self.committed_at(index),
+            _ => None,
+        }
+    }
+}
+
+fn repeated(last: Text, count: usize) -> Text {
+    if count == 1 { last } else { Text::sentences([last, text!("This is the last of {count} in a row.", count)]) }
+}

@@ -1,0 +1,141 @@
+//! The reason why no server leads: what ended the last leadership, or why elections fail (§5.2).
+
+use alloc::vec::Vec;
+
+use raft_core::{Election, Note, RoleName, View};
+use raft_sim_engine::checks::stability::Unstable;
+use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_scenario::text::Text;
+
+use super::failed_election::split_vote;
+use super::obstacle::{Obstacle, both};
+use super::server::stepped_down;
+use super::{Claim, Inspector, Reason};
+use crate::narration::stalls;
+
+impl Inspector<'_> {
+    pub(super) fn no_leader(&self) -> Reason {
+        if let Some(reason) = self.nobody_can_win() {
+            return reason;
+        }
+        let state = text!("No server leads");
+        if let Some(unstable) = self.world.unstable() {
+            let cause = match unstable {
+                Unstable::EqualTimeouts(_) => text!("equal election timeouts split the vote again and again"),
+                Unstable::SlowNetwork { .. } => text!("a round trip takes longer than the election timeout"),
+                Unstable::SlowHeartbeat { .. } => text!("followers time out between two heartbeats"),
+            };
+            return Reason::new(Claim::State, state, cause).and(stalls::unstable(&unstable)).see("§5.6");
+        }
+        let (ended_at, ending) = self.end_of_leadership().unwrap_or_default();
+        let failed = self.failed_elections().pop().filter(|it| it.end > ended_at);
+        let cause = match failed {
+            Some(failed) => {
+                text!("term {term} had no winner because {cause}", term = failed.term, cause = self.failure(failed))
+            }
+            None => ending.clone(),
+        };
+        let reason = Reason::new(Claim::Waiting, state, both(cause, self.present_election())).see("§5.2");
+        if failed.is_some() && !ending.is_empty() {
+            reason.and(text!("Before that, {ending}.", ending))
+        } else {
+            reason
+        }
+    }
+
+    /// Returns the sentences about settings under which no leader lasts.
+    pub(super) fn bad_timing(&self) -> Option<Text> {
+        self.world.unstable().as_ref().map(stalls::unstable)
+    }
+
+    fn running(&self) -> Vec<View<'_>> {
+        self.world.servers().iter().filter(|server| server.runs()).filter_map(Server::view).collect()
+    }
+
+    /// Returns a reason if no election can succeed until a fault ends.
+    pub(super) fn nobody_can_win(&self) -> Option<Reason> {
+        let state = text!("No server can win an election");
+        let mut best = None;
+        for view in self.running().into_iter().filter(|view| self.may_campaign(view)) {
+            // Votes from before the fault still count.
+            if view.role == RoleName::Candidate && self.missing_votes(&view)?.deciding > Obstacle::Lost {
+                return None;
+            }
+            let shortfall = self.shortfall(view.id, view.members, &|voter| self.lasting_refusal(&view, voter))?;
+            let reached = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).have;
+            let rank = (view.members_index, reached, view.last);
+            if best.as_ref().is_none_or(|(best, _, _)| rank > *best) {
+                best = Some((rank, view, shortfall));
+            }
+        }
+        let Some((_, view, shortfall)) = best else {
+            let cause = match self.running().is_empty() {
+                true => text!("all servers are down or paused"),
+                false => text!("no running server is a voter that may lead"),
+            };
+            return Some(Reason::new(Claim::Blocked, state, cause));
+        };
+        let cause = match shortfall.deciding {
+            Obstacle::Down | Obstacle::Paused => shortfall.cause,
+            _ => both(shortfall.cause, text!("no other server can get a majority either")),
+        };
+        Some(Reason::new(Claim::Blocked, state, cause).and(self.majority_size(view.members)).see("§5.2"))
+    }
+
+    fn may_campaign(&self, view: &View<'_>) -> bool {
+        // A server still campaigns while the configuration without its vote is not committed (thesis §4.2.2).
+        let may_be_leaving = view.members_index > view.commit && {
+            let refused = self.last_decision(view.id, &|it| matches!(it, Note::DoesNotStand | Note::HasMembers { .. }));
+            !matches!(refused, Some((_, Note::DoesNotStand)))
+        };
+        let is_allowed = self.world.settings().of_server(view.id).config().election != Election::Never;
+        view.role != RoleName::Follower || is_allowed && (view.members.votes(view.id) || may_be_leaving)
+    }
+
+    /// Returns the place at which the newest leadership ended, and the cause as a clause.
+    fn end_of_leadership(&self) -> Option<(usize, Text)> {
+        let mut leader = None;
+        let mut end = None;
+        for (place, record) in self.records.iter().enumerate() {
+            match record.what {
+                What::Decided(server, Note::Leads { .. }) => leader = Some(server),
+                // The election itself may be older than the records.
+                What::Heartbeats(server) if leader.is_none() && end.is_none() => leader = Some(server),
+                What::Crashed(server, _) | What::Decided(server, Note::StepsDown { led: true, .. })
+                    if leader == Some(server) =>
+                {
+                    leader = None;
+                    end = Some((place, server));
+                }
+                _ => {}
+            }
+        }
+        let (place, server) = end?;
+        Some(match self.records[place].what {
+            What::Decided(_, Note::StepsDown { reason, .. }) => (place, stepped_down(server, reason)),
+            _ => (place, text!("the leader {server} crashed", server)),
+        })
+    }
+
+    /// Describes the most promising candidacy, as a clause.
+    fn present_election(&self) -> Text {
+        let mut candidates = self.running();
+        candidates.retain(|view| matches!(view.role, RoleName::Candidate | RoleName::PreCandidate));
+        let shortfalls = candidates.iter().filter_map(|view| Some((view, self.missing_votes(view)?)));
+        let Some((view, shortfall)) = shortfalls.max_by_key(|(view, it)| (it.deciding, view.term)) else {
+            return text!("the followers wait for an election timer to expire");
+        };
+        let server = view.id;
+        let rivals = candidates.iter().filter(|it| (it.role, it.term) == (view.role, view.term));
+        let rivals = Vec::from_iter(rivals.map(|it| it.id));
+        match shortfall.deciding {
+            Obstacle::VotedForOther if rivals.len() > 1 => split_vote(&rivals),
+            deciding if deciding <= Obstacle::Held => {
+                text!("{server} lacks votes because {cause}", server, cause = shortfall.cause)
+            }
+            _ if view.role == RoleName::PreCandidate => text!("{server} is still collecting pre-votes", server),
+            _ => text!("{server} is still collecting votes for term {term}", server, term = view.term),
+        }
+    }
+}

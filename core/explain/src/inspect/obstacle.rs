@@ -1,0 +1,176 @@
+//! What keeps a server from a majority. Elections, commits and reads each find the obstacle of every voter, and only
+//! those that cost the majority are the reason: one crashed server of five explains nothing.
+
+use alloc::vec::Vec;
+
+use raft_core::{Membership, ServerId};
+use raft_sim_engine::world::network::Flight;
+use raft_sim_engine::world::node_host::{Condition, Server};
+use raft_sim_scenario::text::Text;
+
+use super::{Claim, Inspector};
+use crate::narration::names;
+
+/// The reason why a server lacks the agreement of a voter, from the most lasting to the most fleeting.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Obstacle {
+    Down,
+    Paused,
+    Cut,
+    /// Only the way to the voter is cut.
+    CutThere,
+    /// Only the way back is cut.
+    CutBack,
+    TotalLoss,
+    NewerLog,
+    KnowsRemoval,
+    NewerTerm,
+    HearsLeader,
+    VotedForOther,
+    /// The voter was down or cut off when a message was due.
+    Missed,
+    Lost,
+    Held,
+    NeedsSnapshot,
+    Behind,
+    Unsent,
+    RequestInFlight,
+    Disk,
+    /// The voter has the entry, and no message says so.
+    Unconfirmed,
+    ReplyInFlight,
+}
+
+/// The obstacles that cost a majority.
+pub(super) struct Shortfall {
+    /// The most fleeting of them.
+    pub deciding: Obstacle,
+    /// All of them, as a clause.
+    pub cause: Text,
+}
+
+impl Obstacle {
+    /// Returns true if it lasts until somebody repairs it.
+    pub fn is_fault(self) -> bool {
+        self <= Obstacle::TotalLoss
+    }
+
+    pub fn claim(self) -> Claim {
+        if self.is_fault() { Claim::Blocked } else { Claim::Waiting }
+    }
+
+    pub fn unless_held(self, flight: &Flight) -> Obstacle {
+        if flight.held.is_some() { Obstacle::Held } else { self }
+    }
+
+    /// Says that this obstacle stands between a server and some voters.
+    pub fn clause(self, server: ServerId, voters: &[ServerId]) -> Text {
+        let is_one = voters.len() == 1;
+        let others = names(voters);
+        match self {
+            Obstacle::Down if is_one => text!("{others} is down", others),
+            Obstacle::Down => text!("{others} are down", others),
+            Obstacle::Paused if is_one => text!("{others} is paused", others),
+            Obstacle::Paused => text!("{others} are paused", others),
+            Obstacle::Cut => text!("{server} is cut off from {others}", server, others),
+            Obstacle::CutThere => text!("the way from {server} to {others} is cut", server, others),
+            Obstacle::CutBack => text!("the way from {others} to {server} is cut", others, server),
+            Obstacle::TotalLoss => text!("message loss is 100% between {server} and {others}", server, others),
+            Obstacle::NewerLog => text!("the log of {server} is too old for {others}", server, others),
+            Obstacle::KnowsRemoval => text!("{server} is no longer a voter for {others}", server, others),
+            Obstacle::NewerTerm => text!("a newer term has begun on {others}", others),
+            Obstacle::HearsLeader => text!("{others} still trusted a leader when {server} asked", others, server),
+            Obstacle::VotedForOther => text!("{others} already voted for another candidate", others),
+            Obstacle::Missed => text!("{others} could not be reached when {server} asked", others, server),
+            Obstacle::Lost => text!("the network lost messages between {server} and {others}", server, others),
+            Obstacle::Held => text!("the network holds messages between {server} and {others}", server, others),
+            Obstacle::NeedsSnapshot => text!("{others} must first install a snapshot", others),
+            Obstacle::Behind => text!("{others} must first catch up on earlier entries", others),
+            Obstacle::Unsent => text!("{server} has yet to send the entry to {others}", server, others),
+            Obstacle::RequestInFlight => {
+                text!("the request of {server} is still on its way to {others}", server, others)
+            }
+            Obstacle::Disk => text!("{others} must first finish writing to disk", others),
+            Obstacle::Unconfirmed => text!("{server} has no acknowledgement from {others} yet", server, others),
+            Obstacle::ReplyInFlight if is_one => text!("the reply of {others} is still on its way", others),
+            Obstacle::ReplyInFlight => text!("the replies of {others} are still on their way", others),
+        }
+    }
+}
+
+impl Inspector<'_> {
+    /// Returns the fault that stops a new request to another server, or its reply.
+    pub(super) fn fault(&self, server: ServerId, other: ServerId) -> Option<Obstacle> {
+        let world = self.world;
+        match world.server(other).map(Server::condition) {
+            None | Some(Condition::Down) => return Some(Obstacle::Down),
+            Some(Condition::Paused) => return Some(Obstacle::Paused),
+            Some(Condition::Up) if server == other => return None,
+            Some(Condition::Up) => {}
+        }
+        let loss = world.settings().loss_percent(server, other).max(world.settings().loss_percent(other, server));
+        match (world.is_cut(server, other), world.is_cut(other, server)) {
+            (true, true) => Some(Obstacle::Cut),
+            (true, false) => Some(Obstacle::CutThere),
+            (false, true) => Some(Obstacle::CutBack),
+            (false, false) => (loss >= 100).then_some(Obstacle::TotalLoss),
+        }
+    }
+
+    /// Returns the fault that keeps new messages of a sender from a server, as a clause.
+    pub(super) fn silence(&self, server: ServerId, sender: ServerId) -> Option<Text> {
+        match self.fault(server, sender)? {
+            Obstacle::CutThere => None,
+            Obstacle::TotalLoss if self.world.settings().loss_percent(sender, server) < 100 => None,
+            fault => Some(fault.clause(server, &[sender])),
+        }
+    }
+
+    /// Returns the most lasting obstacles that leave a server without a majority; `None` if it has one.
+    pub(super) fn shortfall(
+        &self,
+        server: ServerId,
+        members: &Membership,
+        obstacle_of: &dyn Fn(ServerId) -> Option<Obstacle>,
+    ) -> Option<Shortfall> {
+        if !self.tally(members, &|_| true).agreed {
+            let cause = text!("the changed rule accepts no majority of these voters");
+            return Some(Shortfall { deciding: Obstacle::Down, cause });
+        }
+        let mut missing: Vec<(ServerId, Obstacle)> =
+            members.all_voters().into_iter().filter_map(|voter| Some((voter, obstacle_of(voter)?))).collect();
+        let costs_majority = |counts: &dyn Fn(Obstacle) -> bool| {
+            !self.tally(members, &|voter| !missing.iter().any(|(id, it)| *id == voter && counts(*it))).agreed
+        };
+        let obstacles = missing.iter().map(|(_, obstacle)| *obstacle);
+        let deciding = obstacles.filter(|limit| costs_majority(&|it| it <= *limit)).min()?;
+        let decides_alone = costs_majority(&|it| it == deciding);
+        // All faults are named together, because repairing only some of them may not be enough.
+        missing.retain(|(_, it)| match deciding.is_fault() {
+            true => it.is_fault(),
+            false => *it == deciding || *it < deciding && !decides_alone,
+        });
+        let mut cause = Text::default();
+        while let Some(obstacle) = missing.iter().map(|(_, obstacle)| *obstacle).max() {
+            let voters: Vec<ServerId> = missing.iter().filter(|(_, it)| *it == obstacle).map(|(id, _)| *id).collect();
+            missing.retain(|(_, it)| *it != obstacle);
+            cause = both(cause, obstacle.clause(server, &voters));
+        }
+        Some(Shortfall { deciding, cause })
+    }
+
+    /// Returns the sentence that says how many voters must agree.
+    pub(super) fn majority_size(&self, members: &Membership) -> Text {
+        if members.is_joint() {
+            let (old, new) = (names(&members.outgoing), names(&members.voters));
+            return text!("Joint consensus needs a majority of {old}, and another of {new}.", old, new);
+        }
+        let tally = self.tally(members, &|_| true);
+        text!("A majority needs {need} of the {all} voters.", need = tally.need, all = tally.of)
+    }
+}
+
+/// Joins two clauses, of which the first may be empty.
+pub(super) fn both(first: Text, second: Text) -> Text {
+    if first.is_empty() { second } else { text!("{first}, and {second}", first, second) }
+}

@@ -1,0 +1,93 @@
+//! A reason, and the steps that build one.
+
+use alloc::vec::Vec;
+
+use raft_core::Position;
+use raft_sim_scenario::text::Text;
+
+/// The reason why a subject is in its state.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Reason {
+    /// The sentence that gives the reason.
+    pub first: Text,
+    /// Further sentences; may be empty.
+    pub rest: Text,
+    /// The section of the paper or the thesis.
+    pub section: Option<&'static str>,
+    /// The entries that the sentences call only by their indexes.
+    pub entries: Vec<Position>,
+    /// The kind of statement.
+    pub claim: Claim,
+    /// The clause after the colon of the first sentence.
+    pub(super) cause: Text,
+}
+
+/// The kind of statement that a reason makes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[non_exhaustive]
+pub enum Claim {
+    /// It describes the present or the past, and promises nothing.
+    State,
+    /// The subject waits for a message, a disk or a timer.
+    Waiting,
+    /// The wait lasts until the named fault ends.
+    Blocked,
+    /// The leader cannot commit new writes, because a newer term has begun.
+    Outdated,
+    /// The candidate cannot win this election.
+    Defeated,
+    /// The wait lasts until the leader commits an entry of its own term (§5.4.2).
+    OldTerm,
+    /// The entry is committed, and stays so.
+    Committed,
+    /// The entry will never be committed.
+    Lost,
+    /// A message in flight ends the wait if it arrives.
+    Announced,
+}
+
+impl Reason {
+    /// Returns all sentences.
+    pub fn text(&self) -> Text {
+        Text::sentences([self.first.clone(), self.rest.clone()])
+    }
+
+    /// Creates a reason from its first sentence.
+    pub(super) fn plain(first: Text) -> Reason {
+        let (rest, cause) = Default::default();
+        Reason { first, rest, section: None, entries: Vec::new(), claim: Claim::State, cause }
+    }
+
+    /// Creates a reason from two clauses.
+    pub(super) fn new(claim: Claim, state: Text, cause: Text) -> Reason {
+        Reason { claim, cause, ..Reason::plain(Text::default()) }.explaining(state)
+    }
+
+    /// Uses the same cause for another state.
+    pub(super) fn explaining(self, state: Text) -> Reason {
+        Reason { first: text!("{state}: {cause}.", state, cause = &self.cause), ..self }
+    }
+
+    /// Adds a sentence, which may be empty.
+    pub(super) fn and(self, sentence: Text) -> Reason {
+        Reason { rest: Text::sentences([self.rest, sentence]), ..self }
+    }
+
+    pub(super) fn see(self, section: &'static str) -> Reason {
+        Reason { section: Some(section), ..self }
+    }
+
+    pub(super) fn claiming(self, claim: Claim) -> Reason {
+        Reason { claim, ..self }
+    }
+
+    pub(super) fn naming(mut self, entry: Position) -> Reason {
+        self.entries.push(entry);
+        self
+    }
+}
+
+/// Turns a clause into a sentence.
+pub(super) fn sentence(clause: Text) -> Text {
+    text!("{fact}.", fact = clause.capital())
+}

@@ -1,0 +1,226 @@
+//! The reason why a server leads, follows or lags (§5.1, §5.2).
+
+use alloc::vec::Vec;
+
+use raft_core::{Index, Note, RoleName, ServerId, StepDown, View};
+use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::network::{Loss, Place};
+use raft_sim_engine::world::node_host::Server;
+use raft_sim_picture::moment::first_conflict;
+use raft_sim_scenario::text::Text;
+
+use super::obstacle::{Obstacle, Shortfall};
+use super::reason::sentence;
+use super::{Claim, Inspector, Reason};
+use crate::narration::names;
+
+impl Inspector<'_> {
+    pub(super) fn server(&self, host: &Server) -> Reason {
+        let server = host.id;
+        let Some(view) = host.view() else {
+            return Reason::plain(text!("{server} is down: it has crashed, and only its disk is left.", server));
+        };
+        match view.role {
+            _ if !host.runs() => {
+                Reason::plain(text!("{server} is paused: it keeps its role, but handles no message or timer.", server))
+            }
+            RoleName::Leader => self.leader(&view),
+            RoleName::Candidate | RoleName::PreCandidate => self.candidate(&view),
+            RoleName::Follower if view.members.listens(server) => {
+                self.follower(host, &view).and(text!("{server} is a learner, not a voter.", server))
+            }
+            RoleName::Follower => self.follower(host, &view),
+        }
+    }
+
+    /// Returns what keeps a leader from getting a majority for a new request.
+    pub(super) fn lost_majority(&self, view: &View<'_>) -> Option<Shortfall> {
+        self.shortfall(view.id, view.members, &|voter| {
+            let has_moved_on = self.world.server(voter).is_some_and(|it| it.term() > view.term);
+            self.fault(view.id, voter).or(has_moved_on.then_some(Obstacle::NewerTerm))
+        })
+    }
+
+    fn leader(&self, view: &View<'_>) -> Reason {
+        let View { id: server, term, .. } = *view;
+        let Some(Shortfall { cause, .. }) = self.lost_majority(view) else { return self.elected(view) };
+        let is_superseded =
+            !self.tally(view.members, &|voter| self.world.server(voter).is_some_and(|it| it.term() <= term)).agreed;
+        if !is_superseded {
+            let rule = match self.world.settings().of_server(server).check_quorum {
+                true => text!("It steps down when CheckQuorum notices the missing replies."),
+                false => text!("A leader steps down for a newer term, but not for missing replies."),
+            };
+            let state = text!("{server} still leads, but cannot commit new writes", server);
+            return Reason::new(Claim::Blocked, state, cause).and(rule).see("§5.1");
+        }
+        let newer = self
+            .last(&|what| matches!(what, What::Arrived(it) if it.to == Place::Server(server) && it.gist.term() > term));
+        let first = match newer {
+            None => text!("{server} still leads, because no message of a newer term has reached it.", server),
+            Some(_) => text!("{server} still leads, because it has ignored the requests of a newer term.", server),
+        };
+        let reason = Reason::plain(first).and(text!("It cannot commit new writes: {cause}.", cause));
+        reason.claiming(Claim::Outdated).see("§5.1")
+    }
+
+    fn elected(&self, view: &View<'_>) -> Reason {
+        let View { id: server, term, .. } = *view;
+        let voters = match self.last_decision(server, &|note| matches!(note, Note::Leads { .. })) {
+            Some((_, Note::Leads { votes, .. })) => {
+                names(&Vec::from_iter(self.world.ids().filter(|it| votes.contains(it))))
+            }
+            _ => text!("a majority of the voters"),
+        };
+        let ahead = self.world.servers().iter().find(|it| it.term() > term && view.members.contains(it.id));
+        let news = match (view.transfer, ahead) {
+            (Some(target), _) => text!("{leader} transfers the leadership to {target}.", leader = server, target),
+            (None, Some(ahead)) => sentence(Obstacle::NewerTerm.clause(server, &[ahead.id])),
+            (None, None) => Text::default(),
+        };
+        let first = text!("{server} leads term {term}, because {voters} voted for it.", server, term, voters);
+        Reason::plain(first).and(news).see("§5.2")
+    }
+
+    fn follower(&self, host: &Server, view: &View<'_>) -> Reason {
+        let View { id: server, term, .. } = *view;
+        let newest = self.world.leading().and_then(Server::view).filter(|leader| leader.term >= term);
+        let is_outside = match &newest {
+            Some(leader) => leader.followers.iter().all(|it| it.server != server),
+            None => !view.members.contains(server) && view.members_index <= view.commit,
+        };
+        if is_outside {
+            let first = match newest {
+                Some(View { id: leader, .. }) => {
+                    text!(
+                        "{leader} sends {server} no messages, because {server} is not in the cluster.",
+                        leader,
+                        server
+                    )
+                }
+                None => text!("{server} is not a voter in the configuration that it knows.", server),
+            };
+            return Reason::plain(first).see("§6");
+        }
+        let Some(leader) = view.leader else { return self.without_leader(view, newest.map(|it| it.id)) };
+        let state = text!("{server} still follows {leader}", server, leader);
+        if let Some(newest) = newest.filter(|it| it.term > term) {
+            let cause =
+                text!("it has not heard that {leader} leads term {term}", leader = newest.id, term = newest.term);
+            let silence = self.silence(server, newest.id).map(sentence);
+            return Reason::new(Claim::Waiting, state, cause).and(silence.unwrap_or_default()).see("§5.1");
+        }
+        if let Some(cause) = self.silence(server, leader) {
+            let state = text!("{server} still follows {leader}, but gets no new heartbeats", server, leader);
+            let timer = text!("A follower notices this only when its election timer expires.");
+            return Reason::new(Claim::Blocked, state, cause).and(timer).see("§5.2");
+        }
+        let Some(leading) = self.world.server(leader).filter(|it| it.leads()) else {
+            let cause = text!("it has not heard that {leader} no longer leads", leader);
+            return Reason::new(Claim::Waiting, state, cause).see("§5.2");
+        };
+        self.lag(host, leading).unwrap_or_else(|| {
+            let first = text!("{server} follows {leader}, the leader of term {term}.", server, leader, term);
+            let rest = match self.fault(server, leader) {
+                Some(fault) => Some(fault.clause(server, &[leader])),
+                None => self.step_down(view),
+            };
+            Reason::plain(first).and(rest.map(sentence).unwrap_or_default()).see("§5.2")
+        })
+    }
+
+    /// Explains a follower that lacks committed entries, or has conflicting ones.
+    fn lag(&self, follower: &Server, leading: &Server) -> Option<Reason> {
+        let (server, leader) = (follower.id, leading.id);
+        let state = text!("{server} lags behind its leader {leader}", server, leader);
+        let conflict = first_conflict(follower.log(), leading.log());
+        let missing = conflict.unwrap_or(follower.log().last_index().next());
+        // Under load, a healthy follower often lacks the writes of the last fraction of a second.
+        let usual = u64::from(self.world.settings().all().load).div_ceil(4);
+        if conflict.is_none() && missing.0 + usual > leading.commit().0 {
+            return None;
+        }
+        let cause = match (self.fault(leader, server), conflict) {
+            (Some(fault), _) => fault.clause(leader, &[server]),
+            (None, Some(index)) => text!("their logs conflict from index {index} on", index),
+            (None, None) => match self.loss_of(server, missing) {
+                Some(Loss::Down) => text!("it missed entries while it was down"),
+                Some(Loss::Cut) => text!("it missed entries while it was cut off"),
+                Some(_) => text!("the network lost entries on their way to it"),
+                None if self.is_under_load() => text!("it has not caught up with the load"),
+                None => self.missing_copy(leading, server, missing)?.clause(leader, &[server]),
+            },
+        };
+        let reason = Reason::new(Claim::Waiting, state, cause);
+        Some(match missing <= leading.log().base().index {
+            true => reason.and(text!("{leader} has compacted the missing entries into a snapshot.", leader)).see("§7"),
+            false => reason.see("§5.3"),
+        })
+    }
+
+    /// Returns the loss of the last message that would have brought a server's log up to an index.
+    fn loss_of(&self, server: ServerId, index: Index) -> Option<Loss> {
+        self.records.iter().rev().find_map(|record| match record.what {
+            What::Lost(trip, loss) if trip.to == Place::Server(server) && trip.gist.last().index >= index => {
+                (loss != Loss::Chance || trip.gist.carries(index)).then_some(loss)
+            }
+            _ => None,
+        })
+    }
+
+    /// Explains a follower that knows no leader of its term. `leader` is the one that it could follow.
+    fn without_leader(&self, view: &View<'_>, leader: Option<ServerId>) -> Reason {
+        let View { id: server, term, .. } = *view;
+        let state = text!("{server} knows no leader", server);
+        let silence = leader.and_then(|leader| self.silence(server, leader));
+        if let Some(step_down) = self.step_down(view) {
+            return Reason::plain(sentence(step_down)).and(silence.map(sentence).unwrap_or_default()).see("§5.1");
+        }
+        if let Some(cause) = silence {
+            return Reason::new(Claim::Blocked, state, cause).see("§5.2");
+        }
+        let has_restarted = matches!(self.last_change(server), Some(What::Restarted(_)));
+        let cause = match (view.voted_for, leader) {
+            _ if has_restarted => text!("it has restarted, and has not heard from a current leader since"),
+            (_, Some(leader)) => {
+                let term = self.world.server(leader).map_or(term, Server::term);
+                text!("it has not heard that {leader} leads term {term}", leader, term)
+            }
+            (Some(candidate), None) if candidate != server => {
+                text!("it has voted for {candidate} in term {term}, and has heard of no winner", candidate, term)
+            }
+            _ if term.0 == 0 => text!("it has heard of no election, and has started none"),
+            _ => text!("it has moved on to term {term}, and has heard of no winner", term),
+        };
+        Reason::new(Claim::Waiting, state, cause).see("§5.2")
+    }
+
+    /// Returns the event that has made a server a follower of its present term.
+    fn last_change(&self, server: ServerId) -> Option<&What> {
+        let place = self.last(&|what| match what {
+            What::Restarted(id) | What::Decided(id, Note::StepsDown { .. } | Note::AdoptsTerm { .. }) => *id == server,
+            _ => false,
+        })?;
+        Some(&self.records[place].what)
+    }
+
+    /// Says why a follower has given up its leadership, unless it has adopted a further term since.
+    fn step_down(&self, view: &View<'_>) -> Option<Text> {
+        match self.last_change(view.id)? {
+            What::Decided(_, Note::StepsDown { reason, led: true }) => Some(stepped_down(view.id, *reason)),
+            _ => None,
+        }
+    }
+}
+
+/// Says why a leader has stepped down, as a clause.
+pub(super) fn stepped_down(server: ServerId, reason: StepDown) -> Text {
+    match reason {
+        StepDown::HigherTerm { term, from } => {
+            text!("{server} stepped down when {sender} told it of term {term}", server, sender = from, term)
+        }
+        StepDown::LostQuorum { .. } => text!("{server} stepped down because no majority answered it", server),
+        StepDown::Removed => text!("{server} stepped down because it is no longer a voter", server),
+        StepDown::LostTo { leader } => text!("{server} stepped down for {leader}", server, leader),
+    }
+}

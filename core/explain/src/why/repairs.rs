@@ -1,0 +1,102 @@
+//! The plain repairs that a search tries first: restart, resume, heal, or one more write. After a repair, the cluster
+//! runs by itself.
+
+use alloc::vec::Vec;
+
+use raft_core::Time;
+use raft_sim_engine::world::World;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::kv_store::Operation;
+use raft_sim_engine::world::node_host::Condition;
+use raft_sim_scenario::{Action, Heal, Network, Who};
+
+use super::goal::Goal;
+use super::takes::{Step, take};
+
+/// The time that the cluster gets after a repair, in its longest election timeouts.
+const TIMEOUTS: u64 = 10;
+
+/// The maximum number of events after a repair.
+const MAX_EVENTS: usize = 20_000;
+
+/// Returns the repairs to try, the smallest last. The very last one is empty: a cluster that only needs time has
+/// nothing to repair.
+pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
+    // A certain leader or any other condition would come about only by luck.
+    let is_progress = !matches!(goal, Goal::Leads(_) | Goal::Holds(_));
+    if !is_progress || world.settings().network() == Network::Manual || world.has_programs() {
+        return Vec::new();
+    }
+    let mut actions = Vec::new();
+    for server in world.servers() {
+        match server.condition() {
+            Condition::Down => actions.push(Action::Restart(Who::Server(server.id))),
+            Condition::Paused => actions.push(Action::Resume(Who::Server(server.id))),
+            Condition::Up => {}
+        }
+    }
+    if !world.network().cuts.is_empty() {
+        actions.push(Action::Heal(Heal::All));
+    }
+    actions.extend(world.clients().iter().filter(|it| it.is_paused()).map(|it| Action::ResumeClient(it.id)));
+    if matches!(goal, Goal::Committed(_) | Goal::Known(..) | Goal::Answered(..)) {
+        actions.extend(write(world));
+    }
+    let mut repairs = Vec::from([actions.clone()]);
+    repairs.extend(actions.into_iter().rev().map(|action| Vec::from([action])));
+    repairs.push(Vec::new());
+    repairs.dedup();
+    repairs
+}
+
+/// Returns a write, with which a leader commits the entries of earlier terms (§5.4.2).
+fn write(world: &World) -> Option<Action> {
+    let idle = world.clients().iter().find(|client| client.waits_for().is_none() && !client.is_paused());
+    let by = Some(idle.or(world.clients().first())?.id);
+    let to = world.leader().filter(|_| world.network().cuts.is_empty()).map(Who::Server);
+    Some(Action::Request { operation: Operation::Set { key: "w".into(), value: "1".into() }, to, by })
+}
+
+/// Returns the steps with which a repair reaches the goal, without the actions that it does not need.
+pub(super) fn shortest_way(world: &World, goal: &Goal, mut repair: Vec<Action>) -> Option<Vec<Step>> {
+    let mut shortest = way(world, goal, &repair)?;
+    for place in (0..repair.len()).rev() {
+        // Each action has already failed alone.
+        if repair.len() <= 2 {
+            break;
+        }
+        let action = repair.remove(place);
+        match way(world, goal, &repair) {
+            Some(shorter) => shortest = shorter,
+            None => repair.insert(place, action),
+        }
+    }
+    Some(shortest)
+}
+
+fn way(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> {
+    let mut world = start.clone();
+    let mut trace = Trace::silent();
+    let mut steps: Vec<Step> = repair.iter().cloned().map(Step::Do).collect();
+    if !steps.iter().all(|step| take(&mut world, step, &mut trace)) {
+        return None;
+    }
+    let timeout = world.ids().map(|id| world.settings().election_timeout(id).end).max()?;
+    let deadline = start.now() + Time(timeout.0.saturating_mul(TIMEOUTS));
+    while !goal.is_reached(&world) {
+        let due = world.next_due().filter(|due| *due <= deadline)?;
+        world.step_until(due, MAX_EVENTS, &mut trace);
+        if world.events() - start.events() >= MAX_EVENTS as u64 {
+            return None;
+        }
+    }
+    // A client that has given up no longer waits either.
+    if let Goal::Answered(id, None) = goal
+        && !matches!(world.client(*id)?.last_call()?.result, Some((_, Verdict::Ok(_))))
+    {
+        return None;
+    }
+    steps.extend((world.now() > start.now()).then_some(Step::Wait(world.now())));
+    Some(steps)
+}
