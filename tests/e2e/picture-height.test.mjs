@@ -78,7 +78,7 @@ const look = (page) =>
     const overlap = (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < a.r + b.r;
     const inside = ({ x, y, r }) => x - r >= frame.left && x + r <= frame.right && y - r >= frame.top && y + r <= frame.bottom;
     const notes = document.querySelector(".notes, .talk, .viewer");
-    const buttons = [...notes.querySelectorAll(".stop-card button, .fall > button, .talk-buttons button, #story-next")];
+    const buttons = [...notes.querySelectorAll(".stop-card button, .violation > button, .talk-buttons button, #story-next")];
     const first = buttons.find((button) => box(button).height > 0);
     return {
       share: frame.height / box(document.querySelector("main")).height,
@@ -128,12 +128,12 @@ test("an exercise shows its task from the first moment, and while the scenario s
 
 test("the facts of a violation make room for a question, and one press brings them back", async (t) => {
   const page = await openPage(t, { hash: `${TWO_VOTES}&at=0ms` });
-  const facts = page.locator(".fall li").first();
+  const facts = page.locator(".violation li").first();
   await stops(1)(page);
   assert.ok(await facts.isVisible());
   await stops(1)(page);
   assert.ok(await facts.isHidden());
-  await page.locator(".fall summary").press("Enter");
+  await page.locator(".violation summary").press("Enter");
   assert.ok(await facts.isVisible());
   await axe(page);
 });

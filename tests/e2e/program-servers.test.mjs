@@ -45,7 +45,7 @@ async function switchRule(page) {
 async function newSeed(page) {
   // With some seeds, the first second has no leader.
   await page.evaluate(() => (crypto.getRandomValues = (bytes) => bytes.fill(7)));
-  const tab = await page.locator(".tale [aria-selected=true]").evaluateAll((tabs) => tabs[0]?.id);
+  const tab = await page.locator(".side-panel [aria-selected=true]").evaluateAll((tabs) => tabs[0]?.id);
   await button(page, /^Settings$/).click();
   await button(page, "New cluster").click();
   await button(page, "Repeat this run with another seed").click();

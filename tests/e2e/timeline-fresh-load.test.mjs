@@ -113,7 +113,7 @@ const VIEWS = [
   { name: "a link", keys: [","] },
   { name: "the rules", keys: ["2"], clicks: ["#tab-rules"], move: "switch a rule" },
   { name: "the menu of a server", clicks: ["#server-1"] },
-  { name: "all events", keys: ["1"], clicks: ["#tab-story", ".tale .panel-head > [aria-pressed=false]"] },
+  { name: "all events", keys: ["1"], clicks: ["#tab-story", ".panel-tools > .space ~ [aria-pressed=false]"] },
   { name: "the metrics", keys: ["3"], clicks: ["#tab-metrics"] },
   { name: "the text", clicks: ["#tab-text"], move: "edit the text" },
   { name: "the network settings", clicks: ["#tab-settings"], move: "change a setting" },
@@ -130,7 +130,7 @@ async function open(page, view) {
   await keys(page, ...Array(5).fill("Escape"));
   await click(page, ".settings-panel > .fold-button[aria-expanded=true]");
   await click(page, "#tab-story");
-  await click(page, ".tale .panel-head > [aria-pressed=true]");
+  await click(page, ".panel-tools > .space ~ [aria-pressed=true]");
   await keys(page, ...(view.keys ?? []));
   for (const selector of view.clicks ?? []) assert.ok(await click(page, selector), selector);
 }

@@ -57,6 +57,7 @@ const MAIN_FILES: &[&str] = &[
     "viewer",
     "whiteboard",
     "why-slow",
+    "workspace",
 ];
 
 /// Runs the browser tests on the release folder, in Chromium. The error lists those that failed.

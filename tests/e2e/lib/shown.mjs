@@ -4,7 +4,7 @@
 export const shown = (page) =>
   page.evaluate(() => {
     // These parts are about the reader: the other branches, Undo, the way back, what to try next, why play has paused, and the form of the search.
-    const OF_THE_READER = "#open-branches, #undo, .way-back, .hint, .stop-card, .fall > button, .hunt-form";
+    const OF_THE_READER = "#open-branches, #undo, .way-back, .hint, .stop-card, .violation > button, .hunt-form";
     const isBlank = (element) =>
       element.getAttribute("visibility") === "hidden" ||
       (element.localName === "path" && !element.getAttribute("d")) ||

@@ -125,7 +125,7 @@ fn draw(page: Page, printout: &Printout) {
         return;
     };
     let mut screen = Screen::new(group, Access::Nothing);
-    screen.resize(f64::from(frame.client_width()), f64::from(frame.client_height()));
+    screen.resize(f64::from(frame.client_width()), f64::from(frame.client_height()), false);
     if !screen.is_visible() {
         return;
     }

@@ -5,40 +5,35 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::Place;
 use raft_sim_picture::Arrangement;
-use raft_sim_scenario::{Action, Protocol};
+use raft_sim_scenario::Protocol;
 
 use super::chunks::{DETAILS, TOOLS};
 use super::text as texts;
 use crate::answers::own_cluster_view::OwnClusterCard;
 use crate::cluster_view::log_tools::LogTools;
-use crate::cluster_view::text::DRAW_NOW;
-use crate::cluster_view::tools::PictureTools;
 use crate::cluster_view::view::{ClusterPicture, Poster};
 use crate::course::rule_course_view::RuleStepCard;
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::{WithSome as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::scheduler;
+use crate::dom::signal::react;
 use crate::embed::embedded_page;
 use crate::event_list::caption_view::{CaptionLine, NoteBeforeHalt};
 use crate::event_list::live_region::PictureSummary;
 use crate::exercise::quiz_view::QuizCard;
 use crate::exercise::view::ExerciseCard;
-use crate::highlights::text::HIGHLIGHT;
 use crate::rules::first_difference;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationCard};
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
-use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 use crate::why::view::EntryQuestionButton;
 
-/// The picture and all cards that belong to it.
+/// The picture, with its children under it.
 #[component]
-pub fn MainArea() -> impl IntoView {
-    let page = use_page();
+pub fn MainArea(children: Children) -> impl IntoView {
     view! {
         <main class="stage" aria-label=t(texts::CLUSTER)>
             // The menus and cards have headings of the next level.
@@ -46,10 +41,7 @@ pub fn MainArea() -> impl IntoView {
             <OwnClusterCard />
             <RuleStepCard />
             <PictureArea />
-            <When holds=move || !page.is_embed && page.is_panel_open.get()>
-                <PictureTools ask=EntryQuestionButton highlights=HIGHLIGHT />
-            </When>
-            <MainAreaNotes />
+            {children()}
         </main>
     }
 }
@@ -59,7 +51,7 @@ pub fn MainArea() -> impl IntoView {
 pub fn PictureArea() -> impl IntoView {
     let page = use_page();
     let layout = page.layout.get_untracked();
-    // With all tools, the controls of the logs are in the row under the picture.
+    // With all tools, the controls of the logs are in the side panel.
     let has_log_tools = layout == Layout::Answer || (page.is_embed && layout == Layout::Tools);
     view! {
         <ClusterPicture>
@@ -99,20 +91,38 @@ fn PaxosSign() -> impl IntoView {
     }
 }
 
-/// The cards under the picture: first the switched-off rules, then the card on which the user acts.
+/// The cards under an embed's picture: first the switched-off rules, then the card on which the user acts.
 #[component]
-fn MainAreaNotes() -> impl IntoView {
+pub fn EmbedNotes() -> impl IntoView {
+    view! {
+        // Long texts scroll here, also by keyboard.
+        <div class="notes" tabindex="0">
+            <RulesOffBanner />
+            <ToolResults />
+            <ExerciseCard />
+            <ViolationCard />
+            <StallCard />
+            <UnstableCard />
+            <StartWarning />
+        </div>
+    }
+}
+
+/// The first difference that a changed rule makes, and the text of the open highlight.
+#[component]
+pub fn ToolResults() -> impl IntoView {
     let page = use_page();
-    // The strip has one height for a whole run, so that no text moves the picture.
-    let class = move || {
-        page.version.track();
-        let scenario = page.scenario();
-        let mut actions = scenario.steps.iter().flat_map(|step| &step.actions);
-        let has_texts = actions.any(Action::makes_stop);
-        if has_texts && !page.shows_story_editor() { "notes with-texts" } else { "notes" }
-    };
-    // A scenario can start with logs that Raft cannot produce. The check for this needs a download, so the library's
-    // own scenarios skip it.
+    view! {
+        <When holds=move || first_difference::is_known(page)>{TOOLS.view(|tools| (tools.first_difference)())}</When>
+        <When holds=move || page.highlight.with(Option::is_some)>{TOOLS.view(|tools| (tools.highlight_panel)())}</When>
+    }
+}
+
+/// The warning about initial logs that Raft never produces.
+#[component]
+pub fn StartWarning() -> impl IntoView {
+    let page = use_page();
+    // The check needs a download, so the library's own scenarios skip it.
     let has_own_start = move || {
         page.version.track();
         let scenario = page.scenario();
@@ -122,52 +132,7 @@ fn MainAreaNotes() -> impl IntoView {
         });
         !scenario.starts.is_empty() && !is_shipped && !page.embed_options.exam
     };
-    view! {
-        // Long texts scroll here, also by keyboard.
-        <div class=class tabindex="0">
-            <RulesOffBanner />
-            <When holds=move || first_difference::is_known(page)>{TOOLS.view(|tools| (tools.first_difference)())}</When>
-            <When holds=move || {
-                page.highlight.with(Option::is_some)
-            }>{TOOLS.view(|tools| (tools.highlight_panel)())}</When>
-            // The task comes before the texts of its run.
-            <ExerciseCard />
-            {(!page.is_embed).then(|| view! { <NextNote /> })}
-            <ViolationCard />
-            {(!page.is_embed).then(|| view! { <ScriptEndCard /> })}
-            <StallCard />
-            <UnstableCard />
-            <When holds=has_own_start>{DETAILS.view(|details| (details.impossible_start)())}</When>
-        </div>
-    }
-}
-
-/// The choice of how to deliver messages after the last step of a scenario that delivers each one itself.
-#[component]
-fn ScriptEndCard() -> impl IntoView {
-    let page = use_page();
-    let auto = move |_| {
-        page.let_flow();
-        browser::focus("play");
-    };
-    let by_hand = move |_| {
-        page.go_by_hand();
-        // The switch exists only after the layout has changed.
-        scheduler::later(50, || browser::focus_soon("mode"));
-    };
-    view! {
-        <When holds=move || page.halt.with(Option::is_none) && page.watch(Playback::is_stranded)>
-            <div class="script-end" role="group" aria-labelledby="script-end">
-                <span id="script-end" role="status">
-                    {t("No steps are left. How should messages be delivered now?")}
-                </span>
-                <button class="primary" on:click=auto>
-                    {t("Auto")}
-                </button>
-                <button on:click=by_hand>{t("By hand")}</button>
-            </div>
-        </When>
-    }
+    view! { <When holds=has_own_start>{DETAILS.view(|details| (details.impossible_start)())}</When> }
 }
 
 /// The strip of an embed with its caption, or with the reason why its run waits. An exam hides the reason, which can
@@ -210,34 +175,9 @@ fn ExamHalt() -> impl IntoView {
     }
 }
 
-/// The text or question of the scenario while the run waits for the user, otherwise the caption.
+/// The text or question at which the run waits.
 #[component]
-fn NextNote() -> impl IntoView {
-    let page = use_page();
-    let is_caption = move |said: &String| page.read(Playback::captions).iter().any(|(_, caption)| caption == said);
-    // A violation has its own card, and the story editor shows the captions.
-    let waits = Memo::new(move |_| {
-        page.halt.with_some(|halt| match halt {
-            Halt::Violated => false,
-            Halt::Said(said) => !(page.shows_story_editor() && is_caption(said)),
-            Halt::Asked(_) => true,
-        })
-    });
-    let note = move || {
-        let is_halted = waits.get();
-        if page.is_drawing.get() {
-            view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any()
-        } else if is_halted {
-            view! { <HaltCard /> }.into_any()
-        } else {
-            view! { <CaptionLine /> }.into_any()
-        }
-    };
-    view! { <Anew view=note /> }
-}
-
-#[component]
-fn HaltCard() -> impl IntoView {
+pub fn HaltCard() -> impl IntoView {
     view! {
         <NoteBeforeHalt />
         <QuizCard />

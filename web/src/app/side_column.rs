@@ -12,7 +12,7 @@ use crate::text::language::t;
 pub fn SideColumn() -> impl IntoView {
     let page = use_page();
     view! {
-        <When holds=move || page.is_panel_open.get()>
+        <When holds=move || page.workspace.get().is_panel_open()>
             <aside class="side" aria-label=t("Side panel")>
                 <SidePanel />
             </aside>

@@ -26,7 +26,7 @@ use crate::text::common;
 use crate::text::language::t;
 use crate::timeline::transport::PlaygroundLink;
 use crate::whiteboard::session::StoryStore;
-use crate::whiteboard::strip_view::StoryStrip;
+use crate::whiteboard::strip_view::{StoryCaption, StoryStrip, StoryTab};
 use crate::whiteboard::view::{SavedWorkButton, StoryTitle, Whiteboard};
 use crate::whiteboard::{sandbox, story};
 
@@ -92,14 +92,20 @@ pub fn StorySession() -> impl IntoView {
     sandbox::follow(use_page(), STORE);
 }
 
-/// The editor under the sandbox.
+/// The caption field of the sandbox.
 #[component]
 pub fn SandboxStoryEditor() -> impl IntoView {
     // The field itself would swallow the sandbox's keys, and open the keyboard of a phone.
     if use_page().state::<StoryEditor>().wants_focus.take() {
         browser::focus_soon("story-strip");
     }
-    view! { <StoryStrip present=present_story /> }
+    view! { <StoryCaption /> }
+}
+
+/// The sandbox's tab with the stops of its story.
+#[component]
+pub fn SandboxStops() -> impl IntoView {
+    view! { <StoryTab present=present_story /> }
 }
 
 /// The button that opens the rules and the protocol settings. It says whether a rule is broken.

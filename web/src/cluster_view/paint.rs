@@ -49,8 +49,11 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         view.is_phone = cluster_screen.is_phone;
         view.is_board = playback.is_board(view.width);
         let has_card = playback.followed_message().is_some();
-        if has_card || playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer {
+        let is_read = playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer;
+        if has_card || is_read || page.is_in_workspace() {
             cluster_screen.shrink_to_fit(&moment, &mut view);
+        } else {
+            cluster_screen.reset_scale();
         }
         steer(motion, playback, &view, &|stop| page.adjust_moment(playback, stop));
         let mut continued = view;

@@ -1,4 +1,4 @@
-//! The row under the picture with all tools: the wall, the logs and the highlights.
+//! The tools of the picture: the wall, the logs and the highlights.
 
 use leptos::prelude::*;
 
@@ -16,22 +16,18 @@ use crate::text::language::t;
 pub fn PictureTools(#[prop(into)] ask: ViewFn, highlights: &'static str) -> impl IntoView {
     let page = use_page();
     view! {
-        <div class="picture-tools">
-            <DrawWallButton />
-            <LogTools ask />
-            <span class="space" />
-            <span class="by-hand" hidden=move || !page.fixed_times.get() title=t(texts::FIXED_TIMES_MEAN)>
-                <HandIcon />
-                <span>{t(texts::FIXED_TIMES)}</span>
-            </span>
-            <button
-                class="small"
-                aria-pressed=move || page.highlight.with(Option::is_some).to_string()
-                on:click=move |_| _ = page.command(Command::Highlight)
-            >
-                {t(highlights)}
-            </button>
-        </div>
+        <button
+            class="small"
+            aria-pressed=move || page.highlight.with(Option::is_some).to_string()
+            on:click=move |_| _ = page.command(Command::Highlight)
+        >
+            {t(highlights)}
+        </button>
+        <LogTools ask />
+        <span class="by-hand" hidden=move || !page.fixed_times.get() title=t(texts::FIXED_TIMES_MEAN)>
+            <HandIcon />
+            <span>{t(texts::FIXED_TIMES)}</span>
+        </span>
     }
 }
 

@@ -98,7 +98,7 @@ fn attach(page: Page, frame: NodeRef<html::Div>, group: NodeRef<svg::G>, access:
         watch_box(&frame, move |width, height| {
             // An earlier frame reports its removal after the next one exists.
             if watched.is_connected() {
-                page.try_update(|model| model.cluster_screen.resize(width, height));
+                page.try_update(|model| model.cluster_screen.resize(width, height, page.is_in_workspace()));
                 page.repaint();
             }
         });

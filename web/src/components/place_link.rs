@@ -67,7 +67,7 @@ pub fn BackLink() -> impl IntoView {
 }
 
 /// Returns true if a run with stops leads to the viewer, because it has no other way back, and subscribes to that.
-pub fn offers_story(page: Page) -> bool {
+fn offers_story(page: Page) -> bool {
     page.version.track();
     let has_back = page.activity().sandbox().is_none_or(|it| it.back.is_some());
     !has_back && matches!(page.layout.get(), Layout::Tools | Layout::Whiteboard) && page.can_open_in_viewer()
@@ -75,11 +75,11 @@ pub fn offers_story(page: Page) -> bool {
 
 /// The way from a run with stops to the viewer.
 #[component]
-pub fn ReadButton(#[prop(default = "quiet read-story")] class: &'static str) -> impl IntoView {
+pub fn ReadButton() -> impl IntoView {
     let page = use_page();
     view! {
         <When holds=move || offers_story(page)>
-            <button class=class title=t("Read from the start") on:click=move |_| page.open_in_viewer(0)>
+            <button class="quiet read-story" title=t("Read from the start") on:click=move |_| page.open_in_viewer(0)>
                 <span>{t("Read from the start")}</span>
             </button>
         </When>

@@ -207,6 +207,11 @@ pub fn width() -> f64 {
     window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default()
 }
 
+/// Returns the height of the window.
+pub fn height() -> f64 {
+    window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or_default()
+}
+
 /// Returns the fragment of the URL with its `#`, or an empty text.
 pub fn fragment() -> String {
     window().location().hash().unwrap_or_default()

@@ -74,7 +74,6 @@ pub fn TabButton(
     /// The id of its panel.
     #[prop(optional)]
     controls: Option<&'static str>,
-    #[prop(optional)] is_hidden: bool,
 ) -> impl IntoView {
     let key = move |event: KeyboardEvent| {
         let step = match event.key().as_str() {
@@ -91,7 +90,6 @@ pub fn TabButton(
             class="tab"
             role="tab"
             id=id
-            hidden=is_hidden
             aria-controls=controls
             aria-selected=move || is_on.get().to_string()
             tabindex=move || if is_on.get() { "0" } else { "-1" }

@@ -30,6 +30,8 @@ pub struct Screen {
     /// True if it is as narrow as a phone, and so is the window.
     pub is_phone: bool,
     canvas: Option<Canvas>,
+    /// The size of the window when the screen got its own.
+    window: (f64, f64),
     /// The number of steps by which the picture has shrunk.
     shrunk: i32,
     /// The places at which the servers come to rest.
@@ -72,14 +74,19 @@ impl Screen {
         (self.rest, self.slide) = Default::default();
     }
 
-    /// Gives it another size.
-    pub fn resize(&mut self, width: f64, height: f64) {
-        // A slide goes on if only a card below the picture has changed.
-        if width != self.size.0 || self.slide.is_none() {
+    /// Gives it another size. If `may_slide` is set, the servers slide to their new places, unless the whole window
+    /// has changed.
+    pub fn resize(&mut self, width: f64, height: f64, may_slide: bool) {
+        let window = (browser::width(), browser::height());
+        let slides = may_slide && window == self.window && self.is_visible();
+        // Any slide goes on if only a card below the picture has changed.
+        let continues = width == self.size.0 && self.slide.is_some();
+        if !slides && !continues {
             self.settle();
         }
+        self.window = window;
         self.size = (width, height);
-        self.shrunk = 0;
+        self.reset_scale();
         self.is_phone = width < PHONE && browser::width() < PHONE;
         self.picture.seating.height = 0.0;
     }
@@ -99,6 +106,11 @@ impl Screen {
             }
             self.shrunk += 1;
         }
+    }
+
+    /// Returns to one unit per pixel.
+    pub fn reset_scale(&mut self) {
+        self.shrunk = 0;
     }
 
     /// Shows a moment.
@@ -158,6 +170,8 @@ impl Screen {
 
     /// Returns the places in this frame, on the way to those at rest.
     fn seating(&mut self, rest: Seating, pass: Pass) -> Seating {
+        // Seatings of different widths would not slide, but `resize` has already decided about that.
+        self.rest.width = rest.width;
         if pass.slides && self.rest.slides_to(&rest) {
             self.slide = Some((self.picture.seating.clone(), pass.real));
         }

@@ -20,8 +20,9 @@ use crate::dom::{browser, scheduler};
 use crate::editor::{Draft, has_comments, line_now, step_of_line, time_of_step};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
-use crate::state::side_panel::{Panel, PanelId, scroll_to_top};
+use crate::state::side_panel::{Panel, scroll_to_top};
 use crate::state::tasks::Task;
+use crate::state::workspace::TEXT;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -101,14 +102,8 @@ pub fn toggle(page: Page) {
         return page.show_event_list();
     }
     page.show_panel(PANEL.id);
-    shown();
-    browser::focus_soon(super::field::ID);
-}
-
-/// Prepares the page for the editor. On a narrow page it is further down and needs the height.
-fn shown() {
     scroll_to_top();
-    browser::reveal("#tab-text");
+    browser::focus_soon(super::field::ID);
 }
 
 /// The state that the parts of the panel share.
@@ -135,10 +130,10 @@ pub struct Editor {
 
 /// The panel, as `app/side_panel.rs` lists it.
 pub const PANEL: Panel = Panel {
-    id: PanelId("text"),
+    id: TEXT,
     title: texts::TEXT,
     view: || view! { <EditorPanel /> }.into_any(),
-    open: |_| shown(),
+    open: |_| scroll_to_top(),
     needs: Some(Command::Rules),
 };
 

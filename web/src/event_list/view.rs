@@ -143,17 +143,13 @@ fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
     });
 }
 
-/// The width of the window from which the event list stands beside the picture, as in `styles/sandbox.css`.
-const BESIDE_PICTURE: f64 = 900.0;
-
 /// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
 /// scenario that waits for the reader leads by itself.
 fn selected(page: Page) -> Option<Arc<EventLine>> {
     let event = match page.focus.get().pinned {
         Some(Fact::Event(event)) => event,
         _ if page.playing.get() || page.halt.with(Option::is_some) => return None,
-        // A narrow page has the event list far below the picture and its own sentence.
-        _ if !page.is_embed && browser::width() < BESIDE_PICTURE => return None,
+        _ if page.workspace.get().card.is_some() => return None,
         _ => page.moment.get().0,
     };
     page.event_list.with(|event_list| event_list.lines.iter().rfind(|line| line.event == event).cloned())

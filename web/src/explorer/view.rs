@@ -222,7 +222,7 @@ fn open(page: Page, found: &Finding) {
     let named = scenario::parse(&found.scenario).ok().filter(|_| !labels.is_empty());
     let text = named.map_or_else(|| found.scenario.clone(), |parsed| labels.format(&parsed.scenario));
     page.dispatch(Task::OpenText(text, view));
-    page.panel.set(EVENT_LIST);
+    page.arrange(|workspace| workspace.tab = EVENT_LIST);
     // Playing would cancel a long seek to the beginning of the finding.
     if !browser::reduced_motion() && !page.with(Model::is_seeking) {
         page.play();

@@ -25,6 +25,7 @@ use crate::state::app_state::{Model, Page, Selection, use_page};
 use crate::state::highlight::{Highlight, HighlightNotes};
 use crate::state::keymap;
 use crate::state::keymap::Command;
+use crate::state::workspace::Fold;
 use crate::text::language::t;
 
 const ALL: [(Highlight, Command); 3] = [
@@ -76,6 +77,7 @@ pub fn look(page: Page, highlight: Option<Highlight>) {
     page.is_menu_open.set(false);
     if highlight.is_some() {
         page.show_tools();
+        page.arrange(|workspace| workspace.fold = Fold::Open);
     }
     page.highlight.set(highlight);
     say(page);

@@ -118,7 +118,7 @@ pub fn FirstDifferenceCard() -> impl IntoView {
         }
         let branch = page.read(|playback| playback.branches().iter().position(|branch| branch.scenario == before));
         Some(view! {
-            <div class="still" role="note">
+            <div class="run-warning" role="note">
                 <span>{t(says)}</span>
                 <div class="why-row">
                     {first

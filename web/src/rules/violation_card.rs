@@ -13,12 +13,14 @@ use super::text as texts;
 use super::{Side, ViolationFacts};
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
+use crate::dom::widgets::CloseButton;
 use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::playback::Playback;
 use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
+use crate::state::workspace::Card;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 
@@ -65,7 +67,7 @@ pub fn StallCard() -> impl IntoView {
     let ask = move |_| _ = stall.get_untracked().map(|warning| why(page, warning.what));
     view! {
         <When holds=move || stall.with(Option::is_some)>
-            <div class="still" role="note">
+            <div class="run-warning" role="note">
                 <span>{move || t(says())}</span>
                 {page
                     .embed_options
@@ -82,7 +84,7 @@ pub fn UnstableCard() -> impl IntoView {
     let cause = found(use_page(), |playback| playback.world().unstable());
     let card = |cause: &Unstable| {
         view! {
-            <div class="still" role="note">
+            <div class="run-warning" role="note">
                 <span>{t(stalls::unstable(cause))}</span>
             </div>
         }
@@ -100,7 +102,7 @@ pub fn ImpossibleStartCard() -> impl IntoView {
         let reason = logs.objection()?;
         let show = move |_| _ = page.dispatch(Task::OpenLink(logs.link()));
         Some(view! {
-            <div class="still" role="note">
+            <div class="run-warning" role="note">
                 <span>{t(reason.at_start())}</span>
                 {(!page.is_embed).then(|| view! { <button on:click=show>{t(common::POSSIBLE_LOGS)}</button> })}
             </div>
@@ -123,13 +125,48 @@ fn why(page: Page, what: Stall) {
 #[component]
 pub fn ViolationCard() -> impl IntoView {
     let page = use_page();
-    let facts = Memo::new(move |_| {
-        page.version.track();
-        page.cluster.with(|cluster| cluster.broken.first().and_then(|_| first_violation(page)))
-    });
+    let facts = watch_violation(page);
     let card =
         move || facts.get().filter(|_| !page.embed_options.exam).map(|facts| view! { <ConflictingFacts facts /> });
     view! { <Anew view=card /> }
+}
+
+/// The sentence of the first violation, for the place of the sandbox's caption.
+#[component]
+pub fn ViolationLine() -> impl IntoView {
+    let page = use_page();
+    let facts = watch_violation(page);
+    let has_card = move || page.workspace.get().card == Some(Card::Violation);
+    view! {
+        <div class="violation-line">
+            <b>{move || t(facts.with_some(|facts| texts::violated(title(facts.promise))))}</b>
+            <button hidden=has_card on:click=move |_| page.show_violation()>{t(common::WHY)}</button>
+            <ContinueButton />
+        </div>
+    }
+}
+
+/// The facts of the first violation, as a card of the side panel.
+#[component]
+pub fn ViolationPanel() -> impl IntoView {
+    let page = use_page();
+    let facts = watch_violation(page);
+    view! {
+        <section id="violation-card" class="card-place violation" aria-label=t(texts::VIOLATED) tabindex="-1">
+            <div class="violation-head">
+                <h3>{move || t(facts.with_some(|facts| texts::violated(title(facts.promise))))}</h3>
+                <CloseButton name="Close" close=move || page.close_violation() />
+            </div>
+            <Anew view=move || facts.get().map(|facts| view! { <FactLists facts /> }) />
+        </section>
+    }
+}
+
+fn watch_violation(page: Page) -> Memo<Option<ViolationFacts>> {
+    Memo::new(move |_| {
+        page.version.track();
+        page.cluster.with(|cluster| cluster.broken.first().and_then(|_| first_violation(page)))
+    })
 }
 
 fn first_violation(page: Page) -> Option<ViolationFacts> {
@@ -140,36 +177,48 @@ fn first_violation(page: Page) -> Option<ViolationFacts> {
     })
 }
 
-/// The two facts of a violation, and the lemmas that were broken before.
+/// The facts of a violation in a fold, with the button that goes on.
 #[component]
 fn ConflictingFacts(facts: ViolationFacts) -> impl IntoView {
     let page = use_page();
-    let ViolationFacts { promise, sides: [first, second], before, .. } = facts;
-    let lemmas = (!before.is_empty()).then(|| {
-        view! {
-            <p>{t(texts::BROKEN_LEMMAS)}</p>
-            <ul class="facts-of">{before.into_iter().map(|side| view! { <FactItem side /> }).collect_view()}</ul>
-        }
-    });
     // The facts close when the scenario shows a text or asks a question. A click opens them again.
     let open =
         move || page.is_embed || page.halt.with(|waits| waits.as_ref().is_none_or(|halt| *halt == Halt::Violated));
     view! {
-        <section class="fall" aria-label=t(texts::VIOLATED)>
+        <section class="violation" aria-label=t(texts::VIOLATED)>
             <details open=open>
-                <summary>{t(texts::violated(title(promise)))}</summary>
-                <ul class="facts-of">
-                    <FactItem side=first />
-                    <FactItem side=second words=texts::AND_YET />
-                </ul>
-                {lemmas}
+                <summary>{t(texts::violated(title(facts.promise)))}</summary>
+                <FactLists facts />
             </details>
             <When holds=move || page.halt.with(|waits| *waits == Some(Halt::Violated))>
-                <button class="primary" on:click=move |_| page.play()>
-                    {t(common::CONTINUE)}
-                </button>
+                <ContinueButton />
             </When>
         </section>
+    }
+}
+
+#[component]
+fn ContinueButton() -> impl IntoView {
+    let page = use_page();
+    view! { <button class="primary" on:click=move |_| page.play()>{t(common::CONTINUE)}</button> }
+}
+
+/// The two facts of a violation, and the lemmas that were broken before.
+#[component]
+fn FactLists(facts: ViolationFacts) -> impl IntoView {
+    let ViolationFacts { sides: [first, second], before, .. } = facts;
+    let lemmas = (!before.is_empty()).then(|| {
+        view! {
+            <p class="broken-lemmas">{t(texts::BROKEN_LEMMAS)}</p>
+            <ul class="facts-of">{before.into_iter().map(|side| view! { <FactItem side /> }).collect_view()}</ul>
+        }
+    });
+    view! {
+        <ul class="facts-of">
+            <FactItem side=first />
+            <FactItem side=second words=texts::AND_YET />
+        </ul>
+        {lemmas}
     }
 }
 

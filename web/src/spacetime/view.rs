@@ -19,7 +19,7 @@ use super::zoom::Zoom;
 use super::zoom_view;
 use crate::dom::flow::Anew;
 use crate::dom::resize::watch_box;
-use crate::dom::{browser, scheduler};
+use crate::dom::scheduler;
 use crate::drawing::emphasis::Fact;
 use crate::drawing::geometry::{Point, draw, scrub, tenths};
 use crate::drawing::painter::{Painter, point_in};
@@ -58,19 +58,13 @@ const TICKS: usize = 14;
 
 /// The diagram with its buttons.
 #[component]
-pub fn SpaceTimeDiagram(
-    /// Becomes true if a low window hides the diagram, or the tab of a narrow page.
-    hidden: RwSignal<bool>,
-) -> impl IntoView {
+pub fn SpaceTimeDiagram() -> impl IntoView {
     let (page, around) = (use_page(), NodeRef::<html::Div>::new());
     let DiagramState { size, room, .. } = page.state();
     around.on_load(move |around| {
         // On a narrow page the element can be invisible. It then has no size and is not painted.
-        watch_box(&around.clone(), move |width, height| {
+        watch_box(&around, move |width, height| {
             size.set((width, height));
-            // This is different if the whole section is hidden.
-            let has_section = || around.parent_element().is_some_and(|section| section.client_height() > 0);
-            hidden.try_set(width == 0.0 && has_section());
             room.set(spacetime::room(height - BELOW));
             scheduler::soon(move || page.repaint());
         });
@@ -83,22 +77,18 @@ pub fn SpaceTimeDiagram(
     }
 }
 
-/// Shows or hides the diagram. It can also be shown in a low window, which hides it by default.
-pub fn toggle(page: Page) {
-    let shows = page.diagram.get_untracked() && is_shown(page);
-    if !shows {
-        browser::set(&browser::root(), "data-diagram", "asked");
-    }
-    page.show_diagram(!shows);
-}
-
-/// The button that replaces the hidden diagram.
+/// The button that shows and hides the diagram.
 #[component]
-pub fn ShowDiagramButton() -> impl IntoView {
+pub fn DiagramButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <button class="small show-diagram" aria-label=t("Show the space-time diagram") on:click=move |_| toggle(page)>
-            {t("Space-time diagram")}
+        <button
+            class="show-diagram"
+            aria-label=t("Show the space-time diagram")
+            aria-expanded=move || page.workspace.get().shows_diagram().to_string()
+            on:click=move |_| page.toggle_diagram()
+        >
+            {t("Diagram")}
         </button>
     }
 }
@@ -120,7 +110,7 @@ fn ZoomButtons() -> impl IntoView {
             {button("Show later times", "›", |page| zoom_view::turn(page, 250))}
             {button("Show less time", "+", |page| zoom_view::zoom(page, -1, None))}
             {button("Show more time", "−", |page| zoom_view::zoom(page, 1, None))}
-            {button("Hide the space-time diagram", "×", |page| page.show_diagram(false))}
+            {button("Hide the space-time diagram", "×", |page| page.toggle_diagram())}
         </div>
     }
 }

@@ -30,17 +30,17 @@ use raft_sim_picture::mentions::Mention;
 use raft_sim_scenario::text::Text;
 
 use super::activity::{Activity, Layout, Sandbox, ShownAnswer};
-use super::embed_options::{EmbedOptions, Part};
+use super::embed_options::EmbedOptions;
 use super::highlight::Highlight;
-use super::layout::{was_diagram_open, was_panel_open};
+use super::layout::first_workspace;
 use super::open_game::OpenGame;
 use super::open_lesson::OpenLesson;
 use super::playback::{Bookmark, Pace};
 use super::popover::Popover;
 use super::progress::Tried;
 use super::quiz::Halt;
-use super::side_panel::{self, PanelId};
 use super::tasks::Hooks;
+use super::workspace::Workspace;
 use crate::dom::browser;
 use crate::dom::signal::assert_unsealed;
 use crate::drawing::ClusterState;
@@ -174,12 +174,8 @@ pub struct PageState {
     pub is_between_stops: RwSignal<bool>,
     /// The current announcement for screen readers.
     pub announcement: RwSignal<Text>,
-    /// True if the sandbox shows the side panel, and with it the tools of the picture and of time.
-    pub is_panel_open: RwSignal<bool>,
-    /// The selected panel.
-    pub panel: RwSignal<PanelId>,
-    /// True if the space-time diagram is visible.
-    pub diagram: RwSignal<bool>,
+    /// The open parts of the sandbox. [`Page::arrange`] changes them.
+    pub workspace: RwSignal<Workspace>,
     /// A counter that changes with the language. All texts are then written again.
     pub language: RwSignal<u32>,
     /// The actions that the user has tried.
@@ -250,9 +246,7 @@ impl Page {
             notice: RwSignal::new(None),
             is_between_stops: RwSignal::default(),
             announcement: RwSignal::default(),
-            is_panel_open: RwSignal::new(is_embed || was_panel_open()),
-            panel: RwSignal::new(side_panel::EVENT_LIST),
-            diagram: RwSignal::new(embed_options.shows(Part::Time) && (is_embed || was_diagram_open())),
+            workspace: RwSignal::new(first_workspace(is_embed, embed_options)),
             language: RwSignal::new(0),
             tried: RwSignal::default(),
             is_embed,

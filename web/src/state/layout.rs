@@ -11,8 +11,10 @@ use raft_sim_scenario::labels::Labelled;
 
 use super::activity::Layout;
 use super::app_state::Page;
-use super::embed_options::EmbedOptions;
+use super::embed_options::{EmbedOptions, Part};
+use super::workspace::{Diagram, Fold, Workspace};
 use crate::dom::browser;
+use crate::dom::signal::SetIfNew as _;
 
 /// The name under which the browser stores that the user uses the tools; `loader/chunks.js` reads it.
 const LAYOUT_KEY: &str = "layout";
@@ -20,17 +22,21 @@ const LAYOUT_KEY: &str = "layout";
 /// The name under which the browser stores that the user has opened the space-time diagram.
 const DIAGRAM_KEY: &str = "diagram";
 
-/// Returns true if the user had opened the space-time diagram.
-pub fn was_diagram_open() -> bool {
-    browser::stored(DIAGRAM_KEY).as_deref() == Some("open")
-}
-
-/// The name under which the browser stores that the user has opened the side panel.
+/// The name under which the browser stores that the user has opened or folded the side panel.
 const PANEL_KEY: &str = "panel";
 
-/// Returns true if the user had opened the side panel.
-pub fn was_panel_open() -> bool {
-    browser::stored(PANEL_KEY).as_deref() == Some("open")
+/// Returns the workspace at the start of a visit.
+pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
+    let fold = match browser::stored(PANEL_KEY).as_deref() {
+        _ if is_embed => Fold::Open,
+        Some("open") => Fold::Open,
+        Some(_) => Fold::Folded,
+        None => Fold::Automatic,
+    };
+    let has_diagram =
+        if is_embed { options.shows(Part::Time) } else { browser::stored(DIAGRAM_KEY).as_deref() == Some("open") };
+    let diagram = if has_diagram { Diagram::IfRoom } else { Diagram::Closed };
+    Workspace::new(browser::width(), browser::height(), fold, diagram)
 }
 
 /// Stores that the user works with the tools, so that later visits load them at the start.
@@ -77,17 +83,42 @@ impl Page {
         self.embed_options.for_run(self.needs_rows.get())
     }
 
-    /// Opens or closes the side panel, now and at the next visit.
+    /// Changes the workspace, and notifies its views if it differs.
+    pub fn arrange(&self, change: impl FnOnce(&mut Workspace)) {
+        let mut workspace = self.workspace.get_untracked();
+        change(&mut workspace);
+        self.workspace.set_if_new(workspace);
+    }
+
+    /// Returns true in the sandbox of the whole page.
+    pub fn is_in_workspace(&self) -> bool {
+        !self.is_embed && self.layout.get_untracked() == Layout::Tools
+    }
+
+    /// Gives the workspace the present size of the window.
+    pub fn measure_window(&self) {
+        self.arrange(|workspace| {
+            workspace.width = browser::width();
+            workspace.height = browser::height();
+        });
+    }
+
+    /// Opens or folds the side panel, now and at the next visit.
     pub fn toggle_side_panel(&self) {
-        // The card of a message covers the panel.
-        let opens = !self.is_panel_open.get_untracked() || self.followed.get_untracked().is_some();
+        let opens = !self.workspace.get_untracked().is_panel_open();
         browser::store(PANEL_KEY, if opens { "open" } else { "" });
-        if opens { self.open_side_panel() } else { self.is_panel_open.set(false) }
+        if opens { self.open_side_panel() } else { self.fold_side_panel() }
     }
 
     /// Shows or hides the space-time diagram, now and at the next visit.
-    pub fn show_diagram(&self, shows: bool) {
+    pub fn toggle_diagram(&self) {
+        let workspace = self.workspace.get_untracked();
+        let is_behind_sheet = !self.is_embed && workspace.has_sheet();
+        if is_behind_sheet {
+            self.fold_side_panel();
+        }
+        let shows = is_behind_sheet || !workspace.shows_diagram();
         browser::store(DIAGRAM_KEY, if shows { "open" } else { "" });
-        self.diagram.set(shows);
+        self.arrange(|workspace| workspace.set_diagram(shows));
     }
 }

@@ -23,6 +23,7 @@ pub mod playback;
 pub mod quiz;
 pub mod quiz_text;
 pub mod tuning;
+pub mod workspace;
 
 pub use raft_library::{rule_topics, scenarios};
 

@@ -24,7 +24,6 @@ use raft_sim_scenario::{Action, Scenario};
 use super::activity::{Activity, Layout, Sandbox};
 use super::app_state::Page;
 use super::playback::Playback;
-use super::story_editor::StoryEditor;
 use crate::dom::browser;
 
 /// The run in Auto, as the user left it for the whiteboard.
@@ -175,7 +174,7 @@ impl Page {
     }
 
     fn is_at_end_of_sandbox_story(&self) -> bool {
-        self.state::<StoryEditor>().is_wanted.get_untracked() && !self.labelled().is_drawn() && !self.has_later_steps()
+        self.workspace.get_untracked().edits_story() && !self.labelled().is_drawn() && !self.has_later_steps()
     }
 
     fn has_later_steps(&self) -> bool {

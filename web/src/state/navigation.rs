@@ -18,8 +18,8 @@ use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_m
 use super::app_state::Page;
 use super::layout::remember_tools;
 use super::playback::{OpenStep, Playback};
-use super::side_panel::EVENT_LIST;
 use super::tasks::Task;
+use super::workspace::{FIRST_TAB, STOPS};
 use crate::dom::signal::SetIfNew as _;
 
 /// The link by which a run was opened. The URL keeps its short form until the run changes.
@@ -52,7 +52,7 @@ impl Page {
             self.is_presenting.set_if_new(false);
         }
         if activity.layout(false) != Layout::Tools {
-            self.panel.set_if_new(EVENT_LIST);
+            self.arrange(|workspace| workspace.tab = if workspace.edits_story() { STOPS } else { FIRST_TAB });
             self.popover.set_if_new(None);
             self.highlight.set_if_new(None);
         }

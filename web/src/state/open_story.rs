@@ -14,7 +14,6 @@ use raft_sim_scenario::{Network, text};
 use super::activity::{Activity, Mode, Sandbox, Tools, stop_name};
 use super::app_state::Page;
 use super::playback::{OpenStep, StoryCommand, is_story};
-use super::story_editor::StoryEditor;
 use crate::dom::browser;
 
 impl Page {
@@ -71,7 +70,7 @@ impl Page {
         let mut sandbox = Sandbox::editing(saved_story);
         if !self.labelled().is_drawn() {
             sandbox = sandbox.off_whiteboard();
-            self.state::<StoryEditor>().is_wanted.set(true);
+            self.set_edits_story(true);
         }
         self.leave_viewer_for(sandbox.into());
     }

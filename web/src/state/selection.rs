@@ -95,7 +95,7 @@ impl Page {
         // A click on a server opens its menu, and must not take the sliders away.
         let keeps_settings = selection.server().is_some() && menu == Menu::Open && self.shows_panel(SETTINGS);
         if !keeps_settings {
-            self.panel.set(DETAILS);
+            self.arrange(|workspace| workspace.tab = DETAILS);
         }
         self.is_menu_open.set(menu == Menu::Open && self.has_menu(selection));
         self.refresh();

@@ -4,23 +4,11 @@ use leptos::prelude::*;
 
 use super::app_state::Page;
 use super::keymap::Command;
+use super::workspace::{Card, Workspace};
+use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 
-/// The width from which the side panel is beside the picture. `styles/sandbox.css` has the same value.
-const MIN_SIDE_BY_SIDE_WIDTH: f64 = 900.0;
-
-/// The name of a panel. The id of its tab is `tab-` and this name.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct PanelId(pub &'static str);
-
-/// The panel with the settings.
-pub const SETTINGS: PanelId = PanelId("settings");
-/// The panel with the event list.
-pub const EVENT_LIST: PanelId = PanelId("story");
-/// The panel with the details of the selected object.
-pub const DETAILS: PanelId = PanelId("details");
-/// The editor for the user's program.
-pub const PROGRAM: PanelId = PanelId("program");
+pub use super::workspace::{DETAILS, EVENT_LIST, PROGRAM, PanelId, SETTINGS};
 
 /// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
 ///
@@ -73,43 +61,70 @@ pub fn scroll_to_top() {
 }
 
 impl Page {
+    /// Returns the chosen tab, and subscribes to the workspace.
+    pub fn tab(&self) -> PanelId {
+        self.workspace.get().tab
+    }
+
     /// Returns true if the side panel is open with this panel.
     pub fn shows_panel(&self, id: PanelId) -> bool {
-        let is_covered = self.followed.get_untracked().is_some();
-        self.is_panel_open.get_untracked() && !is_covered && self.panel.get_untracked() == id
+        self.workspace.get_untracked().shows_tab(id)
     }
 
-    /// Opens the side panel with this panel.
+    /// Goes to the sandbox, and opens its side panel with this panel.
     pub fn show_panel(&self, id: PanelId) {
         self.show_tools();
-        self.panel.set(id);
-        self.open_side_panel();
+        self.open_tab(id);
     }
 
-    /// Opens the side panel. On a narrow page it is below the picture, so the page scrolls there.
-    pub fn open_side_panel(&self) {
-        self.forget_card();
-        if !self.is_panel_open.get_untracked() {
+    /// Brings a tab into view, and closes the card that covers it.
+    pub fn open_tab(&self, id: PanelId) {
+        if !self.is_embed {
+            self.forget_card();
+        }
+        if !self.workspace.get_untracked().is_panel_open() {
             self.is_menu_open.set(false);
-            self.is_panel_open.set(true);
         }
-        // The settings share the screen with the picture.
-        if !self.is_embed && !self.shows_panel(SETTINGS) && browser::width() < MIN_SIDE_BY_SIDE_WIDTH {
-            browser::reveal(".tale");
-        }
+        self.arrange(|workspace| workspace.open_tab(id));
+    }
+
+    /// Opens the side panel with its chosen tab.
+    pub fn open_side_panel(&self) {
+        self.open_tab(self.workspace.get_untracked().tab);
+    }
+
+    /// Folds the side panel. A followed message and a highlight end, because their texts are in it.
+    pub fn fold_side_panel(&self) {
+        self.forget_card();
+        self.highlight.set_if_new(None);
+        self.arrange(Workspace::fold_panel);
+        self.refresh();
+    }
+
+    /// Opens the card with the facts of the first violation.
+    pub fn show_violation(&self) {
+        self.forget_card();
+        self.arrange(|workspace| workspace.card = Some(Card::Violation));
+        browser::focus_soon("violation-card");
+    }
+
+    /// Closes that card, and moves the focus to the header's button that opens it again.
+    pub fn close_violation(&self) {
+        self.arrange(|workspace| workspace.close_card(Card::Violation));
+        browser::focus("open-violation");
     }
 
     /// Returns to the event list and focuses its tab.
     pub fn show_event_list(&self) {
-        self.panel.set(EVENT_LIST);
+        self.arrange(|workspace| workspace.tab = EVENT_LIST);
         browser::focus(&EVENT_LIST.tab());
     }
 
     /// Shows the event list instead of the details, because nothing is selected.
     pub fn leave_details(&self) {
-        self.panel.update(|panel| {
-            if *panel == DETAILS {
-                *panel = EVENT_LIST;
+        self.arrange(|workspace| {
+            if workspace.tab == DETAILS {
+                workspace.tab = EVENT_LIST;
             }
         });
     }

@@ -6,12 +6,11 @@ use leptos::prelude::*;
 
 use super::activity::Layout;
 use super::app_state::Page;
+use super::workspace::Fold;
 
-/// The state of the editor, which outlives a switch between Auto and By hand.
+/// The state of the editor while its code loads.
 #[derive(Default)]
 pub struct StoryEditor {
-    /// True if the user has asked for it, or works on a saved story.
-    pub is_wanted: RwSignal<bool>,
     /// True from a click on its button until its code has arrived.
     pub wants_focus: Cell<bool>,
 }
@@ -26,16 +25,22 @@ impl Page {
 
     /// Returns true if the sandbox shows the editor, and subscribes to that.
     pub fn shows_story_editor(&self) -> bool {
-        self.state::<StoryEditor>().is_wanted.get() && self.takes_captions()
+        self.workspace.get().edits_story() && self.takes_captions()
+    }
+
+    /// Adds the editor to the sandbox, or removes it.
+    pub fn set_edits_story(&self, edits_story: bool) {
+        self.arrange(|workspace| workspace.set_edits_story(edits_story && !self.is_embed));
     }
 
     /// Pauses and opens the editor, or closes it.
     pub fn toggle_story_editor(&self) {
-        let editor = self.state::<StoryEditor>();
-        let opens = !editor.is_wanted.get_untracked();
-        editor.wants_focus.set(opens);
-        editor.is_wanted.set(opens);
+        let opens = !self.workspace.get_untracked().edits_story();
+        self.state::<StoryEditor>().wants_focus.set(opens);
+        self.set_edits_story(opens);
         if opens {
+            // An open card stays, because the first stop can be about it.
+            self.arrange(|workspace| workspace.fold = Fold::Open);
             self.pause();
         }
     }

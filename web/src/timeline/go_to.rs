@@ -11,6 +11,7 @@ use raft_sim_engine::timeline::go_to::{Goal, Progress, Stop};
 use raft_sim_scenario::{parse_time, read_condition};
 
 use super::text as texts;
+use super::transport::NextListedEventButton;
 use crate::components::popover::PopoverCard;
 use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
@@ -132,6 +133,7 @@ pub fn GoToCard() -> impl IntoView {
             <ConditionForm />
             <SearchStatus />
             <div class="row">
+                {(!page.is_embed).then(|| view! { <NextListedEventButton /> })}
                 <button on:click=move |_| _ = page.dispatch(Task::Compare)>{t(texts::COMPARE)}</button>
             </div>
         </PopoverCard>

@@ -7,7 +7,7 @@ use raft_sim_scenario::text;
 
 use crate::dom::browser;
 use crate::dom::events::on_window;
-use crate::dom::flow::{Anew, When};
+use crate::dom::flow::Anew;
 use crate::dom::icons::UndoIcon;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::state::app_state::use_page;
@@ -17,12 +17,11 @@ use crate::state::undo::{self, Surprise, UndoState};
 use crate::text::common::{self, moment};
 use crate::text::language::t;
 
-/// The button. It appears with the first change, and stays after the last Undo so that it keeps the focus.
+/// The button. The sandbox always has it, so that the first change moves no other button.
 #[component]
 pub fn UndoButton() -> impl IntoView {
     let page = use_page();
     view! {
-        <When holds=move || undo::is_possible(page, Travel::Undo) || undo::is_possible(page, Travel::Redo)>
             <button
                 class="icon"
                 id="undo"
@@ -34,7 +33,6 @@ pub fn UndoButton() -> impl IntoView {
             >
                 <UndoIcon />
             </button>
-        </When>
     }
 }
 

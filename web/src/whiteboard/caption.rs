@@ -7,11 +7,9 @@ use raft_sim_scenario::Action;
 use raft_sim_scenario::pointer::Pointer;
 
 use super::{sandbox, session};
-use crate::dom::signal::SetIfNew as _;
 use crate::state::app_state::Page;
 use crate::state::playback::Playback;
 use crate::state::playback::undo::Checkpoint;
-use crate::state::story_editor::StoryEditor;
 use crate::state::undo;
 
 /// A caption that the author can type.
@@ -126,6 +124,6 @@ fn edit(page: Page, change: impl FnMut(&mut Editor)) {
     session::edit_caption(page, change);
     // Whoever captions a timed run by hand goes on with it in Auto. Of a drawn story, Auto only plays a copy.
     if !page.labelled().is_drawn() && page.scenario().goals.is_empty() {
-        page.state::<StoryEditor>().is_wanted.set_if_new(true);
+        page.set_edits_story(true);
     }
 }

@@ -76,6 +76,8 @@ pub(super) fn centre_current(page: Page, list: &'static str) {
             if let Some((list, item)) = browser::find(list).zip(item) {
                 let margin = f64::from(list.client_width() - item.client_width()) / 2.0;
                 list.set_scroll_left((js::number(&item, "offsetLeft") - margin) as i32);
+                let margin = f64::from(list.client_height() - item.client_height()) / 2.0;
+                list.set_scroll_top((js::number(&item, "offsetTop") - margin) as i32);
             }
         });
     });

@@ -12,6 +12,7 @@ use crate::state::app_state::Page;
 use crate::state::playback::Playback;
 use crate::state::playback::undo::Travel;
 use crate::state::undo;
+use crate::state::workspace::STOPS;
 
 /// Undoes or redoes the last change of the sandbox. The session notices any other change by itself, but would take a
 /// missing caption for a loss, and could not bring its draft back.
@@ -50,8 +51,8 @@ pub fn follow(page: Page, store: StoryStore) {
     react(move || {
         let head = text!("This story is not saved.");
         match why_unsaved.get() {
-            // The editor has the same warning.
-            Some(_) if untrack(|| page.shows_story_editor()) => {}
+            // That tab has the same warning.
+            Some(_) if page.shows_panel(STOPS) => {}
             Some(why) => page.inform(head, why),
             None => page.notice.update(|notice| _ = notice.take_if(|notice| notice.head == head)),
         }

@@ -11,29 +11,27 @@ use super::notes_view::{StoryNotes, is_flagged};
 use super::revise_view::{HistoryButtons, ReviseRow, centre_current};
 use super::stops::{self, ListedStop};
 use super::story::{self, steps_done};
+use super::text as texts;
 use super::view::SavedWorkButton;
-use super::{sandbox, text as texts};
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::state::share_form::Form;
 use crate::text::language::{authored, t};
 
-/// The caption and the strip. `present` starts a presentation of the story.
+/// The caption and the strip of the whiteboard. `present` starts a presentation of the story.
 #[component]
 pub fn StoryStrip(present: fn(Page)) -> impl IntoView {
     let page = use_page();
-    let is_sandbox = sandbox::is_open(page);
     stops::follow(page);
     view! {
         <section id="story-strip" class="story-strip" aria-label=t("Captions and stops") tabindex="-1">
             <StoryNotes />
-            // The sandbox has its scrub bar and its own Undo instead.
-            {(!page.is_embed && !is_sandbox).then(|| view! { <ReviseRow /> })}
-            <CaptionRow is_sandbox />
+            {(!page.is_embed).then(|| view! { <ReviseRow /> })}
+            <CaptionRow />
             <When holds=move || has_stops(page)>
                 <div class="stops-row">
-                    <Stops is_sandbox />
+                    <Stops is_sandbox=false />
                     {(!page.is_embed).then(|| view! { <UsesOfStops present /> })}
                 </div>
             </When>
@@ -41,9 +39,38 @@ pub fn StoryStrip(present: fn(Page)) -> impl IntoView {
     }
 }
 
+/// The caption alone, for its place in the sandbox.
+#[component]
+pub fn StoryCaption() -> impl IntoView {
+    stops::follow(use_page());
+    view! {
+        <section id="story-strip" class="story-field" aria-label=t("Captions and stops") tabindex="-1">
+            <StopCaption />
+        </section>
+    }
+}
+
+/// The stops with their buttons, for a tab of the sandbox.
+#[component]
+pub fn StoryTab(present: fn(Page)) -> impl IntoView {
+    view! {
+        <div class="story-tab">
+            <StoryNotes />
+            <div class="story-turns">
+                <TurnButton is_forward=false />
+                <TurnButton is_forward=true />
+                <span class="space" />
+                <SavedWorkButton />
+            </div>
+            <Stops is_sandbox=true />
+            <UsesOfStops present />
+        </div>
+    }
+}
+
 /// The caption, with the buttons that go through the story.
 #[component]
-fn CaptionRow(is_sandbox: bool) -> impl IntoView {
+fn CaptionRow() -> impl IntoView {
     let page = use_page();
     view! {
         <div class="caption-row">
@@ -53,7 +80,6 @@ fn CaptionRow(is_sandbox: bool) -> impl IntoView {
                 <TurnButton is_forward=true />
             </When>
             {(page.is_embed && !page.embed_options.readonly).then(|| view! { <HistoryButtons /> })}
-            {is_sandbox.then(|| view! { <SavedWorkButton /> })}
         </div>
     }
 }

@@ -32,7 +32,6 @@ use crate::state::app_state::{Model, Page, Selection};
 use crate::state::comparison::LinkedEnd;
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
-use crate::state::story_editor::StoryEditor;
 use crate::state::variant::OpenVariant;
 use crate::state::{first_run, scenarios, side_panel};
 use crate::text::language::{authored, in_language};
@@ -140,7 +139,7 @@ fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -
     let position =
         stop_position(stop, stops).ok_or_else(|| Obstacle::Refused(Refusal::Stop { found: stop.into(), stops }))?;
     page.notice.set(None);
-    page.state::<StoryEditor>().is_wanted.set(false);
+    page.set_edits_story(false);
     page.enter(Activity::of_run(&route, sandbox, RunKind::Other, false));
     page.replace_run(run, Time::ZERO, false);
     restore_branches(page, left);
@@ -194,7 +193,7 @@ fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option
     if kind == RunKind::Home {
         page.tried.update(|tried| tried.recall(&run.scenario));
     }
-    page.state::<StoryEditor>().is_wanted.set(route.saved_story.is_some() && !run.is_drawn());
+    page.set_edits_story(route.saved_story.is_some() && !run.is_drawn());
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
     page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
     go_to_event(page, &view, is_drawn);

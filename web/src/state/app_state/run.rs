@@ -122,6 +122,7 @@ impl Page {
             model.unedited = Some(model.playback.labelled());
             model.painter.forget();
             model.cluster_screen.settle();
+            model.cluster_screen.reset_scale();
             model.opened_runs += 1;
         });
         self.adapt_playback();

@@ -1,0 +1,138 @@
+//! The place under the picture: the caption, or the one thing that matters more at this moment.
+
+use leptos::prelude::*;
+
+use crate::app::chunks::TOOLS;
+use crate::app::main_area::{HaltCard, StartWarning};
+use crate::cluster_view::text::DRAW_NOW;
+use crate::dom::flow::{Anew, When};
+use crate::dom::signal::WithSome as _;
+use crate::dom::{browser, scheduler};
+use crate::event_list::caption_view::CaptionLine;
+use crate::exercise::view::ExerciseCard;
+use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationLine};
+use crate::state::app_state::{Page, use_page};
+use crate::state::playback::Playback;
+use crate::state::quiz::Halt;
+use crate::text::language::t;
+
+/// The main content of the place, in the order of precedence.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Line {
+    HowToDraw,
+    /// A text or question of the scenario.
+    Halt,
+    /// The field of the story editor.
+    Field,
+    Violation,
+    Stall,
+    Unstable,
+    /// An exercise has its task instead of captions.
+    Task,
+    Caption,
+}
+
+/// The place. It has a fixed height, unless it holds a task or a question.
+#[component]
+pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
+    let page = use_page();
+    let line = Memo::new(move |_| choose_line(page, is_violation_new.get()));
+    let holds = move || {
+        if has_task(page) {
+            "task"
+        } else if line.get() == Line::Halt || is_at_script_end(page) {
+            "question"
+        } else if matches!(line.get(), Line::Caption | Line::Stall | Line::Unstable) {
+            "caption"
+        } else {
+            "notice"
+        }
+    };
+    let content = move || match line.get() {
+        Line::HowToDraw => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
+        Line::Halt => view! { <HaltCard /> }.into_any(),
+        // The caption still stresses the things that it names.
+        Line::Field => view! { <div hidden><CaptionLine /></div> }.into_any(),
+        Line::Violation => view! { <ViolationLine /> }.into_any(),
+        Line::Stall => view! { <StallCard /> }.into_any(),
+        Line::Unstable => view! { <UnstableCard /> }.into_any(),
+        Line::Task => view! { <StartWarning /> }.into_any(),
+        Line::Caption => view! { <StartWarning /><CaptionLine /> }.into_any(),
+    };
+    view! {
+        // Long texts scroll here, also by keyboard.
+        <div class="notes caption-place" data-holds=holds tabindex="0">
+            <RulesOffBanner />
+            <ExerciseCard />
+            <Anew view=content />
+            <ScriptEndCard />
+            <When holds=move || page.shows_story_editor()>{TOOLS.view(|tools| (tools.story_editor)())}</When>
+        </div>
+    }
+}
+
+fn choose_line(page: Page, is_violation_new: bool) -> Line {
+    if page.is_drawing.get() {
+        Line::HowToDraw
+    } else if waits_at_text(page) {
+        Line::Halt
+    } else if page.shows_story_editor() {
+        Line::Field
+    } else if is_violation_new {
+        Line::Violation
+    } else if page.watch(|playback| playback.world().stall().is_some()) {
+        Line::Stall
+    } else if page.watch(|playback| playback.world().unstable().is_some()) {
+        Line::Unstable
+    } else if has_task(page) {
+        Line::Task
+    } else {
+        Line::Caption
+    }
+}
+
+/// Returns true if the run waits at a question, or at a text that the story editor does not show.
+fn waits_at_text(page: Page) -> bool {
+    let is_caption = |said: &String| page.read(Playback::captions).iter().any(|(_, caption)| caption == said);
+    page.halt.with_some(|halt| match halt {
+        Halt::Violated => false,
+        Halt::Said(said) => !(page.shows_story_editor() && is_caption(said)),
+        Halt::Asked(_) => true,
+    })
+}
+
+fn has_task(page: Page) -> bool {
+    page.watch(|playback| !playback.scenario().goals.is_empty())
+}
+
+fn is_at_script_end(page: Page) -> bool {
+    page.halt.with(Option::is_none) && page.watch(Playback::is_stranded)
+}
+
+/// The choice of how to deliver messages after the last step of a scenario that delivers each one itself.
+#[component]
+fn ScriptEndCard() -> impl IntoView {
+    let page = use_page();
+    let auto = move |_| {
+        page.let_flow();
+        browser::focus("play");
+    };
+    let by_hand = move |_| {
+        page.go_by_hand();
+        // The switch exists only after the layout has changed.
+        scheduler::later(50, || browser::focus_soon("mode"));
+    };
+    view! {
+        <When holds=move || is_at_script_end(page)>
+            <div class="script-end" role="group" aria-labelledby="script-end">
+                <span id="script-end" role="status">
+                    {t("No steps are left. How should messages be delivered now?")}
+                </span>
+                <button class="primary" on:click=auto>
+                    {t("Auto")}
+                </button>
+                <button on:click=by_hand>{t("By hand")}</button>
+            </div>
+        </When>
+    }
+}

@@ -1,0 +1,74 @@
+//! The sandbox as one workspace with fixed places. `state/workspace.rs` decides what is open.
+
+mod caption_place;
+mod time_place;
+mod violation;
+
+use leptos::prelude::*;
+use leptos::web_sys::Element;
+
+use super::bars::Controls;
+use super::header::PageHeader;
+use super::main_area::MainArea;
+use super::side_column::SideColumn;
+use crate::dom::browser;
+use crate::dom::signal::react;
+use crate::state::activity::Layout;
+use crate::state::app_state::{Page, use_page};
+use crate::state::playback::Playback;
+use crate::state::workspace::{Card, PanelPlace, WindowShape, Workspace};
+use caption_place::CaptionPlace;
+use time_place::TimePlace;
+
+/// The places of the sandbox.
+#[component]
+pub fn WorkspaceParts() -> impl IntoView {
+    let page = use_page();
+    follow_run(page);
+    let is_violation_new = violation::follow(page);
+    view! {
+        <PageHeader layout=Layout::Tools />
+        <MainArea>
+            <CaptionPlace is_violation_new />
+        </MainArea>
+        <SideColumn />
+        <TimePlace />
+        <Controls />
+    }
+}
+
+/// Writes the attributes from which the style sheet sizes the places.
+pub fn write_attributes(root: &Element, workspace: Workspace) {
+    let window = match workspace.shape() {
+        WindowShape::Wide => "wide",
+        WindowShape::Low => "low",
+        WindowShape::Narrow => "narrow",
+    };
+    let panel = match workspace.panel_place() {
+        PanelPlace::Folded => "folded",
+        PanelPlace::Column => "column",
+        PanelPlace::WideColumn => "wide column",
+        PanelPlace::Sheet => "sheet",
+        PanelPlace::TallSheet => "tall sheet",
+    };
+    browser::set(root, "data-window", window);
+    browser::set(root, "data-panel", panel);
+    browser::set_or_remove(root, "data-charts", workspace.shows_charts().then_some(""));
+    browser::set_or_remove(root, "data-diagram", workspace.shows_diagram().then_some(""));
+}
+
+/// Tells the workspace about the parts of the run that need room.
+fn follow_run(page: Page) {
+    react(move || {
+        let has_charts = page.watch(Playback::has_load_series);
+        let servers = page.roster.with(|roster| roster.servers.len());
+        page.arrange(|workspace| {
+            workspace.servers = servers;
+            workspace.set_has_charts(has_charts);
+        });
+    });
+    react(move || match page.followed.get() {
+        Some(_) => page.arrange(|workspace| workspace.card = Some(Card::Selection)),
+        None => page.arrange(|workspace| workspace.close_card(Card::Selection)),
+    });
+}
