@@ -8,6 +8,7 @@ use raft_sim_engine::checks::stability::Unstable;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::narration::{stalls, title};
 use raft_sim_explain::why::Question;
+use raft_sim_scenario::text;
 
 use super::text as texts;
 use super::{Side, ViolationFacts};
@@ -139,9 +140,12 @@ pub fn ViolationLine() -> impl IntoView {
     let has_card = move || page.workspace.get().card == Some(Card::Violation);
     view! {
         <div class="violation-line">
-            <b>{move || t(facts.with_some(|facts| texts::violated(title(facts.promise))))}</b>
+            <b>{move || t(facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.promise))))}</b>
             <button hidden=has_card on:click=move |_| page.show_violation()>{t(common::WHY)}</button>
-            <ContinueButton />
+            // After the last step of a script, the next line asks how to go on.
+            <When holds=move || page.halt.with(Option::is_some) || !page.watch(Playback::is_stranded)>
+<ContinueButton />
+</When>
         </div>
     }
 }
