@@ -31,11 +31,12 @@ test("a sandbox of 0.1.6 opens at its moment, with the public URL", async (t) =>
   assert.match(await page.locator("#share-link").inputValue(), /^https:\/\/school\.example\/raft\/#s2\./);
 });
 
-// The endings are those that the viewer of 0.1.7 shows.
+// The endings are those that the viewer of 0.1.7 shows. The story of 0.1.8 has `ends-at-stop`.
 for (const [release, caption, draft, ending] of [
   ["0.1.5", "The leader is down.", null, [1_301_606, "c33894f3569ffef8"]],
   ["0.1.6", "The leader is quiet.", "Half a ", [1_000_000, "d66656158e924f3f"]],
   ["0.1.7", "The write is on its way.", "Half a ", [1_112_006, "eb10406737ebedcf"]],
+  ["0.1.8", "The client still waits.", "Half a ", [1_005_000, "136004846be60220"]],
 ]) {
   test(`a story of ${release} has its caption and draft, and keeps its ending when it is reworded`, async (t) => {
     const page = await continueFrom(t, release);

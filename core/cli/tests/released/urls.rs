@@ -1,5 +1,6 @@
-//! The forms of URLs that versions 0.1.5 to 0.1.7 wrote.
+//! The forms of URLs that versions 0.1.5 to 0.1.8 wrote.
 
+use raft_core::Time;
 use raft_library::stories::TOPICS;
 use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route, Workload};
@@ -19,6 +20,13 @@ fn a_link_to_a_stop_opens_the_same_state() {
 }
 
 #[test]
+fn a_story_that_ends_at_its_stop_does_not_wait_for_its_write() {
+    let link = format!("{}&stop=end", include_str!("files/story-ends-at-stop.txt").trim());
+    let state: Value = serde_json::from_str(&raftlab(["run", "--state", &link])).expect("JSON");
+    assert_eq!(state["digest"], "688ca908ab3217af");
+}
+
+#[test]
 fn a_url_has_the_same_route() {
     let story = Route::parse(STORY).expect("a story");
     let saved_story = format!("{STORY}&in=board&story=1f3a");
@@ -28,6 +36,7 @@ fn a_url_has_the_same_route() {
         ("#library", Place::Library(String::new()).into()),
         ("#demo=terms&stop=end", Route { stop: Some("end".into()), ..Place::Demo("terms".into()).into() }),
         ("#src=a.raft&stop=2", Route { stop: Some("2".into()), ..Place::Src("a.raft".into()).into() }),
+        ("#sandbox&until=3s", Route { compared_until: Some(Time(3_000_000)), ..Place::FreePlay.into() }),
         (saved_story.as_str(), Route { frame: Some(Frame::Board), saved_story: Some("1f3a".into()), ..story }),
     ] {
         assert_eq!(Route::parse(url), Ok(route), "{url}");

@@ -1,4 +1,4 @@
-//! The JSON of `raftlab why` in version 0.1.7. Its sentences and figures may improve, but its keys and types stay.
+//! The JSON of `raftlab why` in 0.1.7 and 0.1.8. Its sentences and figures may improve, but its keys and types stay.
 
 use serde_json::Value;
 
@@ -8,8 +8,10 @@ use super::raftlab;
 fn the_answer_about_slow_writes_keeps_its_keys_and_their_types() {
     let printed = raftlab(["why", "tests/released/files/slow-writes.raft", "Why are writes slow?", "--json"]);
     let answer: Value = serde_json::from_str(&printed).expect("JSON");
-    let released = serde_json::from_str(include_str!("files/slow-writes.json")).expect("JSON");
-    check_shape(&answer, &released, "answer");
+    for released in [include_str!("files/slow-writes.json"), include_str!("files/slow-writes-with-causes.json")] {
+        check_shape(&answer, &serde_json::from_str(released).expect("JSON"), "answer");
+    }
+    assert_eq!(answer["causes"], serde_json::json!(["limits"]));
     assert_eq!(answer["load"], 200);
     assert_eq!(answer["keeps_up"], false);
 }
