@@ -1,10 +1,12 @@
 // Every state of the page passes the checks of axe, also on a phone and with forced colours.
 
+import assert from "node:assert/strict";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { button, leader, pause, skipElection } from "./lib/play.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
 
@@ -42,7 +44,7 @@ describe("axe is silent, light and dark", () => {
       await act(page);
       await pause(page);
       if (isDialog) await page.getByRole("dialog").waitFor();
-      await frames(page);
+      assert.deepEqual(await screenFaults(page), []);
       await axe(page);
       // The dark scheme changes only colours.
       await page.emulateMedia({ colorScheme: "dark" });

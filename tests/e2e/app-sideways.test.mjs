@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { atRest } from "./lib/picture.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
 
@@ -20,20 +21,6 @@ const PLACES = [
   { hash: "#demo=leader-crash&at=585ms", caption: ".notes .says", controls: ".bar .play" },
 ];
 
-/** Runs in the page, and returns the parts that are covered or not wholly in the window. */
-function hidden(parts) {
-  const isHidden = (part) => {
-    const { left, top, right, bottom } = part.getBoundingClientRect();
-    const isOutside = left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
-    // In a chapter, each server lies under the transparent button that inspects it.
-    const ownButton = `Inspect: ${part.closest(".server")?.id.replace("server-", "S")}`;
-    const stack = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
-    const above = stack.find((element) => element.ariaLabel !== ownButton);
-    return isOutside || !(part.closest(".picture-box") ?? part).contains(above);
-  };
-  return parts.filter(isHidden).map((part) => part.outerHTML.slice(0, 70));
-}
-
 test("the servers, the caption and the way on are in a low window together", async (t) => {
   const page = await openPage(t, { viewport: WINDOWS[0], reducedMotion: "reduce" });
   for (const { hash, caption, controls } of PLACES) {
@@ -47,7 +34,7 @@ test("the servers, the caption and the way on are in a low window together", asy
       const picture = await page.locator(".picture-box").boundingBox();
       const text = await page.locator(caption).boundingBox();
       assert.ok(text.x >= picture.x + picture.width - 1, `the caption is beside the picture: ${place}`);
-      assert.deepEqual(await page.locator(`.server .face, ${caption}, ${controls}`).evaluateAll(hidden), [], place);
+      assert.deepEqual(await screenFaults(page, { inView: `.server .face, ${caption}, ${controls}` }), [], place);
     }
   }
 });

@@ -8,6 +8,7 @@ import { frames } from "./lib/frames.mjs";
 import { openLibrary } from "./lib/library.mjs";
 import { button, openSettings, pause, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
 
@@ -84,18 +85,10 @@ test("nothing scrolls sideways at 320 px but text and tables", async (t) => {
           .filter((element) => shown(element) && !element.matches("textarea, pre, table, .editor-box") && scrolls(element))
           .filter((element) => [...element.querySelectorAll(controls)].some((one) => shown(one) && !one.closest("table")))
           .map((element) => `${element.localName}.${element.className} scrolls`);
-        // Nor is any cut off at the edge of the window.
-        const beyond = [...document.querySelectorAll(controls)]
-          .filter((one) => shown(one) && !one.closest("table, svg, .unseen") && getComputedStyle(one).opacity !== "0")
-          .filter((one) => {
-            const { left, right } = one.getBoundingClientRect();
-            return right > innerWidth + 1 || left < -1;
-          })
-          .map((one) => `${one.localName} “${one.innerText || one.getAttribute("aria-label") || one.id}” is beyond the edge`);
         const wide = document.documentElement.scrollWidth - innerWidth;
-        return [...inner, ...beyond, ...(wide > 0 ? [`the page is ${wide} px too wide`] : [])];
+        return [...inner, ...(wide > 0 ? [`the page is ${wide} px too wide`] : [])];
       });
-      assert.deepEqual(found, []);
+      assert.deepEqual([...found, ...(await screenFaults(page))], []);
     });
   }
 });

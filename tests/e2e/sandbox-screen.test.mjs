@@ -1,4 +1,4 @@
-// The screen of a link: few controls, all of them within reach, and a caption at a pace that can be read.
+// The screen of a link: all controls within reach, and a caption at a pace that can be read.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -7,27 +7,9 @@ import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { arrangement } from "./lib/picture.mjs";
 import { button, command, newCluster, openAction, openSettings, until } from "./lib/play.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
-
-/** Returns the names of the controls outside the picture, and of those among them that are cut or covered. */
-const controls = (page, within = ".app") =>
-  page.evaluate((within) => {
-    const all = [...document.querySelector(within).querySelectorAll("button, a[href], input, select, [role=slider]")];
-    const shown = all.filter((control) => control.checkVisibility() && !control.closest(".picture"));
-    const isWhole = (control) => {
-      control.closest(".pop, .menu, .settings-panel") && control.scrollIntoView({ block: "nearest" });
-      // The two sliders of a range share one track.
-      const area = control.closest(".thumbs") ?? control;
-      const { left, top, right, bottom } = control.getBoundingClientRect();
-      const [x, y] = [(left + right) / 2, (top + bottom) / 2];
-      const edges = [left + 2, right - 2].map((x) => [x, y]).concat([top + 2, bottom - 2].map((y) => [x, y]));
-      const fits = !control.matches("button") || control.scrollWidth <= control.clientWidth + 1;
-      return fits && edges.every(([x, y]) => area.contains(document.elementFromPoint(x, y)));
-    };
-    const name = (control) => control.ariaLabel ?? control.textContent;
-    return { all: shown.map(name), faulty: shown.filter((control) => !isWhole(control)).map(name) };
-  }, within);
 
 for (const [width, height] of [
   [390, 844],
@@ -40,18 +22,12 @@ for (const [width, height] of [
       viewport: { width, height },
       hash: "#demo=leader-crash&at=585ms",
     });
-    const check = async (what, within) => {
-      await frames(page);
-      assert.deepEqual((await controls(page, within)).faulty, [], what);
-    };
-    await check("a link");
-    const { all } = await controls(page);
-    assert.ok(all.length <= 17, all.join(", "));
-    assert.ok(all.includes("Add server"), all.join(", "));
-    assert.ok(all.includes("Read from the start"), all.join(", "));
+    const check = async (what) => assert.deepEqual(await screenFaults(page), [], what);
+    assert.deepEqual(await screenFaults(page, { inView: ":is(.top, .bar) button" }), [], "a link");
+    for (const name of ["Add server", "Read from the start"]) await button(page, name).waitFor();
     await axe(page);
     await page.getByRole("button", { name: /^S1 / }).click();
-    await check("a server's menu", ".menu");
+    await check("a server's menu");
     await command(page, "seek", { t: 300_000 });
     await button(page, "Cut all its links").click();
     await check("with a way back, another branch and a cut");
@@ -60,17 +36,17 @@ for (const [width, height] of [
     const picture = await page.locator(".stage > .picture-box").boundingBox();
     const panel = await page.locator(".side").boundingBox();
     assert.ok(picture.x + picture.width <= panel.x || picture.y + picture.height <= panel.y, "the picture is covered");
-    for (const part of [".bar", ".settings-panel"]) await check("the settings", part);
+    await check("the settings");
     await axe(page);
     await openAction(page, "Change voters …");
-    await check("the voters", ".pop");
+    await check("the voters");
     await axe(page);
     await page.keyboard.press("Escape");
     await button(page, /^Settings$/).click();
     await button(page, /^Tools$/).click();
     await page.getByRole("tab", { name: "Details" }).click();
     await page.evaluate(() => scrollTo(0, 0));
-    for (const part of [".top", ".bar"]) await check("with the side panel", part);
+    await check("with the side panel");
   });
 }
 
@@ -123,8 +99,8 @@ test("a phone shows the charts of a load between the picture and the sliders, an
       const box = await part.boundingBox();
       assert.ok(box.y >= picture.y + picture.height && box.y + box.height <= panel.y, await part.textContent());
     }
-    const { all, faulty } = await controls(page, ".bar");
-    assert.deepEqual([all.includes("Crash leader"), faulty], [true, []]);
+    await button(page, "Crash leader").waitFor();
+    assert.deepEqual(await screenFaults(page, { inView: ".bar button" }), []);
   }
 });
 

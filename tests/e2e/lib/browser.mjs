@@ -8,6 +8,7 @@ import { createRequire } from "node:module";
 import { launch, open as openBuilt } from "../../../xtask/built-page/browser.mjs";
 import { pagesOf, saveEvidence, saveEvidenceOfFailures } from "./evidence.mjs";
 import { command } from "./play.mjs";
+import { watchFocus } from "./screen-faults.mjs";
 import { servePage } from "./server.mjs";
 
 export { launch };
@@ -107,6 +108,7 @@ export async function open(browser, server, { touch = false, stored = [], paused
   const prepare = async (page) => {
     // A page that is taken over still has these scripts.
     for (const name of given ? [] : stored) await page.context().addInitScript(store, CHOICES[name] ?? assert.fail(`unknown choice "${name}"`));
+    if (!given) await page.context().addInitScript(watchFocus);
     await options.prepare?.(page);
   };
   const opened = await openBuilt(browser, server, { ...options, hash, prepare, context: { hasTouch: touch, ...options.context } }, given);

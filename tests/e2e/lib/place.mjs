@@ -41,7 +41,9 @@ export const settled = (page) =>
     // A click leaves its dialog in one frame, and the layout follows in the next.
     for (let calm = 0; calm < 3; ) {
       await new Promise(requestAnimationFrame);
-      calm = document.querySelector("html[data-boot=ready]:not([data-url-behind], :has(.boot-loading))") ? calm + 1 : 0;
+      // An embed never writes its URL.
+      const isBusy = document.querySelector("html[data-url-behind]:not([data-embed]), .boot-loading");
+      calm = document.querySelector("html[data-boot=ready]") && !isBusy ? calm + 1 : 0;
     }
     return true;
   });

@@ -1,5 +1,7 @@
 // A reader of a story in the viewer. `view` is a page, or the frame of an embed.
 
+import { screenFaults } from "./screen-faults.mjs";
+
 /** @typedef {import("playwright-core").Page | import("playwright-core").Frame} View */
 
 /**
@@ -14,24 +16,20 @@ export const says = (view, words) =>
   );
 
 /**
- * Returns the parts that are clipped, covered or outside the window.
+ * Returns the faults of the screen, and the parts of a story that need scrolling.
  * @param {View} view
  */
-export const hiddenParts = (view) =>
-  view.evaluate(() => {
-    const all = (/** @type {string} */ selector) => [...document.querySelectorAll(selector)];
-    const scrolls = (/** @type {Element} */ part) =>
-      part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1;
-    const isCovered = (/** @type {Element} */ part) => {
-      const { left, top, right, bottom } = part.getBoundingClientRect();
-      const isOutside = left < 0 || top < 0 || right > innerWidth || bottom > innerHeight;
-      const above = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-      return right > left && (isOutside || !(part.closest(".picture") ?? part).contains(above));
-    };
-    const controls = all(".server .pick, .viewer > button, :is(header, .talk-text, .ways-onward) :is(a, button)");
-    const hidden = [...all("html, .talk-text, .picture-frame").filter(scrolls), ...controls.filter(isCovered)];
-    return hidden.map((part) => part.outerHTML.slice(0, 70));
-  });
+export async function hiddenParts(view) {
+  const scrolling = await view
+    .locator("html, .talk-text, .picture-frame")
+    .evaluateAll((parts) =>
+      parts
+        .filter((part) => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1)
+        .map((part) => `${part.className || part.localName} scrolls`),
+    );
+  const inView = ".server .face, .viewer > button, :is(header, .talk-text, .ways-onward) :is(a, button)";
+  return [...scrolling, ...(await screenFaults(view, { inView }))];
+}
 
 /**
  * Returns what must be the same at each position of a story: the box of the picture, the size of a server, and *Next*.
