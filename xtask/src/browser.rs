@@ -201,22 +201,27 @@ pub fn size() -> Outcome {
     run(node::for_tests()?.arg("tests/e2e/size.mjs"))
 }
 
-/// Builds the release folder and takes screenshots of the named states, or of all.
-pub fn shots(states: &[String]) -> Outcome {
-    let mut node = node::for_tests()?;
-    dist::dist()?;
-    let folder = target_dir().join("shots");
-    run(node.arg("tests/e2e/shots.mjs").arg(format!("--out={}", folder.display())).args(states))
+/// Takes screenshots of the named states, or of all, and compares them with the baseline or replaces it.
+pub fn shots(states: &[String], is_baseline: bool, is_dark: bool) -> Outcome {
+    run(image_script("tests/e2e/shots.mjs")?
+        .arg(format!("--out={}", target_dir().join("shots").display()))
+        .args(is_baseline.then_some("--baseline"))
+        .args(is_dark.then_some("--dark"))
+        .args(states))
 }
 
-/// Retakes the named pictures of the manual, or all, on the page that `serve` builds.
+/// Retakes the named pictures of the manual, or all.
 pub fn pictures(names: &[String]) -> Outcome {
-    // Installs the font and the encoder, which the tests do not need.
+    run(with_go(&mut image_script("tests/e2e/pictures.mjs")?)?.args(names))
+}
+
+/// A script that takes images of the page that `serve` builds.
+fn image_script(file: &str) -> Outcome<Command> {
+    // Installs the font and the image libraries, which the tests do not need.
     node::script(&e2e().join("pictures"))?;
-    run(with_go(&mut node::for_tests()?)?
-        .env("PLAYGROUND_PAGE", serve::build()?)
-        .arg("tests/e2e/pictures.mjs")
-        .args(names))
+    let mut node = node::for_tests()?;
+    node.env("PLAYGROUND_PAGE", serve::build()?).arg(file);
+    Ok(node)
 }
 
 #[cfg(test)]

@@ -128,9 +128,15 @@ enum Task {
         #[arg(long)]
         built: bool,
     },
-    /// Build the release folder and take screenshots of it into `target/shots`
+    /// Take screenshots, and show those that differ from the baseline in `target/shots/index.html`
     Shots {
-        /// The states of the page to show [default: all]
+        /// Keep these screenshots as the baseline
+        #[arg(long)]
+        baseline: bool,
+        /// Use the dark theme, which has its own baseline
+        #[arg(long)]
+        dark: bool,
+        /// The start of the names of the states, such as `sandbox` or `home-phone` [default: all]
         #[arg(value_name = "STATE")]
         states: Vec<String>,
     },
@@ -206,7 +212,7 @@ fn main() -> ExitCode {
         Task::OneFile { folder, file } => one_file::write(&folder, &file),
         Task::Archive { target, dist } => archive::archive(&target, &dist),
         Task::Packages { built } => packages::packages(built),
-        Task::Shots { states } => browser::shots(&states),
+        Task::Shots { baseline, dark, states } => browser::shots(&states, baseline, dark),
         Task::Pictures { names } => browser::pictures(&names),
         Task::Bench { parts } => bench::bench(&parts),
         Task::Exhaustive { options } => program("exhaust", "release", &options),

@@ -1,52 +1,17 @@
 // The states of shots.mjs in which the servers are a reader's own program.
 
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 import { drop } from "./logs.mjs";
 import { MISTAKES } from "./mistakes.mjs";
-import { writeOneFile } from "./one-file.mjs";
-import { command, raftlabPath, until } from "./play.mjs";
-import { copyProgram, servePlay, showFailure, write } from "./program.mjs";
+import { raftlabPath } from "./play.mjs";
+import { copyProgram, showFailure, write } from "./program.mjs";
 
 const screens = ["desktop", "phone"];
 const FIGURE_8 = MISTAKES.find(({ name }) => name.includes("Figure 8")).code;
-
-const CRASH = `raft 1
-at 0ms timeout S1
-at 100ms write x=1
-at 200ms write y=2
-at 300ms crash leader
-when leader write x=3
-`;
-
-/** The correct program of a language behind `raftlab play`, after a crash of its leader. `start` returns its command. */
-const played = (language, ending, needs, start) => ({
-  screens,
-  needs,
-  async serve() {
-    const folder = mkdtempSync(join(tmpdir(), "shots-"));
-    const [file, scenario] = ["page.html", "crash.raft"].map((name) => join(folder, name));
-    writeOneFile(file);
-    writeFileSync(scenario, CRASH.replace("\n", `\ntitle My Raft in ${language}\n`));
-    const program = start(copyProgram(language.toLowerCase(), ending, folder), folder);
-    const { child, address } = await servePlay(raftlabPath(), file, program, scenario);
-    return { url: address, end: () => (child.kill(), rmSync(folder, { recursive: true })) };
-  },
-  async act(page) {
-    await page.getByText("My Raft in").first().waitFor({ state: "attached" });
-    await command(page, "pause");
-    await command(page, "seek", { t: 1_000_000 });
-    await until(page, "one second", ({ t }) => t === 1_000_000);
-  },
-});
-
-function compiledGo(_, folder) {
-  execFileSync("go", ["build", "-o", "my-raft", "protocol.go", "raft.go"], { cwd: folder });
-  return [join(folder, "my-raft")];
-}
 
 /** Returns the recording of the first test that a program fails. */
 function failedRecording(code) {
@@ -63,9 +28,6 @@ function failedRecording(code) {
 let recording;
 
 export const PROGRAM_STATES = {
-  python: played("Python", "py", "python3", (file) => ["python3", file]),
-  go: played("Go", "go", "go", compiledGo),
-  javascript: played("JavaScript", "mjs", "node", (file) => ["node", file]),
   code: { stored: ["tools", "panel"], screens: ["desktop"], act: (page) => write(page) },
   "code-failed": { stored: ["tools", "panel"], screens: ["desktop"], act: async (page) => (await write(page, FIGURE_8), await showFailure(page)) },
   recording: {
