@@ -25,6 +25,7 @@ fn check_shape(value: &Value, released: &Value, path: &str) {
                 check_shape(value.get(key).unwrap_or_else(|| panic!("{path} is missing")), field, &path);
             }
         }
+        Value::Array(items) if items.is_empty() => assert!(value.is_array(), "{path} is {value}"),
         Value::Array(items) => check_shape(&value[0], &items[0], &format!("{path}[0]")),
         // The key is optional, and the sample does not show its type.
         Value::Null => {}
