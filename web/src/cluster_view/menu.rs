@@ -1,7 +1,5 @@
 //! The menu beside the selected server: its state, then its actions.
 
-use std::cell::Cell;
-
 use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::Event;
@@ -33,13 +31,8 @@ pub fn ServerMenu(id: ServerId) -> impl IntoView {
     let page = use_page();
     let shown = RwSignal::new(Section::Main);
     let basis = Memo::new(move |_| Basis::of(page, id));
-    let is_built = Cell::new(false);
     let items = move || {
         basis.with(|_| ());
-        // The focus may have been on one of the old items.
-        if is_built.replace(true) && browser::find(":focus").is_none() {
-            browser::enter(".menu");
-        }
         let items = match shown.get() {
             _ if page.embed_options.raftscope => view! { <RaftScopeItems id /> }.into_any(),
             Section::Main => view! { <ServerItems id shown /> }.into_any(),

@@ -30,7 +30,7 @@ pub fn Modal(
     tools: ViewFn,
     children: Children,
 ) -> impl IntoView {
-    let (page, before) = (use_page(), browser::document().active_element());
+    let page = use_page();
     let (dialog, body) = (NodeRef::<html::Dialog>::new(), NodeRef::<html::Div>::new());
     // A dialog can be opened only after it has been added to the page.
     leptos::task::spawn_local(async move {
@@ -46,10 +46,7 @@ pub fn Modal(
         }
     });
     let close = move || dialog.get_untracked().iter().for_each(|dialog| dialog.close());
-    let closed = move |_| {
-        page.dialog.set(None);
-        before.iter().for_each(browser::focus_on);
-    };
+    let closed = move |_| page.dialog.set(None);
     // A click on the backdrop has the dialog itself as its target, because the content covers the dialog.
     let outside = move |event: MouseEvent| {
         if event.target() == event.current_target() {

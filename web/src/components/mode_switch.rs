@@ -2,7 +2,6 @@
 
 use leptos::prelude::*;
 
-use crate::dom::browser;
 use crate::dom::icons::HandIcon;
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
@@ -14,13 +13,7 @@ pub fn ModeSwitch() -> impl IntoView {
     let page = use_page();
     let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
     let switch = move |_| {
-        if is_by_hand {
-            page.go_auto()
-        } else {
-            page.go_by_hand()
-        }
-        // The other layout has a switch of its own.
-        crate::dom::scheduler::later(50, || browser::focus_soon("mode"));
+        if is_by_hand { page.go_auto() } else { page.go_by_hand() }
     };
     view! {
         <button

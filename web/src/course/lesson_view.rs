@@ -19,7 +19,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, focus, scheduler};
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::chapter_link;
@@ -394,10 +394,7 @@ fn LessonProgress() -> impl IntoView {
 /// Shows the start of the text, and moves the focus to the next thing to do, unless the reader is elsewhere.
 fn follow(page: Page, next: &'static str) {
     browser::find(".talk-text").iter().for_each(|text| text.set_scroll_top(0));
-    let at = browser::document().active_element();
-    let is_free = at.is_none_or(|at| {
-        at.tag_name() == "BODY" || browser::closest(&at, ".talk-buttons, dialog:not([open])").is_some()
-    });
+    let is_free = focus::is_vacant() || browser::find(":is(.talk-buttons, dialog:not([open])) :focus").is_some();
     if is_free && browser::may_take_focus(page.is_embed) {
         browser::focus(next);
     }

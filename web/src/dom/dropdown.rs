@@ -16,7 +16,6 @@ use crate::text::language::t;
 #[component]
 pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: ChildrenFn) -> impl IntoView {
     let root = NodeRef::<html::Div>::new();
-    let button = NodeRef::<html::Button>::new();
     let close_outside = move |event: Event| {
         let (Some(root), Some(target)) = (root.get_untracked(), browser::target(&event)) else { return };
         // A click on plain text in the sheet gives the focus to the scrolling element around it.
@@ -33,19 +32,6 @@ pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: Childr
             open.set(false);
         }
     };
-    Effect::new(move |was_open: Option<bool>| {
-        let is_open = open.get();
-        // The focus must not disappear with the sheet.
-        let is_focus_elsewhere = browser::find(":focus:not(.dropdown-sheet *)").is_some();
-        if was_open == Some(true)
-            && !is_open
-            && !is_focus_elsewhere
-            && let Some(button) = button.get_untracked()
-        {
-            browser::focus_in_place(&button);
-        }
-        is_open
-    });
     let label = t(&name);
     let sheet = move || {
         open.get().then(|| {
@@ -59,7 +45,6 @@ pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: Childr
     view! {
         <div class="dropdown" node_ref=root on:keydown=escape>
             <button
-                node_ref=button
                 aria-expanded=move || open.get().to_string()
                 on:click=move |_| open.update(|open| *open = !*open)
             >

@@ -7,6 +7,7 @@ pub(crate) mod direction;
 pub(crate) mod js;
 pub(crate) mod events;
 pub(crate) mod scheduler;
+pub(crate) mod focus;
 pub(crate) mod signal;
 mod rows;
 pub(crate) mod flow;

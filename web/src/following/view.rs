@@ -50,10 +50,6 @@ fn present_card(page: Page) -> RwSignal<FollowedCard> {
             page.redraw_soon();
         }
         if let Some(content) = page.read(|playback| FollowedCard::of(playback, page.embed_options)) {
-            // The button that has the focus may not be part of the new content.
-            if browser::find(".message-card:focus-within").is_some() {
-                scheduler::soon(restore_focus);
-            }
             card.set_if_new(content);
         }
     });
@@ -63,12 +59,6 @@ fn present_card(page: Page) -> RwSignal<FollowedCard> {
 fn focus_card() {
     if let Some(target) = browser::find(".message-card .first").or_else(|| browser::find(".message-card")) {
         browser::focus_on(&target);
-    }
-}
-
-fn restore_focus() {
-    if browser::find(":focus").is_none() {
-        focus_card();
     }
 }
 

@@ -13,7 +13,7 @@ use super::text as texts;
 use super::win_view::WinCard;
 use crate::components::board::{Board, BoardRows, of_server};
 use crate::dom::flow::{Each, When};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, focus};
 use crate::state::app_state::{Page, use_page};
 use crate::text::language::t;
 
@@ -82,9 +82,5 @@ fn MoveButton(
 /// Makes a move in the row of a server. If its button is gone then, this row takes the focus.
 pub(super) fn play(page: Page, next: Move, row: ServerId) {
     table::play(page, next);
-    scheduler::soon(move || {
-        if browser::document().active_element().is_none_or(|at| at.tag_name() == "BODY") {
-            browser::focus(&format!("board-row-{}", row.0));
-        }
-    });
+    focus::suggest(move || browser::find(&format!("#board-row-{}", row.0)));
 }

@@ -109,7 +109,7 @@ fn scroll_to_top() {
 fn place_focus(page: Page) {
     let story = untrack(|| page.activity()).library().and_then(|library| library.last_story);
     let card = story.and_then(|name| browser::find(&format!("[data-story={name}] .card-title")));
-    let is_focus_taken = browser::find(".library :focus, dialog[open]").is_some();
+    let is_focus_taken = browser::find(".library :focus:not([data-holds-focus]), dialog[open]").is_some();
     match card.or_else(|| browser::find(".library .first")) {
         _ if is_focus_taken => {}
         Some(left) => browser::focus_on(&left),

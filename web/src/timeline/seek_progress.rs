@@ -6,7 +6,6 @@ use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_scenario::text;
 
-use crate::dom::browser;
 use crate::dom::flow::When;
 use crate::dom::signal::SetIfNew as _;
 use crate::state::app_state::{Page, use_page};
@@ -41,7 +40,6 @@ pub fn SeekProgress() -> impl IntoView {
     let restart = move |_| {
         page.seek(Time::ZERO);
         page.play();
-        browser::focus("play");
     };
     view! {
         <When holds=move || slow_target.get().is_some()>

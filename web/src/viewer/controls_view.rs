@@ -8,7 +8,7 @@ use crate::components::stop_view::Dashes;
 use crate::dom::flow::When;
 use crate::dom::icons::{PauseIcon, PlayIcon};
 use crate::dom::signal::{WithSome as _, react};
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, focus, scheduler};
 use crate::state::activity::{END, Layout};
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap::Command;
@@ -95,12 +95,7 @@ fn NextButton() -> impl IntoView {
     // Answering a question removes the focused button, so this one takes the focus.
     react(move || {
         page.halt.track();
-        scheduler::soon(move || {
-            let is_lost = browser::document().active_element().is_none_or(|at| at.tag_name() == "BODY");
-            if is_lost && browser::may_take_focus(page.is_embed) {
-                browser::focus(NEXT);
-            }
-        });
+        focus::suggest(|| browser::by_id(NEXT).map(Into::into));
     });
     view! {
         <button

@@ -14,7 +14,7 @@ use crate::components::modal::DialogButton;
 use crate::dom::events::on_window;
 use crate::dom::flow::When;
 use crate::dom::signal::react;
-use crate::dom::{browser, scheduler};
+use crate::dom::{browser, focus};
 use crate::state::app_state::{Dialog, Page, use_page};
 use crate::text::language::t;
 
@@ -79,15 +79,11 @@ fn keep_focus(page: Page) {
     let mut is_first = true;
     react(move || {
         page.version.track();
-        if std::mem::take(&mut is_first) || !browser::may_take_focus(page.is_embed) {
-            return;
+        if !std::mem::take(&mut is_first) {
+            focus::suggest(|| {
+                browser::find(".message-panel .first").or_else(|| browser::find(".board-row, .setup-row"))
+            });
         }
-        scheduler::soon(|| {
-            if browser::document().active_element().is_none_or(|at| at.tag_name() == "BODY") {
-                let next = browser::find(".message-panel .first").or_else(|| browser::find(".board-row, .setup-row"));
-                next.iter().for_each(browser::focus_in_place);
-            }
-        });
     });
 }
 
