@@ -10,7 +10,7 @@ use clap::builder::PossibleValuesParser;
 use crate::engines::{Engine, FIREFOX, WEBKIT};
 use crate::node::{self, e2e, with_web_sockets};
 use crate::run::{Outcome, run, target_dir, with_path};
-use crate::{dist, files, go, native, serve};
+use crate::{files, go, native, serve};
 
 /// The ending of a test file.
 const TEST: &str = ".test.mjs";
