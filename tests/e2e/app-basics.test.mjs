@@ -4,13 +4,14 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { button, leader, openAction, skipElection, speed, until } from "./lib/play.mjs";
+import { button, leader, openAction, showEvents, skipElection, speed, until } from "./lib/play.mjs";
 import { serveHost } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
 
 test("five servers elect one leader, and the story says so", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });
+  await showEvents(page);
   const now = await until(page, "a leader", leader);
   assert.equal(now.servers.length, 5);
   assert.equal(now.servers.filter(({ role }) => role === "leader").length, 1);
@@ -21,6 +22,7 @@ test("five servers elect one leader, and the story says so", async (t) => {
 
 test("a write reaches a majority and is committed", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel"] });
+  await showEvents(page);
   await skipElection(page);
   await button(page, /^Write/).click();
   const field = page.getByRole("textbox").first();
@@ -53,7 +55,6 @@ test("in a sandbox that submits no form: writes and conditions, by button and by
   t.after(host.close);
   const page = await openPage(t, { url: host.url, wait: null });
   const frame = page.frameLocator("iframe");
-  await frame.getByRole("button", { name: /^Tools$/ }).click();
   await openAction(frame, "Write or read …");
   const card = frame.getByRole("dialog", { name: "Write" });
   const field = card.getByRole("textbox", { name: "Key and value" });

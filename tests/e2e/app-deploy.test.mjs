@@ -97,7 +97,6 @@ describe("a deploy", { skip: DRAFT }, () => {
     await one.waitForFunction(() => navigator.serviceWorker.controller);
     const other = await one.context().newPage();
     await other.goto(host.url(BROKEN));
-    await button(other, /^Tools$/).click();
 
     host.deploy(second);
     await one.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));

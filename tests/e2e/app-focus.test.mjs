@@ -23,7 +23,7 @@ const CASES = [
   { hash: "#level=anyone", controls: ["Leave the game"] },
   { hash: STORY, controls: ["Experiment from here"] },
   { hash: "#demo=leader-crash&stop=end", controls: ["Keep running"] },
-  { hash: SPLIT, firstKey: "p", controls: ["End the presentation"] },
+  { hash: SPLIT, firstKey: ";", controls: ["End the presentation"] },
   { hash: SPLIT, controls: ["Raft Playground"] },
   { hash: SPLIT, controls: ["Partition …", "Heal all links"], returnsTo: "Partition …" },
   { hash: STORY, query: "?embed=1&poster=0", controls: [/^S3 /, /^Crash/] },

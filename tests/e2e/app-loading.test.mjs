@@ -8,7 +8,7 @@ import { after, before, describe, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { sample } from "./lib/effort.mjs";
 import { endOf, hurried, hurry } from "./lib/hurried.mjs";
-import { button, command, openLink, state } from "./lib/play.mjs";
+import { button, command, openLink, openSettings, openTab, state } from "./lib/play.mjs";
 import { DIST, DRAFT, serveSite } from "./lib/server.mjs";
 import { bestMoves, lessons, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 
@@ -211,8 +211,8 @@ describe("the tools", { skip: DRAFT }, () => {
   const doors = {
     "a dialog": [(page) => button(page, "Share").click(), "dialog[open]"],
     "a card": [(page) => button(page, "Partition …").click(), ".pop"],
-    "the settings": [(page) => button(page, /^Settings$/).click(), ".settings-panel"],
-    "a panel": [(page) => button(page, /^Tools$/).click().then(() => page.getByRole("tab", { name: "Text" }).click()), "#pane textarea"],
+    "the settings": [(page) => openSettings(page), ".settings-panel"],
+    "a panel": [(page) => openTab(page, "Text"), "#pane textarea"],
     "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
     "the link of a dialog": [(page) => openLink(page, "#exam=2.mixed.easy.4.1"), "dialog[open]"],
   };

@@ -24,7 +24,6 @@ const entry = (index) => (page) => page.locator(".way-on").nth(index).click();
 
 async function openDetails(page) {
   await entry(3)(page);
-  await button(page, /^Tools$/).click();
   await page.locator("#tab-details").click();
 }
 

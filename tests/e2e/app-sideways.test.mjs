@@ -1,4 +1,5 @@
 // In a low, wide window the caption stands beside the picture: a phone held sideways, and a laptop at 200 % zoom.
+// The sandbox has its side panel there instead.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -18,12 +19,12 @@ const PLACES = [
   { hash: "", caption: ".stage > .says", controls: ".transport button" },
   { hash: "#demo=figure-8&stop=3", caption: "#story-says", controls: "#story-next, .story-back, .answers button" },
   { hash: "#lesson=old-leader&stop=4", caption: "#lesson > .talk-text", controls: ".talk-buttons button" },
-  { hash: "#demo=leader-crash&at=585ms", caption: ".notes .says", controls: ".bar .play" },
+  { hash: "#demo=leader-crash&at=585ms", caption: ".notes .says", isBelow: true, controls: ".bar .play" },
 ];
 
 test("the servers, the caption and the way on are in a low window together", async (t) => {
   const page = await openPage(t, { viewport: WINDOWS[0], reducedMotion: "reduce" });
-  for (const { hash, caption, controls } of PLACES) {
+  for (const { hash, caption, isBelow, controls } of PLACES) {
     if (hash) await page.evaluate((hash) => (location.hash = hash), hash);
     await page.locator(caption).waitFor();
     await page.locator(controls).first().waitFor();
@@ -33,7 +34,8 @@ test("the servers, the caption and the way on are in a low window together", asy
       await atRest(page);
       const picture = await page.locator(".picture-box").boundingBox();
       const text = await page.locator(caption).boundingBox();
-      assert.ok(text.x >= picture.x + picture.width - 1, `the caption is beside the picture: ${place}`);
+      const gap = isBelow ? text.y - picture.y - picture.height : text.x - picture.x - picture.width;
+      assert.ok(gap >= -1, `the caption is ${isBelow ? "below" : "beside"} the picture: ${place}`);
       assert.deepEqual(await screenFaults(page, { inView: `.server .face, ${caption}, ${controls}` }), [], place);
     }
   }

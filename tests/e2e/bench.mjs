@@ -12,7 +12,7 @@ import { BROWSERS, launch as launchOne } from "./lib/drivers.mjs";
 import { bigTrace, logFile, openTraces, processor } from "./lib/logs.mjs";
 import { weigh, weighed } from "./lib/memory.mjs";
 import { watchPicture } from "./lib/picture.mjs";
-import { command, state, until } from "./lib/play.mjs";
+import { command, openSettings, state, until } from "./lib/play.mjs";
 import { SHARE_LINK } from "./lib/shipped.mjs";
 import { DIST, servePage } from "./lib/server.mjs";
 import { actionTimes, firstEmbedTime, onSlowLine, pictureTime, stillTime, tenEmbedCodes } from "./lib/slow-line.mjs";
@@ -560,7 +560,7 @@ async function sliders() {
   row("slider", "value", "frame p95", "longest frame and aim", "MB");
   const withSliders = (act) =>
     opened({ text: BUSY, stored: ["tools"] }, { at: 1 }, async (page) => {
-      await page.getByRole("button", { name: "Settings", exact: true }).click();
+      await openSettings(page);
       const all = page.locator(".side").getByRole("slider");
       await all.first().waitFor();
       for (const group of await page.locator(".settings-panel > .fold-button").all()) await group.click();

@@ -79,7 +79,7 @@ test("play: the run pauses and continues", async () => {
 
 test("panels: each one opens and has content", async () => {
   await open(server.url("#demo=first-election&at=100ms"));
-  await click("Tools");
+  if (await page.evaluate(() => innerWidth < 1200)) await click("Tools");
   await found("the tabs", () => document.querySelector("#pane") !== null);
   const names = await page.evaluate(() => {
     const tabs = document.querySelectorAll("[role=tablist][aria-label^=Events] [role=tab]:not([hidden])");

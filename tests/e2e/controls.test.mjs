@@ -38,7 +38,7 @@ test("a thousand runs are counted, the same each time, and none of them holds up
   assert.equal(names.length, 12);
   assert.equal(runs.reduce((sum, n) => sum + n, 0), 1_000);
   await axe(page);
-  await button(page, /^Settings$/).click();
+  await button(page, /^Tools$/).click();
   await card.waitFor({ state: "detached" });
   const again = await dials(page);
   await counted(again);
@@ -86,7 +86,7 @@ test("how servers replicate can be changed while they run", async (t) => {
   const card = await openSettings(page, "Elections");
   await button(card, /^Streaming$/).click();
   await card.getByLabel("PreVote").check();
-  await button(page, /^Settings$/).click();
+  await button(page, /^Tools$/).click();
   await speed(page, "1×");
   await page.locator(".picture .stream").waitFor({ state: "attached" });
   await openSettings(page);

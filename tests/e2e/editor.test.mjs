@@ -121,7 +121,7 @@ test("a broken text leaves the run alone, says what would be right, and mends it
   await item.getByRole("button", { name: "Write “crash”" }).click();
   await inStep(page);
   assert.ok((await field(page).inputValue()).endsWith("  crash S3"));
-  await button(page, "Undo").click();
+  await button(panel(page), "Undo").click();
   await text(page, (now) => now.endsWith("  crsh S3"), "it is undone");
 });
 
@@ -293,9 +293,6 @@ test("a key in a text of 500 lines draws one line", async (t) => {
 test("at any width, in the dark, in a figure that is only read", async (t) => {
   const page = await open(t, START, { viewport: { width: 320, height: 640 }, colorScheme: "dark" });
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing sticks out");
-  // axe takes a control that has scrolled under the sticky header or bar for a small one.
-  await page.evaluate(() => scrollTo(0, 0));
-  await page.locator(".bar").evaluate((bar) => (bar.style.position = "static"));
   await axe(page);
   const figure = await openPage(t, { query: "?embed=1&readonly=1", hash: hashOf(START) });
   assert.equal(await figure.getByRole("tab", { name: "Text" }).count(), 0);
@@ -322,6 +319,7 @@ test("the grammar for other editors reads as JSON, and its expressions as JavaSc
 test("lines have the height of the page, and what is wrong stays in view", async (t) => {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 390, height: 844 }]) {
     const page = await open(t, `${START}${"at 1s note Many lines\n".repeat(60)}`, { viewport });
+    if (viewport.width < 900) await button(page, "Enlarge the panel").click();
     await end(page);
     await page.keyboard.type("crsh");
     await panel(page).getByRole("button", { name: "Write “crash”" }).waitFor();

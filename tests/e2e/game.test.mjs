@@ -272,7 +272,7 @@ test("an exercise has the calm frame, and is solved there", async (t) => {
   await button(page, "Let time run").click();
   await page.getByText(/You reached the goal.*Election Safety allows this/).first().waitFor({ timeout: 60_000 });
   await button(page, "All tools").click();
-  await button(page, /^Settings$/).waitFor();
+  await page.getByRole("tab", { name: "Settings" }).waitFor();
 });
 
 test("a message of a pile unfolds into its fields, and shows its checks only after the delivery", async (t) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
-import { pause, play, state } from "./lib/play.mjs";
+import { pause, play, showEvents, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -44,6 +44,7 @@ const away = (page) => page.mouse.move(3, 3);
 
 test("an entry lights up as cells, messages, arrows, lines of the event list and its client", async (t) => {
   const page = await openPage(t, { stored: ["panel", "diagram"], hash: WRITE });
+  await showEvents(page);
   await pointAt(page, entry(page, "x=1"));
   const now = await lit(page);
   assert.deepEqual(now.cells, ["S1 x=1"]);
@@ -87,6 +88,7 @@ test("a message lights up as its sign, its arrow, its entries and its lines, fro
 
 test("a line of the event list lights up what it tells, by pointer and by keyboard", async (t) => {
   const page = await openPage(t, { stored: ["panel", "diagram"], hash: WRITE });
+  await showEvents(page);
   const line = page.getByRole("button", { name: /S1 becomes the leader of term 1/ }).first();
   await pointAt(page, line);
   const now = await lit(page);

@@ -87,7 +87,7 @@ test("one button leads through a write, a crash and a wall, and the run stays wi
   await axe(page);
   const { t: moment } = await until(page, "it pauses", ({ playing }) => !playing);
   await page.getByRole("link", { name: /^Sandbox/ }).click();
-  await button(page, /^Tools$/).click();
+  await button(page, /^Tools$/).waitFor();
   assert.equal((await state(page)).t, moment, "the run is the same");
   await page.reload();
   await page.getByRole("tab", { name: "Events" }).last().waitFor();

@@ -86,6 +86,6 @@ test("a step opens without the tools, keeps its frame, and describes the given r
   await page.locator(".write-raft").waitFor();
   assert.equal(await rule(page).inputValue(), "voters / 2 + 1");
   await button(page, "All tools").click();
-  await button(page, /^Settings$/).waitFor();
+  await page.getByRole("tab", { name: "Settings" }).waitFor();
   await rule(page).waitFor();
 });

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { atRest, centreOf } from "./lib/picture.mjs";
-import { button, goTo } from "./lib/play.mjs";
+import { button, goTo, showEvents } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -53,6 +53,7 @@ test("quorum: in joint consensus both configurations are counted", async (t) => 
 
 test("knowledge: what a server has not been told is grey, and what it believes is said", async (t) => {
   const page = await openPage(t, { stored: ["tools", "panel", "diagram"], hash: WRITE });
+  await showEvents(page);
   await page.keyboard.press("b");
   // The leader: all have the write, and it cannot know yet.
   assert.match((await says(page))[0], /^The view of S1/);

@@ -78,7 +78,7 @@ const look = (page) =>
     const overlap = (a, b) => Math.hypot(a.x - b.x, a.y - b.y) < a.r + b.r;
     const inside = ({ x, y, r }) => x - r >= frame.left && x + r <= frame.right && y - r >= frame.top && y + r <= frame.bottom;
     const notes = document.querySelector(".notes, .talk, .viewer");
-    const buttons = [...notes.querySelectorAll(".stop-card button, .violation > button, .talk-buttons button, #story-next")];
+    const buttons = [...notes.querySelectorAll(".stop-card button, .violation > button, .violation-line button, .talk-buttons button, #story-next")];
     const first = buttons.find((button) => box(button).height > 0);
     return {
       share: frame.height / box(document.querySelector("main")).height,
@@ -133,7 +133,7 @@ test("the facts of a violation make room for a question, and one press brings th
   assert.ok(await facts.isVisible());
   await stops(1)(page);
   assert.ok(await facts.isHidden());
-  await page.locator(".violation summary").press("Enter");
+  await page.locator("#open-violation").press("Enter");
   assert.ok(await facts.isVisible());
   await axe(page);
 });

@@ -49,7 +49,7 @@ const hasChinese = (page) =>
 for (const [index, language] of ["en", "zh"].entries()) {
   for (const [place, { viewport, query, smallest }] of sample(Object.entries(PLACES), 2, index)) {
     test(`${place}, ${language}: the texts fit at each mark of ten scenarios`, { timeout: 180_000 }, async (t) => {
-      const page = await openPage(t, { stored: ["panel", "diagram"], viewport, query: `${query}lang=${language}`, reducedMotion: "reduce" });
+      const page = await openPage(t, { stored: ["diagram"], viewport, query: `${query}lang=${language}`, reducedMotion: "reduce" });
       if (language === "zh") assert.ok(await hasChinese(page), "install a Chinese font, such as fonts-wqy-microhei");
       const [found, seen] = [[], { texts: 0, messages: 0 }];
       for (const name of SCENARIOS) {

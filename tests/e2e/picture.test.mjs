@@ -91,8 +91,10 @@ test("with reduced motion, the servers jump to their places", async (t) => {
 test("the page offers to draw a wall, and a line across the logs makes one", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: run([], "300ms") });
   await atRest(page);
+  await button(page, "Partition …").click();
   await button(page, "Draw a wall").click();
-  await page.getByRole("button", { name: "Drag a line between the servers", pressed: true }).waitFor();
+  const instruction = page.getByRole("main").getByText("Drag a line between the servers");
+  await instruction.waitFor();
   const [s2, s3] = [await centreOf(page, "S2"), await centreOf(page, "S3")];
   const y = (s2.y + s3.y) / 2;
   await page.mouse.move(s2.x + 200, y);
@@ -101,7 +103,7 @@ test("the page offers to draw a wall, and a line across the logs makes one", asy
   await page.mouse.up();
   await page.locator(".picture .wall").waitFor();
   assert.match(await scenario(page), /at 300ms partition S1 S2 \| S3 S4 S5/);
-  await page.getByRole("button", { name: "Draw a wall", pressed: false }).waitFor();
+  await instruction.waitFor({ state: "detached" });
 });
 
 test("a question hides the facts of the cluster that would answer it", async (t) => {

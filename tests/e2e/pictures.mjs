@@ -11,7 +11,7 @@ import { serveLab } from "./lib/lab.mjs";
 import { picturesDrawn } from "./lib/library.mjs";
 import { examples } from "./lib/manual.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
-import { button, command, openSettings, state, until } from "./lib/play.mjs";
+import { button, command, openSettings, showEvents, state, until } from "./lib/play.mjs";
 import { PROGRAM_STATES } from "./lib/program-shots.mjs";
 import { servePage } from "./lib/server.mjs";
 import { Author } from "./lib/whiteboard.mjs";
@@ -228,7 +228,12 @@ const WIDE = { width: 1280, height: 800 };
 /** Each picture has the options of `open`. `capture` takes it after `act`, once all that it `shows` is in view. */
 const PICTURES = {
   // GitHub shrinks a wide picture, but the ring needs this width beside the card.
-  readme: { stored: ["tools"], viewport: { width: 1080, height: 660 }, prepare: stopClock, capture: filmSandbox },
+  readme: {
+    stored: ["tools", "panel"],
+    viewport: { width: 1080, height: 660 },
+    prepare: stopClock,
+    capture: filmSandbox,
+  },
   marks: { stored: ["tools"], viewport: { width: 1100, height: 640 }, reducedMotion: "reduce", capture: cutMarks },
   load: {
     stored: ["tools"],
@@ -247,7 +252,8 @@ const PICTURES = {
   sandbox: {
     hash: "#demo=leader-crash&at=585ms",
     viewport: WIDE,
-    stored: ["panel", "diagram"],
+    stored: ["diagram"],
+    act: showEvents,
     shows: ["#log-1 .cell", "text=S4 becomes the leader", "text=/^no leader, /"],
   },
   parts: {

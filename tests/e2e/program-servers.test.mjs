@@ -11,7 +11,7 @@ import { drop } from "./lib/logs.mjs";
 import { NO_EMPTY_ENTRY, changed } from "./lib/mistakes.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
 import { settled } from "./lib/place.mjs";
-import { button, command, openLink, raftlabPath, state, until } from "./lib/play.mjs";
+import { button, command, openLink, openSettings, raftlabPath, state, until } from "./lib/play.mjs";
 import { copyProgram, expectEntries, openShipped, run, servePlay, write } from "./lib/program.mjs";
 
 const openPage = pages({ before, after });
@@ -46,11 +46,11 @@ async function newSeed(page) {
   // With some seeds, the first second has no leader.
   await page.evaluate(() => (crypto.getRandomValues = (bytes) => bytes.fill(7)));
   const tab = await page.locator(".side-panel [aria-selected=true]").evaluateAll((tabs) => tabs[0]?.id);
-  await button(page, /^Settings$/).click();
+  await openSettings(page);
   await button(page, "New cluster").click();
   await button(page, "Repeat this run with another seed").click();
   await page.locator(".dropdown-sheet").waitFor({ state: "detached" });
-  await page.locator(`#${tab ?? "open-settings"}`).click();
+  await page.locator(tab ? `#${tab}` : ".panel-toggle").click();
 }
 
 test("the program of the tab Code keeps its own runs, and the page says when the built-in Raft takes over", { timeout: 180_000 }, async (t) => {

@@ -12,6 +12,7 @@ const panel = (page) => page.getByRole("tabpanel", { name: "Rules" });
 const rules = (page) => panel(page).getByRole("switch");
 const banner = (page) => page.getByRole("note").filter({ hasText: "of Raft" });
 const fall = (page) => page.getByRole("region", { name: "Violated safety property" });
+const chip = (page) => page.locator("#open-violation");
 const search = (page, words) => panel(page).getByRole("searchbox").fill(words);
 const ONE_VOTE = /votes for at most one candidate/;
 // Nobody wins with the paper's rules: two candidates of three, and the third votes once.
@@ -93,8 +94,9 @@ test("without a rule the same run stops where a promise falls, and says what cla
   await page.keyboard.press("!");
   await search(page, "at most one");
   await rules(page).filter({ visible: true }).click();
-  await fall(page).getByText(/Election Safety is violated/).waitFor();
+  await page.getByRole("main").getByText(/Election Safety is violated/).waitFor();
   await panel(page).getByText("This run violates Election Safety.").waitFor();
+  await chip(page).click();
   const { t: at, playing } = await state(page);
   assert.deepEqual([at, playing], [20_000, false], "it stands at that event");
   const facts = fall(page).getByRole("listitem").getByRole("button");
@@ -118,11 +120,12 @@ test("a shipped scenario of a rule opens from the list, and play stops where its
   await button(panel(page), /^About this rule/).click();
   await panel(page).getByRole("button", { name: "Watch it fail" }).filter({ visible: true }).click();
   await banner(page).waitFor();
-  for (let stops = 0; stops < 8 && !(await fall(page).count()); stops += 1) {
+  for (let stops = 0; stops < 8 && !(await chip(page).count()); stops += 1) {
     await speed(page, "10×");
     await play(page);
     await until(page, "it stops", ({ playing }) => !playing);
   }
+  await chip(page).click();
   await fall(page).getByText(/Leader Completeness is violated/).waitFor();
 });
 
@@ -146,9 +149,6 @@ for (const viewport of [{ width: 390, height: 844 }, { width: 320, height: 568 }
     await banner(page).getByRole("button", { name: "Rules" }).click();
     await rules(page).first().waitFor();
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-    // A control that has scrolled half under the header or the sticky bar is not too small.
-    await page.locator(".time-tools").evaluate((tools) => tools.scrollIntoView({ block: "center" }));
-    await page.locator(".bar").evaluate((bar) => (bar.style.position = "static"));
     await axe(page);
   });
 }
@@ -180,11 +180,11 @@ test("a rule that the reader writes: the run starts again with it, and stops at 
   await rule.evaluate((field) => field.closest("[tabindex='0']").scrollTo(0, 0));
   await axe(page);
   await rule.press("Enter");
-  await fall(page).waitFor();
+  await page.locator(".violation-line").waitFor();
   await panel(page).getByText("One rule is edited.").waitFor();
   await button(panel(page), "Search for a violation").waitFor();
   await button(panel(page), "Use the paper's rule").click();
-  await fall(page).waitFor({ state: "detached" });
+  await chip(page).waitFor({ state: "detached" });
   assert.equal(await rule.inputValue(), "voted-for = none or voted-for = candidate");
 });
 
@@ -193,13 +193,13 @@ test("under load in a low window, both facts of a violation are in view", async 
   const page = await openPage(t, { stored: ["panel"], viewport: { width: 1366, height: 650 }, hash });
   await page.locator(".load-charts").waitFor();
   const second = await fall(page).getByRole("listitem").nth(1).boundingBox();
-  const notes = await page.locator(".stage > .notes").boundingBox();
-  assert.ok(second.y + second.height <= notes.y + notes.height, JSON.stringify([second, notes]));
+  const card = await fall(page).boundingBox();
+  assert.ok(second.y + second.height <= card.y + card.height, JSON.stringify([second, card]));
 });
 
 test("beside a violation, the banner on a phone still says what the servers do instead", async (t) => {
   const page = await openPage(t, { hash: "#demo=double-vote&at=20ms", viewport: { width: 390, height: 844 } });
-  await fall(page).waitFor();
+  await page.locator(".violation-line").waitFor();
   assert.match(await banner(page).ariaSnapshot(), /Bug: A server votes for every candidate that asks\./);
   assert.ok(await banner(page).evaluate((note) => [...note.children].every((it) => it.scrollWidth <= it.clientWidth)));
 });

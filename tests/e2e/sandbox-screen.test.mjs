@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
 import { arrangement } from "./lib/picture.mjs";
-import { button, command, newCluster, openAction, openSettings, until } from "./lib/play.mjs";
+import { button, command, newCluster, openAction, openSettings, showEvents, until } from "./lib/play.mjs";
 import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
@@ -32,7 +32,6 @@ for (const [width, height] of [
     await button(page, "Cut all its links").click();
     await check("with a way back, another branch and a cut");
     await openSettings(page, "Slow down one server");
-    await page.evaluate(() => scrollTo(0, 0));
     const picture = await page.locator(".stage > .picture-box").boundingBox();
     const panel = await page.locator(".side").boundingBox();
     assert.ok(picture.x + picture.width <= panel.x || picture.y + picture.height <= panel.y, "the picture is covered");
@@ -42,10 +41,7 @@ for (const [width, height] of [
     await check("the voters");
     await axe(page);
     await page.keyboard.press("Escape");
-    await button(page, /^Settings$/).click();
-    await button(page, /^Tools$/).click();
-    await page.getByRole("tab", { name: "Details" }).click();
-    await page.evaluate(() => scrollTo(0, 0));
+    await showEvents(page);
     await check("with the side panel");
   });
 }
@@ -92,7 +88,7 @@ test("a phone shows the charts of a load between the picture and the sliders, an
   await parts.last().waitFor();
   for (const height of [844, 664]) {
     await page.setViewportSize({ width: 390, height });
-    await page.evaluate(() => scrollTo(0, 0));
+    await frames(page);
     const picture = await page.locator(".stage > .picture-box").boundingBox();
     const panel = await page.locator(".side").boundingBox();
     for (const part of await parts.all()) {

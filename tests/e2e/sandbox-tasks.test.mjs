@@ -7,7 +7,7 @@ import { axe, pages } from "./lib/browser.mjs";
 import { glimpse } from "./lib/frames.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { eventually, fragment, place } from "./lib/place.mjs";
-import { button, command, leader, newCluster, speed, state, until } from "./lib/play.mjs";
+import { button, command, leader, newCluster, openSettings, speed, state, until } from "./lib/play.mjs";
 import { restorer } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -30,7 +30,8 @@ const TASKS = {
   },
   async "grow to four"(page, press) {
     await newCluster(page, { Servers: "3" });
-    await press("Add server");
+    // On a phone, the sheet has the room of the caption.
+    await press("Tools", "Add server");
     await speed(page, "1/20");
     await glimpse(page, "#server-4 .seat", "learner");
     await caption(page, "The new configuration with 4 voters is committed.");
@@ -100,8 +101,8 @@ const TASKS = {
     await press("Close", "Play");
     await caption(page, "S1 cannot hear S3");
   },
-  async "streaming against stop-and-wait"(page, press) {
-    await press("Settings", "Compare …");
+  async "streaming against stop-and-wait"(page) {
+    await openSettings(page, "Compare …");
     await page.getByLabel("Runs to compare").selectOption("All three replication modes");
     const mode = (name) => page.getByRole("region", { name, exact: true });
     await mode("Streaming").getByText("■■■■ 4/4").waitFor();

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { staysTheSame } from "./lib/frames.mjs";
-import { button, counts, play, speed, state, until } from "./lib/play.mjs";
+import { button, counts, play, showEvents, speed, state, until } from "./lib/play.mjs";
 import { serveHost, servePage, STRICT_POLICY } from "./lib/server.mjs";
 
 const openPage = pages({ before, after });
@@ -39,6 +39,7 @@ test("the old-term commit is found and made short, and opens as a scenario", asy
     await until(page, "it stops", ({ playing }) => !playing);
   }
   await fall(page).getByText(/Leader Completeness is violated/).waitFor();
+  await showEvents(page);
   assert.equal(await page.locator(".story > li", { hasText: /Leader Completeness is violated/ }).count(), 1);
 });
 
@@ -109,7 +110,6 @@ test("where a policy refuses workers, and in a sandboxed frame, too", async (t) 
   const host = await serveHost(openPage.server.url(hash), { width: 1200, height: 760 });
   t.after(host.close);
   const outer = await openPage(t, { url: host.url, wait: null, allow: /worker/i });
-  await outer.frameLocator("iframe").getByRole("button", { name: /^Tools$/ }).click();
   for (const place of [page, outer.frameLocator("iframe")]) {
     await place.getByRole("tab", { name: "Rules" }).click();
     await hunt(place).getByRole("button", { name: "Search for a violation" }).click();

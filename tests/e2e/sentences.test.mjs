@@ -5,7 +5,7 @@ import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { eventually } from "./lib/place.mjs";
-import { command, state, until } from "./lib/play.mjs";
+import { command, showEvents, state, until } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -106,6 +106,7 @@ for (const [language, query] of Object.entries({ English: "", Chinese: "?lang=zh
 
     test("the selected line of the event list, and the answer of Why?", async (t) => {
       const page = await openPage(t, { stored: ["panel"], query, hash: `${run("at 300ms crash S4", "at 350ms restart S4")}&at=600ms` });
+      await showEvents(page);
       // With all tools, nothing is pale in a quiet cluster.
       const all = ["S1", "S2", "S3", "S4", "S5"];
       await page.locator(".says .word-client").waitFor();

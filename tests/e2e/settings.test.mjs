@@ -18,6 +18,7 @@ import {
   state,
   until,
 } from "./lib/play.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
 
 const openPage = pages({ before, after });
 
@@ -207,10 +208,9 @@ test("on a phone, neither the keyboard nor another panel scrolls the picture awa
 
   await page.getByRole("tab", { name: "Events" }).click();
   await page.locator(".settings-panel").waitFor({ state: "detached" });
-  await page.evaluate(() => scrollTo(0, 400));
-  await page.waitForFunction(() => scrollY > 0);
+  assert.deepEqual(await screenFaults(page, { inView: ".server .face" }), []);
   await page.getByRole("tab", { name: "Settings" }).click();
-  await page.waitForFunction(() => scrollY === 0);
+  assert.deepEqual(await screenFaults(page, { inView: ".server .face" }), []);
 });
 
 /** Moves a finger from a share of an element's width by so many pixels. */
@@ -229,9 +229,9 @@ async function swipe(element, share, right, down) {
 for (const query of ["", "?embed=1&poster=0&settings=loss"]) {
   test(`a finger that scrolls over a slider changes nothing, and a sideways one does: ${query || "sandbox"}`, async (t) => {
     const page = await openPage(t, { ...SANDBOX, query, viewport: { width: 390, height: 844 }, touch: true });
-    if (!query) await openSettings(page);
     await swipe(slider(page, "Time"), 0.2, 0, -80);
     assert.equal((await state(page)).t, 1_000_000);
+    if (!query) await openSettings(page);
     await swipe(slider(page, "Lost messages"), 0.8, 0, -80);
     assert.equal(await field(page, "Lost messages").inputValue(), "0 %");
     assert.equal(await slider(page, "Lost messages").inputValue(), "0");

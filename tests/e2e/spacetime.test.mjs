@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, pause, skipElection, state } from "./lib/play.mjs";
+import { button, pause, showEvents, skipElection, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -14,6 +14,7 @@ const CRASH = "#demo=leader-crash&at=585ms";
 
 test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the page", async (t) => {
   const page = await openPage(t, { stored: ["diagram"], hash: "#demo=snapshot-laggard&at=700ms" });
+  await showEvents(page);
   const diagram = page.locator("#st");
   const shown = async () => {
     const [, from, to] = /from ([\d.]+) ms to ([\d.]+) ms/.exec(await diagram.getAttribute("aria-label"));
@@ -56,10 +57,10 @@ test("zoom and pan: by key, by button, by dragging; a wheel alone scrolls the pa
 
 test("what is not shown is not painted: the diagram in a low window", async (t) => {
   const page = await openPage(t, { stored: ["diagram"], hash: "#demo=leader-crash&at=585ms", viewport: { width: 1280, height: 600 } });
-  const arrows = () => page.locator("#st .of-plain.hue1").getAttribute("d");
-  assert.equal((await arrows()) ?? "", "");
+  await button(page, "Show the space-time diagram").waitFor();
+  assert.equal(await page.locator("#st").count(), 0);
   await page.setViewportSize({ width: 1280, height: 800 });
-  await page.waitForFunction(() => document.querySelector("#st .of-plain.hue1").getAttribute("d")?.length > 0);
+  await page.waitForFunction(() => document.querySelector("#st .of-plain.hue1")?.getAttribute("d")?.length > 0);
 });
 
 test("a colour is a term, in the diagram and on the time bar, and only a fault is red", async (t) => {

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { button, goTo, leader, pause, play, speed, state, until } from "./lib/play.mjs";
+import { button, goTo, leader, pause, play, showEvents, speed, state, until } from "./lib/play.mjs";
 import { poll } from "./lib/poll.mjs";
 
 const openPage = pages({ before, after });
@@ -48,6 +48,7 @@ test("the ring is described in sentences while time stands still, and they follo
 
 test("Tab reaches the current line of the event list, and the arrow keys reach the others", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: "#demo=leader-crash&at=585ms" });
+  await showEvents(page);
   const stops = page.locator(".story .line[tabindex='0']");
   assert.equal(await stops.count(), 1);
   assert.equal(await stops.getAttribute("aria-current"), "step");
@@ -69,6 +70,7 @@ test("Tab reaches the current line of the event list, and the arrow keys reach t
 
 test("after a branch, the story has no line of the other branch", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 5", "at 0ms timeout S3"])}&at=300ms` });
+  await showEvents(page);
   const story = page.getByRole("tabpanel").getByRole("list").first();
   await button(page, "Crash leader").click();
   await story.getByText(/^S3 crashes/).waitFor();
@@ -115,6 +117,7 @@ test("in play what happened meanwhile is counted, and does not vanish", async (t
 test("the story has pages in both directions, and none of its lines is out of reach", async (t) => {
   const writes = Array.from({ length: 150 }, (_, n) => `at ${400 + n * 20}ms write x=${n}`);
   const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 3", "seed 3", "set latency 1ms", ...writes])}&at=5s` });
+  await showEvents(page);
   await pause(page);
   const story = page.getByRole("tabpanel").getByRole("list").first();
   const lines = () => story.locator(".line").count();
@@ -136,6 +139,7 @@ test("the story has pages in both directions, and none of its lines is out of re
 test("after a drag along the bar the story holds as much as after one press", async (t) => {
   const writes = Array.from({ length: 150 }, (_, n) => `at ${400 + n * 20}ms write x=${n}`);
   const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 3", "seed 3", "set latency 1ms", ...writes])}&at=5s` });
+  await showEvents(page);
   await pause(page);
   const lines = page.getByRole("tabpanel").getByRole("list").first().locator(".line");
   const many = () => lines.count();
@@ -157,6 +161,7 @@ test("after a drag along the bar the story holds as much as after one press", as
 
 test("every step is every step: arrivals, writes to disks and heartbeats too", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["servers 3", "seed 3", "set latency 10ms", "set fsync 1ms", "at 0ms timeout S1"])}&at=200ms` });
+  await showEvents(page);
   await pause(page);
   await until(page, "a leader", (now) => leader(now)?.id === "S1");
   const story = page.getByRole("tabpanel").getByRole("list").first();
@@ -197,6 +202,7 @@ test("the story tells a screen reader what is new, in one polite region", async 
 
 test("a line that is selected a second time has its sentence once", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: `${RUN(["at 0ms timeout S1", "at 100ms crash S2", "at 120ms crash S3"])}&at=130ms` });
+  await showEvents(page);
   const [crash, other] = ["S2 crashes", "S3 crashes"].map((hasText) => page.locator(".story .line", { hasText }).first());
   for (const line of [crash, other, crash]) {
     await line.click();

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { frames } from "./lib/frames.mjs";
-import { leader, state, until } from "./lib/play.mjs";
+import { leader, showEvents, state, until } from "./lib/play.mjs";
 import { typeOver } from "./lib/reuse.mjs";
 
 const openPage = pages({ before, after });
@@ -46,6 +46,7 @@ const TEXTS = [
 
 test("a page in Chinese shows English where the table has no row", async (t) => {
   const page = await openPage(t, { stored: ["panel"], query: "?lang=zh", hash: "#demo=first-election&at=400ms", prepare });
+  await showEvents(page);
   assert.equal(await page.locator("html").getAttribute("lang"), "zh-Hans");
   await page.getByRole("button", { name: "分享" }).waitFor();
   const story = page.locator(".story");

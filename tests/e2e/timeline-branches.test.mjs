@@ -136,6 +136,6 @@ test("on a tablet, a second tap on Write does not hit Undo", async (t) => {
   const write = page.locator(".pops").getByRole("button", { name: /^Write / });
   const before = await write.boundingBox();
   await write.click();
-  const undo = await page.locator("#undo").boundingBox();
-  assert.ok(before && undo && undo.x > before.x + before.width, JSON.stringify({ before, undo }));
+  await page.locator("#undo[aria-disabled=false]").waitFor();
+  assert.deepEqual(await write.boundingBox(), before);
 });

@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
 import { bigTrace, drop, line, logFile, openTraces } from "./lib/logs.mjs";
-import { command, state } from "./lib/play.mjs";
+import { command, showEvents, state } from "./lib/play.mjs";
 
 const openPage = pages({ before, after });
 
@@ -182,7 +182,7 @@ test("the recorded run of a program opens like any other run", async (t) => {
   await page.getByText("S1 and S2 are both leaders of term 1 (§5.2).").first().waitFor();
   const roles = async () => (await state(page)).servers.map((server) => server.role);
   assert.deepEqual(await roles(), ["leader", "leader"]);
-  await page.getByRole("button", { name: /^Tools$/ }).click();
+  await showEvents(page);
   await page.getByText("S2: S2 waits").waitFor();
   await page.getByRole("group", { name: "Logs, one row per server" }).waitFor();
 
@@ -218,7 +218,7 @@ test("the traceback of a program keeps its lines, and the story has only its fir
   ];
   await drop(page, "ended.jsonl", lines.map((line) => JSON.stringify(line)).join("\n"));
   assert.match(await page.locator("#stop-says.traceback").innerText(), /line 7\n +\| KeyError/);
-  await page.getByRole("button", { name: /^Tools$/ }).click();
+  await showEvents(page);
   await page.getByText("S1: I lead").first().waitFor();
   assert.doesNotMatch(await page.locator(".line", { hasText: "The program ended" }).innerText(), /KeyError/);
 });

@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { axe, pages } from "./lib/browser.mjs";
 import { chooseSection, openLibrary } from "./lib/library.mjs";
 import { eventually, fragment } from "./lib/place.mjs";
-import { button, link, openLink, pause } from "./lib/play.mjs";
+import { button, link, openLink, openSettings, pause } from "./lib/play.mjs";
 import { serveSite } from "./lib/server.mjs";
 import { chooseForm } from "./lib/share.mjs";
 
@@ -25,7 +25,7 @@ async function typeBatch(part, entries) {
 
 test("a trial measures a change, and keeps its figures after Back, a reload and in a share link", async (t) => {
   const page = await openPage(t, { hash: "#sandbox" });
-  await button(page, /^Settings$/).click();
+  await openSettings(page);
   await button(page, "Try this").click();
   await button(page, /^Batch size/).click();
   await waitForRates(page, "400 –");

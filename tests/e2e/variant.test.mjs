@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
-import { button, leader, link, openLink, raftlab, scenario } from "./lib/play.mjs";
+import { button, leader, link, openLink, openSettings, raftlab, scenario } from "./lib/play.mjs";
 import { serveSite } from "./lib/server.mjs";
 import { says } from "./lib/viewer.mjs";
 
@@ -69,7 +69,7 @@ test("the controls for another seed drop the captions of a story", async (t) => 
   await page.evaluate(() => {
     crypto.getRandomValues = (bytes) => bytes.fill(7);
   });
-  await button(page, /^Settings$/).click();
+  await openSettings(page);
   await button(page, "New cluster").click();
   await button(page, "Repeat this run with another seed").click();
   await isPlain(0x07070707);

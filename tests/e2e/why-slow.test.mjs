@@ -21,7 +21,7 @@ test("with the mouse alone: overload the cluster, ask why, compare, apply and un
   await play(page);
   // The middle of the slider is a few hundred writes per second, and this cluster commits 50.
   await settings.getByRole("slider", { name: "Writes per second" }).click();
-  await page.locator(".hint").getByRole("button", { name: QUESTION }).click(WAIT);
+  await page.locator(".load-limits").getByRole("button", { name: QUESTION }).click(WAIT);
   await panel(page)
     .getByText(/^The cluster commits 50 of \d+ writes\/s, because stop-and-wait sends only 1 entry per round trip\.$/)
     .waitFor(WAIT);

@@ -17,7 +17,7 @@ export { launch };
 const CHOICES = {
   // The visitor uses the sandbox, so all chunks load at the start. Without a `hash`, the test begins there.
   tools: ["layout", "tools"],
-  // The side panel brings "Go to …", the search and the row of tools under the picture.
+  // The side panel is open, also in a window under 1,200 px.
   panel: ["panel", "open"],
   diagram: ["diagram", "open"],
 };

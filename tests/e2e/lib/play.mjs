@@ -35,9 +35,31 @@ export async function skipElection(page) {
 /** A button by its name. */
 export const button = (page, name) => page.getByRole("button", { name }).first();
 
+/** Opens the side panel if it is folded. */
+export async function openPanel(page) {
+  const toggle = page.locator(".panel-toggle");
+  if ((await toggle.getAttribute("aria-expanded")) === "false") await toggle.click();
+}
+
+/** Opens a tab of the side panel. */
+export async function openTab(page, name) {
+  await openPanel(page);
+  await page.getByRole("tab", { name, exact: true }).click();
+}
+
+/** Opens the event list, in any language. */
+export async function showEvents(page) {
+  await openPanel(page);
+  await page.locator("#tab-story").click();
+}
+
 /** Opens the Settings panel, and then the menus or groups and the buttons with these names. Returns the panel. */
 export async function openSettings(page, ...names) {
-  for (const name of ["Settings", ...names]) {
+  await page.locator(".bar").waitFor();
+  // A wide window has only the tab.
+  const hasButton = await page.locator("#open-settings").isVisible();
+  if (!hasButton) await openTab(page, "Settings");
+  for (const name of hasButton ? ["Settings", ...names] : names) {
     const control = page.getByRole("button", { name, exact: true });
     if ((await control.getAttribute("aria-expanded")) !== "true") await control.click();
   }

@@ -4,7 +4,7 @@
 export const shown = (page) =>
   page.evaluate(() => {
     // These parts are about the reader: the other branches, Undo, the way back, what to try next, why play has paused, and the form of the search.
-    const OF_THE_READER = "#open-branches, #undo, .way-back, .hint, .stop-card, .violation > button, .hunt-form";
+    const OF_THE_READER = "#open-branches, #undo, .way-back, .hint, .stop-card, .violation-line, #violation-card, .hunt-form";
     const isBlank = (element) =>
       element.getAttribute("visibility") === "hidden" ||
       (element.localName === "path" && !element.getAttribute("d")) ||
@@ -20,6 +20,8 @@ export const shown = (page) =>
       if (element.matches("input, select, textarea")) values.value = element.type === "checkbox" ? element.checked : element.value;
       // The last focus determines which element of a group Tab reaches.
       delete values.tabindex;
+      // These follow the focus and the reader's parts.
+      for (const name of ["data-holds-focus", "data-holds", "data-covered"]) delete values[name];
       const attributes = Object.entries(values).filter(([, value]) => value !== "");
       const text = [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data);
       return [element.localName, ...attributes.map(([name, value]) => `${name}="${value}"`).sort(), text.join("")].join(" ");
