@@ -168,7 +168,7 @@ test("a key works before the browser has reported that a dialog is closed", asyn
 
 test("the key of a tool opens the side panel again after it was closed on this tool", async (t) => {
   const page = await openPage(t, { hash: RUN });
-  for (const [key, name] of [["!", "Rules"], [":", "Text"], ["/", "Why?"]]) {
+  for (const [key, name] of [["!", "Rules"], [":", "Text"], ["/", "Inspect"]]) {
     const tool = page.getByRole("tabpanel", { name });
     for (let turn = 0; turn < 2; turn += 1) {
       await page.keyboard.press(key);

@@ -97,7 +97,8 @@ describe("the first chunk", { skip: DRAFT }, () => {
       assert.equal(await hurried(page, "go", `#demo=${name}`), null, name);
       await hurried(page, "read");
       await hurried(page, "playTo", endOf(text), 4);
-      assert.deepEqual(ofCode(fetched), [], name);
+      // Playing on leads to the sandbox, which fetches its cards.
+      assert.deepEqual(ofCode(fetched).filter((file) => file !== "details"), [], name);
     }
   });
 
@@ -149,9 +150,10 @@ describe("the first chunk", { skip: DRAFT }, () => {
   const LESSON = "raft 1\ntitle Mine\nshow copies\nat 0ms stop Look here.\n";
   const needs = {
     "the whiteboard": ["board", (page) => page.getByRole("switch", { name: "By hand" }).click(), ".whiteboard .server-moves"],
-    "the details of a server": ["details", (page) => page.locator("#server-2").click().then(() => button(page, "Show details").click()), ".inspect .facts"],
+    "the details of a server": ["details", (page) => page.locator("#server-2").click(), ".main-variables"],
     "the card of a message": ["details", (page) => command(page, "seek", { t: 0 }).then(() => page.keyboard.type("nm")), ".message-card"],
-    "the details of a client": ["details", (page) => page.keyboard.press("0"), ".inspect .of-client"],
+    "the details of a client": ["details", (page) => page.keyboard.press("0"), ".client-actions"],
+    "a question": ["details", (page) => page.keyboard.press("/"), ".facts-of"],
     "a text as it stood in a mail": ["details", loadText("> Raft 1;\n> Servers 7;\n"), "#server-7"],
     "a text with a mistake": ["details", loadText("raft 1\nat 1s crush S1\n"), ".notice:has-text('crush')"],
     "an exercise": ["course", (page) => openLink(page, "#demo=two-leaders"), ".exercise-task > *"],
@@ -166,14 +168,15 @@ describe("the first chunk", { skip: DRAFT }, () => {
       await loading(page).waitFor();
       bring(file);
       await page.locator(shown).first().waitFor();
-      assert.deepEqual(ofCode(fetched), [file]);
+      // The sandbox fetches its cards by itself.
+      assert.deepEqual(new Set(ofCode(fetched)), new Set(["details", file]));
     });
   }
 
-  test("has the menu of a server, and its actions, while the details load", async (t) => {
-    const { page, fetched } = await openCounting(t, { hash: SHARE_LINK, held: ["details"] });
+  test("has the actions of a server while the details load", async (t) => {
+    const { page, fetched } = await openCounting(t, { hash: SANDBOX, held: ["details"] });
     await page.locator("#server-2").click();
-    await page.locator(".menu button", { hasText: "Crash" }).first().click();
+    await page.locator(".server-actions button", { hasText: "Crash" }).first().click();
     await page.locator("#server-2", { hasText: /down|crashed/ }).waitFor();
     assert.deepEqual(fetched, []);
   });
@@ -213,7 +216,8 @@ describe("the tools", { skip: DRAFT }, () => {
     "a card": [(page) => button(page, "Partition …").click(), ".pop"],
     "the settings": [(page) => openSettings(page), ".settings-panel"],
     "a panel": [(page) => openTab(page, "Text"), "#pane textarea"],
-    "a key": [(page) => page.keyboard.press("/"), "#tab-why[aria-selected=true]"],
+    "a key": [(page) => page.keyboard.press("!"), "#tab-rules[aria-selected=true]"],
+    "a search for steps": [(page) => page.keyboard.type("2/").then(() => button(page, "What would it take?").click()), ".why-take p"],
     "the link of a dialog": [(page) => openLink(page, "#exam=2.mixed.easy.4.1"), "dialog[open]"],
   };
   for (const [name, [open, shown]] of Object.entries(doors)) {

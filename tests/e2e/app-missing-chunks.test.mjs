@@ -24,7 +24,7 @@ const entry = (index) => (page) => page.locator(".way-on").nth(index).click();
 
 async function openDetails(page) {
   await entry(3)(page);
-  await page.locator("#tab-details").click();
+  await page.locator("#tab-inspect").click();
 }
 
 /** Each entry of the home page, with the element that shows that it is open. */
@@ -34,7 +34,7 @@ const ENTRIES = {
   Draw: [entry(4), ".whiteboard"],
   Teach: [entry(5), "dialog[open]"],
   Library: [entry(2), ".library"],
-  Sandbox: [openDetails, "#pane > *"],
+  Sandbox: [openDetails, ".all-servers"],
   "the search": [(page) => page.getByRole("search").getByRole("combobox").fill("split vote"), "[role=option]"],
   Help: [(page) => button(page, "Help").click(), "dialog[open]"],
 };
@@ -100,7 +100,7 @@ describe("a chunk that does not come", { skip: DRAFT }, () => {
 
   async function reopenDetails(page) {
     await page.locator("#tab-story").click();
-    await page.locator("#tab-details").click();
+    await page.locator("#tab-inspect").click();
   }
 
   test("lets the URL follow the run, and gives way to a later choice", async (t) => {

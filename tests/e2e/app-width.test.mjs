@@ -29,24 +29,24 @@ const OPENED = {
   "the event list": tab("Events"),
   "details of a server": async (page) => {
     await page.keyboard.press("1");
-    await tab("Details")(page);
+    await tab("Inspect")(page);
   },
   "details of a link": async (page) => {
     await page.keyboard.press(",");
-    await tab("Details")(page);
+    await tab("Inspect")(page);
   },
   "details of a client": async (page) => {
     await page.keyboard.press("0");
-    await tab("Details")(page);
+    await tab("Inspect")(page);
   },
   metrics: tab("Metrics"),
-  "an answer": tab("Why?"),
+  "an answer": key("/"),
   "the rules": tab("Rules"),
   "the run as text": tab("Text"),
   "the menu of a server": async (page) => {
     await page.keyboard.press("1");
     await page.keyboard.press("Enter");
-    await button(page.locator(".menu"), "More …").click();
+    await button(page.locator(".menu, .server-actions"), "More …").click();
     await button(page, "Links …").click();
   },
   "the settings": (page) => button(page, /^Settings$/).click(),

@@ -1,6 +1,6 @@
 // Measures the page in Chromium and prints the figures beside what is promised; see docs/benchmarks.md. The part
 // `browsers` also measures Firefox and WebKit.
-// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [why] [search] [rules] [logs]
+// Usage: node bench.mjs [--dist=FOLDER] [--against=FOLDER] [--seconds=N] [--minutes=N] [--seeks=N] [--turns=N] [start] [loads] [frames] [sandbox] [browsers] [tasks] [seeks] [heap] [writes] [sliders] [why] [cards] [search] [rules] [logs]
 
 import { execFile } from "node:child_process";
 import { resolve } from "node:path";
@@ -115,7 +115,7 @@ const FIRST = { name: "first visit", text: null, stored: [] };
 const words = process.argv.slice(2);
 const option = (name, usual) => words.find((word) => word.startsWith(`--${name}=`))?.split("=")[1] ?? usual;
 const against = option("against");
-const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, why, search, rules, logs };
+const PARTS = { start: firstVisit, loads, frames: frameCost, sandbox, browsers, tasks: longTasks, seeks, heap, writes, sliders, why, cards, search, rules, logs };
 if (against) Object.assign(PARTS, { frames: frameRatio, seeks: seekRatio });
 const seconds = Number(option("seconds", 10));
 const minutes = Number(option("minutes", 10));
@@ -297,6 +297,36 @@ async function why() {
       row(latency, verdict(cause, 1_000), verdict(wait, 3_000), Math.round(((await state(page)).t - before.t) / 1_000));
     });
   }
+}
+
+/** The time from a click to the frame with its card, after a minute under load. */
+async function cards() {
+  console.log("\nA click after a minute at 3,000 writes per second, in milliseconds");
+  row("card", "median and aim", "slowest");
+  await opened(SANDBOXES.at(-1), { at: 60 }, async (page) => {
+    // Under load, the logs are bars until the user asks for entries.
+    await page.getByRole("button", { name: "Earlier entries" }).click();
+    for (const [name, target] of Object.entries({ leader: "#server-1", follower: "#server-2", entry: ".cell.committed" })) {
+      const times = [];
+      for (let turn = 0; turn < 9; turn += 1) {
+        times.push(await page.locator(target).first().evaluate(timeToCard));
+        await page.keyboard.press("Escape");
+        await page.locator(".inspect-card").waitFor({ state: "detached" });
+      }
+      row(name, verdict(Math.round(percentile(times, 0.5)), 100), Math.round(Math.max(...times)));
+    }
+  });
+}
+
+/** Runs in the page: clicks an element, and returns the milliseconds until the reason of its card is painted. */
+async function timeToCard(target) {
+  const began = performance.now();
+  target.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  while (performance.now() < began + 10_000) {
+    await new Promise((painted) => requestAnimationFrame(() => setTimeout(painted)));
+    if (document.querySelector("#inspect-reason")) return performance.now() - began;
+  }
+  throw new Error("the click opens no card");
 }
 
 /** The order of the two pages in a turn. Each is the first one equally often. */

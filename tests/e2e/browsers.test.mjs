@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
+import { WALL, WALL_CARDS } from "./lib/cards.mjs";
 import { launch } from "./lib/drivers.mjs";
 import { saveEvidenceOfFailures } from "./lib/evidence.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
@@ -124,6 +125,22 @@ test("export: a picture of the cluster", async () => {
     return image.naturalWidth;
   });
   assert.ok(width > 300, `${width} pixels wide`);
+});
+
+test("cards: a server and two entries explain themselves, and a line opens its message", async () => {
+  await open(server.url(WALL));
+  if (!(await page.evaluate(() => document.querySelector("#pane") !== null))) await click("Tools");
+  const middleOf = (selector) => {
+    const box = document.querySelector(selector)?.getBoundingClientRect();
+    return box && !document.querySelector("[data-sliding]") && [box.x + box.width / 2, box.y + box.height / 2];
+  };
+  await found("the cluster's card", () => document.querySelector(".card-history li") !== null);
+  for (const { target, reason } of WALL_CARDS) {
+    await page.click(...(await found(target, middleOf, `${target} .face`)));
+    await found(reason, (reason) => document.querySelector("#inspect-reason")?.innerText.includes(reason), reason);
+  }
+  await click(await page.evaluate(() => document.querySelector(".inspect-card [aria-label*='S4 commits']").getAttribute("aria-label")));
+  await found("the reply", () => document.querySelector(".check-verdict")?.innerText.includes("S4 commits"));
 });
 
 test("link: it shows the state that it was made for", async () => {

@@ -318,7 +318,7 @@ describe("what a figure lets its reader do", () => {
     await figure.getByRole("button", { name: /^S1/ }).click();
     await figure.getByRole("dialog", { name: "Actions for S1" }).waitFor();
     assert.equal(await figure.getByRole("button", { name: /why/i }).count(), 0);
-    assert.equal(await figure.getByRole("tab", { name: /Why|Events/ }).count(), 0);
+    assert.equal(await figure.getByRole("tab", { name: /Inspect|Events/ }).count(), 0);
     assert.equal(await figure.getByRole("link").count(), 0);
   });
 

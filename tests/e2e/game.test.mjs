@@ -268,7 +268,7 @@ test("an exercise has the calm frame, and is solved there", async (t) => {
   assert.ok((await otherControls(page)) <= 12, `${await otherControls(page)} controls`);
   await axe(page);
   await page.getByRole("button", { name: /^S\d .*leader/ }).click();
-  await button(page, "Cut all its links").click();
+  await button(page, "Cut its links").click();
   await button(page, "Let time run").click();
   await page.getByText(/You reached the goal.*Election Safety allows this/).first().waitFor({ timeout: 60_000 });
   await button(page, "All tools").click();

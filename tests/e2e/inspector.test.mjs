@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { unfoldState } from "./lib/cards.mjs";
 import { goesOn, pictures } from "./lib/pace.mjs";
 import { command, pause, state } from "./lib/play.mjs";
 
@@ -84,7 +85,7 @@ test("by keyboard: the next client, and what it asked lights up in the diagram a
 test("a bar under the pointer says what it is, and lights up entry and story", async (t) => {
   const page = await openPage(t, { stored: ["diagram"], hash: RUN });
   await choose(page, "C1");
-  await page.locator(".of-client").getByRole("button", { name: "C2", exact: true }).click();
+  await page.locator(".inspect-card").getByRole("button", { name: "C2", exact: true }).click();
   await page.locator("#client-2", { hasText: "no request" }).waitFor();
   await page.getByRole("tab", { name: "Events" }).last().click();
   const bar = await page.locator("#st-call-ok").evaluate((path) => {
@@ -102,6 +103,7 @@ test("a bar under the pointer says what it is, and lights up entry and story", a
 test("a write that is not applied stands grey under the contents of the server", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: RUN });
   await page.keyboard.press("1");
+  await unfoldState(page);
   const pending = page.getByRole("list", { name: "In its log, but not applied" });
   await pending.getByText("x=2").waitFor();
   await pending.getByText("stored, not known to be committed").waitFor();
@@ -210,7 +212,7 @@ test("a value is read apart from its hint, and a pipelining leader explains its 
   const hash = text(["raft 1", "servers 3", "set replication pipelined", "at 0ms timeout S1"], "200ms");
   const page = await openPage(t, { hash });
   await page.getByRole("button", { name: /^S1 / }).click();
-  await page.getByRole("button", { name: "Show details" }).click();
+  await unfoldState(page);
   await page.getByText("unlike in Figure 2, nextIndex rises before the reply arrives").waitFor();
   assert.equal(await page.locator(".facts dd").first().textContent(), "1, on disk");
 });

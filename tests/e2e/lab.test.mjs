@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { unfoldState } from "./lib/cards.mjs";
 import { serveLab } from "./lib/lab.mjs";
 import { writeOneFile } from "./lib/one-file.mjs";
 import { command, raftlabPath, until } from "./lib/play.mjs";
@@ -92,14 +93,16 @@ describe("a lab on the page", { skip }, () => {
       .filter({ hasText: /^0.*just changed/s })
       .waitFor();
     await noteIn(fields, "votedFor").filter({ hasText: "was -1 until" }).waitFor();
-    assert.doesNotMatch(await page.locator(".inspect").textContent(), /on disk/);
+    await unfoldState(page);
+    assert.doesNotMatch(await page.locator(".inspect-card").textContent(), /on disk/);
   });
 
   test("a run with snapshots has logs, snapshots and applied entries", { timeout: 300_000 }, async (t) => {
     const steps =
       "set snapshot-every 2\nat 300ms crash S3\nwrite x=1\nwrite x=2\nwrite x=3\nwhen C1 got ok within 3s restart S3\nafter 2s expect safe";
     const page = await inspect(t, "heir", "skips", steps);
-    await valueIn(page.locator(".inspect"), "snapshot").filter({ hasText: "up to 2" }).waitFor();
+    await unfoldState(page);
+    await valueIn(page.locator(".inspect-card"), "snapshot").filter({ hasText: "up to 2" }).waitFor();
     await page.getByRole("tab", { name: "Events" }).click();
     await page.getByRole("tabpanel").getByText("S3 sent index 3 on applyCh and skipped index 1").first().waitFor();
     await until(

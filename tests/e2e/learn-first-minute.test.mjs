@@ -180,7 +180,7 @@ describe("a notice covers neither a server nor the sentence", () => {
 test("a key for a tool shows the tools", async (t) => {
   const page = await openPage(t);
   await page.keyboard.press("/");
-  await page.getByRole("tab", { name: "Why?" }).waitFor();
+  await page.getByRole("tab", { name: "Inspect" }).waitFor();
 });
 
 describe("the picture stays where it is, whatever happens and whatever the page says", () => {
@@ -217,7 +217,7 @@ describe("the picture stays where it is, whatever happens and whatever the page 
       assert.equal(await places(), before, "after a write");
       await page.keyboard.press("1");
       await page.keyboard.press("Enter");
-      await page.locator(".menu").waitFor();
+      await page.locator(".menu, .server-actions").waitFor();
       await frames(page);
       assert.equal(await places(), before, "with an open menu");
     });

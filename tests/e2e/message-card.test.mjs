@@ -115,7 +115,7 @@ for (const [input, { open, press }] of Object.entries(INPUTS)) {
   });
 }
 
-test("the card stays during steps and beside a server's menu, and Back returns to the unchanged run", async (t) => {
+test("the card stays during steps, and Back returns to the unchanged run", async (t) => {
   const page = await openRun(t, ELECTION, { reducedMotion: "reduce" });
   const text = await scenario(page);
   const start = await state(page);
@@ -125,8 +125,6 @@ test("the card stays during steps and beside a server's menu, and Back returns t
   await axe(page);
   while ((await state(page)).servers[1].term === 0) await button(page, "Step forward").click();
   await verdict(page, /replies true/);
-  await page.locator("#server-2").click();
-  await page.keyboard.press("Escape");
   await button(card(page), "Back").click();
   await page.keyboard.press("Escape");
   await card(page).waitFor({ state: "detached" });

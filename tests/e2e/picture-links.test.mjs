@@ -102,13 +102,12 @@ test("a server's disk becomes slow, and it is cut off in one direction", async (
   const choose = async (section, name) => {
     await page.keyboard.press("3");
     await page.keyboard.press("Enter");
-    // The focus goes into a menu once that is drawn: a key before that would press what it leaves.
-    const focused = page.locator(".menu .first:focus");
-    await focused.waitFor();
-    await page.locator(".menu").getByRole("button", { name: "More …" }).press("Enter");
+    // The focus goes into a card once that is drawn: a key before that would press what it leaves.
+    const focused = page.locator(".items .first:focus");
+    await page.locator(".inspect-card:focus").getByRole("button", { name: "More …" }).press("Enter");
     await focused.filter({ hasText: "Links …" }).waitFor();
     await page.getByRole("button", { name: section }).press("Enter");
-    await focused.and(page.getByRole("button", { name: /^(Take a snapshot|Link\b)/ })).waitFor();
+    await focused.and(page.getByRole("button", { name: /^(Slow disk|Link\b)/ })).waitFor();
     await page.getByRole("button", { name }).press("Enter");
   };
   await choose("Disk and clock …", "Slow disk: 50 ms per write");

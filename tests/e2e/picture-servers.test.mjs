@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { actionsOf } from "./lib/cards.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { button, leader, scenario, skipElection, speed, state, until } from "./lib/play.mjs";
 
@@ -14,8 +15,8 @@ async function menuOf(page, id) {
   await page.keyboard.press(id.slice(1));
   await page.keyboard.press("Enter");
   // Until the focus is in it the menu is still being made.
-  await page.locator(".menu .first:focus").waitFor();
-  return page.getByRole("dialog", { name: `Actions for ${id}` });
+  await page.locator(".menu .first:focus, .inspect-card:focus").waitFor();
+  return actionsOf(page, id);
 }
 
 /** Clicks one of the folded actions of a menu. */
@@ -29,7 +30,7 @@ const RUN = `#text=${encodeURIComponent("raft 1\nservers 5\nset latency 10ms\nat
 /** Clicks a server, and what is in its menu. */
 async function choose(page, id, ...names) {
   await button(page, new RegExp(`^${id} `)).click();
-  const menu = page.getByRole("dialog", { name: `Actions for ${id}` });
+  const menu = actionsOf(page, id);
   for (const name of names) await menu.getByRole("button", { name }).click();
   return menu;
 }
@@ -41,6 +42,7 @@ const distance = (a, b) => Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.
 test("the menu of a server is beside it and covers no server, and the tabs stay where they are", async (t) => {
   for (const viewport of [{ width: 1280, height: 800 }, { width: 1024, height: 640 }, { width: 390, height: 844 }]) {
     const page = await openPage(t, { stored: ["panel"], hash: RUN, viewport });
+    await page.getByRole("tab", { name: "Metrics" }).click();
     const menu = await (await choose(page, "S3")).boundingBox();
     for (const face of await page.locator(".server .face").all()) {
       const server = await face.boundingBox();
@@ -60,11 +62,11 @@ test("the menu of a server is beside it and covers no server, and the tabs stay 
 });
 
 test("the menu of a server begins with its state, does not pause, and keeps the keys of folded actions", async (t) => {
-  const page = await openPage(t, { hash: RUN });
+  const page = await openPage(t, { hash: RUN, viewport: { width: 1024, height: 768 } });
   const menu = await choose(page, "S2");
   const words = async () => (await menu.innerText()).replace(/\s+/g, " ");
   assert.match(await words(), /^S2 follower currentTerm 1 votedFor S1 log 2 entries commitIndex 2 lastApplied 2 timeout in \d+ ms Crash/);
-  assert.equal(await menu.locator(".items button").count(), 6);
+  assert.equal(await menu.locator(".items button").count(), 8);
   await axe(page);
   await page.keyboard.press("Escape");
   await speed(page, "1/5");
@@ -145,7 +147,7 @@ test("a wiped disk is empty, and what that breaks is said", async (t) => {
   await dialog.getByRole("button", { name: "Crash and wipe its disk" }).click();
   const wiped = ({ id, up, log }) => id === "S2" && !up && log.length === 0;
   await until(page, "it is down", ({ servers }) => servers.some(wiped));
-  await page.getByText("S2's disk is wiped.").first().waitFor();
+  await page.getByText("S2's disk is wiped.").filter({ visible: true }).first().waitFor();
 });
 
 test("a server is paused and goes on", async (t) => {
@@ -167,7 +169,7 @@ test("a clock runs as fast as one says", async (t) => {
   assert.equal(await field.inputValue(), "1");
   await field.fill("0.25");
   await field.press("Enter");
-  await menu.waitFor({ state: "detached" });
+  await field.waitFor({ state: "detached" });
   assert.match(await scenario(page), /clock S3 x0\.25/);
   await button(page, /^S3 .*clock x0\.25/).waitFor();
   const again = await choose(page, "S3", "More …", "Disk and clock …");

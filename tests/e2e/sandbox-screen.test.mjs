@@ -29,7 +29,7 @@ for (const [width, height] of [
     await page.getByRole("button", { name: /^S1 / }).click();
     await check("a server's menu");
     await command(page, "seek", { t: 300_000 });
-    await button(page, "Cut all its links").click();
+    await button(page, "Cut its links").click();
     await check("with a way back, another branch and a cut");
     await openSettings(page, "Slow down one server");
     const picture = await page.locator(".stage > .picture-box").boundingBox();

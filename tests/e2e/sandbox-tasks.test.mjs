@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
+import { actionsOf } from "./lib/cards.mjs";
 import { glimpse } from "./lib/frames.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { eventually, fragment, place } from "./lib/place.mjs";
@@ -19,7 +20,7 @@ const caption = (page, text) => glimpse(page, ".says", text);
 /** Opens the rare actions of a server. */
 async function unfoldMenu(page, server) {
   await button(page, server).click();
-  await button(page.locator(".menu"), "More …").click();
+  await button(page.locator(".menu, .server-actions"), "More …").click();
 }
 
 /** Each task starts with five paused servers, of which S3 leads. `press` clicks buttons by their names. */
@@ -52,7 +53,7 @@ const TASKS = {
     await press("Crash leader");
     for (const id of [1, 2, 4, 5]) {
       await press(new RegExp(`^S${id} `));
-      await button(page.getByRole("dialog", { name: `Actions for S${id}` }), /^Time out/).click();
+      await button(actionsOf(page, `S${id}`), /^Time out/).click();
     }
     await caption(page, "4 candidates compete for the votes of term 2.");
     await press("Play");
@@ -72,7 +73,7 @@ const TASKS = {
       .waitFor();
   },
   async "an overwritten entry"(page, press) {
-    await press(/^S3 /, "Cut all its links", /^S3 /, /^Send a write to it/);
+    await press(/^S3 /, "Cut its links", /^S3 /, /^Write to it/);
     await speed(page, "1/5");
     await press("Play");
     await caption(page, "both lead");
@@ -87,8 +88,7 @@ const TASKS = {
     await press(/^S5 /, /^Crash(?! leader)/, "Write x=1", "Play");
     await glimpse(page, ".client", "saved");
     await speed(page, "auto");
-    await unfoldMenu(page, /^S3 /);
-    await press("Disk and clock …", "Take a snapshot", /^S5 /, /^Restart/);
+    await press(/^S3 /, "Snapshot", /^S5 /, /^Restart/);
     await caption(page, "S3 sends S5 a snapshot");
     await page.locator("#server-5 .value", { hasText: "x=1" }).waitFor();
   },

@@ -155,7 +155,9 @@ test("a drag or a burst of keys adds one step, and a value out of range adds non
   const names = await panel.locator("[data-setting]").evaluateAll((all) => all.map((one) => one.dataset.setting));
   assert.equal(new Set(names).size, 36);
   await axe(page);
-  await page.getByRole("tab", { name: "Details" }).click();
+  await page.getByRole("tab", { name: "Inspect" }).click();
+  await page.keyboard.press("Escape");
+  await button(page, "State of all servers").click();
   await page
     .getByRole("table", { name: "Persistent state" })
     .getByRole("row", { name: /^S3 ?leader 1 S3/ })

@@ -14,11 +14,12 @@ import { course, SHARE_LINK, shippedScenarios } from "./lib/shipped.mjs";
 const texts = shippedScenarios();
 const longest = (all) => [...all].reduce((a, b) => (b[1].length > a[1].length ? b : a))[0];
 const [demo, lesson] = [longest(texts), longest(course().map(({ name, texts: own }) => [name, [...own.values()].join("")]))];
-const play = (name) => (page) => hurried(page, "read").then(() => hurried(page, "playTo", endOf(texts.get(name)), 0.4));
+const read = (page) => hurried(page, "read");
+const play = (name) => (page) => read(page).then(() => hurried(page, "playTo", endOf(texts.get(name)), 0.4));
 async function inspect(page) {
   await page.locator("#server-1").click();
-  await page.getByRole("button", { name: "Show details" }).click();
-  await page.locator(".inspect").waitFor();
+  await page.getByRole("button", { name: "Inspect" }).click();
+  await page.locator(".inspect-reason").waitFor();
 }
 
 const [OF_LINK, OF_LESSON] = [1_000_000, 1_230_000];
@@ -36,14 +37,16 @@ await author.close();
 
 const WAYS = [
   { name: "the home page", limit: OF_LINK, act: (page) => hurried(page, "frames", 20) },
-  { name: "a share link", limit: OF_LINK, hash: SHARE_LINK, act: play("leader-crash") },
-  { name: "a link to the longest scenario", limit: OF_LINK, hash: `#demo=${demo}`, act: play(demo) },
+  { name: "a share link", limit: OF_LINK, hash: SHARE_LINK, act: read },
+  { name: "a link to the longest scenario", limit: OF_LINK, hash: `#demo=${demo}`, act: read },
+  // The sandbox fetches its cards after its first picture.
+  { name: "the same, played on in the sandbox", limit: OF_LESSON, hash: `#demo=${demo}`, act: play(demo) },
   { name: "two iframes with all parts", limit: OF_LINK, snippet: iframe.replace("?embed=1", "$&&view=all&controls=all").repeat(2) },
   { name: "two components", limit: OF_LINK, snippet: component.repeat(2) },
   { name: "an embedded trial", limit: OF_TRIAL, snippet: iframeOf(author.url("?embed=1#trial=batch")), act: showTrial },
   { name: "the longest lesson", limit: OF_LESSON, hash: `#lesson=${lesson}`, act: (page) => hurried(page, "learn", 1) },
   { name: "an exercise", limit: OF_LESSON, hash: "#demo=two-leaders", act: play("two-leaders") },
-  { name: "a link, and the details of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
+  { name: "a link, and the card of a server", limit: OF_LESSON, hash: SHARE_LINK, act: inspect },
   // The first move also starts the offline copy, for which nobody waits.
   { name: "the whiteboard", limit: OF_LESSON, serviceWorkers: "block", hash: "#board", act: (page) => page.getByRole("button", { name: "Time out: S1" }).click() },
   { name: "a level", limit: OF_LESSON, hash: "#level=figure-8", act: (page) => hurried(page, "gamble", 0, 30) },

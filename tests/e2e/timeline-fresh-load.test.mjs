@@ -112,7 +112,7 @@ const VIEWS = [
   { name: "the story" },
   { name: "a link", keys: [","] },
   { name: "the rules", keys: ["2"], clicks: ["#tab-rules"], move: "switch a rule" },
-  { name: "the menu of a server", clicks: ["#server-1"] },
+  { name: "the card of a server", clicks: ["#server-1"] },
   { name: "all events", keys: ["1"], clicks: ["#tab-story", ".panel-tools > .space ~ [aria-pressed=false]"] },
   { name: "the metrics", keys: ["3"], clicks: ["#tab-metrics"] },
   { name: "the text", clicks: ["#tab-text"], move: "edit the text" },
@@ -121,8 +121,9 @@ const VIEWS = [
   { name: "the story and a server's knowledge", keys: ["2", "b"], clicks: ["#tab-story"] },
   { name: "a server and the safety of entries", keys: ["1", "g"] },
   { name: "the protocol settings", clicks: ["#tab-settings", ".settings-panel > .fold-button:nth-of-type(2)"], move: "change a setting" },
+  { name: "the cluster's card", clicks: ["#tab-inspect"] },
   // An answer is about the moment of its question, so the reader asks again.
-  { name: "Why?", clicks: ["#tab-why"], last: "#tab-why" },
+  { name: "a question", keys: ["/"], last: ["Escape", "/"] },
 ];
 
 async function open(page, view) {
@@ -227,7 +228,7 @@ async function move(walk) {
 
 /** Returns what the page shows once it has come to rest. */
 async function look(page, view) {
-  if (view.last) await click(page, view.last);
+  if (view.last) await keys(page, ...view.last);
   await frames(page);
   await page.evaluate(() => document.activeElement?.blur());
   // A timer can start another one: a late update of the story shows its visible lines first.

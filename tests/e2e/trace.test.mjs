@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
 import { pages } from "./lib/browser.mjs";
+import { actionsOf } from "./lib/cards.mjs";
 import { bigTrace, drop, line, logFile, openTraces } from "./lib/logs.mjs";
 import { command, showEvents, state } from "./lib/play.mjs";
 
@@ -198,7 +199,7 @@ test("the recorded run of a program opens like any other run", async (t) => {
   await command(page, "seek", { t: 10_000 });
   assert.deepEqual(await roles(), ["follower", "follower"]);
   await page.getByRole("button", { name: /^S2 / }).first().click();
-  const menu = page.getByRole("dialog", { name: "Actions for S2" });
+  const menu = actionsOf(page, "S2");
   await menu.getByRole("button", { name: /^Crash/ }).click();
   await page.getByRole("button", { name: /^S2 / }).first().click();
   await menu.getByRole("button", { name: /^Restart/ }).click();

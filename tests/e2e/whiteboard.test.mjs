@@ -236,7 +236,7 @@ test("an exercise is solved by hand under its task", async (t) => {
   const [author, start] = [new Author(page), await state(page)];
   const other = start.servers.find(({ role }) => role === "follower").id;
   await page.getByRole("region", { name: "Your task" }).waitFor();
-  await author.menu(leader(start).id, "Cut all its links");
+  await author.menu(leader(start).id, "Cut its links");
   await author.press(`Time out: ${other}`, "Deliver until quiet");
   await page.locator(".exercise-task .goal[data-reached=true]").waitFor();
 });

@@ -12,7 +12,7 @@ const QUESTION = "Why are writes slow?";
 const WAIT = { timeout: 60_000 };
 
 /** @param {import("playwright-core").Page} page */
-const panel = (page) => page.getByRole("tabpanel", { name: "Why?" });
+const panel = (page) => page.getByRole("tabpanel", { name: "Inspect" });
 
 test("with the mouse alone: overload the cluster, ask why, compare, apply and undo", async (t) => {
   const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nat 0ms timeout S1\n";
@@ -62,7 +62,7 @@ test("without load the answer offers some, and then Ask and the charts lead to i
   const text = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset window 1\nat 0ms timeout S1\n";
   const page = await openPage(t, { stored: ["panel"], hash: `#text=${encodeURIComponent(text)}&at=100ms&in=tools` });
   const answer = panel(page).getByText("The cluster commits 50 of 3,000 writes/s, because");
-  await page.getByRole("tab", { name: "Why?" }).click();
+  await button(page, "More questions").click();
   await panel(page).getByRole("combobox", { name: "Question", exact: true }).selectOption({ label: QUESTION });
   await button(panel(page), "Add 3,000 writes/s").click();
   await answer.waitFor(WAIT);

@@ -1,4 +1,4 @@
-// "Why?": a question, the facts of its answer with links to their events, and the steps that would change it.
+// "More questions" on a card: a question, the facts of its answer with links to their events, and the steps that would change it.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -10,7 +10,7 @@ import { button, leader, play, state, until } from "./lib/play.mjs";
 const openPage = pages({ before, after });
 
 const CRASH = "#demo=leader-crash&at=585ms";
-const panel = (page) => page.getByRole("tabpanel", { name: "Why?" });
+const panel = (page) => page.getByRole("group", { name: "Answer" });
 const question = (page) => panel(page).getByRole("combobox", { name: "Question", exact: true });
 const asks = (page) => question(page).evaluate((select) => select.selectedOptions[0].textContent);
 const facts = (page) => panel(page).getByRole("listitem").allTextContents();
@@ -18,9 +18,7 @@ const facts = (page) => panel(page).getByRole("listitem").allTextContents();
 test("why is S2 not leader, after a crash: facts, each a way to its event, and back", async (t) => {
   const page = await openPage(t, { hash: CRASH });
   await page.keyboard.press("2");
-  await page.keyboard.press("Enter");
-  await page.locator(".menu").getByRole("button", { name: "More …" }).click();
-  await page.getByRole("button", { name: "Why is S2 not the leader?" }).click();
+  await button(page, "More questions").click();
   assert.equal(await asks(page), "Why is S2 not the leader?");
   const lines = await facts(page);
   assert.ok(lines.length >= 2, lines.join("; "));
@@ -68,12 +66,12 @@ test("why is the entry of an old term not committed, in figure 8", async (t) => 
     await page.keyboard.press("n");
   }
   await page.locator(".cell", { has: page.locator(".num", { hasText: /^(term |t)?2$/ }) }).first().click();
-  await page.getByRole("button", { name: "Why is entry 2 not committed?" }).click();
+  await button(page, "More questions").click();
   assert.equal(await asks(page), "Why is entry 2 not committed?");
   const lines = await facts(page);
   assert.ok(lines.some((line) => /§5\.4\.2/.test(line)), lines.join("; "));
   await page.locator(".cell", { has: page.locator(".num", { hasText: /^(term |t)?3$/ }) }).first().click();
-  await page.getByRole("button", { name: "Why is entry 2 not committed?" }).click();
+  await button(page, "More questions").click();
   await panel(page).getByText(/Logs differ at entry 2\. This answer is about the entry of term 2, not of term 3/).waitFor();
 });
 
@@ -88,9 +86,9 @@ test("the page goes on while a way is looked for", async (t) => {
   goesOn(t, await seen());
 });
 
-test("why is nobody leader, from the tab; another question from the list", async (t) => {
+test("why is nobody leader, from the cluster's card; another question from the list", async (t) => {
   const page = await openPage(t, { stored: ["panel"], hash: "#demo=figure-8&at=330ms" });
-  await page.getByRole("tab", { name: "Why?" }).click();
+  await button(page, "More questions").click();
   await question(page).waitFor();
   const all = await question(page).locator("option").allTextContents();
   assert.ok(all.length > 3 && all.some((text) => /not the leader/.test(text)), all.join("; "));

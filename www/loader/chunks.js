@@ -33,7 +33,7 @@ const FIRST_FILE = "playground_bg.wasm";
 
 /** The elements that open a tool. */
 const TOOL_BUTTONS =
-  ":is(.top, .pops) [aria-haspopup=dialog], .chooser, .story-toggle, [role=search], #open-settings, .tabs > :not(#tab-story, #tab-details), .way-on:nth-child(n + 3):not([href='#board'])";
+  ":is(.top, .pops) [aria-haspopup=dialog], .chooser, .story-toggle, [role=search], #open-settings, .tabs > :not(#tab-story, #tab-inspect), .way-on:nth-child(n + 3):not([href='#board'])";
 
 /** A pointer or the focus that rests on a button for this many milliseconds is not just passing. */
 const REST_TIME = 300;
@@ -93,6 +93,8 @@ export async function startRelease(host, page) {
   /** @type {Record<string, (first: string, then: () => void) => unknown>} */
   const raftLoader = {
     code: (name, then) => waiting.add("code", () => loadChunk(name), then),
+    // Whoever needs the chunk later gets the message about a failure.
+    prefetch: (name) => loadChunk(name).catch(() => {}),
     codeToOpen: (name, then) => waiting.add("scenario", () => loadChunk(name), then),
     scenario: (name, then) => waiting.add("scenario", () => loadScenario(name), then),
     afterCode: (then) => waiting.after("code", then),

@@ -25,6 +25,8 @@ pub struct Picture {
     pub messages: Vec<(u64, Rect)>,
     /// The indexes that have a column.
     pub columns: Columns,
+    /// The areas of the remarks about refused votes, each with its voter.
+    pub(crate) refusals: Vec<(ServerId, Rect)>,
     /// The areas that its messages had to avoid.
     pub(crate) obstacles: crate::obstacles::Obstacles,
     /// The places of its messages in flight, from which the next picture goes on.
@@ -88,6 +90,12 @@ impl Picture {
     pub fn message_at(&self, at: Point, reach: f64) -> Option<u64> {
         let near = self.messages.iter().filter(|(_, area)| area.grown(reach).contains(Rect::around(at, 0.0, 0.0)));
         near.min_by_key(|(_, area)| area.centre().distance(at) as u32).map(|(id, _)| *id)
+    }
+
+    /// Returns the voter whose remark about a refused vote is at a point.
+    #[doc(hidden)]
+    pub fn refusal_at(&self, at: Point) -> Option<ServerId> {
+        self.refusals.iter().find(|(_, area)| area.contains(Rect::around(at, 0.0, 0.0))).map(|(voter, _)| *voter)
     }
 }
 

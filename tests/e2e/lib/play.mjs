@@ -75,7 +75,7 @@ export async function newCluster(page, choices) {
 
 /** Opens the card with more actions, and then the card of the button with this name. */
 export async function openAction(page, name) {
-  await button(page, /^More …$/).click();
+  await page.locator("#open-more").click();
   await button(page, name).click();
 }
 

@@ -38,7 +38,7 @@ const twoCrashes = (holders, crashed, heir, ends) => ({
     await author.servers("a", "b", "c", "d", "e");
     await author.choose("Role: a", "leader");
     await author.press(/^Go to the moves/);
-    await author.menu("a", "Send a write");
+    await author.menu("a", "Write to it");
     for (const holder of holders) await author.pile(1, holder, BETWEEN);
     await author.keep(`${holders.length + 1} of 5 servers have the entry.`);
     await author.press("Drop all");
@@ -182,7 +182,7 @@ export const STORIES = {
       await author.pile(1, 2, "Deliver");
       await author.press("Drop all");
       await author.keep("B has committed 11. Its reply is lost.");
-      await author.menu("B", "Disk and clock", "Take a snapshot");
+      await author.menu("B", "Snapshot");
       await author.press("Heartbeat: A");
       await author.pile(1, 2, "Deliver");
       assert.match(

@@ -11,7 +11,9 @@ use super::bars::OpenCard;
 use super::chunks::{COURSE, Course, DETAILS, Details, GAME, Game, TOOLS, Tools, WHITEBOARD, Whiteboard};
 use super::dialogs::{self, OpenDialog};
 use super::embed_dashboard::EmbedDashboard;
-use super::{commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame};
+use super::{
+    cards, commands, dropped_file, library, own_program, play, side_panel, talk, tasks, url, whiteboard_frame,
+};
 use crate::answers::chunks::AnswerTools;
 use crate::components::load_charts::LoadCharts;
 use crate::components::term_view::GlossaryCards;
@@ -21,7 +23,8 @@ use crate::dom::loading::split_functions;
 use crate::exercise::chunks::{ExerciseCards, ExerciseTools};
 use crate::library::chunks::LibraryTools;
 use crate::state::library_texts::LibraryTexts;
-use crate::{answers, compare, course, following, game, grade, highlights, inspector, rules, whiteboard};
+use crate::why::chunks::WhyTools;
+use crate::{answers, compare, course, following, game, grade, highlights, rules, whiteboard, why};
 
 split_functions! {
     TOOLS: Tools {
@@ -80,8 +83,11 @@ split_functions! {
 
 split_functions! {
     DETAILS: Details {
-        panel = inspector::view::PANEL.view;
-        message = || following::view::FollowedMessage().into_any();
+        card = cards::loaded_part;
+        ask = why::inquiry::ask;
+        ask_about_speed = why::inquiry::ask_about_speed;
+        toggle_questions = why::inquiry::toggle;
+        show_refusal = following::view::show_refusal;
         load_charts = || LoadCharts().into_any();
         impossible_start = || rules::violation_card::ImpossibleStartCard().into_any();
         repair = url::repair::repair;
@@ -121,5 +127,5 @@ chunks! {
     game: Game;
     board: Whiteboard;
     details: Details, GlossaryCards;
-    tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts;
+    tools: Tools, AnswerTools, CourseTools, ExerciseTools, LibraryTools, LibraryTexts, WhyTools;
 }

@@ -8,10 +8,12 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, File};
+use raft_core::ServerId;
 use raft_library::recognition::Recognised;
 use raft_library::trials::Trial;
 use raft_sim_engine::share_link::route::{Overlay, Route};
 use raft_sim_engine::timeline::compare::Contrast;
+use raft_sim_explain::why::Question;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
@@ -19,7 +21,7 @@ use raft_sim_scenario::text::Text;
 use crate::dom::loading::split_points;
 use crate::drawing::spacetime::Frame;
 use crate::state::activity::ShownAnswer;
-use crate::state::app_state::{Dialog, Model, Page};
+use crate::state::app_state::{Dialog, Model, Page, Selection};
 use crate::state::highlight::HighlightNotes;
 use crate::state::keymap::Command;
 use crate::state::popover::Popover;
@@ -86,10 +88,13 @@ split_points! {
 }
 
 split_points! {
-    /// The Details panel, the followed message, the charts of a load, the check of given logs, and a text's repairs.
+    /// The cards with their questions, the charts of a load, the check of given logs, and a text's repairs.
     pub(super) static DETAILS: Details in Details {
-        panel: fn() -> AnyView;
-        message: fn() -> AnyView;
+        card: fn(Option<Selection>) -> AnyView;
+        ask: fn(Page, Question);
+        ask_about_speed: fn(Page);
+        toggle_questions: fn(Page);
+        show_refusal: fn(Page, ServerId);
         load_charts: fn() -> AnyView;
         impossible_start: fn() -> AnyView;
         repair: fn(Page, &str) -> Option<String>;

@@ -29,7 +29,6 @@ use crate::state::quiz::Halt;
 use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
-use crate::why::view::EntryQuestionButton;
 
 /// The picture, with its children under it.
 #[component]
@@ -56,7 +55,7 @@ pub fn PictureArea() -> impl IntoView {
     view! {
         <ClusterPicture>
             <When holds=move || has_log_tools && page.arrangement() != Arrangement::Ring>
-                <LogTools ask=EntryQuestionButton />
+                <LogTools />
             </When>
             <When holds=move || page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos)>
                 <PaxosSign />

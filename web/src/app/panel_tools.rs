@@ -12,7 +12,6 @@ use crate::spacetime::causality::{self, CausesButton};
 use crate::state::app_state::use_page;
 use crate::state::workspace::EVENT_LIST;
 use crate::text::language::t;
-use crate::why::view::EntryQuestionButton;
 
 /// The row with the tools of the picture and of the event list, in the tabs that explain the run.
 #[component]
@@ -21,7 +20,7 @@ pub fn PanelTools() -> impl IntoView {
     view! {
         <div class="panel-tools">
             <When holds=move || !page.is_embed && !page.tab().is_tool()>
-                <PictureTools ask=EntryQuestionButton highlights=HIGHLIGHT />
+                <PictureTools highlights=HIGHLIGHT />
             </When>
             <When holds=move || page.tab() == EVENT_LIST>
                 <span class="space" />

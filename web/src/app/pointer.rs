@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, KeyboardEvent, MouseEvent, PointerEvent};
 
-use crate::cluster_view::view::{NEAR_MESSAGE, message_under};
+use crate::cluster_view::view::{NEAR_MESSAGE, message_under, refusal_under};
 use crate::cluster_view::{log_keys, wall_gesture};
 use crate::dom::browser::{self, closest};
 use crate::dom::events;
@@ -71,6 +71,10 @@ fn handle_event(page: Page, event: &Event) {
                 let link = if fact.is_none() { link_under(page, &target, event) } else { None };
                 point_at_link(page, link);
                 page.point(fact);
+                if let Some(picture) = closest(&target, ".picture") {
+                    let is_on_refusal = refusal_under(page, &picture, event).is_some();
+                    browser::set_or_remove(&picture, "data-on-refusal", is_on_refusal.then_some(""));
+                }
             }
         }
         "pointerdown" => {
@@ -135,10 +139,13 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
         }
         page.select(Selection::Server(id));
     }
-    if let Some(Fact::Entry(at)) = found
-        && page.answer_by(&at.to_string())
-    {
-        return;
+    if let Some(Fact::Entry(at)) = found {
+        if closest(target, ".matrix, .pending").is_some() {
+            return page.press_entry(at);
+        }
+        if page.answer_by(&at.to_string()) {
+            return;
+        }
     }
     if found.is_none()
         && let Some((a, b)) = link_under(page, target, event)
@@ -157,7 +164,7 @@ fn select_client_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
         && matches!(event.key().as_str(), "Enter" | " ")
     {
         event.prevent_default();
-        page.select(Selection::Client(id));
+        page.activate(Selection::Client(id));
     }
 }
 

@@ -5,7 +5,7 @@
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Overlay, Place, Route};
 
-use super::followed_card::CardPlace;
+use super::cards::CardPlace;
 use super::main_area::PictureArea;
 use super::text as texts;
 use crate::components::place_link::PlaceLink;

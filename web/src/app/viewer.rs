@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 
+use super::cards::CardPlace;
 use super::chunks::TOOLS;
-use super::followed_card::CardPlace;
 use super::header::{Brand, HelpAndShare, ScenarioChooser};
 use super::main_area::PictureArea;
 use super::{presentation, text as texts};
@@ -44,6 +44,7 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
                 <RelatedCards />
             </EndChoices>
             <StoryMargin />
+            <CardPlace />
         }
         .into_any(),
     };

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::followed_card::CardPlace;
+use super::cards::CardPlace;
 use super::main_area::PictureArea;
 use super::text as texts;
 use crate::course::rule_course_view::RuleStepCard;

@@ -7,12 +7,11 @@ use raft_sim_engine::world::World;
 
 use super::text as texts;
 use crate::drawing::emphasis::Fact;
-use crate::state::app_state::Page;
+use crate::state::app_state::{Page, Selection};
 
-/// Handles a key: the arrow keys go from entry to entry, Home and End to the first and the last, and Enter keeps the
-/// entry emphasized.
+/// Handles a key: the arrow keys go from entry to entry, Home and End to the first and the last, and Enter opens the
+/// entry's card.
 pub fn walk(page: Page, event: &KeyboardEvent) {
-    let pointed = page.focus.get_untracked().pointed;
     let found = match event.key().as_str() {
         "Home" => go_to(page, 1),
         "End" => go_to(page, u64::MAX),
@@ -22,8 +21,9 @@ pub fn walk(page: Page, event: &KeyboardEvent) {
         "ArrowDown" => entry_at(page, 0, 1),
         "Enter" => {
             event.prevent_default();
-            if !matches!(pointed, Some(Fact::Entry(at)) if page.answer_by(&at.to_string())) {
-                page.pin(pointed);
+            if let Some(at) = page.focus.get_untracked().entry() {
+                page.press_entry(at);
+                page.card_wants_focus.set(untrack(|| page.card()) == Some(Selection::Entry(at)));
             }
             return;
         }

@@ -1,10 +1,9 @@
-//! The controls of the logs: the way to any entry of a long log, and the question about a selected entry.
+//! The controls of the logs: the way to any entry of a long log.
 
 use leptos::prelude::*;
 
 use super::log_keys;
 use crate::dom::flow::When;
-use crate::drawing::emphasis::Fact;
 use crate::state::activity::Layout;
 use crate::state::app_state::use_page;
 use crate::text::common;
@@ -13,9 +12,9 @@ use crate::text::language::t;
 /// The length up to which a folded log has controls only beside the tools. In a story they would cover the legend.
 const SHORT_LOG: u64 = 12;
 
-/// The controls that the logs need now. `ask` creates the button with the question about the selected entry.
+/// The controls that the logs need now.
 #[component]
-pub fn LogTools(#[prop(into)] ask: ViewFn) -> impl IntoView {
+pub fn LogTools() -> impl IntoView {
     let page = use_page();
     let is_long = move || {
         // The author of an embed has folded these entries on purpose, and the controls would cover its legend.
@@ -30,7 +29,6 @@ pub fn LogTools(#[prop(into)] ask: ViewFn) -> impl IntoView {
             <When holds=is_long>
                 <LogPaging />
             </When>
-            <When holds=move || matches!(page.focus.get().pinned, Some(Fact::Entry(_)))>{ask.run()}</When>
         </div>
     }
 }

@@ -3,25 +3,23 @@
 use leptos::html;
 use leptos::prelude::*;
 use leptos::web_sys::Event;
-use raft_core::{RoleName, ServerId};
-use raft_sim_engine::world::clock_and_disk_faults::Pace;
-use raft_sim_engine::world::node_host::Condition;
+use raft_core::ServerId;
 use raft_sim_picture::geometry::{Point, Rect, tenths};
 use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::menu_items::{DiskAndClockItems, RaftScopeItems, RareItems, Section, ServerItems, disk};
-use super::menu_links::LinkItems;
-use super::{menu_place, menu_state};
+use super::menu_items::{Section, ShownSection};
+use super::menu_place;
+use super::server_actions::MenuActions;
 use crate::components::message_card::CardFields;
 use crate::dom::browser;
 use crate::dom::flow::Anew;
 use crate::dom::resize::watch_size;
 use crate::dom::signal::{WithSome as _, react};
 use crate::dom::widgets::CloseButton;
-use crate::drawing::{ServerState, VotingRole};
 use crate::state::app_state::{Model, Page, Selection, use_page};
+use crate::state::server_fields;
 use crate::text::common;
 use crate::text::language::t;
 
@@ -29,19 +27,7 @@ use crate::text::language::t;
 #[component]
 pub fn ServerMenu(id: ServerId) -> impl IntoView {
     let page = use_page();
-    let shown = RwSignal::new(Section::Main);
-    let basis = Memo::new(move |_| Basis::of(page, id));
-    let items = move || {
-        basis.with(|_| ());
-        let items = match shown.get() {
-            _ if page.embed_options.raftscope => view! { <RaftScopeItems id /> }.into_any(),
-            Section::Main => view! { <ServerItems id shown /> }.into_any(),
-            Section::More => view! { <RareItems id shown /> }.into_any(),
-            Section::Links => view! { <LinkItems id /> }.into_any(),
-            Section::DiskAndClock => view! { <DiskAndClockItems id /> }.into_any(),
-        };
-        view! { <div class="items">{items}</div> }
-    };
+    let shown = ShownSection::default();
     let menu = NodeRef::<html::Div>::new();
     let corner = follow_corner(page, Selection::Server(id), menu);
     view! {
@@ -55,7 +41,7 @@ pub fn ServerMenu(id: ServerId) -> impl IntoView {
             on:keydown=move |event| menu_key(page, &event)
         >
             <MenuHead id shown />
-            <Anew view=items />
+            <MenuActions id shown />
             <CloseButton name="Close" close=move || page.close_menu() />
         </div>
     }
@@ -63,14 +49,18 @@ pub fn ServerMenu(id: ServerId) -> impl IntoView {
 
 /// The name and the role of the server, and in the main section its state.
 #[component]
-fn MenuHead(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
+fn MenuHead(id: ServerId, shown: ShownSection) -> impl IntoView {
     let page = use_page();
     let server = Memo::new(move |_| page.cluster.with(|cluster| cluster.server(id).cloned()));
     // An exam can ask for the state, and an embed like RaftScope shows it beside the picture.
     let has_state = !page.embed_options.exam && !page.embed_options.raftscope;
     let fields = Memo::new(move |_| {
         let is_shown = has_state && shown.get() == Section::Main;
-        is_shown.then(|| page.watch(|playback| menu_state::fields(playback.world(), id)))
+        is_shown.then(|| {
+            let mut fields = page.watch(|playback| server_fields::variables(playback.world(), id));
+            fields.extend(page.world(|world| server_fields::timer(world, id)));
+            fields
+        })
     });
     let state = move || fields.get().map(|fields| view! { <CardFields fields /> });
     view! {
@@ -113,26 +103,6 @@ fn follow_corner(page: Page, chosen: Selection, menu: NodeRef<html::Div>) -> RwS
     corner
 }
 
-/// The state that determines the items of a menu. Keys change the run and the moment while the menu is open.
-#[derive(PartialEq)]
-struct Basis {
-    condition: Condition,
-    leads: bool,
-    voting_role: VotingRole,
-    pace: Pace,
-    disk: &'static str,
-}
-
-impl Basis {
-    fn of(page: Page, id: ServerId) -> Option<Basis> {
-        page.moment.track();
-        page.cluster.with(|cluster| {
-            let &ServerState { condition, role, voting_role, pace, .. } = cluster.server(id)?;
-            Some(Basis { condition, leads: role == RoleName::Leader, voting_role, pace, disk: disk(page, id).0 })
-        })
-    }
-}
-
 fn menu_key(page: Page, event: &Event) {
     match browser::key(event).as_str() {
         "Escape" => {
@@ -149,7 +119,7 @@ fn menu_key(page: Page, event: &Event) {
 fn walk(event: &Event, down: bool) {
     event.prevent_default();
     event.stop_propagation();
-    let (all, active) = (browser::all(".items button"), browser::document().active_element());
+    let (all, active) = (browser::all(".items button:enabled"), browser::document().active_element());
     let here = all.iter().position(|button| Some(button) == active.as_ref());
     let count = all.len().max(1);
     let next = here.map_or(0, |here| if down { here + 1 } else { here + count - 1 } % count);

@@ -1,26 +1,23 @@
-//! The items of a server's menu. They show the moment at which they were built.
+//! The sections of a server's actions, and their items. These show the moment at which they were built.
 
 use leptos::prelude::*;
 use raft_core::{RoleName, ServerId, Time};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
-use raft_sim_explain::why::Question;
+use raft_sim_scenario::settings::Reads;
 use raft_sim_scenario::{Action, Change, Reconfiguration, Scope, Who};
 
 use super::text;
 use crate::dom::browser;
 use crate::dom::fields::Labelled;
 use crate::drawing::{ServerState, VotingRole};
-use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap;
 use crate::state::keymap::Command;
-use crate::state::side_panel::DETAILS;
-use crate::text::common;
 use crate::text::language::t;
 
-/// An item that acts, and closes the menu.
+/// An item that acts, and closes its menu or section.
 #[component]
 pub fn MenuItem(
     words: &'static str,
@@ -34,9 +31,10 @@ pub fn MenuItem(
     #[prop(optional)] is_disabled: bool,
 ) -> impl IntoView {
     let page = use_page();
+    let shown: ShownSection = expect_context();
     let press = move |_| {
         act.run(());
-        page.close_menu();
+        shown.finish(page);
     };
     view! {
         <button class=is_first.then_some("first") disabled=is_disabled on:click=press>
@@ -55,98 +53,108 @@ fn is_leader(page: Page, id: ServerId) -> bool {
     page.cluster.with_untracked(|cluster| cluster.server(id).is_some_and(|server| server.role == RoleName::Leader))
 }
 
-/// A section of a server's menu.
-#[derive(Clone, Copy, PartialEq, Eq)]
+/// A group of a server's actions.
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub enum Section {
+    #[default]
     Main,
+    Read,
     More,
     Links,
     DiskAndClock,
+    RaftScope,
 }
 
-/// The frequent actions of a server.
-#[component]
-pub fn ServerItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
-    let page = use_page();
-    let (who, leads) = (Who::Server(id), is_leader(page, id));
-    let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
-    let (crash, pause) = (move || page.crash_or_restart(id), move || page.pause_or_resume(id));
-    let read = move || _ = page.request(Operation::Get { key: "x".into() }, Some(id));
-    let actions = match page.condition(id) {
-        Some(Condition::Down) => {
-            view! { <MenuItem words="Restart" command=Command::Crash act=crash is_first=true /> }.into_any()
-        }
-        Some(Condition::Paused) => view! {
-            <MenuItem words="Resume" command=Command::Pause act=pause is_first=true />
-            <MenuItem words="Crash" command=Command::Crash act=crash />
-        }
-        .into_any(),
-        _ => view! {
-            <MenuItem words="Crash" command=Command::Crash act=crash is_first=true />
-            {(!leads)
-                .then(|| {
-                    view! {
-                        <MenuItem words="Time out" command=Command::Timeout act=acting(page, Action::Timeout(who)) />
-                    }
-                })}
-            {(leads && is_whiteboard)
-                .then(|| view! { <MenuItem words="Heartbeat" act=acting(page, Action::Heartbeat(who)) /> })}
-            <MenuItem words="Send a write to it" command=Command::Write act=move || page.write_next(Some(id)) />
-            {is_whiteboard.then(|| view! { <MenuItem words="Read x from it" act=read /> })}
-            <MenuItem words="Cut all its links" act=acting(page, Action::Isolate(who)) />
-        }
-        .into_any(),
-    };
-    // On the whiteboard, each action is a move of the story, so none is folded away.
-    let rest = if is_whiteboard {
-        view! { <RareItems id shown /> }.into_any()
-    } else {
-        view! {
-            <DetailsItem />
-            <SectionItem words="More …" section=Section::More shown />
-        }
-        .into_any()
-    };
-    view! {
-        {actions}
-        {rest}
+/// The open section of a menu or a card. Their items get it from the context.
+#[derive(Clone, Copy, Default)]
+pub struct ShownSection(RwSignal<Section>);
+
+impl ShownSection {
+    /// The id of the button that opens the rare actions.
+    pub const BUTTON: &str = "more-server-actions";
+
+    /// Returns the section, and subscribes to it.
+    pub fn get(self) -> Section {
+        self.0.get()
     }
+
+    /// Opens a section with the focus in it, or closes it if it is open.
+    pub fn toggle(self, section: Section) {
+        let is_open = self.0.get_untracked() == section;
+        self.0.set(if is_open { Section::Main } else { section });
+        browser::enter(".items");
+    }
+
+    /// Returns to the first actions.
+    pub fn close(self) {
+        self.0.set(Section::Main);
+        browser::focus(Self::BUTTON);
+    }
+
+    /// Ends an action: a menu closes, and a card returns to its first actions.
+    pub fn finish(self, page: Page) {
+        if page.is_menu_open.get_untracked() {
+            page.close_menu();
+        } else if self.0.get_untracked() != Section::Main {
+            self.close();
+        }
+    }
+}
+
+/// An item for each read mode, beginning with the present one.
+#[component]
+pub fn ReadItems(id: ServerId) -> impl IntoView {
+    const MODES: [(Reads, &str); 4] = [
+        (Reads::Log, "Read x through the log"),
+        (Reads::Index, "Read x with ReadIndex"),
+        (Reads::Lease, "Read x under a leader lease"),
+        (Reads::Local, "Read x locally, maybe stale"),
+    ];
+    let page = use_page();
+    let present = page.world(|world| world.settings().all().reads);
+    // A user's program has its own way to read.
+    let is_offered = |mode: Reads| {
+        page.world(|world| !world.has_programs() && world.protocol().refuses_setting(&Change::Reads(mode)).is_none())
+    };
+    let item = move |(mode, words): (Reads, &'static str)| {
+        view! { <MenuItem words act=move || read(page, id, mode) is_first=mode == present /> }
+    };
+    let others: Vec<_> = MODES.into_iter().filter(|(mode, _)| *mode != present && is_offered(*mode)).collect();
+    view! {
+        {MODES.into_iter().find(|(mode, _)| *mode == present).map(item)}
+        <p hidden=others.is_empty()>{t("Or switch the cluster to another read mode:")}</p>
+        {others.into_iter().map(item).collect_view()}
+    }
+}
+
+fn read(page: Page, id: ServerId, mode: Reads) {
+    let settings = page.world(|world| world.settings().all().clone());
+    if settings.reads != mode {
+        // A lease holds only if voters do not vote against their leader (thesis §6.4.1).
+        let check_quorum = (mode == Reads::Lease && !settings.check_quorum).then_some(Change::CheckQuorum(true));
+        let changes = check_quorum.into_iter().chain([Change::Reads(mode)]);
+        if !page.act_all(changes.map(|change| Action::Set(raft_sim_scenario::Set { change, on: Scope::All })).collect())
+        {
+            return;
+        }
+    }
+    page.request(Operation::Get { key: "x".into() }, Some(id));
 }
 
 /// The rare actions of a server.
 #[component]
-pub fn RareItems(id: ServerId, shown: RwSignal<Section>) -> impl IntoView {
+pub fn RareItems(id: ServerId) -> impl IntoView {
     let page = use_page();
+    let shown: ShownSection = expect_context();
     let runs = page.condition(id) == Some(Condition::Up);
     let pause = move || page.pause_or_resume(id);
-    let has_why = page.embed_options.allows(Command::Why) && page.layout.get_untracked() != Layout::Whiteboard;
     view! {
-        <SectionItem words="Links …" section=Section::Links shown is_first=shown.get_untracked() == Section::More />
-        <SectionItem words="Disk and clock …" section=Section::DiskAndClock shown />
+        <button class:first=move || shown.get() == Section::More on:click=move |_| shown.toggle(Section::Links)>
+            {t("Links …")}
+        </button>
+        <button on:click=move |_| shown.toggle(Section::DiskAndClock)>{t("Disk and clock …")}</button>
         {runs.then(|| view! { <MenuItem words="Pause" command=Command::Pause act=pause /> })}
         <MembershipItems id />
-        {has_why.then(|| view! { <WhyItem id leads=is_leader(page, id) /> })}
-    }
-}
-
-/// An item that shows another section.
-#[component]
-fn SectionItem(
-    words: &'static str,
-    section: Section,
-    shown: RwSignal<Section>,
-    /// True if it takes the focus.
-    #[prop(optional)]
-    is_first: bool,
-) -> impl IntoView {
-    let open = move |_| {
-        shown.set(section);
-        browser::enter(".menu");
-    };
-    view! {
-        <button class=is_first.then_some("first") on:click=open>
-            {t(words)}
-        </button>
     }
 }
 
@@ -173,18 +181,6 @@ fn MembershipItems(id: ServerId) -> impl IntoView {
     })
 }
 
-/// The item that opens the side panel with the details, if that is not in view.
-#[component]
-fn DetailsItem() -> impl IntoView {
-    let page = use_page();
-    let show = move |_| {
-        page.is_menu_open.set(false);
-        page.show_panel(DETAILS);
-        browser::focus_soon("pane");
-    };
-    (!page.is_embed).then(|| view! { <button on:click=show>{t("Show details")}</button> })
-}
-
 /// The actions of RaftScope, in its order and with its names.
 #[component]
 pub fn RaftScopeItems(id: ServerId) -> impl IntoView {
@@ -197,17 +193,6 @@ pub fn RaftScopeItems(id: ServerId) -> impl IntoView {
         <MenuItem words="Restart" act=restart is_disabled=!up />
         <MenuItem words="Time out" act=acting(page, Action::Timeout(who)) is_disabled=!up || is_leader(page, id) />
         <MenuItem words="Request" act=move || page.write_next(Some(id)) is_disabled=!up />
-    }
-}
-
-/// The item that explains why the server is the leader, or why it is not. The answer replaces the menu.
-#[component]
-fn WhyItem(id: ServerId, leads: bool) -> impl IntoView {
-    let page = use_page();
-    view! {
-        <button on:click=move |_| {
-            page.ask_about_server(id)
-        }>{t(common::question(Question::NotLeader(id), !leads))} <kbd>{t(keymap::shown(Command::Why))}</kbd></button>
     }
 }
 
@@ -231,7 +216,6 @@ fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerState) -> Vec
     let clock = |percent| Pace::percent(percent).map(|pace| Action::Clock(who, pace));
     let mut actions = vec![];
     if !down {
-        actions.push(("Take a snapshot", Action::Snapshot(who)));
         actions.push(disk(page, id));
         let clocks = [("Clock at double speed", 200), ("Clock at half speed", 50), ("Correct its clock", 100)];
         let others = clocks.into_iter().filter(|(_, percent)| server.pace.as_percent() != *percent);
@@ -253,10 +237,11 @@ fn disk_and_clock_actions(page: Page, id: ServerId, server: &ServerState) -> Vec
 #[component]
 fn ClockField(id: ServerId, pace: Pace) -> impl IntoView {
     let page = use_page();
+    let shown: ShownSection = expect_context();
     let set = move |event| {
         if let Some(pace) = Pace::parse(&["x", event_target_value(&event).trim()].concat()) {
             page.act(Action::Clock(Who::Server(id), pace));
-            page.close_menu();
+            shown.finish(page);
         }
     };
     let value = pace.to_string().trim_start_matches('x').to_owned();

@@ -17,7 +17,7 @@ use crate::text::language::t;
 pub fn LinkItems(id: ServerId) -> impl IntoView {
     let page = use_page();
     let row = |(n, other): (usize, ServerId)| {
-        let choose = move |_| page.select(Selection::Link(id.min(other), id.max(other)));
+        let choose = move |_| page.activate(Selection::Link(id.min(other), id.max(other)));
         view! {
             <tr>
                 <th scope="row">

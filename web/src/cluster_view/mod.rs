@@ -2,7 +2,7 @@
 
 pub mod text;
 pub mod menu_place;
-pub mod menu_state;
+pub mod first_actions;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
@@ -13,6 +13,8 @@ mod names;
 mod server_middles;
 #[cfg(target_arch = "wasm32")]
 mod menu;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod server_actions;
 #[cfg(target_arch = "wasm32")]
 mod menu_items;
 #[cfg(target_arch = "wasm32")]

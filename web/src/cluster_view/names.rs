@@ -49,6 +49,7 @@ fn inside(layer: Option<&Mark>) -> &[Mark] {
 /// paused.
 pub fn write(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Columns, is_paused: bool) {
     let chosen = page.selection.get_untracked().and_then(Selection::server);
+    let is_open = page.is_menu_open.get_untracked() || untrack(|| page.card()).is_some();
     // Tab reaches one server, and the arrow keys reach the others.
     let reached = chosen.or(moment.servers.first().map(|server| server.id));
     for server in &moment.servers {
@@ -57,7 +58,7 @@ pub fn write(painter: &mut Painter, page: Page, moment: &Moment<'_>, columns: Co
             ("class", if is_chosen { "server selected" } else { "server" }),
             ("tabindex", if reached == Some(server.id) { "0" } else { "-1" }),
             ("aria-haspopup", "dialog"),
-            ("aria-expanded", if is_chosen && page.is_menu_open.get_untracked() { "true" } else { "false" }),
+            ("aria-expanded", if is_chosen && is_open { "true" } else { "false" }),
             ("data-role", common::role_class(server.role, server.condition)),
             ("data-power", if server.condition == Condition::Paused { "paused" } else { "" }),
         ];

@@ -48,7 +48,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         (view.width, view.height) = cluster_screen.size;
         view.is_phone = cluster_screen.is_phone;
         view.is_board = playback.is_board(view.width);
-        let has_card = playback.followed_message().is_some();
+        let has_card = untrack(|| page.card()).is_some();
         let is_read = playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer;
         if has_card || is_read || page.is_in_workspace() {
             cluster_screen.shrink_to_fit(&moment, &mut view);
@@ -170,6 +170,8 @@ fn message_notes(playback: &Playback, chosen: Option<Selection>, focus: Option<F
     if playback.is_lesson() {
         return Vec::new();
     }
+    // The card of a followed message has these words.
+    let chosen = chosen.filter(|_| playback.followed_message().is_none());
     let is_noted = |id: u64| chosen == Some(Selection::Message(id)) || focus == Some(Fact::Message(id));
     if chosen.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
         return Vec::new();

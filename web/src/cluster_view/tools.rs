@@ -10,10 +10,9 @@ use crate::state::keymap::Command;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The tools of the picture. `ask` creates the button with the question about the selected entry, and `highlights` is
-/// the label of the button for the highlights.
+/// The tools of the picture. `highlights` is the label of the button for the highlights.
 #[component]
-pub fn PictureTools(#[prop(into)] ask: ViewFn, highlights: &'static str) -> impl IntoView {
+pub fn PictureTools(highlights: &'static str) -> impl IntoView {
     let page = use_page();
     view! {
         <button
@@ -23,7 +22,7 @@ pub fn PictureTools(#[prop(into)] ask: ViewFn, highlights: &'static str) -> impl
         >
             {t(highlights)}
         </button>
-        <LogTools ask />
+        <LogTools />
         <span class="by-hand" hidden=move || !page.fixed_times.get() title=t(texts::FIXED_TIMES_MEAN)>
             <HandIcon />
             <span>{t(texts::FIXED_TIMES)}</span>

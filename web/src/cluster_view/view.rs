@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
 use leptos::web_sys::{Element, Event, MouseEvent};
 use leptos::{html, svg};
+use raft_core::ServerId;
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::geometry::{Rect, tenths};
 use raft_sim_scenario::text;
@@ -23,6 +24,8 @@ use crate::drawing::screen::Screen;
 use crate::state::activity::Layout;
 use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, use_page};
 use crate::state::embed_options::Part;
+use crate::state::playback::Playback;
+use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::{authored, t};
 
@@ -118,10 +121,28 @@ fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
     match message_under(page, &svg, event).map(Selection::Message).or_else(|| server_of(event)) {
         _ if wall_gesture::drawn(page) => {}
-        Some(chosen) => open_menu(page, chosen, event),
-        None if event.type_() == "click" && !is_on_logs(event) => page.clear_selection(),
+        Some(chosen) => activate(page, chosen, event),
+        None if event.type_() == "click" => click_beside_servers(page, &svg, event),
         None => {}
     }
+}
+
+fn click_beside_servers(page: Page, svg: &Element, event: &MouseEvent) {
+    if let Some(voter) = refusal_under(page, svg, event) {
+        event.stop_propagation();
+        page.dispatch(Task::ShowRefusal(voter));
+    } else if !is_on_log_or_client(event) && page.read(Playback::followed_message).is_none() {
+        // A click that misses the next message leaves the followed one open.
+        page.clear_selection();
+    }
+}
+
+/// Returns the voter whose remark about a refused vote is under the pointer, if a click there opens the request.
+pub fn refusal_under(page: Page, svg: &Element, event: &MouseEvent) -> Option<ServerId> {
+    let at = point_in(svg, event.client_x(), event.client_y());
+    let voter = page.with(|model| model.cluster_screen.picture.refusal_at(at))?;
+    let has_card = page.read(|playback| playback.can_follow() && !page.has_open_question(playback));
+    (has_card && !page.embed_options.exam).then_some(voter)
 }
 
 /// Returns the message that a press in the picture hits.
@@ -145,14 +166,14 @@ fn is_centred(control: &Element, event: &MouseEvent) -> bool {
     (f64::from(event.client_x()) - area.left().midpoint(area.right())).abs() < 2.0
 }
 
-fn is_on_logs(event: &Event) -> bool {
-    browser::target(event).is_some_and(|target| browser::closest(&target, ".matrix").is_some())
+fn is_on_log_or_client(event: &Event) -> bool {
+    browser::target(event).is_some_and(|target| browser::closest(&target, ".matrix, .client").is_some())
 }
 
-fn open_menu(page: Page, chosen: Selection, event: &Event) {
+fn activate(page: Page, chosen: Selection, event: &Event) {
     event.stop_propagation();
     event.prevent_default();
-    page.select_with_menu(chosen);
+    page.activate(chosen);
     browser::enter(".menu");
 }
 
@@ -167,10 +188,10 @@ fn key(page: Page, event: &Event) {
     }
 }
 
-/// Lets Enter open the menu of a server or message. Up and down move to its neighbours among `all`.
+/// Lets Enter open the card or menu of a server or message. Up and down move to its neighbours among `all`.
 fn walk(page: Page, here: Selection, all: &[Selection], event: &Event) {
     let turn = match browser::key(event).as_str() {
-        "Enter" | " " => return open_menu(page, here, event),
+        "Enter" | " " => return activate(page, here, event),
         "ArrowDown" => 1,
         "ArrowUp" => all.len().saturating_sub(1),
         _ => return,
@@ -198,7 +219,7 @@ fn MessageTargets() -> impl IntoView {
         Fact::Message(id) => Some(Selection::Message(id)),
         _ => None,
     };
-    let open = move |event: MouseEvent| message(&event).into_iter().for_each(|it| open_menu(page, it, &event));
+    let open = move |event: MouseEvent| message(&event).into_iter().for_each(|it| activate(page, it, &event));
     let key = move |event: leptos::web_sys::KeyboardEvent| {
         let all: Vec<Selection> =
             page.targets.with_untracked(|all| all.iter().map(|it| Selection::Message(it.id)).collect());

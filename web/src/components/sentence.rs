@@ -169,6 +169,11 @@ fn mark_term(pieces: &mut Vec<Piece>, mark: &TermMark) {
     pieces.insert(index + 2, Piece { words: after, ..Piece::default() });
 }
 
+/// Returns the classes with which a word looks like its thing.
+pub fn chip_class(look: Look) -> Option<String> {
+    appearance(look, ShownParts::default()).map(|(class, _)| class)
+}
+
 /// Returns the classes of a word, and the fact that pointing at it emphasizes.
 fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
     let (kind, state, term, fact) = match look {

@@ -129,7 +129,7 @@ pub fn InspectCard() -> impl IntoView {
             match selection {
                 Selection::Server(id) => of_server(&moment, playback.world(), id),
                 Selection::Message(id) => of_message(&lesson, &moment, playback.world(), id),
-                Selection::Client(_) | Selection::Link(..) => None,
+                Selection::Entry(_) | Selection::Client(_) | Selection::Link(..) => None,
             }
         })
     });

@@ -14,7 +14,7 @@ use leptos::wasm_bindgen::JsValue;
 use leptos::wasm_bindgen::closure::Closure;
 
 use super::flow::Anew;
-use super::{browser, js};
+use super::{browser, js, scheduler};
 
 /// A part of the code that loads on demand. `app/chunk_contents.rs` lists the tables of each.
 #[derive(Clone, Copy)]
@@ -25,7 +25,7 @@ pub enum Chunk {
     Game,
     /// The whiteboard.
     Whiteboard,
-    /// The Details panel, the followed message, the charts of a load, the glossary, and the repairs of a text.
+    /// The cards with their reasons, the charts of a load, the glossary, and the repairs of a text.
     Details,
     /// Everything else, with the texts of all scenarios. The other chunks arrive before it.
     Tools,
@@ -131,10 +131,23 @@ impl<T: Sync> Lazy<T> {
 
     /// Returns a view that is empty until the chunk has arrived.
     pub fn view(&'static self, view: impl Fn(&'static T) -> AnyView + 'static) -> AnyView {
+        self.with(|_| ());
+        self.view_once_loaded(view)
+    }
+
+    /// Downloads the chunk after the next picture. Nobody waits for it, so the user sees neither a wait nor a failure.
+    pub fn prefetch(&self) {
+        let name = self.chunk.name();
+        if self.get().is_none() {
+            scheduler::soon(move || scheduler::later(0, move || _ = ask("prefetch", &[name.into()])));
+        }
+    }
+
+    /// Returns a view like [`Lazy::view`], but starts no download.
+    pub fn view_once_loaded(&'static self, view: impl Fn(&'static T) -> AnyView + 'static) -> AnyView {
         if let Some(table) = self.get() {
             return untrack(|| view(table));
         }
-        self.with(|_| ());
         let content = move || {
             self.arrival.get_or_init(ArcTrigger::new).track();
             self.get().map(|table| untrack(|| view(table)))

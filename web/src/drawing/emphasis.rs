@@ -12,6 +12,7 @@ use raft_sim_engine::world::client::Call;
 use raft_sim_engine::world::event_log::{Record, Trip, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
 use raft_sim_engine::world::network::{Parcel, Place};
+use raft_sim_explain::inspect::Subject;
 
 use super::geometry::Point;
 use super::history::ListedRecord;
@@ -69,6 +70,16 @@ impl Fact {
             }
             _ => return None,
         })
+    }
+
+    /// Returns the subject whose card explains it.
+    pub fn subject(self) -> Option<Subject> {
+        match self {
+            Fact::Server(id) => Some(Subject::Server(id)),
+            Fact::Client(id) | Fact::Call(id, _) => Some(Subject::Client(id)),
+            Fact::Entry(at) => Some(Subject::Entry(at)),
+            Fact::Message(_) | Fact::Event(_) => None,
+        }
     }
 
     /// Returns its kind, as the stylesheet names it.

@@ -99,7 +99,7 @@ pub fn run_has_comments(page: Page) -> bool {
 /// Opens the editor, or closes it.
 pub fn toggle(page: Page) {
     if page.shows_panel(PANEL.id) {
-        return page.show_event_list();
+        return page.show_first_tab();
     }
     page.show_panel(PANEL.id);
     scroll_to_top();

@@ -14,7 +14,7 @@ pub fn present(page: Page) -> Memo<Caption> {
     Memo::new(move |_| {
         // A caption changes in the same frame as the roles in the picture.
         page.cluster.track();
-        page.followed.track();
+        page.selection.track();
         let mut caption = page.watch(Playback::caption_beside_card);
         // The author of a stop sees the same things stressed as its reader.
         if page.shows_story_editor()

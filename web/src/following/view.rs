@@ -1,21 +1,23 @@
 //! The card of the followed message, with its buttons.
 
 use leptos::prelude::*;
+use raft_core::ServerId;
+use raft_sim_explain::inspect::refused_request;
 use raft_sim_scenario::text::Text;
 
 use super::{FollowedCard, Onward};
 use crate::components::board::mark_deciding;
 use crate::components::message_card::{CheckList, MessageCard};
+use crate::dom::browser;
 use crate::dom::flow::{Anew, Each, When};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::widgets::Expander;
-use crate::dom::{browser, scheduler};
-use crate::state::app_state::{Page, use_page};
+use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::keymap::{self, Command};
 use crate::state::playback::Playback;
 use crate::text::language::t;
 
-/// The card in its place.
+/// The card.
 #[component]
 pub fn FollowedMessage() -> impl IntoView {
     let page = use_page();
@@ -23,26 +25,25 @@ pub fn FollowedMessage() -> impl IntoView {
     let facts = Memo::new(move |_| card.with(|card| card.facts.clone()));
     let close = Callback::new(move |()| page.close_card());
     let more = view! { <BeforeArrival card /> }.into_any();
-    react(move || {
-        if page.card_wants_focus.get() {
-            page.card_wants_focus.update_untracked(|wants| *wants = false);
-            scheduler::soon(focus_card);
-        }
-    });
+    page.focus_card_with(focus_card);
     view! {
-        <div class="card-place">
-            <MessageCard facts close=Some(close) more>
-                <CardButtons card />
-            </MessageCard>
-        </div>
+        <MessageCard facts close=Some(close) more>
+            <CardButtons card />
+        </MessageCard>
     }
+}
+
+/// Opens the card of the request that a voter has refused, or selects the voter if the run has forgotten the request.
+pub fn show_refusal(page: Page, voter: ServerId) {
+    let request = page.read(|playback| refused_request(voter, playback.timeline()));
+    page.activate(request.map_or(Selection::Server(voter), |request| Selection::Message(request.id)));
 }
 
 /// Returns the content of the card, which follows the run.
 fn present_card(page: Page) -> RwSignal<FollowedCard> {
     let card = RwSignal::new(FollowedCard::default());
     react(move || {
-        page.followed.track();
+        page.selection.track();
         page.moment.track();
         page.playing.track();
         page.halt.track();
@@ -113,7 +114,6 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
             page.close_card();
             page.play();
         } else {
-            page.is_menu_open.set_if_new(false);
             page.change(|playback| playback.follow(!browser::reduced_motion()));
         }
     };

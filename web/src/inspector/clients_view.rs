@@ -8,15 +8,19 @@ use raft_core::{ServerId, Time};
 use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Token};
 use raft_sim_engine::world::network;
+use raft_sim_explain::inspect::Subject;
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Action;
 use raft_sim_scenario::text::Text;
 
 use super::clients;
 use super::clients::{PastRequest, Pending, Stage};
+use super::frame_view::CardFrame;
+use super::history_view::HistoryList;
 use super::proof_view::{EffectTimes, LinearizabilityCheck};
+use super::reason_view::{ReasonBox, explanation};
+use super::server_view::of_server;
 use super::text as texts;
-use super::view::of_server;
 use crate::dom::browser;
 use crate::dom::flow::{Anew, Each, Repeat, When};
 use crate::drawing::emphasis::{Emphasis, Fact};
@@ -32,13 +36,16 @@ use crate::text::language::{t, verbatim};
 
 /// The card for a selected client.
 #[component]
-pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
+pub fn ClientCard(chosen: ClientId, questions: AnyView) -> impl IntoView {
     let page = use_page();
+    let subject = Subject::Client(chosen);
+    let explanation = explanation(subject);
+    let actions = (!page.embed_options.readonly).then(|| view! { <ClientActions chosen /> }).into_any();
     let past = Memo::new(move |_| {
-        page.watch(|playback| Some(clients::history(client(playback, chosen.get()?)?))).unwrap_or_default()
+        page.watch(|playback| Some(clients::history(client(playback, chosen)?))).unwrap_or_default()
     });
     let locks = move || {
-        let locks = page.watch(|playback| Some(clients::locks(client(playback, chosen.get()?)?, playback.world())));
+        let locks = page.watch(|playback| Some(clients::locks(client(playback, chosen)?, playback.world())));
         Text::sentences(locks.iter().flatten().map(texts::lock))
     };
     let count = move || past.with(|(requests, _)| requests.len());
@@ -46,11 +53,12 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
     // The latest request comes first.
     let requests = Memo::new(move |_| past.with(|(requests, _)| requests.iter().rev().cloned().collect::<Vec<_>>()));
     view! {
-        <div class="of-client">
-            <h3>{move || chosen.get().map(|id| id.to_string()).unwrap_or_default()}</h3>
-            <ClientChoice chosen />
-            <ClientActions chosen />
-            <p class="why">{move || t(locks())}</p>
+        <CardFrame name=chosen detail=Memo::new(|_| "client".into()) actions>
+            <ReasonBox subject explanation />
+            {questions}
+            <p class="why" hidden=move || page.hides_reasons() || locks().is_empty()>
+                {move || t(locks())}
+            </p>
             <h4>{t(texts::ASKED)}</h4>
             <When holds=move || count() == 0>
                 <p class="empty">{t(texts::NOTHING_ASKED)}</p>
@@ -64,21 +72,25 @@ pub fn ClientCard(chosen: Memo<Option<ClientId>>) -> impl IntoView {
                 <p class="why">{move || t(texts::earlier(earlier()))}</p>
             </When>
             <h4>{t(texts::ALL)}</h4>
-            <LinearizabilityCheck />
-        </div>
+            <ClientChoice chosen />
+            <When holds=move || !page.hides_reasons()>
+                <LinearizabilityCheck />
+            </When>
+            <HistoryList subject explanation />
+        </CardFrame>
     }
 }
 
 /// A button for each client, because the picture leaves out those that are idle or finished.
 #[component]
-fn ClientChoice(chosen: Memo<Option<ClientId>>) -> impl IntoView {
+fn ClientChoice(chosen: ClientId) -> impl IntoView {
     let page = use_page();
     let clients = move || page.roster.get().clients;
     let has_several = move || clients().len() > 1;
     let button = move |id: ClientId| {
-        let is_pressed = move || (chosen.get() == Some(id)).to_string();
+        let is_pressed = (chosen == id).to_string();
         view! {
-            <button class="small" aria-pressed=is_pressed on:click=move |_| page.select(Selection::Client(id))>
+            <button class="small" aria-pressed=is_pressed on:click=move |_| page.inspect(Selection::Client(id))>
                 {id.to_string()}
             </button>
         }
@@ -94,23 +106,17 @@ fn ClientChoice(chosen: Memo<Option<ClientId>>) -> impl IntoView {
 
 /// The buttons that pause a client, take a lock, and write with its fencing token.
 #[component]
-fn ClientActions(chosen: Memo<Option<ClientId>>) -> impl IntoView {
+fn ClientActions(chosen: ClientId) -> impl IntoView {
     const TTL: Time = Time::seconds(1);
     let page = use_page();
-    let is_paused = move || {
-        let id = chosen.get();
-        page.cluster.with(|cluster| cluster.clients.iter().any(|client| Some(client.id) == id && client.paused))
-    };
+    let is_paused =
+        move || page.cluster.with(|cluster| cluster.clients.iter().any(|client| client.id == chosen && client.paused));
     let pause = move |_| {
-        if let Some(id) = chosen.get_untracked() {
-            page.act(if untrack(is_paused) { Action::ResumeClient(id) } else { Action::PauseClient(id) });
-        }
+        page.act(if untrack(is_paused) { Action::ResumeClient(chosen) } else { Action::PauseClient(chosen) });
     };
     let ask = move |operation: fn(ClientId, Arc<str>) -> Operation| {
-        if let Some(id) = chosen.get_untracked() {
-            let key = page.world(clients::lock_key);
-            page.act(Action::Request { operation: operation(id, key), to: None, by: Some(id) });
-        }
+        let key = page.world(clients::lock_key);
+        page.act(Action::Request { operation: operation(chosen, key), to: None, by: Some(chosen) });
     };
     let lock = move |_| ask(|owner, key| Operation::Lock { key, owner, ttl: TTL });
     let write = move |_| {
@@ -120,7 +126,7 @@ fn ClientActions(chosen: Memo<Option<ClientId>>) -> impl IntoView {
         });
     };
     view! {
-        <div class="actions">
+        <div class="client-actions">
             <button on:click=pause>{move || t(if is_paused() { texts::RESUME } else { texts::PAUSE })}</button>
             <button on:click=lock>{t(texts::LOCK)}</button>
             <button on:click=write>{t(texts::WRITE_WITH_TOKEN)}</button>
@@ -130,17 +136,17 @@ fn ClientActions(chosen: Memo<Option<ClientId>>) -> impl IntoView {
 
 /// A line of the history. It emphasizes the same request in the diagram, the logs and the event list.
 #[component]
-fn RequestLine(chosen: Memo<Option<ClientId>>, requests: Memo<Vec<PastRequest>>, n: usize) -> impl IntoView {
+fn RequestLine(chosen: ClientId, requests: Memo<Vec<PastRequest>>, n: usize) -> impl IntoView {
     let page = use_page();
     let part =
         move |of: fn(&PastRequest) -> Text| requests.with(|requests| requests.get(n).map(of).unwrap_or_default());
-    let call = move || chosen.get().zip(requests.with(|requests| requests.get(n).map(|request| request.serial)));
+    let call = move || requests.with(|requests| requests.get(n).map(|request| (chosen, request.serial)));
     let fact = move || call().map(|(id, serial)| Fact::Call(id, serial).to_string());
     let class = move || format!("deed {}", part(|request| ENDS[request.end as usize].into()));
     let asked = move || part(|request| Text::verbatim(&request.asked));
     let ask = move |_| {
         if let Some((id, serial)) = untrack(call) {
-            page.dispatch(Task::AnswerWhy(Question::Waits(id, Some(serial)), None));
+            page.dispatch(Task::AnswerWhy(Question::Waits(id, Some(serial))));
         }
     };
     view! {
@@ -151,7 +157,7 @@ fn RequestLine(chosen: Memo<Option<ClientId>>, requests: Memo<Vec<PastRequest>>,
                 <span>{move || t(part(texts::result))}</span>
                 <small>{move || t(part(texts::when))}</small>
             </button>
-            <button class="quiet" aria-label=move || t(texts::why(&asked())) on:click=ask>
+            <button class="quiet" hidden=move || !page.offers_questions() aria-label=move || t(texts::why(&asked())) on:click=ask>
                 {t(texts::WHY)}
             </button>
         </li>
@@ -162,8 +168,8 @@ fn RequestLine(chosen: Memo<Option<ClientId>>, requests: Memo<Vec<PastRequest>>,
 
 /// The keys and values of a server, and its pending writes in grey.
 #[component]
-pub fn StoreContents(chosen: Memo<Option<ServerId>>) -> impl IntoView {
-    let held = of_server(use_page(), chosen, |server, _| clients::contents(server).unwrap_or_default());
+pub fn StoreContents(id: ServerId) -> impl IntoView {
+    let held = of_server(use_page(), id, |server| clients::contents(server).unwrap_or_default());
     let values = move || {
         let values = held.with(|held| held.values.join("  "));
         if values.is_empty() { Text::from(texts::EMPTY) } else { Text::verbatim(values) }

@@ -19,6 +19,15 @@ pub fn of_server(world: &World, server: &Server, now: Time) -> Vec<Field> {
     fields
 }
 
+/// Returns a key of a running server's state machine with its value: x, unless it has only other keys.
+pub fn applied_value(server: &Server) -> Option<(Text, Text)> {
+    let store = server.store()?;
+    Some(match store.value("x").map(|value| ("x", value)).or_else(|| store.iter().next()) {
+        Some((key, value)) => (Text::verbatim(key), Text::verbatim(value)),
+        None => (Text::verbatim("x"), text!("none")),
+    })
+}
+
 /// The state of Figure 2, as the columns of the table of all servers.
 pub const OVERVIEW: [&str; 7] =
     ["currentTerm", "votedFor", "last entry", "commitIndex", "lastApplied", "nextIndex", "matchIndex"];

@@ -6,6 +6,7 @@ use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, End, Heal, Scope, Select, Set, Which, Who};
 
+use super::frame_view::CardFrame;
 use super::link_text as texts;
 use crate::components::range_fields::range_fields;
 use crate::dom::fields::NumberField;
@@ -26,8 +27,7 @@ pub fn LinkCard(a: ServerId, b: ServerId) -> impl IntoView {
     let cut = move |_| _ = page.act(Action::Cut { from, to, both: true });
     let mend = move |_| _ = page.act(Action::Heal(Heal::Link { from, to, both: true }));
     view! {
-        <div class="of-link">
-            <h3>{t(common::link(a, b))}</h3>
+        <CardFrame name=common::link(a, b)>
             <div class="actions">
                 <button on:click=cut>{t(texts::CUT_BOTH)}</button>
                 <button on:click=mend>{t(texts::HEAL_BOTH)}</button>
@@ -36,7 +36,7 @@ pub fn LinkCard(a: ServerId, b: ServerId) -> impl IntoView {
             <DirectionSettings from=b to=a />
             <h4>{t(texts::ON_IT)}</h4>
             <LinkMessages link=(a, b) />
-        </div>
+        </CardFrame>
     }
 }
 

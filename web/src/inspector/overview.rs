@@ -1,11 +1,10 @@
-//! The table of all servers with the state of Figure 2, which the Details panel shows while nothing is selected.
+//! The table of all servers with the state of Figure 2, on the cluster's card.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
 use raft_sim_scenario::text::Text;
 
 use super::fields::{self, OVERVIEW};
-use crate::dom::browser;
 use crate::dom::flow::Each;
 use crate::state::app_state::{Selection, use_page};
 use crate::text::common;
@@ -20,9 +19,7 @@ pub fn ServerOverview() -> impl IntoView {
         <StateTable title="Persistent state" columns=0..3 has_roles=true />
         <StateTable title="Volatile state" columns=3..OVERVIEW.len() has_roles=false />
         <p class="empty">
-            {t(
-                "The leader keeps nextIndex and matchIndex. For more details, click a server or a message, or press a digit.",
-            )} " " {move || t(pipelining.get().unwrap_or_default())}
+            {t("The leader keeps nextIndex and matchIndex.")} " " {move || t(pipelining.get().unwrap_or_default())}
         </p>
     }
 }
@@ -55,11 +52,7 @@ fn ServerRow(id: ServerId, columns: std::ops::Range<usize>, has_role: bool) -> i
     let values = Memo::new(move |_| page.watch(|playback| fields::overview(playback.world(), id)));
     let role = move || page.cluster.with(|cluster| cluster.server(id).map(|it| t(common::role(it.role, it.condition))));
     let cell = |column: usize| view! { <td>{move || values.with(|values| t(&values[column]))}</td> };
-    let select = move |_| {
-        // The details of the server replace this button.
-        browser::focus("pane");
-        page.select(Selection::Server(id));
-    };
+    let select = move |_| page.inspect(Selection::Server(id));
     view! {
         <tr>
             <th scope="row">

@@ -1,4 +1,4 @@
-//! The variables of the reader's own program, in the details of a server.
+//! The variables of the reader's own program, on the card of a server.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -12,10 +12,10 @@ use crate::text::language::t;
 
 /// The values that the latest restart of the selected server lost, and its variables now.
 #[component]
-pub fn ProgramVariables(chosen: Memo<Option<ServerId>>) -> impl IntoView {
+pub fn ProgramVariables(id: ServerId) -> impl IntoView {
     let page = use_page();
     let table = move |read: fn(&World, ServerId) -> VariableTable| {
-        Memo::new(move |_| chosen.get().map(|id| page.watch(|playback| read(playback.world(), id))).unwrap_or_default())
+        Memo::new(move |_| page.watch(|playback| read(playback.world(), id)))
     };
     view! {
         <Variables table=table(program_fields::lost) />

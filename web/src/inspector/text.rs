@@ -1,4 +1,4 @@
-//! The texts about clients: requests, answers, and linearizability.
+//! The texts of the cards, above all about clients: requests, answers, and linearizability.
 
 use raft_core::Time;
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
@@ -171,4 +171,9 @@ pub fn step(step: &Step) -> Text {
 /// Returns the name of the button that explains the waiting time of an operation.
 pub fn why(asked: &str) -> Text {
     text!("Why did {asked} wait?", asked = Text::verbatim(asked))
+}
+
+/// Returns the time of a line in a history: `192 ms`, and from ten seconds on `12.345 s`.
+pub fn rounded(at: Time) -> String {
+    if at < Time::seconds(10) { format!("{} ms", at.0 / 1_000) } else { moment(at) }
 }

@@ -29,7 +29,7 @@ const ID: PanelId = PanelId("rules");
 /// Opens the list. The same key closes it.
 pub fn toggle(page: Page) {
     if page.shows_panel(ID) {
-        return page.show_event_list();
+        return page.show_first_tab();
     }
     open(page);
 }

@@ -119,7 +119,7 @@ fn why(page: Page, what: Stall) {
         Stall::NoCommit { first, .. } => Question::NotCommitted(first),
         Stall::LeftBehind { server, leader } => Question::NotKnown(server, commit(leader).unwrap_or_default()),
     };
-    page.dispatch(Task::AnswerWhy(question, None));
+    page.dispatch(Task::AnswerWhy(question));
 }
 
 /// The card about the first violation, if there is one.
@@ -139,15 +139,15 @@ pub fn ViolationLine() -> impl IntoView {
     let facts = watch_violation(page);
     let has_card = move || page.workspace.get().card == Some(Card::Violation);
     view! {
-        <div class="violation-line">
-            <b>{move || t(facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.promise))))}</b>
-            <button hidden=has_card on:click=move |_| page.show_violation()>{t(common::WHY)}</button>
-            // After the last step of a script, the next line asks how to go on.
-            <When holds=move || page.halt.with(Option::is_some) || !page.watch(Playback::is_stranded)>
-<ContinueButton />
-</When>
-        </div>
-    }
+            <div class="violation-line">
+                <b>{move || t(facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.promise))))}</b>
+                <button hidden=has_card on:click=move |_| page.show_violation()>{t(common::WHY)}</button>
+                // After the last step of a script, the next line asks how to go on.
+                <When holds=move || page.halt.with(Option::is_some) || !page.watch(Playback::is_stranded)>
+    <ContinueButton />
+    </When>
+            </div>
+        }
 }
 
 /// The facts of the first violation, as a card of the side panel.

@@ -136,9 +136,7 @@ pub struct PageState {
     pub selection: RwSignal<Option<Selection>>,
     /// True if its menu is open.
     pub is_menu_open: RwSignal<bool>,
-    /// The message that the user follows. Its card stays open while a server is selected.
-    pub followed: RwSignal<Option<u64>>,
-    /// True from a press on a message until its card, which may still be loading, has taken the focus.
+    /// True from a press on an object until its card, which may still be loading, has taken the focus.
     pub card_wants_focus: RwSignal<bool>,
     /// The current highlight.
     pub highlight: RwSignal<Option<Highlight>>,
@@ -227,7 +225,6 @@ impl Page {
             about: RwSignal::default(),
             selection: RwSignal::new(None),
             is_menu_open: RwSignal::new(false),
-            followed: RwSignal::new(None),
             card_wants_focus: RwSignal::new(false),
             highlight: RwSignal::new(None),
             focus: RwSignal::default(),

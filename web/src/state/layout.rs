@@ -12,6 +12,7 @@ use raft_sim_scenario::labels::Labelled;
 use super::activity::Layout;
 use super::app_state::Page;
 use super::embed_options::{EmbedOptions, Part};
+use super::side_panel::first_tab;
 use super::workspace::{Diagram, Fold, Workspace};
 use crate::dom::browser;
 use crate::dom::signal::SetIfNew as _;
@@ -36,7 +37,9 @@ pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
     let has_diagram =
         if is_embed { options.shows(Part::Time) } else { browser::stored(DIAGRAM_KEY).as_deref() == Some("open") };
     let diagram = if has_diagram { Diagram::IfRoom } else { Diagram::Closed };
-    Workspace::new(browser::width(), browser::height(), fold, diagram)
+    let mut workspace = Workspace::new(browser::width(), browser::height(), fold, diagram);
+    workspace.tab = first_tab(is_embed);
+    workspace
 }
 
 /// Stores that the user works with the tools, so that later visits load them at the start.

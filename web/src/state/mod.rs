@@ -22,6 +22,7 @@ pub mod open_lesson;
 pub mod playback;
 pub mod quiz;
 pub mod quiz_text;
+pub mod server_fields;
 pub mod tuning;
 pub mod workspace;
 
@@ -29,6 +30,8 @@ pub use raft_library::{rule_topics, scenarios};
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod actions;
+#[cfg(target_arch = "wasm32")]
+mod card;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod app_state;
 #[cfg(target_arch = "wasm32")]

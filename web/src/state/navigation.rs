@@ -18,8 +18,9 @@ use super::activity::{Activity, Layout, Mode, OpenLibrary, Sandbox, Tools, has_m
 use super::app_state::Page;
 use super::layout::remember_tools;
 use super::playback::{OpenStep, Playback};
+use super::side_panel::first_tab;
 use super::tasks::Task;
-use super::workspace::{FIRST_TAB, STOPS};
+use super::workspace::STOPS;
 use crate::dom::signal::SetIfNew as _;
 
 /// The link by which a run was opened. The URL keeps its short form until the run changes.
@@ -52,7 +53,10 @@ impl Page {
             self.is_presenting.set_if_new(false);
         }
         if activity.layout(false) != Layout::Tools {
-            self.arrange(|workspace| workspace.tab = if workspace.edits_story() { STOPS } else { FIRST_TAB });
+            self.arrange(|workspace| {
+                workspace.tab = if workspace.edits_story() { STOPS } else { first_tab(self.is_embed) }
+            });
+            self.leave_card();
             self.popover.set_if_new(None);
             self.highlight.set_if_new(None);
         }
@@ -171,6 +175,7 @@ impl Page {
     /// Starts or ends a presentation, if the activity has one.
     pub fn present(&self, starts: bool) {
         if self.activity.with_untracked(|activity| activity.layout(starts)) != self.layout.get_untracked() {
+            self.leave_card();
             self.is_presenting.set(starts);
             self.adapt_playback();
         }

@@ -39,7 +39,7 @@ impl Page {
     pub fn turn(&self, command: StoryCommand) -> bool {
         self.poster.set(false);
         self.is_menu_open.set(false);
-        self.selection.set(None);
+        self.set_selection(None);
         self.change(|playback| {
             playback.set_animates(!browser::reduced_motion());
             playback.turn(command)

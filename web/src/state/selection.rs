@@ -1,29 +1,31 @@
 //! The effects of clicking and pointing in the picture.
 //!
-//! A click selects an object for the inspector, unless an open highlight or question takes it as input. Pointing
+//! A click selects an object and opens its card, unless an open highlight or question takes it as input. Pointing
 //! emphasizes a fact, such as a log entry, in every picture that shows it.
 
 use leptos::prelude::*;
-use raft_core::ServerId;
+use raft_core::{Position, ServerId};
 use raft_sim_engine::world::kv_store::ClientId;
+use raft_sim_explain::inspect::Subject;
 use raft_sim_picture::Picture;
 use raft_sim_picture::geometry::Rect;
 use raft_sim_scenario::text::Text;
 
 use super::app_state::Page;
 use super::highlight::Highlight;
-use super::playback::Playback;
 use super::quiz::Halt;
-use super::side_panel::{DETAILS, SETTINGS};
 use super::tasks::Task;
 use crate::dom::browser;
+use crate::dom::signal::SetIfNew as _;
 use crate::drawing::emphasis::{Fact, Focus};
 
-/// The selected object, shown in the inspector.
+/// The selected object.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Selection {
     /// A server.
     Server(ServerId),
+    /// An entry, in whichever logs have it.
+    Entry(Position),
     /// A message, by its number.
     Message(u64),
     /// A client.
@@ -33,17 +35,45 @@ pub enum Selection {
 }
 
 impl Selection {
+    /// Returns the selection whose card explains a subject; `None` for the cluster.
+    pub fn of_subject(subject: Subject) -> Option<Selection> {
+        match subject {
+            Subject::Cluster => None,
+            Subject::Server(id) => Some(Selection::Server(id)),
+            Subject::Entry(at) => Some(Selection::Entry(at)),
+            Subject::Client(id) => Some(Selection::Client(id)),
+        }
+    }
+
+    /// Returns the subject of its reason; `None` for a message or a link.
+    pub fn subject(self) -> Option<Subject> {
+        self.fact()?.subject()
+    }
+
+    /// Returns the fact that emphasizes it in all pictures.
+    pub fn fact(self) -> Option<Fact> {
+        match self {
+            Selection::Server(id) => Some(Fact::Server(id)),
+            Selection::Entry(at) => Some(Fact::Entry(at)),
+            Selection::Message(id) => Some(Fact::Message(id)),
+            Selection::Client(id) => Some(Fact::Client(id)),
+            Selection::Link(..) => None,
+        }
+    }
+
     /// Returns the server, if it is one.
     pub fn server(self) -> Option<ServerId> {
         if let Selection::Server(id) = self { Some(id) } else { None }
     }
 
-    /// Moves the keyboard focus to a server or message.
+    /// Moves the keyboard focus to its control in the picture.
     pub fn focus(self) {
         match self {
             Selection::Server(id) => browser::focus(&format!("server-{}", id.0)),
             Selection::Message(id) => browser::focus(&format!("flight-{id}")),
-            Selection::Client(_) | Selection::Link(..) => {}
+            Selection::Client(id) => browser::focus(&format!("client-{}", id.0)),
+            Selection::Entry(_) => browser::find(".matrix[tabindex]").iter().for_each(browser::focus_in_place),
+            Selection::Link(..) => {}
         }
     }
 
@@ -64,81 +94,99 @@ pub struct Target {
     pub area: Rect,
 }
 
+/// The way in which the user has reached an object.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Menu {
-    Open,
-    Closed,
+enum Input {
+    /// A click or Enter, which asks for its card or menu.
+    Press,
+    /// An arrow key, a digit or a URL, after which the focus stays where it is.
+    Move,
 }
 
 impl Page {
-    /// Selects an object without opening its menu.
+    /// Selects an object without opening its menu or moving the focus.
     pub fn select(&self, selection: Selection) {
-        self.change_selection(selection, Menu::Closed);
+        self.choose(selection, Input::Move);
     }
 
-    /// Selects an object and opens its menu, as a click on it does.
-    pub fn select_with_menu(&self, selection: Selection) {
-        self.change_selection(selection, Menu::Open);
+    /// Selects an object, and moves the focus to its card or opens its menu, as a click on it does.
+    pub fn activate(&self, selection: Selection) {
+        self.choose(selection, Input::Press);
     }
 
-    fn change_selection(&self, selection: Selection, menu: Menu) {
-        match selection {
-            Selection::Server(id) if self.use_as_input(id, menu) => return,
-            Selection::Server(_) => {}
-            Selection::Message(id) if self.read(Playback::can_follow) => return self.open_card(id, menu),
+    fn choose(&self, selection: Selection, input: Input) {
+        if selection.server().is_some_and(|id| self.use_as_input(id, input)) {
+            return;
+        }
+        let opens_card = self.opens_card(selection, input);
+        // The card of a server has its actions only in the workspace.
+        let opens_menu = input == Input::Press && self.has_menu(selection) && !(opens_card && self.is_in_workspace());
+        if !opens_card {
+            self.forget_card();
+        }
+        self.set_selection(Some(selection));
+        if opens_card {
+            self.open_card();
+        } else if selection.message().is_some() {
             // A moving message is hard to select, so the run pauses.
-            Selection::Message(_) => self.pause(),
-            // These have no menu, so only the side panel shows them.
-            Selection::Client(_) | Selection::Link(..) => self.open_side_panel(),
+            self.pause();
         }
-        self.selection.set(Some(selection));
-        // A click on a server opens its menu, and must not take the sliders away.
-        let keeps_settings = selection.server().is_some() && menu == Menu::Open && self.shows_panel(SETTINGS);
-        if !keeps_settings {
-            self.arrange(|workspace| workspace.tab = DETAILS);
-        }
-        self.is_menu_open.set(menu == Menu::Open && self.has_menu(selection));
-        self.refresh();
-    }
-
-    fn open_card(&self, id: u64, menu: Menu) {
-        self.poster.set(false);
-        self.card_wants_focus.set(menu == Menu::Open);
-        self.change(|playback| playback.open_card(id));
-        self.clear_selection();
-    }
-
-    /// Closes the card of the followed message, and returns the focus to the picture.
-    pub fn close_card(&self) {
-        let Some(id) = self.followed.get_untracked() else { return };
-        let server = self.read(|playback| {
-            let flight = &playback.leg()?.flight;
-            flight.to.server().or(flight.from.server())
-        });
-        self.change(Playback::close_card);
-        let has_target = self.targets.with_untracked(|all| all.iter().any(|target| target.id == id));
-        let next = if has_target { Some(Selection::Message(id)) } else { server.map(Selection::Server) };
-        if let Some(next) = next {
-            next.focus();
+        self.card_wants_focus.set(opens_card && input == Input::Press && !opens_menu);
+        self.is_menu_open.set(opens_menu);
+        if opens_menu || !opens_card {
+            self.refresh();
         }
     }
 
-    /// Closes that card because something else needs its place, or because the run is replaced.
-    pub fn forget_card(&self) {
-        self.update(|model| model.playback.forget_card());
-        self.redraw_soon();
-        self.followed.set(None);
+    fn opens_card(&self, selection: Selection, input: Input) -> bool {
+        let has_side_panel = untrack(|| self.has_side_panel());
+        let workspace = self.workspace.get_untracked();
+        let has_place = match selection {
+            Selection::Server(_) if input == Input::Move && !workspace.is_panel_open() => false,
+            Selection::Server(_) => has_side_panel && workspace.takes_server_card(),
+            Selection::Client(_) | Selection::Link(..) => has_side_panel || !self.is_embed,
+            Selection::Message(_) | Selection::Entry(_) => true,
+        };
+        has_place && self.has_card_for(selection)
     }
 
-    /// Returns the message whose card is open, and subscribes to it.
+    /// Changes the selection, with the emphasis that outlines the copies of an entry.
+    pub(super) fn set_selection(&self, selection: Option<Selection>) {
+        let previous = self.selection.get_untracked();
+        if selection.and_then(Selection::message).is_none() {
+            self.update(|model| model.playback.forget_card());
+        }
+        let mut focus = self.focus.get_untracked();
+        if let Some(Selection::Entry(at)) = selection {
+            focus.pinned = Some(Fact::Entry(at));
+        } else if selection != previous && focus.pinned == previous.and_then(Selection::fact) {
+            focus.pinned = None;
+        }
+        self.focus.set_if_new(focus);
+        self.selection.set(selection);
+    }
+
+    /// Handles a click or Enter on an entry. A question takes it first, and a place without its card only emphasizes it.
+    pub fn press_entry(&self, at: Position) {
+        if self.answer_by(&at.to_string()) {
+            return;
+        }
+        if self.has_card_for(Selection::Entry(at)) {
+            self.select(Selection::Entry(at));
+        } else {
+            self.pin(Some(Fact::Entry(at)));
+        }
+    }
+
+    /// Returns the selected message, and subscribes to it.
     pub fn chosen_message(&self) -> Option<u64> {
-        self.followed.get().or(self.selection.get().and_then(Selection::message))
+        self.selection.get().and_then(Selection::message)
     }
 
     /// Gives a server to the open highlight or question. Returns false if neither takes it.
-    fn use_as_input(&self, id: ServerId, menu: Menu) -> bool {
+    fn use_as_input(&self, id: ServerId, input: Input) -> bool {
         // The arrow keys select each server on their way, which must neither toggle it nor answer with it.
-        let is_pressed = menu == Menu::Open;
+        let is_pressed = input == Input::Press;
         let is_for_highlight = self.highlight.with_untracked(|highlight| match highlight {
             Some(Highlight::Quorum(_)) => is_pressed,
             Some(Highlight::Knowledge(_)) => true,
@@ -164,7 +212,7 @@ impl Page {
             match selected {
                 Selection::Server(id) => seating.seat(id).map(|seat| seating.body(seat)),
                 Selection::Message(id) => messages.iter().find(|(other, _)| *other == id).map(|(_, area)| *area),
-                Selection::Client(_) | Selection::Link(..) => None,
+                Selection::Entry(_) | Selection::Client(_) | Selection::Link(..) => None,
             }
         })
     }
@@ -181,8 +229,8 @@ impl Page {
 
     /// Clears the selection.
     pub fn clear_selection(&self) {
-        self.selection.set(None);
-        self.leave_details();
+        self.set_selection(None);
+        self.forget_card();
         self.is_menu_open.set(false);
         self.refresh();
     }
@@ -195,7 +243,6 @@ impl Page {
         self.focus.set(Focus::default());
         self.logs_from.set(None);
         self.highlight.set(None);
-        self.leave_details();
         self.dispatch(Task::ForgetRun);
     }
 

@@ -4,11 +4,11 @@ use leptos::prelude::*;
 
 use super::app_state::Page;
 use super::keymap::Command;
-use super::workspace::{Card, Workspace};
+use super::workspace::{Card, FIRST_TAB, Workspace};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::{browser, scheduler};
 
-pub use super::workspace::{DETAILS, EVENT_LIST, PROGRAM, PanelId, SETTINGS};
+pub use super::workspace::{EVENT_LIST, INSPECT, PROGRAM, PanelId, SETTINGS};
 
 /// A panel of the side panel. The table in `app/side_panel.rs` lists all panels.
 ///
@@ -40,15 +40,20 @@ pub struct Panel {
 }
 
 impl PanelId {
-    /// Returns true if the panel is one of the tools, which load later. The event list and the details are not.
+    /// Returns true if the panel is one of the tools, which load later. Inspect and Events are not.
     pub fn is_tool(self) -> bool {
-        self != EVENT_LIST && self != DETAILS
+        self != EVENT_LIST && self != INSPECT
     }
 
     /// Returns the id of its tab.
     pub fn tab(self) -> String {
         ["tab-", self.0].concat()
     }
+}
+
+/// Returns the tab on which the side panel starts. The author of an embed has asked for its events.
+pub fn first_tab(is_embed: bool) -> PanelId {
+    if is_embed { EVENT_LIST } else { FIRST_TAB }
 }
 
 /// Scrolls the side panel to its top. The panels share one scrolling element, which the event list leaves at its end.
@@ -79,9 +84,11 @@ impl Page {
 
     /// Brings a tab into view, and closes the card that covers it.
     pub fn open_tab(&self, id: PanelId) {
-        if !self.is_embed {
-            self.forget_card();
+        // A card under the picture of an embed covers no tab.
+        if self.is_embed && !untrack(|| self.has_card_in_panel()) {
+            return self.arrange(|workspace| workspace.tab = id);
         }
+        self.forget_card();
         if !self.workspace.get_untracked().is_panel_open() {
             self.is_menu_open.set(false);
         }
@@ -114,18 +121,10 @@ impl Page {
         browser::focus("open-violation");
     }
 
-    /// Returns to the event list and focuses its tab.
-    pub fn show_event_list(&self) {
-        self.arrange(|workspace| workspace.tab = EVENT_LIST);
-        browser::focus(&EVENT_LIST.tab());
-    }
-
-    /// Shows the event list instead of the details, because nothing is selected.
-    pub fn leave_details(&self) {
-        self.arrange(|workspace| {
-            if workspace.tab == DETAILS {
-                workspace.tab = EVENT_LIST;
-            }
-        });
+    /// Returns to the first tab, and focuses it.
+    pub fn show_first_tab(&self) {
+        let tab = first_tab(self.is_embed);
+        self.arrange(|workspace| workspace.tab = tab);
+        browser::focus(&tab.tab());
     }
 }

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use raft_core::Position;
+use raft_core::ServerId;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::Route;
 use raft_sim_engine::timeline::go_to::Progress;
@@ -35,8 +35,10 @@ pub enum Task {
     OpenLog(String),
     /// Opens the text of a scenario.
     OpenText(String, View),
-    /// Answers a question about the current moment. The position is that of the selected entry.
-    AnswerWhy(Question, Option<Position>),
+    /// Answers a question about the current moment.
+    AnswerWhy(Question),
+    /// Opens the card of the vote request that this server has refused last.
+    ShowRefusal(ServerId),
     /// Answers "Why are writes slow?".
     ExplainSlowWrites,
     /// Opens *Compare*, where the user chooses the runs.
@@ -96,7 +98,7 @@ impl Page {
     }
 
     /// Explains why a server is the leader, or why it is not.
-    pub fn ask_about_server(&self, id: raft_core::ServerId) {
-        self.dispatch(Task::AnswerWhy(Question::NotLeader(id), None));
+    pub fn ask_about_server(&self, id: ServerId) {
+        self.dispatch(Task::AnswerWhy(Question::NotLeader(id)));
     }
 }

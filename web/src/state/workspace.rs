@@ -34,8 +34,8 @@ pub struct PanelId(pub &'static str);
 pub const SETTINGS: PanelId = PanelId("settings");
 /// The panel with the event list.
 pub const EVENT_LIST: PanelId = PanelId("story");
-/// The panel with the details of the selected object.
-pub const DETAILS: PanelId = PanelId("details");
+/// The panel that explains the cluster, or the selected object.
+pub const INSPECT: PanelId = PanelId("inspect");
 /// The editor of the scenario.
 pub const TEXT: PanelId = PanelId("text");
 /// The editor of the user's program.
@@ -43,7 +43,7 @@ pub const PROGRAM: PanelId = PanelId("program");
 /// The stops of the story that the user makes.
 pub const STOPS: PanelId = PanelId("stops");
 /// The tab on which the side panel starts.
-pub const FIRST_TAB: PanelId = EVENT_LIST;
+pub const FIRST_TAB: PanelId = INSPECT;
 
 /// A card that covers the open tab.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -102,7 +102,7 @@ pub enum PanelPlace {
     TallSheet,
 }
 
-/// The parts of the sandbox that are open. An embed uses only the tab and the diagram.
+/// The parts of the sandbox that are open. An embed uses only the tab, the card and the diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Workspace {
     /// The width of the window.
@@ -188,6 +188,14 @@ impl Workspace {
     /// Returns true if the content of a tab is in view.
     pub fn shows_tab(&self, tab: PanelId) -> bool {
         self.is_panel_open() && self.card.is_none() && self.tab == tab
+    }
+
+    /// Returns true if a server opens its card. Otherwise it gets a menu, which moves nothing and covers no tool.
+    pub fn takes_server_card(&self) -> bool {
+        if !self.is_panel_open() {
+            return self.shape() == WindowShape::Narrow;
+        }
+        self.card.is_some() || self.tab == INSPECT || self.tab == EVENT_LIST
     }
 
     /// Brings the content of a tab into view.

@@ -118,7 +118,7 @@ fn experiment(page: Page) {
         // The menu needs the server's position in the new picture.
         scheduler::soon(move || {
             if let Some(id) = server {
-                page.select_with_menu(Selection::Server(id));
+                page.activate(Selection::Server(id));
             }
         });
     }

@@ -42,7 +42,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
         Some(all)
     };
     let open_menu = move |_| {
-        page.select_with_menu(Selection::Server(id));
+        page.activate(Selection::Server(id));
         browser::enter(".menu");
     };
     let name = move || page.watch(|_| t(of_server("More moves", id)));

@@ -1,11 +1,11 @@
-//! The question of the panel "Why?", and the search for the steps that would change its answer. It computes nothing
-//! before a question is asked.
+//! The open question of a card, and the search for the steps that would change its answer. It computes nothing before
+//! a question is asked.
 
 use std::cell::RefCell;
 
 use leptos::prelude::*;
-use raft_core::Position;
 use raft_library::bottleneck::Obstacle;
+use raft_sim_explain::inspect::Subject;
 use raft_sim_explain::narration::why::found as found_words;
 use raft_sim_explain::why::{Found, Goal, Question, Search, Step};
 use raft_sim_scenario::Action;
@@ -14,14 +14,11 @@ use raft_sim_scenario::text::Text;
 use super::text as texts;
 use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
+use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, Selection};
-use crate::state::side_panel::{PanelId, scroll_to_top};
 use crate::text::common;
 use crate::text::common::steps;
 use crate::why::{Reply, about};
-
-/// The panel that shows the answer.
-pub(super) const WHY: PanelId = PanelId("why");
 
 /// The real time between two steps, in milliseconds.
 const STEP: u64 = 450;
@@ -50,9 +47,11 @@ pub enum Solution {
     Missed,
 }
 
-/// The state of the panel.
+/// The one open question of the page.
 #[derive(Default)]
 struct Inquiry {
+    /// The subject whose card shows it.
+    card: RwSignal<Option<Subject>>,
     why: RwSignal<Option<Why>>,
     /// Set while the question is why writes are slow. Each new value asks it again.
     speed: RwSignal<Option<u32>>,
@@ -79,71 +78,98 @@ fn found_steps(page: Page) -> &'static RefCell<Vec<Step>> {
 
 // ---- The question ------------------------------------------------------------------------------------
 
-/// Explains the emphasized or selected object, or the current situation. The same key closes the panel.
-pub fn toggle(page: Page) {
-    if page.shows_panel(WHY) {
-        return close(page);
-    }
-    ask_about_it(page);
-    browser::focus_soon("pane");
+/// Returns true if the card of a subject has an open question, and subscribes to that.
+pub(super) fn is_open(page: Page, subject: Subject) -> bool {
+    let Inquiry { card, why, speed, .. } = page.state::<Inquiry>();
+    card.get() == Some(subject) && (why.with(Option::is_some) || speed.with(Option::is_some))
 }
 
-/// Explains the emphasized or selected object, or the current situation.
-pub(super) fn ask_about_it(page: Page) {
+fn subject(page: Page) -> Subject {
+    page.state::<Inquiry>().card.get_untracked().unwrap_or(Subject::Cluster)
+}
+
+/// Opens the questions about the emphasized or selected object, or else about the cluster. The same key closes them.
+pub fn toggle(page: Page) {
+    if close_if_shown(page) {
+        return;
+    }
     let emphasis = page.focus.get_untracked().shown();
-    let chosen = page.selection.get_untracked().and_then(Selection::server);
+    if let Some(Fact::Call(client, serial)) = emphasis {
+        return ask(page, Question::Waits(client, Some(serial)));
+    }
+    let selected = page.selection.get_untracked().and_then(Selection::subject);
+    let subject = emphasis.and_then(Fact::subject).or(selected).unwrap_or(Subject::Cluster);
+    page.open_subject(subject);
     // Under load, single entries and messages are gone before anyone has read about them.
-    if emphasis.is_none() && chosen.is_none() && page.world(|world| Obstacle::of(world).is_none()) {
+    if subject == Subject::Cluster && page.world(|world| Obstacle::of(world).is_none()) {
         return show_speed(page);
     }
-    let entry = page.focus.get_untracked().entry();
-    let question = page.world(|world| about(emphasis, chosen, world));
-    answer(page, question, entry);
+    open(page, subject);
+}
+
+/// Answers the first question of a card.
+pub(super) fn open(page: Page, subject: Subject) {
+    answer(page, page.world(|world| about(subject, world)), subject);
 }
 
 /// Answers a question from another part of the page.
-pub fn ask(page: Page, question: Question, entry: Option<Position>) {
-    answer(page, question, entry);
-    browser::focus_soon("pane");
+pub fn ask(page: Page, question: Question) {
+    let subject = page.world(|world| Subject::of(question, world));
+    page.open_subject(subject);
+    answer(page, question, subject);
+    reveal();
 }
 
 /// Asks why writes are slow, from another part of the page or from a button that the answer replaces.
 pub fn ask_about_speed(page: Page) {
+    page.open_subject(Subject::Cluster);
     show_speed(page);
-    browser::focus_soon("pane");
+    reveal();
+}
+
+/// Moves the focus to the answer, which also scrolls its card there.
+pub(super) fn reveal() {
+    browser::focus_soon("why-answer");
 }
 
 /// Shows why writes are slow. That is about the cluster and not about a moment, so the run goes on.
 pub(super) fn show_speed(page: Page) {
-    page.is_menu_open.set(false);
     asked_about_speed(page).update(|turn| _ = turn.get_or_insert(0));
     forget(page);
-    page.show_panel(WHY);
-    scroll_to_top();
+    page.state::<Inquiry>().card.set(Some(Subject::Cluster));
 }
 
-/// Pauses, and answers a question about the current moment.
-pub(super) fn answer(page: Page, question: Question, entry: Option<Position>) {
+/// Pauses, and answers a question about the current moment on the card of a subject.
+pub(super) fn answer(page: Page, question: Question, subject: Subject) {
+    if untrack(|| page.hides_reasons()) {
+        return;
+    }
     page.pause();
-    page.is_menu_open.set(false);
-    asked_about_speed(page).set(None);
-    forget(page);
-    let reply = page.read(|playback| Reply::to(question, entry, playback));
-    let said = first_line(&reply);
+    close(page);
+    let reply = page.read(|playback| Reply::to(question, subject, playback));
+    page.announcement.set(first_line(&reply));
     asked(page).set(Some(Why { reply, way: Solution::Unasked }));
-    page.show_panel(WHY);
-    page.announcement.set(said);
-    scroll_to_top();
+    page.state::<Inquiry>().card.set(Some(subject));
 }
 
 pub(super) fn first_line(reply: &Reply) -> Text {
     reply.lines.first().map(|line| line.text.clone()).unwrap_or_default()
 }
 
-/// Returns to the event list and ends the search.
-pub fn close(page: Page) {
+/// Closes the question if its card is in view. Returns false otherwise.
+pub fn close_if_shown(page: Page) -> bool {
+    let is_shown = untrack(|| page.shows_subject(subject(page)) && is_open(page, subject(page)));
+    if is_shown {
+        browser::find(".card-questions:focus-within > .inspect-fold").iter().for_each(browser::focus_on);
+        close(page);
+    }
+    is_shown
+}
+
+/// Closes the question and ends the search.
+pub(super) fn close(page: Page) {
+    asked_about_speed(page).set(None);
     forget(page);
-    page.show_event_list();
 }
 
 /// Removes the answer and ends the search. The question why writes are slow fits any run, so it is asked again.
@@ -171,7 +197,7 @@ pub(super) fn go_back(page: Page) {
     let Some(reply) = reply(page) else { return };
     page.pause();
     if page.read(|playback| playback.version()) != reply.version {
-        let reply = page.read(|playback| Reply::to(reply.question, None, playback));
+        let reply = page.read(|playback| Reply::to(reply.question, subject(page), playback));
         // The steps were found in the other run.
         forget(page);
         return asked(page).set(Some(Why { reply, way: Solution::Unasked }));
@@ -256,7 +282,7 @@ fn step(page: Page, n: usize) {
         }
     });
     scheduler::later(STEP, move || {
-        // The reader has done something else, or closed the panel.
+        // The reader has done something else, or closed the question.
         let same = page.read(|playback| playback.version() == version);
         let goes = asked(page).with_untracked(
             |why| matches!(why, Some(Why { way: Solution::Steps { done, goes: true, .. }, .. }) if *done == n + 1),
@@ -275,7 +301,7 @@ fn finish(page: Page, done: bool) {
     if done {
         page.seek(page.now());
     }
-    let reply = page.read(|playback| Reply::to(old.question, None, playback));
+    let reply = page.read(|playback| Reply::to(old.question, subject(page), playback));
     let way = if reply.so { Solution::Missed } else { Solution::Unasked };
     let said = match way {
         Solution::Missed => texts::MISSED.into(),
@@ -284,5 +310,5 @@ fn finish(page: Page, done: bool) {
     forget(page);
     asked(page).set(Some(Why { reply, way }));
     page.announcement.set(said);
-    browser::focus_soon("pane");
+    reveal();
 }

@@ -1,4 +1,5 @@
-//! The questions about a moment, and their answers. Plain data; `raft_sim_explain::why` searches for the steps.
+//! The questions under the reason of a card, and their answers. Plain data;
+//! `raft_sim_explain::why` searches for the steps.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod inquiry;
@@ -6,17 +7,20 @@ pub(crate) mod inquiry;
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
 mod slow_writes_view;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod chunks;
 pub mod text;
 
 use raft_core::{Index, Position, ServerId, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Condition;
+use raft_sim_explain::inspect::{self, Subject};
 use raft_sim_explain::narration::answer::{self, AnswerLine};
 use raft_sim_explain::narration::why::Said;
 use raft_sim_explain::why::{Answer, Goal, Question};
+use raft_sim_scenario::text::Text;
 
 use self::text as texts;
-use crate::drawing::emphasis::Fact;
 use crate::state::playback::Playback;
 
 /// The maximum number of entries with a question.
@@ -37,21 +41,30 @@ pub struct Reply {
     pub so: bool,
     /// The answer, and then the other facts.
     pub lines: Vec<AnswerLine>,
-    /// Other questions about this moment.
+    /// The card's other questions about this moment.
     pub others: Vec<Question>,
 }
 
 impl Reply {
-    /// Returns the answer for the current moment. `entry` is the selected entry, which can differ from the committed
-    /// one at its index.
-    pub fn to(question: Question, entry: Option<Position>, playback: &Playback) -> Reply {
+    /// Returns the answer for the current moment, on the card of `subject`.
+    pub fn to(question: Question, subject: Subject, playback: &Playback) -> Reply {
         let world = playback.world();
         let answer = Answer::to(question, world, playback.records());
         let mut lines = answer::lines(&answer);
-        if let Some((text, section)) = entry.and_then(|entry| other_entry(question, entry, world)) {
+        // The card has its own reason above this answer.
+        if let Some(reason) = inspect::answer(question, playback.timeline())
+            && inspect::explain(subject, playback.timeline()).reason.is_none_or(|own| own.first != reason.first)
+        {
+            let text = Text::sentences([reason.first, reason.rest]);
+            lines.insert(0, AnswerLine { text, section: reason.section, since: None });
+        }
+        if let Subject::Entry(entry) = subject
+            && let Some((text, section)) = other_entry(question, entry, world)
+        {
             lines.insert(0, AnswerLine { text, section, since: None });
         }
         let mut others = questions(world);
+        others.retain(|other| is_about(*other, subject));
         if !others.contains(&question) {
             others.insert(0, question);
         }
@@ -66,19 +79,28 @@ impl Reply {
     }
 }
 
-/// Returns the question about the emphasized fact or the selected server, or else about the cluster.
-pub fn about(emphasis: Option<Fact>, chosen: Option<ServerId>, world: &World) -> Question {
-    match (emphasis, chosen) {
-        (Some(Fact::Entry(at)), _) => about_entry(at, world),
-        (Some(Fact::Client(id)), _) => Question::Waits(id, None),
-        (Some(Fact::Call(id, serial)), _) => Question::Waits(id, Some(serial)),
-        (Some(Fact::Server(id)), _) | (_, Some(id)) => Question::NotLeader(id),
-        _ => questions(world).first().copied().unwrap_or(Question::NoLeader),
+/// Returns the first question on a card.
+pub fn about(subject: Subject, world: &World) -> Question {
+    match subject {
+        Subject::Entry(at) => about_entry(at, world),
+        Subject::Client(id) => Question::Waits(id, None),
+        Subject::Server(id) => Question::NotLeader(id),
+        Subject::Cluster => questions(world).first().copied().unwrap_or(Question::NoLeader),
+    }
+}
+
+fn is_about(question: Question, subject: Subject) -> bool {
+    match (subject, question) {
+        (Subject::Cluster, _) => true,
+        (Subject::Server(own), Question::NotLeader(id) | Question::NotKnown(id, _)) => id == own,
+        (Subject::Entry(own), Question::NotCommitted(index) | Question::NotKnown(_, index)) => index == own.index,
+        (Subject::Client(own), Question::Waits(id, _)) => id == own,
+        _ => false,
     }
 }
 
 /// Returns the question why an entry is not committed, or, if it is, why some servers do not know this.
-pub fn about_entry(at: Position, world: &World) -> Question {
+fn about_entry(at: Position, world: &World) -> Question {
     let question = Question::NotCommitted(at.index);
     let unaware = || {
         let known = world.servers().iter().any(|server| server.commit() >= at.index && server.log().holds(at));

@@ -24,16 +24,22 @@ fn entry(index: u64, term: u64) -> Position {
 const SCENARIO: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms timeout S1\nat 100ms write x=1\n";
 
 #[test]
-fn a_question_is_about_the_highlighted_fact_then_the_selection_then_the_cluster() {
+fn each_card_has_the_questions_about_its_subject() {
     let (s2, c1) = (ServerId(2), ClientId(1));
     let playback = at_time(SCENARIO, 5);
-    let ask = |emphasis, chosen| about(emphasis, chosen, playback.world());
-    assert_eq!(ask(None, None), Question::NoLeader);
-    assert_eq!(ask(None, Some(s2)), Question::NotLeader(s2));
-    assert_eq!(ask(Some(Fact::Client(c1)), Some(s2)), Question::Waits(c1, None));
-    assert_eq!(ask(Some(Fact::Entry(entry(2, 1))), None), Question::NotCommitted(Index(2)));
+    assert_eq!(about(Subject::Cluster, playback.world()), Question::NoLeader);
     let playback = at_time(SCENARIO, 115);
-    assert_eq!(about(None, None, playback.world()), Question::Waits(c1, None));
+    assert_eq!(about(Subject::Cluster, playback.world()), Question::Waits(c1, None));
+    for (subject, question) in [
+        (Subject::Server(ServerId(1)), Question::NotLeader(ServerId(1))),
+        (Subject::Server(s2), Question::NotLeader(s2)),
+        (Subject::Client(c1), Question::Waits(c1, None)),
+        (Subject::Entry(entry(2, 1)), Question::NotCommitted(Index(2))),
+    ] {
+        assert_eq!(about(subject, playback.world()), question);
+        let others = Reply::to(question, subject, &playback).others;
+        assert!(others.iter().all(|other| Subject::of(*other, playback.world()) == subject), "{others:?}");
+    }
     let all = questions(playback.world());
     assert!(all.contains(&Question::NotCommitted(Index(2))) && !all.contains(&Question::NoLeader), "{all:?}");
     assert!(!all.contains(&Question::NotLeader(ServerId(1))), "it leads");
@@ -46,7 +52,7 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
     assert_eq!(about_entry(entry(2, 1), playback.world()), Question::NotKnown(s2, Index(2)));
     let later = at_time(SCENARIO, 400);
     assert_eq!(about_entry(entry(2, 1), later.world()), Question::NotCommitted(Index(2)));
-    let reply = Reply::to(Question::NotCommitted(Index(2)), None, &later);
+    let reply = Reply::to(Question::NotCommitted(Index(2)), Subject::Entry(entry(2, 1)), &later);
     assert!(!reply.so);
     assert_eq!(reply.lines[0].text, "Entry 2 is committed.");
     assert_eq!(reply.others[0], Question::NotCommitted(Index(2)), "what was asked can be chosen, too");
@@ -54,7 +60,7 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
 
 #[test]
 fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
-    let reply = Reply::to(Question::NotLeader(ServerId(1)), None, &at_time(SCENARIO, 400));
+    let reply = Reply::to(Question::NotLeader(ServerId(1)), Subject::Server(ServerId(1)), &at_time(SCENARIO, 400));
     assert!(!reply.so && reply.lines[0].text.starts_with("S1 becomes the leader"), "{:?}", reply.lines);
 }
 
@@ -62,7 +68,7 @@ fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
 fn an_answer_has_its_moment_and_the_events_of_its_facts() {
     let mut playback = shelf("leader-crash", 585);
     let s3 = ServerId(3);
-    let reply = Reply::to(Question::NotLeader(s3), None, &playback);
+    let reply = Reply::to(Question::NotLeader(s3), Subject::Server(s3), &playback);
     assert!(reply.so && reply.is_of(&playback));
     assert!(reply.lines.iter().any(|line| line.since.is_some()), "{:?}", reply.lines);
     playback.step(1);
@@ -84,9 +90,9 @@ fn an_answer_names_its_entry_if_the_logs_differ() {
     all.sort();
     all.dedup();
     let question = Question::NotCommitted(index);
-    let said: Vec<_> = all.iter().map(|at| Reply::to(question, Some(*at), &playback)).collect();
-    let plain = Reply::to(question, None, &playback);
-    assert_eq!(said.iter().filter(|reply| reply.lines.len() > plain.lines.len()).count(), all.len() - 1);
+    let said: Vec<_> = all.iter().map(|at| Reply::to(question, Subject::Entry(*at), &playback)).collect();
+    let notes = said.iter().filter(|reply| reply.lines[0].text.starts_with("Logs differ"));
+    assert_eq!(notes.count(), all.len() - 1);
 }
 
 #[test]

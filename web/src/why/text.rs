@@ -1,4 +1,4 @@
-//! The texts of the panel with answers. The texts of facts and steps are in `raft_sim_explain::narration::why`.
+//! The texts of a card's questions. The texts of facts and steps are in `raft_sim_explain::narration::why`.
 
 use raft_core::{Position, Time};
 use raft_sim_explain::narration::why::Said;

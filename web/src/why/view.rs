@@ -1,58 +1,82 @@
-//! The panel "Why?": a question, its answer as a list of facts with links to their events, and the steps that would
-//! change the answer.
+//! The questions under the reason of a card. An answer is a list of facts with links to their events, and the steps
+//! that would change it.
 
 use leptos::prelude::*;
 use raft_library::bottleneck::{Obstacle, QUESTION};
+use raft_sim_explain::inspect::Subject;
 use raft_sim_explain::narration::answer::AnswerLine;
-use raft_sim_explain::why::{Goal, Question};
+use raft_sim_explain::why::Question;
 use raft_sim_scenario::text::Text;
 
+use super::chunks::TOOLS;
 use super::inquiry::{self, Solution, Why, asked, asked_about_speed};
-use super::slow_writes_view::SlowWrites;
 use super::text as texts;
 use crate::components::sentence::{Sentence, lead_while};
 use crate::dom::browser;
 use crate::dom::events::on_number;
 use crate::dom::fields::Choice;
-use crate::dom::flow::Anew;
+use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
 use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, use_page};
-use crate::state::side_panel::Panel;
-use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
-use crate::why::{Reply, about_entry, questions};
+use crate::why::{Reply, questions};
 
-/// The panel, as `app/side_panel.rs` lists it.
-pub const PANEL: Panel = Panel {
-    id: inquiry::WHY,
-    title: common::WHY,
-    view: || view! { <WhyPanel /> }.into_any(),
-    open: inquiry::ask_about_it,
-    needs: None,
-};
+/// The button that opens the questions of a card, and the open question.
+#[component]
+pub fn CardQuestions(subject: Subject) -> impl IntoView {
+    let page = use_page();
+    let is_open = move || inquiry::is_open(page, subject);
+    let toggle = move |_| if untrack(is_open) { inquiry::close(page) } else { inquiry::open(page, subject) };
+    // Another layout or language builds the same card again, which keeps its question.
+    on_cleanup(move || {
+        if untrack(|| is_open() && !page.shows_subject(subject)) {
+            inquiry::close(page);
+        }
+    });
+    let offers_speed =
+        move || subject == Subject::Cluster && !is_open() && page.watch(|it| Obstacle::of(it.world()).is_none());
+    view! {
+        <When holds=move || page.offers_questions()>
+            <div class="card-questions">
+                <When holds=offers_speed>
+                    <button class="ask-speed" on:click=move |_| inquiry::ask_about_speed(page)>
+                        {t(QUESTION)}
+                    </button>
+                </When>
+                <button class="inspect-fold" aria-expanded=move || is_open().to_string() on:click=toggle>
+                    {t("More questions")}
+                </button>
+                <When holds=is_open>
+                    <OpenQuestion subject />
+                </When>
+            </div>
+        </When>
+    }
+}
 
 /// The question with its answer.
 #[component]
-fn WhyPanel() -> impl IntoView {
+fn OpenQuestion(subject: Subject) -> impl IntoView {
     let page = use_page();
     let reply = Memo::new(move |_| asked(page).with(|why| why.as_ref().map(|why| why.reply.clone())));
     let lines = Memo::new(move |_| reply.with_some(|r| r.lines.clone()));
     // The question and the first line of its answer lead the picture.
     let both = |reply: &Reply| format!("{} {}", common::question(reply.question, reply.so), inquiry::first_line(reply));
-    lead_while(page, Memo::new(move |_| !page.playing.get()), Memo::new(move |_| reply.with_some(both)));
+    let leads = Memo::new(move |_| !page.playing.get() && page.shows_subject(subject));
+    lead_while(page, leads, Memo::new(move |_| reply.with_some(both)));
     let facts = move || {
         let facts = lines.get().into_iter().map(|line| view! { <FactLine line /> });
         (facts.len() > 0).then(|| view! { <ol class="facts-of">{facts.collect_view()}</ol> })
     };
     view! {
-        <div class="answer">
-            <QuestionChoice reply />
+        <div class="answer" id="why-answer" role="group" aria-label=t("Answer") tabindex="-1">
+            <QuestionChoice reply subject />
             <div class="why-body">
-                <Anew view=move || asked_about_speed(page).get().map(|_| view! { <SlowWrites /> }) />
+                <Anew view=move || asked_about_speed(page).get().map(|_| TOOLS.view(|tools| (tools.slow_writes)())) />
                 <Anew view=facts />
-                <OtherMomentRow />
+                <OtherMomentRow subject />
                 <SolutionSearch />
             </div>
         </div>
@@ -61,7 +85,7 @@ fn WhyPanel() -> impl IntoView {
 
 /// The question, in a list with the other questions about its moment.
 #[component]
-fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
+fn QuestionChoice(reply: Memo<Option<Reply>>, subject: Subject) -> impl IntoView {
     let page = use_page();
     // `None` stands for the question why writes are slow.
     let choices = Memo::new(move |_| {
@@ -71,6 +95,7 @@ fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
         };
         let mut all: Vec<Option<Question>> = others.into_iter().map(Some).collect();
         match page.world(Obstacle::of) {
+            _ if subject != Subject::Cluster => {}
             None => all.insert(0, None),
             Some(Obstacle::NoLoad) => all.push(None),
             Some(Obstacle::Programs) => {}
@@ -79,7 +104,7 @@ fn QuestionChoice(reply: Memo<Option<Reply>>) -> impl IntoView {
     });
     let choose = move |n: u64| {
         match choices.with_untracked(|choices| choices.as_ref()?.0.get(n as usize).copied()) {
-            Some(Some(question)) => inquiry::answer(page, question, None),
+            Some(Some(question)) => inquiry::answer(page, question, subject),
             Some(None) => inquiry::show_speed(page),
             None => return,
         }
@@ -141,7 +166,7 @@ fn FactLine(line: AnswerLine) -> impl IntoView {
 
 /// The buttons for a reader who has moved to another time: go back, or ask the question again.
 #[component]
-fn OtherMomentRow() -> impl IntoView {
+fn OtherMomentRow(subject: Subject) -> impl IntoView {
     let page = use_page();
     // The buttons are built again only after a change, so they stay while time runs.
     let away = Memo::new(move |_| {
@@ -156,12 +181,16 @@ fn OtherMomentRow() -> impl IntoView {
     });
     let row = move || {
         let (question, at, same) = away.get()?;
+        let ask_again = move |_| {
+            inquiry::answer(page, question, subject);
+            inquiry::reveal();
+        };
         let back = || view! { <button on:click=move |_| inquiry::go_back(page)>{t(texts::back(at))}</button> };
         Some(view! {
             <div class="why-row">
                 <p>{t(if same { texts::asked(at) } else { texts::CHANGED.into() })}</p>
                 {same.then(back)}
-                <button on:click=move |_| inquiry::ask(page, question, None)>{t(texts::AGAIN)}</button>
+                <button on:click=ask_again>{t(texts::AGAIN)}</button>
             </div>
         })
     };
@@ -175,7 +204,7 @@ fn SolutionSearch() -> impl IntoView {
     let way = Memo::new(move |_| asked(page).with(|why| why.as_ref().map(|why| (why.reply.so, why.way.clone()))));
     let ask = move || {
         view! {
-            <button id="why-take" on:click=move |_| inquiry::look(page)>
+            <button id="why-take" on:click=move |_| TOOLS.with(move |tools| (tools.search)(page))>
                 {t(texts::TAKE)}
             </button>
         }
@@ -243,32 +272,5 @@ fn SolutionSteps(head: Text, orders: Vec<Text>, done: usize, goes: bool) -> impl
                     }
                 })}
         </div>
-    }
-}
-
-// ---- Buttons in other parts of the page --------------------------------------------------------------
-
-/// The button with the question about the selected entry.
-#[component]
-pub fn EntryQuestionButton() -> impl IntoView {
-    let page = use_page();
-    let question = Memo::new(move |_| {
-        page.moment.track();
-        let Some(Fact::Entry(at)) = page.focus.get().pinned else { return None };
-        page.world(|world| {
-            let question = about_entry(at, world);
-            Some((at, question, !Goal::of(question, world).is_reached(world)))
-        })
-    });
-    let press = move |_| {
-        if let Some((at, question, _)) = question.get_untracked() {
-            page.dispatch(Task::AnswerWhy(question, Some(at)));
-        }
-    };
-    let words = move || question.with_some(|(_, question, so)| common::question(*question, *so));
-    view! {
-        <button class="why-entry" on:click=press>
-            {move || t(words())}
-        </button>
     }
 }

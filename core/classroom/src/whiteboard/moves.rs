@@ -35,7 +35,7 @@ pub fn move_in_words(action: &Action, labels: &Labels) -> Text {
         Action::Heartbeat(who) => on(text!("Heartbeat"), Text::verbatim(who)),
         Action::Crash(who) => on(text!("Crash"), Text::verbatim(who)),
         Action::Restart(who) => on(text!("Restart"), Text::verbatim(who)),
-        Action::Isolate(who) => on(text!("Cut all its links"), Text::verbatim(who)),
+        Action::Isolate(who) => on(text!("Cut its links"), Text::verbatim(who)),
         Action::Heal(Heal::All) => text!("Heal links"),
         Action::Request { operation: Operation::Set { .. }, to, .. } => {
             to.map_or_else(|| text!("Write"), |who| on(text!("Write"), Text::verbatim(who)))

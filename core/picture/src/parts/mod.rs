@@ -150,7 +150,7 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
     };
     let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer).collect();
     let columns = columns.map(|grid| grid.columns).unwrap_or_default();
-    Picture { marks, messages, columns, spots: sheet.spots, seating, obstacles }
+    Picture { marks, messages, columns, spots: sheet.spots, refusals: sheet.refusals, seating, obstacles }
 }
 
 /// Draws the logs with the mechanisms in their rows, and then the lines under them in the order of their importance.
@@ -198,6 +198,8 @@ struct Sheet<'s> {
     taken: Vec<Rect>,
     /// The right edges of the marks that follow the logs.
     row_ends: Vec<(ServerId, f64)>,
+    /// The areas of the remarks about refused votes, each with its voter.
+    refusals: Vec<(ServerId, Rect)>,
     /// The servers whose copies of a request have their effect under them, and need no remark.
     labelled_copies: Vec<ServerId>,
     /// The counts under the logs so far.
@@ -219,6 +221,7 @@ impl<'s> Sheet<'s> {
             solid: Vec::new(),
             taken: Vec::new(),
             row_ends: Vec::new(),
+            refusals: Vec::new(),
             labelled_copies: Vec::new(),
             counts: Vec::new(),
             askers: if seating.is_spread { Vec::new() } else { tracks::askers(moment, view.is_moving) },

@@ -54,8 +54,9 @@ pub fn draw<'s>(sheet: &mut Sheet<'s>, grid: &Grid) -> Vec<(&'s Remark, &'s Seat
     let mut left_over = chosen(sheet);
     left_over.retain(|(remark, seat)| {
         let left = row_end(sheet, grid, seat.id) + if right - grid.left < 260.0 { 4.0 } else { 9.0 };
-        let Some((marks, _)) = block(sheet, remark, point(right - left, sheet.seating.pitch)) else { return true };
+        let Some((marks, width)) = block(sheet, remark, point(right - left, sheet.seating.pitch)) else { return true };
         sheet.row_ends.push((seat.id, right));
+        note_area(sheet, remark, Rect::around(point(left + width / 2.0, seat.at.y), width, sheet.seating.pitch * 0.8));
         sheet.add(Layer::Facts, Group::new(Subject::Part("remark"), point(left, seat.at.y), marks).into());
         false
     });
@@ -75,8 +76,10 @@ pub fn draw_below(sheet: &mut Sheet<'_>, left_over: &[(&Remark, &Seat)]) {
         for (length, margin) in [(Long, 0.0), (Short, 0.0), (Short, 50.0), (Short, 100.0)] {
             let at = point(sheet.seating.logs.1 - margin, island.rows_bottom + y);
             let label = Label::new("remark-below", at, sheet.view.say(remark.in_words(length)), font, ink(remark));
-            if sheet.offer(Layer::Facts, label.anchored(Anchor::End)) {
-                return;
+            let label = label.anchored(Anchor::End);
+            let area = label.area();
+            if sheet.offer(Layer::Facts, label) {
+                return note_area(sheet, remark, area);
             }
         }
     }
@@ -107,9 +110,17 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
                     sheet.solid.push(Solid { area, corner: 0.0 });
                 }
                 sheet.add(Layer::Links, Group::new(Subject::Part("remark"), point(area.left, start.y), marks).into());
+                note_area(sheet, remark, area);
                 break;
             }
         }
+    }
+}
+
+/// Keeps the area of a refusal, in which a click opens the refused request.
+fn note_area(sheet: &mut Sheet<'_>, remark: &Remark, area: Rect) {
+    if remark.topic == Topic::Refusal {
+        sheet.refusals.push((remark.server, area));
     }
 }
 

@@ -8,6 +8,7 @@ use leptos::prelude::*;
 use leptos::web_sys::Element;
 
 use super::bars::Controls;
+use super::chunks::DETAILS;
 use super::header::PageHeader;
 use super::main_area::MainArea;
 use super::side_column::SideColumn;
@@ -16,7 +17,7 @@ use crate::dom::signal::react;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
 use crate::state::playback::Playback;
-use crate::state::workspace::{Card, PanelPlace, WindowShape, Workspace};
+use crate::state::workspace::{PanelPlace, WindowShape, Workspace};
 use caption_place::CaptionPlace;
 use time_place::TimePlace;
 
@@ -25,6 +26,7 @@ use time_place::TimePlace;
 pub fn WorkspaceParts() -> impl IntoView {
     let page = use_page();
     follow_run(page);
+    DETAILS.prefetch();
     let is_violation_new = violation::follow(page);
     view! {
         <PageHeader layout=Layout::Tools />
@@ -66,9 +68,5 @@ fn follow_run(page: Page) {
             workspace.servers = servers;
             workspace.set_has_charts(has_charts);
         });
-    });
-    react(move || match page.followed.get() {
-        Some(_) => page.arrange(|workspace| workspace.card = Some(Card::Selection)),
-        None => page.arrange(|workspace| workspace.close_card(Card::Selection)),
     });
 }

@@ -190,7 +190,8 @@ impl Playback {
         self.leg()?.end.filter(|end| end.event < self.timeline.events() || end.time < self.now())
     }
 
-    fn go_to_event(&mut self, target: EventTime) {
+    /// Pauses at a moment.
+    pub fn go_to_event(&mut self, target: EventTime) {
         // A seek to the present event would leave the clock where it is.
         self.timeline.seek_event(target.event.saturating_sub(1));
         self.seek_event(target.event);

@@ -87,3 +87,19 @@ fn a_sheet_keeps_the_charts_only_beside_the_sliders() {
     workspace.card = Some(Card::Selection);
     assert!(!workspace.shows_charts());
 }
+
+#[test]
+fn a_server_has_a_menu_where_its_card_would_move_the_picture_or_cover_a_tool() {
+    for (width, tab, takes_card) in [
+        (1280.0, None, true),
+        (1280.0, Some(EVENT_LIST), true),
+        (1280.0, Some(SETTINGS), false),
+        (1000.0, None, false),
+        (390.0, None, true),
+        (390.0, Some(SETTINGS), false),
+    ] {
+        let mut workspace = Workspace::new(width, 800.0, Fold::Automatic, Diagram::Closed);
+        tab.into_iter().for_each(|tab| workspace.open_tab(tab));
+        assert_eq!(workspace.takes_server_card(), takes_card, "{width} px, {tab:?}");
+    }
+}

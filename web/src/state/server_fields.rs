@@ -1,4 +1,4 @@
-//! The state with which a server's menu begins, under the names of Figure 2. Plain data.
+//! The state that a server's menu and its card show, under the names of Figure 2. Plain data.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
@@ -8,7 +8,7 @@ use raft_sim_scenario::text::Text;
 use crate::text::common;
 
 /// Returns the names and values. A crashed server has only its persistent state, and a program only what it reports.
-pub fn fields(world: &World, id: ServerId) -> Vec<(Text, Text)> {
+pub fn variables(world: &World, id: ServerId) -> Vec<(Text, Text)> {
     let Some(server) = world.server(id) else { return Vec::new() };
     let term = (Text::verbatim("currentTerm"), server.term().into());
     let vote = (Text::verbatim("votedFor"), server.voted_for().map_or(text!("none"), Text::from));
@@ -28,17 +28,19 @@ pub fn fields(world: &World, id: ServerId) -> Vec<(Text, Text)> {
         fields.push((Text::verbatim("commitIndex"), server.commit().into()));
         fields.push((Text::verbatim("lastApplied"), server.applied().into()));
     }
+    fields
+}
+
+/// Returns the time until the next heartbeat or election timeout of a running server.
+pub fn timer(world: &World, id: ServerId) -> Option<(Text, Text)> {
+    let server = world.server(id).filter(|server| server.runs() && !world.has_programs())?;
     let (name, timer) = if server.leads() {
         (text!("heartbeat in"), server.heartbeat_timer())
     } else {
         (text!("timeout in"), server.election_timer())
     };
-    if let Some((_, due)) = timer
-        && server.runs()
-    {
-        fields.push((name, Text::verbatim(common::length(due.since(world.now())))));
-    }
-    fields
+    let (_, due) = timer?;
+    Some((name, Text::verbatim(common::length(due.since(world.now())))))
 }
 
 #[cfg(test)]
@@ -57,7 +59,8 @@ mod tests {
             (2, ", commitIndex 0, lastApplied 0, timeout in 980 ms"),
             (3, ""),
         ] {
-            let fields = fields(run.world(), ServerId(id));
+            let mut fields = variables(run.world(), ServerId(id));
+            fields.extend(timer(run.world(), ServerId(id)));
             let words: Vec<String> = fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
             assert_eq!(words.join(", "), format!("currentTerm 1, votedFor S1, log 1 entry{rest}"));
         }

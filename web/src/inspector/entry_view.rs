@@ -1,0 +1,28 @@
+//! The card of a log entry, which is an index and a term. The picture outlines its copies.
+
+use leptos::prelude::*;
+use raft_core::Position;
+use raft_sim_explain::inspect::Subject;
+use raft_sim_scenario::text;
+
+use super::frame_view::CardFrame;
+use super::heading;
+use super::history_view::HistoryList;
+use super::reason_view::{ReasonBox, explanation};
+use crate::state::app_state::use_page;
+
+/// The card. The entry can have left all logs, or not exist yet.
+#[component]
+pub fn EntryCard(entry: Position, questions: AnyView) -> impl IntoView {
+    let page = use_page();
+    let subject = Subject::Entry(entry);
+    let explanation = explanation(subject);
+    let detail = Memo::new(move |_| page.watch(|playback| heading::of_entry(playback.world(), entry)));
+    view! {
+        <CardFrame name=text!("Entry {index}", index = entry.index) detail>
+            <ReasonBox subject explanation />
+            {questions}
+            <HistoryList subject explanation />
+        </CardFrame>
+    }
+}

@@ -1,0 +1,44 @@
+//! The frame of a selection's card. It is in the first chunk, so that a server's actions need no download.
+
+use leptos::prelude::*;
+use raft_sim_scenario::text::Text;
+
+use crate::dom::browser;
+use crate::dom::widgets::{CloseButton, Expander};
+use crate::state::app_state::use_page;
+use crate::text::language::t;
+
+/// A name above content that scrolls, and actions that stay in place under it.
+#[component]
+pub fn CardFrame(
+    #[prop(into)] name: Text,
+    /// The words after the name.
+    #[prop(optional)]
+    detail: Option<Memo<Text>>,
+    #[prop(optional)] actions: Option<AnyView>,
+    children: Children,
+) -> impl IntoView {
+    let page = use_page();
+    let is_unfolded = RwSignal::new(false);
+    // The focus goes to the card and not to its first action, so that Space still plays and pauses.
+    page.focus_card_with(|| browser::find(".inspect-card").iter().for_each(browser::focus_in_place));
+    view! {
+        <section
+            class="inspect inspect-card"
+            class:unfolded=move || is_unfolded.get()
+            aria-label=t(&name)
+            aria-describedby="inspect-detail inspect-reason"
+            tabindex="-1"
+        >
+            <div class="inspect-head">
+                <h3>{t(&name)} " " <small id="inspect-detail">{move || detail.map(|it| t(it.get()))}</small></h3>
+                <Expander name="Show all" open=is_unfolded class="card-fold" />
+                <CloseButton name="Close" close=move || page.close_card() />
+            </div>
+            <div class="inspect-body" tabindex="0">
+                {children()}
+            </div>
+            {actions}
+        </section>
+    }
+}

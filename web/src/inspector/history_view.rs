@@ -1,0 +1,148 @@
+//! The history on a card. A line's time goes to its moment, and one button returns from there.
+
+use leptos::prelude::*;
+use raft_sim_explain::exchange::EventTime;
+use raft_sim_explain::inspect::{Explanation, HistoryLine, Subject};
+use raft_sim_scenario::text;
+
+use super::reason_view::{NameStyle, with_names};
+use super::text as texts;
+use crate::dom::flow::{Each, When};
+use crate::dom::signal::{WithSome as _, react};
+use crate::state::app_state::{Page, Selection, use_page};
+use crate::state::embed_options::Control;
+use crate::state::playback::Playback;
+use crate::text::common;
+use crate::text::language::{t, verbatim};
+
+/// The moment that the user has left by a line of a history.
+#[derive(Clone, PartialEq)]
+struct Departure {
+    moment: EventTime,
+    version: u64,
+    subject: Subject,
+    /// The history at that moment. An earlier one would lack the lines after the clicked one.
+    explanation: Explanation,
+}
+
+/// It outlives a card, so that the user can inspect other things in the past.
+#[derive(Default)]
+struct LastDeparture(RwSignal<Option<Departure>>);
+
+fn departure(page: Page) -> RwSignal<Option<Departure>> {
+    page.state::<LastDeparture>().0
+}
+
+/// The history under its title, unless it is empty.
+#[component]
+pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl IntoView {
+    let page = use_page();
+    react(move || forget_passed_departure(page));
+    let shown = Memo::new(move |_| match departure(page).get() {
+        Some(departure) if departure.subject == subject && !page.hides_reasons() => departure.explanation,
+        _ => explanation.get(),
+    });
+    let go_to = Callback::new(move |target: EventTime| {
+        let present = page.world(|world| EventTime { event: world.events(), time: world.now() });
+        let moment = departure(page).with_untracked(|first| first.as_ref().map_or(present, |first| first.moment));
+        let version = page.read(Playback::version);
+        departure(page).set(Some(Departure { moment, version, subject, explanation: shown.get_untracked() }));
+        page.change(|playback| playback.go_to_event(target));
+    });
+    let has_departed = move || departure(page).with(Option::is_some);
+    let gap = move || shown.with(|shown| shown.gap.clone());
+    let title = if subject == Subject::Cluster {
+        view! { <h3>{t("What happened")}</h3> }.into_any()
+    } else {
+        view! { <h4>{t("History")}</h4> }.into_any()
+    };
+    let is_empty = move || shown.with(|shown| shown.history.is_empty() && shown.gap.is_none());
+    view! {
+        <div class="card-history" hidden=move || is_empty() && !has_departed()>
+            <div class="history-head">
+                {title} <When holds=has_departed>
+                    <ReturnButton />
+                </When>
+            </div>
+            <p class="history-gap" hidden=move || gap().is_none()>
+                {move || gap().map(t)}
+            </p>
+            <ol>
+                <Each items=move || shown.with(|shown| shown.history.clone()) let:line>
+                    <HistoryRow line subject go_to />
+                </Each>
+            </ol>
+        </div>
+    }
+}
+
+/// Forgets the departure once the run has reached it again, or has become another run.
+fn forget_passed_departure(page: Page) {
+    let is_passed = departure(page).with_some(|Departure { moment, version, .. }| {
+        page.watch(|it| it.version() != *version || (it.world().events(), it.now()) >= (moment.event, moment.time))
+    });
+    if is_passed {
+        departure(page).set(None);
+    }
+}
+
+#[component]
+fn ReturnButton() -> impl IntoView {
+    let page = use_page();
+    let moment = move || departure(page).with(|departure| Some(departure.as_ref()?.moment));
+    let go_back = move |_| {
+        if let Some(moment) = untrack(moment) {
+            page.change(|playback| playback.go_to_event(moment));
+        }
+    };
+    view! {
+        <button class="small" on:click=go_back>
+            {move || moment().map(|moment| t(text!("Back to {time}", time = common::moment(moment.time))))}
+        </button>
+    }
+}
+
+#[component]
+fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -> impl IntoView {
+    let page = use_page();
+    let moment = EventTime { event: line.event, time: line.at };
+    let time = texts::rounded(line.at);
+    // A story moves only from stop to stop, and the author of an embed decides whether the user moves its time.
+    let is_story = page.bookmark.with_untracked(Option::is_some);
+    let has_time_controls = page.embed_options.has(Control::Play) || page.embed_options.has(Control::Step);
+    let time = if has_time_controls && !is_story {
+        let label = t(text!("Go to {time}", time = time.clone()));
+        view! {
+            <button class="history-time" aria-label=label on:click=move |_| go_to.run(moment)>
+                {verbatim(time)}
+            </button>
+        }
+        .into_any()
+    } else {
+        view! { <span class="history-time">{verbatim(time)}</span> }.into_any()
+    };
+    let message = if is_story { None } else { line.message };
+    let open_message = move || message.into_iter().for_each(|message| page.inspect(Selection::Message(message.id)));
+    let message_link = message.map(|_| {
+        let label = t(text!("Show the message: {event}", event = line.text.clone()));
+        view! {
+            " "
+            <button class="history-message" aria-label=label title=t("Show the message")>
+                <svg aria-hidden="true" viewBox="0 0 16 12">
+                    <path d="M1 1h14v10H1zM1 1l7 6 7-6" />
+                </svg>
+            </button>
+        }
+    });
+    let is_later = move || departure(page).with(Option::is_some) && page.moment.get().0 < moment.event;
+    view! {
+        <li class:by-user=line.is_action class:later=is_later>
+            {time}
+            // A press on the button in it also ends here.
+            <p class:has-message=message.is_some() on:click=move |_| open_message()>
+                {with_names(line.text, &line.entries, subject, NameStyle::Plain)}
+                {message_link}
+            </p>
+        </li>
+    }
+}

@@ -1,0 +1,129 @@
+//! The reason at the top of a card, and the signal that keeps it true while the run plays.
+
+use leptos::prelude::*;
+use leptos::web_sys::MouseEvent;
+use raft_core::Position;
+use raft_sim_explain::inspect::{self, Explanation, Subject};
+use raft_sim_picture::mentions::Look;
+use raft_sim_scenario::text::Text;
+
+use super::names;
+use crate::components::sentence::chip_class;
+use crate::dom::events::on_enter;
+use crate::dom::flow::Anew;
+use crate::dom::scheduler;
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::state::app_state::{Selection, use_page};
+use crate::text::common;
+use crate::text::language::t;
+
+/// While the run plays, the next explanation waits this many times as long as the last one took.
+const WAIT_PER_COST: u64 = 200;
+
+/// The longest such wait.
+const MAX_WAIT_MICROS: u64 = 1_000_000;
+
+/// Returns the reason and the history of the present moment. Both are empty while they could give an answer away.
+pub fn explanation(subject: Subject) -> RwSignal<Explanation> {
+    let page = use_page();
+    let explanation = RwSignal::new(Explanation::default());
+    let is_in_view = Memo::new(move |_| page.shows_subject(subject));
+    let servers = Memo::new(move |_| page.cluster.with(|cluster| cluster.servers.clone()));
+    let mut explained_state = None;
+    let mut explained_events = 0;
+    let mut due_micros = 0;
+    react(move || {
+        if page.hides_reasons() {
+            return explanation.set_if_new(Explanation::default());
+        }
+        if page.playing.get() && !is_in_view.get() {
+            return;
+        }
+        // An action or a new role shows at once, so that the reason never contradicts the heading.
+        let state = Some((page.version.get(), servers.get()));
+        let (events, _) = page.moment.get();
+        let started = scheduler::clock();
+        let can_wait = events == explained_events || (events > explained_events && started < due_micros);
+        if page.playing.get() && state == explained_state && can_wait {
+            return;
+        }
+        explanation.set_if_new(page.read(|it| inspect::explain_in(subject, it.world(), it.timeline())));
+        explained_state = state;
+        explained_events = events;
+        due_micros = started + (scheduler::clock().saturating_sub(started) * WAIT_PER_COST).min(MAX_WAIT_MICROS);
+    });
+    explanation
+}
+
+/// The reason, if there is one. It is no live region, because it changes while the run plays.
+#[component]
+pub fn ReasonBox(subject: Subject, explanation: RwSignal<Explanation>) -> impl IntoView {
+    let reason = Memo::new(move |_| explanation.with(|explanation| explanation.reason.clone()));
+    let content = move || {
+        let reason = reason.get()?;
+        Some(view! {
+            <p class="inspect-reason" id=(subject != Subject::Cluster).then_some("inspect-reason")>
+                <b>{with_names(reason.first, &reason.entries, subject, NameStyle::Chip)}</b>
+                " "
+                {with_names(reason.rest, &reason.entries, subject, NameStyle::Chip)}
+                " "
+                {reason.section.map(|section| view! { <span class="ref">{t(common::section(section))}</span> })}
+            </p>
+        })
+    };
+    view! { <Anew view=content /> }
+}
+
+/// The look of a server's name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum NameStyle {
+    /// As in the picture, with its present role and term.
+    Chip,
+    /// As a plain link, for a sentence about the past.
+    Plain,
+}
+
+/// Returns a sentence on the card of `own`, in which each other name opens its card.
+pub fn with_names(sentence: Text, entries: &[Position], own: Subject, style: NameStyle) -> AnyView {
+    let piece = |(words, subject): (&str, Option<Subject>)| {
+        let words = words.to_owned();
+        match subject.filter(|subject| *subject != own).and_then(Selection::of_subject) {
+            Some(selection) => view! { <NameLink words selection style /> }.into_any(),
+            None => words.into_any(),
+        }
+    };
+    names::split(&t(sentence), entries).into_iter().map(piece).collect_view().into_any()
+}
+
+/// A name in a sentence. It is no `<button>`, after which a line could break before the full stop.
+#[component]
+fn NameLink(words: String, selection: Selection, style: NameStyle) -> impl IntoView {
+    let page = use_page();
+    let class = move || {
+        let id = selection.server().filter(|_| style == NameStyle::Chip)?;
+        let server = page.cluster.with(|cluster| cluster.server(id).cloned())?;
+        chip_class(Look::Server(id, server.term, server.role, server.condition))
+    };
+    let open = move || {
+        page.point(None);
+        page.inspect(selection);
+    };
+    let click = move |event: MouseEvent| {
+        event.stop_propagation();
+        open();
+    };
+    // Servers and clients have keys, so a long history needs no Tab stop for each of their names.
+    let is_tab_stop = style == NameStyle::Chip || matches!(selection, Selection::Entry(_));
+    view! {
+        <span
+            class=move || class().unwrap_or_else(|| "name-link".into())
+            role="link"
+            tabindex=if is_tab_stop { "0" } else { "-1" }
+            data-fact=selection.fact().map(|fact| fact.to_string())
+            on:click=click
+            on:keydown=on_enter(open)
+        >
+            {words}
+        </span>
+    }
+}

@@ -1,0 +1,155 @@
+//! The card of the selection: when it is open, where it appears, and what it may say.
+//!
+//! `page.selection` says whose card it is, and the workspace whether it is open.
+
+use leptos::prelude::*;
+use raft_sim_explain::inspect::Subject;
+
+use super::activity::Layout;
+use super::app_state::{Page, Selection};
+use super::keymap::Command;
+use super::playback::Playback;
+use super::workspace::{Card, INSPECT};
+use crate::dom::signal::{SetIfNew as _, react};
+use crate::dom::{browser, scheduler};
+
+impl Page {
+    /// Returns the selection if its card is open, and subscribes to that.
+    pub fn card(&self) -> Option<Selection> {
+        self.selection.get().filter(|_| self.workspace.get().card == Some(Card::Selection))
+    }
+
+    /// Returns true if the card of a subject is in view, and subscribes to that.
+    pub fn shows_subject(&self, subject: Subject) -> bool {
+        if subject != Subject::Cluster {
+            return self.card() == Selection::of_subject(subject);
+        }
+        let workspace = self.workspace.get();
+        self.has_side_panel() && workspace.is_panel_open() && workspace.tab == INSPECT && !self.has_card_in_panel()
+    }
+
+    /// Returns true if this layout has a side panel, open or folded.
+    pub(super) fn has_side_panel(&self) -> bool {
+        self.layout.get() == Layout::Tools && self.embed_options.allows(Command::Why)
+    }
+
+    /// Returns true if the selection's card is open in the side panel, and subscribes to that. An embed has the cards of
+    /// messages and entries under its picture.
+    pub fn has_card_in_panel(&self) -> bool {
+        let is_under_picture = |card| self.is_embed && matches!(card, Selection::Message(_) | Selection::Entry(_));
+        self.has_side_panel() && self.card().is_some_and(|card| !is_under_picture(card))
+    }
+
+    /// Returns true if this place has a card for a selection.
+    pub(super) fn has_card_for(&self, selection: Selection) -> bool {
+        if selection.message().is_some() {
+            return self.read(Playback::can_follow);
+        }
+        let has_own_cards = matches!(self.layout.get_untracked(), Layout::Lesson | Layout::Level | Layout::Whiteboard);
+        !has_own_cards && !self.embed_options.exam
+    }
+
+    /// Returns true while a reason or a history could give the answer to a question away, and subscribes to that.
+    pub fn hides_reasons(&self) -> bool {
+        self.halt.track();
+        self.bookmark.track();
+        self.read(|playback| self.has_open_question(playback))
+    }
+
+    /// Returns true if a card has more questions under its reason, and subscribes to that.
+    pub fn offers_questions(&self) -> bool {
+        self.has_side_panel() && !self.hides_reasons()
+    }
+
+    /// Selects an object, and moves the focus to its card.
+    pub fn inspect(&self, selection: Selection) {
+        self.set_selection(Some(selection));
+        self.open_card();
+        self.card_wants_focus.set(true);
+    }
+
+    /// Goes to the sandbox, and shows the card of a subject.
+    pub fn open_subject(&self, subject: Subject) {
+        self.show_tools();
+        if let Some(selection) = Selection::of_subject(subject) {
+            return self.inspect(selection);
+        }
+        self.clear_selection();
+        self.open_tab(INSPECT);
+        browser::focus_soon("pane");
+    }
+
+    /// Opens the card of the selection.
+    pub fn open_card(&self) {
+        let Some(selection) = self.selection.get_untracked() else { return };
+        self.is_menu_open.set_if_new(false);
+        self.arrange(|workspace| workspace.card = Some(Card::Selection));
+        if let Selection::Message(id) = selection {
+            self.poster.set(false);
+            self.change(|playback| playback.open_card(id));
+        } else {
+            self.refresh();
+        }
+    }
+
+    /// Lets a card, which may have loaded late, take the focus whenever the user has asked for it.
+    pub fn focus_card_with(self, focus: fn()) {
+        react(move || {
+            if self.card_wants_focus.get() {
+                scheduler::soon(move || {
+                    self.card_wants_focus.set_if_new(false);
+                    focus();
+                });
+            }
+        });
+    }
+
+    /// Closes the card, clears the selection, and returns the focus to the picture.
+    pub fn close_card(&self) {
+        let Some(selection) = untrack(|| self.card()) else { return };
+        let has_focus = browser::find(".card-place:focus-within").is_some();
+        let mut next = (has_focus || selection.message().is_some()).then_some(selection);
+        if let Selection::Message(id) = selection {
+            let server = self.read(|playback| {
+                let flight = &playback.leg()?.flight;
+                flight.to.server().or(flight.from.server())
+            });
+            self.change(Playback::close_card);
+            if self.targets.with_untracked(|all| all.iter().all(|target| target.id != id)) {
+                next = server.map(Selection::Server);
+            }
+        }
+        // The logs take the focus at their emphasized entry, so this comes first.
+        next.into_iter().for_each(Selection::focus);
+        self.clear_selection();
+    }
+
+    /// Closes the card because something else needs its place. Only a message is then no longer selected.
+    pub fn forget_card(&self) {
+        if untrack(|| self.card()).and_then(Selection::message).is_some() {
+            self.selection.set(None);
+        }
+        self.update(|model| model.playback.forget_card());
+        self.arrange(|workspace| workspace.close_card(Card::Selection));
+        self.redraw_soon();
+    }
+
+    /// Closes a card for which the next layout may have no room. That of a message has a place in each one.
+    pub(super) fn leave_card(&self) {
+        if self.read(Playback::followed_message).is_none() {
+            self.forget_card();
+        }
+    }
+
+    /// Keeps the selection on the followed message, which goes on to its reply or can leave the run.
+    pub(crate) fn select_followed(&self, followed: Option<u64>) {
+        let is_open = self.workspace.get_untracked().card == Some(Card::Selection);
+        if let Some(id) = followed {
+            self.selection.set_if_new(Some(Selection::Message(id)));
+            self.arrange(|workspace| workspace.card = Some(Card::Selection));
+        } else if is_open && matches!(self.selection.get_untracked(), None | Some(Selection::Message(_))) {
+            self.selection.set_if_new(None);
+            self.arrange(|workspace| workspace.close_card(Card::Selection));
+        }
+    }
+}

@@ -1,0 +1,15 @@
+//! The split points of this feature. Its answers are in the details chunk, and only these functions need the tools.
+
+use leptos::prelude::*;
+
+use super::{inquiry, slow_writes_view};
+use crate::dom::loading::split_points;
+use crate::state::app_state::Page;
+
+split_points! {
+    /// The search for steps, and the experiments that find a bottleneck.
+    pub(super) static TOOLS: WhyTools in Tools {
+        search: fn(Page) = inquiry::look;
+        slow_writes: fn() -> AnyView = || slow_writes_view::SlowWrites().into_any();
+    }
+}
