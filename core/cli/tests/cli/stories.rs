@@ -198,3 +198,12 @@ fn an_exported_caption_has_its_own_direction() {
     let report = export("report");
     assert!(report.contains(&format!("<p dir=\"rtl\">{caption}</p>")) && report.contains("<p>S1 leads.</p>"));
 }
+
+#[test]
+fn an_overtaken_request_keeps_its_operation_in_a_sequence_diagram() {
+    let text = "raft 1\nservers 1\nwhen leader write a=old to S1\nhold C1->S1 request #1\nwrite b=new\n\
+                after 1s release C1->S1\nafter 1s\n";
+    let diagram = super::raftlab(&["export", "-", "--as", "mermaid"], text).out;
+    let requests: Vec<_> = diagram.lines().filter(|line| line.contains("C1->>S1")).collect();
+    assert!(matches!(requests[..], [first, late] if first.ends_with("b=new") && late.ends_with("a=old")), "{diagram}");
+}

@@ -9,7 +9,9 @@ use super::network::Parcel;
 /// gets there.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct MessageSummary {
-    term: u32,
+    /// The term, or the serial number of a client's request, which has no term.
+    term_or_serial: u32,
+    is_request: bool,
     last_term: u32,
     last_index: u32,
     entries: u16,
@@ -19,6 +21,9 @@ pub struct MessageSummary {
 impl MessageSummary {
     /// Returns the summary of a message.
     pub fn of(parcel: &Parcel) -> MessageSummary {
+        if let Parcel::Request { serial, tries: 1.., .. } = parcel {
+            return MessageSummary { term_or_serial: saturating_u32(*serial), is_request: true, ..Self::default() };
+        }
         let Parcel::Raft(envelope) = parcel else { return MessageSummary::default() };
         let (last, entries) = match &envelope.message {
             Message::RequestPreVote { last, .. }
@@ -46,7 +51,8 @@ impl MessageSummary {
 
     fn new(term: Term, last: Position, entries: usize) -> MessageSummary {
         MessageSummary {
-            term: saturating_u32(term.0),
+            term_or_serial: saturating_u32(term.0),
+ is_request: false,
             last_term: saturating_u32(last.term.0),
             last_index: saturating_u32(last.index.0),
             entries: entries.try_into().unwrap_or(u16::MAX),
@@ -56,7 +62,13 @@ impl MessageSummary {
 
     /// Returns the sender's term; 0 for messages to or from a client.
     pub fn term(self) -> Term {
-        Term(self.term.into())
+        if self.is_request { Term(0) } else { Term(self.term_or_serial.into()) }
+    }
+
+    /// Returns the serial number of a client's request.
+    #[doc(hidden)]
+    pub fn serial(self) -> Option<u64> {
+        self.is_request.then_some(self.term_or_serial.into())
     }
 
     /// Returns the position in the sender's log that the message mentions: the end of the log, the last sent entry, or

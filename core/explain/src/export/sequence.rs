@@ -1,14 +1,13 @@
 //! Sequence diagrams for Mermaid and PlantUML. Each message is an arrow at the time of its arrival or loss, and the
 //! story is shown as notes. Only the order of the events is visible.
 
-use alloc::collections::{BTreeMap, BTreeSet};
+use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::event_log::{Trip, What};
-use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::characters::in_direction_of;
@@ -95,18 +94,19 @@ fn with_items(mut out: String, most: usize, items: Vec<Item>, line: impl Fn(&Ite
 
 fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
     let mut items = Vec::new();
-    let mut asks: BTreeMap<ClientId, String> = BTreeMap::new();
     let mut heartbeats: BTreeSet<(Time, Place, Place)> = BTreeSet::new();
     // Where no time passes, every reply would look like that to a heartbeat.
     let paced = excerpt.paced();
     // The author of a drawn story has sent each heartbeat on purpose.
     let all = all || excerpt.story().is_drawn();
     for (place, record) in paced.as_ref().unwrap_or(excerpt).records.iter().enumerate() {
-        match (&record.what, record.what.ended_trip()) {
-            (What::Asks { client, operation, .. }, _) => _ = asks.insert(*client, operation.to_string()),
-            (_, Some((trip, _))) if !all && is_routine(trip, record.at, &mut heartbeats) => {}
-            (_, Some((trip, lost))) => items.push(message(trip, lost, &asks)),
-            (_, None) => items.extend(note(excerpt, place)),
+        match record.what.ended_trip() {
+            Some((trip, _)) if !all && is_routine(trip, record.at, &mut heartbeats) => {}
+            Some((trip, lost)) => {
+                let text = label(trip, operation(excerpt, trip).as_deref());
+                items.push(Item::Message { from: trip.from, to: trip.to, text, lost });
+            }
+            None => items.extend(note(excerpt, place)),
         }
     }
     if excerpt.left_out > 0 {
@@ -115,12 +115,11 @@ fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
     items
 }
 
-fn message(trip: &Trip, lost: bool, asks: &BTreeMap<ClientId, String>) -> Item {
-    let asked = match trip.from {
-        Place::Client(client) => asks.get(&client).map(String::as_str),
-        Place::Server(_) => None,
-    };
-    Item::Message { from: trip.from, to: trip.to, text: label(trip, asked), lost }
+/// Returns the operation in a client's request. The client may have sent others since.
+fn operation(excerpt: &Excerpt, trip: &Trip) -> Option<String> {
+    let Place::Client(client) = trip.from else { return None };
+    let call = excerpt.world().client(client)?.calls(trip.gist.serial()?).next()?;
+    Some(call.operation.to_string())
 }
 
 /// Returns true for a heartbeat, and for a reply at the time of its arrival.
