@@ -178,7 +178,8 @@ impl Node {
 
 /// What the host reads and sets between two steps.
 impl Node {
-    /// Changes the settings of a running server.
+    /// Changes the settings of a running server. If they allow elections again after its election timer has expired,
+    /// the host must start that timer.
     pub fn configure(&mut self, config: Config) {
         self.config = config;
     }

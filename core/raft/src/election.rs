@@ -30,6 +30,7 @@ impl Node {
     /// Handles the end of the election timeout: starts an election, or asks for pre-votes first.
     pub(crate) fn election_timeout(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
         if !self.is_leader() && !self.may_campaign(out) {
+            self.skipped_election = self.config.election == Election::Never;
             // This server cannot replace the silent leader, but it stops redirecting clients to it.
             return self.follow(None, rules, out);
         }

@@ -97,6 +97,8 @@ pub struct Node {
     /// A committed position at which this server is no longer a voter, if another server has reported one that this log
     /// lacks (§6). Otherwise position 0.
     pub(crate) removed_at: Position,
+    /// True if the election timer has expired under [`Election::Never`], and nothing has started it since.
+    pub(crate) skipped_election: bool,
 }
 
 crate::clone_by_field!(Node {
@@ -110,7 +112,8 @@ crate::clone_by_field!(Node {
     forwarded_reads,
     respects_lease,
     former_followers,
-    removed_at
+    removed_at,
+    skipped_election
 });
 
 impl Role {
@@ -138,6 +141,7 @@ impl Node {
             respects_lease: false,
             former_followers: Vec::new(),
             removed_at: Position::default(),
+            skipped_election: false,
         };
         if included > Index(0) {
             out.push(Effect::Restore(node.storage.snapshot().clone()));
@@ -189,6 +193,10 @@ impl Node {
         }
         self.config = config;
         self.end_read_leases();
+        // Without a leader, no message would start the timer again.
+        if self.skipped_election && self.config.election != Election::Never && !self.is_leader() {
+            self.arm_election(out);
+        }
         if self.is_leader() && !had_check_quorum {
             self.begin_quorum_checks(out);
         }
@@ -265,14 +273,15 @@ impl Node {
 
     /// Restarts the election timer after a request of the current leader or a granted vote (Figure 2, Followers). If
     /// rejected requests restarted it too, a candidate that cannot win could keep all others from starting an election.
-    pub(crate) fn reset_timer(&self, contact: Contact, rules: &impl RuleSet, out: &mut impl Sink) {
+    pub(crate) fn reset_timer(&mut self, contact: Contact, rules: &impl RuleSet, out: &mut impl Sink) {
         if !self.is_leader() && rules.resets_timer(contact == Contact::Leader, contact == Contact::GrantedVote) {
             self.arm_election(out);
         }
     }
 
     /// Starts the election timer. The host draws a random timeout from the range, which makes split votes rare (§5.2).
-    pub(crate) fn arm_election(&self, out: &mut impl Sink) {
+    pub(crate) fn arm_election(&mut self, out: &mut impl Sink) {
+        self.skipped_election = false;
         out.push_with(|| Effect::Arm(Timer::Election, self.config.election_timeout.clone()));
     }
 

@@ -9,14 +9,15 @@ use raft_core::Index;
 use raft_core::compact::{SortedMap, SortedSet};
 
 use crate::world::kv_store::{ClientId, Operation, Request};
+use crate::world::proposals::AttemptId;
 
 /// History variables that no server has.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Freshness {
     /// The latest write of each client that a server applied.
     written: SortedMap<ClientId, (u64, Arc<str>, Index)>,
-    /// The latest answered read of each client, with the index of the write that it returned.
-    read: SortedMap<ClientId, (u64, Arc<str>, Index)>,
+    /// The answered attempts of each client's latest read, each with the index of the write that it returned.
+    read: SortedMap<(ClientId, u32), (u64, Arc<str>, Index)>,
     /// The applied writes of each key, without those before the latest write that a client knows.
     applied: SortedMap<Arc<str>, SortedSet<Index>>,
     /// The latest write of each key that a client knows, because it was acknowledged or read.
@@ -39,10 +40,10 @@ impl Freshness {
         }
     }
 
-    /// Records that a client received the answer to a request.
-    pub(crate) fn told(&mut self, client: ClientId, serial: u64) {
-        for of in [&self.written, &self.read] {
-            let Some((_, key, index)) = of.get(&client).filter(|(latest, ..)| *latest == serial) else { continue };
+    /// Records that a client received the answer to an attempt of a request.
+    pub(crate) fn told(&mut self, client: ClientId, serial: u64, tries: u32) {
+        for answer in [self.written.get(&client), self.read.get(&(client, tries))] {
+            let Some((_, key, index)) = answer.filter(|(latest, ..)| *latest == serial) else { continue };
             let known = self.known.get_or_default(key.clone());
             *known = (*known).max(*index);
             if let Some(applied) = self.applied.get_mut(key) {
@@ -55,16 +56,18 @@ impl Freshness {
     pub(crate) fn asks(&mut self, client: ClientId, serial: u64, operation: &Operation) {
         if let Operation::Get { key } = operation {
             let before = self.known.get(key).copied().unwrap_or_default();
+            self.read.retain(|(reader, _), _| *reader != client);
             self.asked.insert(client, (serial, before));
         }
     }
 
     /// Records the answer to a read by a server that has applied entries up to an index. Returns the write that the
     /// answer misses.
-    pub(crate) fn answers(&mut self, client: ClientId, serial: u64, key: &Arc<str>, applied: Index) -> Option<Index> {
+    pub(crate) fn answers(&mut self, attempt: AttemptId, key: &Arc<str>, applied: Index) -> Option<Index> {
+        let AttemptId { client, tries, serial } = attempt;
         let shown = self.applied.get(key).and_then(|writes| writes.highest_up_to(&applied));
         if let Some(shown) = shown {
-            self.read.insert(client, (serial, key.clone(), *shown));
+            self.read.insert((client, tries), (serial, key.clone(), *shown));
         }
         let (_, before) = self.asked.get(&client).filter(|(latest, _)| *latest == serial)?;
         (applied < *before).then_some(*before)
@@ -77,6 +80,25 @@ mod tests {
     use crate::world::kv_store::Sessions;
 
     #[test]
+    fn a_client_knows_only_the_answer_that_reached_it() {
+        let key: Arc<str> = "x".into();
+        let operation = Operation::Set { key: key.clone(), value: "1".into() };
+        let read = Operation::Get { key: key.clone() };
+        let client = ClientId(2);
+        for (answered_try, missed) in [(1, None), (2, Some(Index(2)))] {
+            let mut fresh = Freshness::default();
+            let write = Request { client: Some(ClientId(1)), serial: 1, operation: operation.clone(), sessions: Sessions::All };
+            fresh.applied(&write, Index(2));
+            fresh.asks(client, 1, &read);
+            fresh.answers(AttemptId { client, tries: 1, serial: 1 }, &key, Index(1));
+            fresh.answers(AttemptId { client, tries: 2, serial: 1 }, &key, Index(2));
+            fresh.told(client, 1, answered_try);
+            fresh.asks(client, 2, &read);
+            assert_eq!(fresh.answers(AttemptId { client, tries: 1, serial: 2 }, &key, Index(1)), missed);
+        }
+    }
+
+    #[test]
     fn a_retried_command_keeps_its_first_index() {
         let key: Arc<str> = "x".into();
         let write = Operation::Set { key: key.clone(), value: "1".into() };
@@ -85,9 +107,9 @@ mod tests {
         let mut fresh = Freshness::default();
         fresh.applied(&request, Index(2));
         fresh.applied(&request, Index(5));
-        fresh.told(writer, 1);
+        fresh.told(writer, 1, 1);
         fresh.asks(reader, 1, &Operation::Get { key: key.clone() });
-        assert_eq!(fresh.answers(reader, 1, &key, Index(1)), Some(Index(2)));
-        assert_eq!(fresh.answers(reader, 1, &key, Index(2)), None);
+        assert_eq!(fresh.answers(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(1)), Some(Index(2)));
+        assert_eq!(fresh.answers(AttemptId { client: reader, tries: 1, serial: 1 }, &key, Index(2)), None);
     }
 }

@@ -24,6 +24,7 @@ use self::history::History;
 use self::overwritten::LogEnds;
 use super::lemmas::{BrokenLemma, Lemmas};
 use super::read_freshness::Freshness;
+use crate::world::proposals::AttemptId;
 use crate::world::kv_store::{ClientId, Request};
 pub use raft_sim_scenario::property::SafetyProperty;
 
@@ -472,10 +473,9 @@ impl Checker {
     }
 
     /// Checks the answer of a server to a client's read, given the last index that the server has applied.
-    pub(crate) fn read(&mut self, now: Time, server: ServerId, applied: Index, read: (ClientId, u64, &Arc<str>)) {
-        let (client, serial, key) = read;
-        if let Some(missed) = self.fresh().answers(client, serial, key, applied) {
-            self.violate(now, Conflict::StaleRead { server, client, applied, missed });
+    pub(crate) fn read(&mut self, now: Time, server: ServerId, applied: Index, attempt: AttemptId, key: &Arc<str>) {
+        if let Some(missed) = self.fresh().answers(attempt, key, applied) {
+            self.violate(now, Conflict::StaleRead { server, client: attempt.client, applied, missed });
         }
     }
 

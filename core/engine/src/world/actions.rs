@@ -176,6 +176,9 @@ impl World {
             if let Some(process) = self.process_mut(id) {
                 process.node.configure(config, &mut trace.outbox);
             }
+            if before.of_server(id).never_leads && !self.settings.of_server(id).never_leads {
+                self.resume_paxos_elections(id);
+            }
             self.drive_server(id, None, trace);
         }
         self.record(&mut trace.recorder, || What::Changed(format_action(action)));

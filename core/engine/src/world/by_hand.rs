@@ -25,13 +25,7 @@ impl World {
     pub fn way_to_auto(&self, scenario: &Scenario) -> Vec<Action> {
         let set = |change| Action::Set(Set { change, on: Scope::All });
         let mut actions: Vec<Action> = self.ordinary_timing(scenario).into_iter().map(set).collect();
-        if !actions.is_empty() {
-            // A copy with the new settings shows which running timers are too long for them.
-            let mut changed = self.clone();
-            actions.retain(|action| changed.act(action, &mut Trace::silent()).is_ok());
-            let stretched = self.ids().filter(|id| !changed.stretched_timers(*id).is_empty());
-            actions.extend(stretched.map(|id| Action::Resume(Who::Server(id))));
-        }
+        actions.extend(self.timer_restarts(&actions));
         if self.settings.network() == Network::Manual {
             actions.push(set(Change::Network(Network::Auto)));
         }
@@ -42,6 +36,22 @@ impl World {
             actions.push(Action::Release(Select { link: None, kind: None, which: Which::All }));
         }
         actions
+    }
+
+    /// Returns the actions that restart the timers which are too long after these changes of the timing.
+    #[doc(hidden)]
+    pub fn timer_restarts(&self, changes: &[Action]) -> Vec<Action> {
+        let is_timing = |action: &&Action| {
+            matches!(action, Action::Set(Set { change: Change::ElectionTimeout(_) | Change::Heartbeat(_), .. }))
+        };
+        let mut timing = changes.iter().filter(is_timing).peekable();
+        if timing.peek().is_none() {
+            return Vec::new();
+        }
+        let mut changed = self.clone();
+        timing.for_each(|action| _ = changed.act(action, &mut Trace::silent()));
+        let stretched = self.ids().filter(|id| !changed.stretched_timers(*id).is_empty());
+        stretched.map(|id| Action::Resume(Who::Server(id))).collect()
     }
 
     /// Returns the settings that replace stretched ones: the defaults, or longer ones that a slow network needs.

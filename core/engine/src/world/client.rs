@@ -83,6 +83,8 @@ pub struct Attempt {
     pub open: bool,
     /// The maximum number of attempts before the client gives up.
     pub(crate) max_tries: u32,
+    /// The number of attempts before the latest manual retry.
+    pub(crate) tries_before_retry: u32,
     /// The time at which the client stops waiting for the answer, and the sequence number of that event in the queue.
     #[doc(hidden)]
     pub timeout: (Time, u64),
@@ -119,7 +121,7 @@ pub enum Verdict {
 impl Attempt {
     pub(crate) fn first(wish: Wish, asked: ServerId) -> Attempt {
         let timeout = (Time::ZERO, 0);
-        Attempt { wish, asked, tries: 0, maybe: false, open: false, max_tries: MOST_ATTEMPTS, timeout }
+        Attempt { wish, asked, tries: 0, maybe: false, open: false, max_tries: MOST_ATTEMPTS, tries_before_retry: 0, timeout }
     }
 }
 

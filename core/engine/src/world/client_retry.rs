@@ -66,6 +66,7 @@ impl World {
             let server = attempt.asked;
             attempt.maybe |= attempt.open;
             attempt.max_tries += 1;
+            attempt.tries_before_retry = attempt.tries;
             self.queue.remove(&attempt.timeout);
             self.send_request(id, attempt, server, &mut trace.recorder);
             return Ok(());
@@ -77,6 +78,7 @@ impl World {
         let asked = client.leader.unwrap_or(first);
         let attempt = Attempt {
             tries: last.tries,
+            tries_before_retry: last.tries,
             max_tries: last.tries + MOST_ATTEMPTS,
             maybe: !matches!(last.result, Some((_, Verdict::Failed))),
             ..Attempt::first(Wish { operation: last.operation.clone(), server: None }, asked)
@@ -164,13 +166,16 @@ impl World {
     /// Handles a server's reply to attempt number `tries` of a request: finishes the operation, or tries again.
     pub(crate) fn receive_reply(&mut self, id: ClientId, serial: u64, tries: u32, reply: Reply, trace: &mut Trace) {
         let reads_bypass_log = self.reads_bypass_log();
+        let has_programs = self.has_programs();
         let Some(client) = self.client_mut(id).filter(|client| client.serial == serial) else { return };
         // An earlier refusal does not decide the outcome of this attempt. After a manual retry, the answer to an
         // earlier read without a log entry may be older than the new request.
         let stale = |attempt: &Attempt| {
             let is_refusal = matches!(reply, Reply::NotLeader(_));
             let is_unlogged_read = reads_bypass_log && attempt.wish.operation.is_read();
-            tries != attempt.tries && (is_refusal || is_unlogged_read)
+            // The recordings of programs replay only if a read waits for the answer to its last attempt.
+            let is_superseded = tries <= attempt.tries_before_retry || has_programs;
+            tries != attempt.tries && (is_refusal || (is_unlogged_read && is_superseded))
         };
         let Some(mut attempt) = client.current.take_if(|attempt| !stale(attempt)) else { return };
         self.queue.remove(&attempt.timeout);
@@ -179,7 +184,7 @@ impl World {
         let follows_redirect = attempt.tries < attempt.max_tries && !suspects_redirect_loop;
         match reply {
             Reply::Outcome(outcome) => {
-                self.checker.fresh().told(id, serial);
+                self.checker.fresh().told(id, serial, tries);
                 if let Some(outside) = &mut self.outside {
                     outside.answered = Some(attempt.asked);
                 }

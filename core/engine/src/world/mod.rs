@@ -35,7 +35,7 @@ pub mod digest;
 mod startup;
 mod effects;
 mod timers;
-mod proposals;
+pub(crate) mod proposals;
 mod monitoring;
 mod forgetting;
 pub(crate) mod delivery;

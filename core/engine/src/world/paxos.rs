@@ -5,9 +5,9 @@ use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::sync::Arc;
 
-use raft_core::{Durable, Index, Membership, ServerId, Sink};
+use raft_core::{Durable, Index, Membership, ServerId, Sink, Timer};
 use raft_paxos::{Effect, Input, Node, Outbox};
-use raft_sim_scenario::Who;
+use raft_sim_scenario::{Protocol, Who};
 
 use super::actions::ActError;
 use super::event_log::{Trace, What};
@@ -67,6 +67,14 @@ impl World {
                     self.record(&mut trace.recorder, || What::Paxos(id, note));
                 }
             }
+        }
+    }
+
+    /// Starts the expired election timer of a server that may start elections again. A node of Raft does so itself.
+    pub(super) fn resume_paxos_elections(&mut self, id: ServerId) {
+        let is_idle = self.server(id).is_some_and(|it| it.is_up() && !it.leads() && it.election_timer().is_none());
+        if is_idle && self.protocol() == Protocol::MultiPaxos && !self.has_programs() {
+            self.arm(id, Timer::Election.into(), &self.settings.election_timeout(id));
         }
     }
 

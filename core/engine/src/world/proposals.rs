@@ -16,12 +16,12 @@ pub(crate) const OPERATOR: ProposalId = ProposalId(0);
 /// One attempt of a client's request. It is packed into the ID of a proposal or read, which the node returns with its
 /// answer, so the host needs no table to find the client.
 #[derive(Clone, Copy)]
-pub(super) struct AttemptId {
-    pub(super) client: ClientId,
+pub(crate) struct AttemptId {
+    pub(crate) client: ClientId,
     /// The number of the attempt, from 1.
-    pub(super) tries: u32,
+    pub(crate) tries: u32,
     /// The serial number of the request.
-    pub(super) serial: u64,
+    pub(crate) serial: u64,
 }
 
 impl AttemptId {

@@ -80,7 +80,7 @@ impl World {
             let Some(read) = ready.map(|(read, _)| *read) else { return };
             let Some(Reading { client, serial, tries, key, .. }) = process.reads.remove(&read) else { return };
             let value = process.store.values.get(&key).cloned();
-            self.checker.read(now, id, applied, (client, serial, &key));
+            self.checker.read(now, id, applied, AttemptId { client, tries, serial }, &key);
             self.reply(id, client, serial, tries, Reply::Outcome(Outcome::Value(value)));
         }
     }

@@ -5,6 +5,7 @@ use raft_sim_scenario::MessageKind;
 
 use crate::cluster::{MILLISECOND, SECOND};
 use crate::experiment::Experiment;
+use crate::faults::switches;
 use crate::is_near;
 
 const PROTOCOLS: [&str; 2] = ["raft", "multi-paxos"];
@@ -198,5 +199,29 @@ fn a_faster_disk_or_group_commit_applies_to_the_writes_that_still_wait() {
         run.wait(SECOND / 2);
         check_no_backlog(&mut run, 150 * MILLISECOND);
         assert!(run.world.servers().iter().all(|it| it.disk().log.last_index().0 + 50 > it.log().last_index().0));
+    }
+}
+
+#[test]
+fn no_switch_that_is_back_after_a_crash_leaves_the_cluster_stuck() {
+    for protocol in PROTOCOLS {
+        let healthy = loaded(protocol, "replication pipelined", 100);
+        for [other, back] in switches(&healthy) {
+            let mut run = healthy.clone();
+            run.try_act(&other);
+            run.act("crash S1");
+            run.wait(SECOND);
+            run.act(&back);
+            run.wait(SECOND);
+            check_throughput(&mut run, 100);
+        }
+    }
+}
+
+#[test]
+fn a_read_that_outlasts_the_timeout_of_its_client_is_answered() {
+    for protocol in PROTOCOLS {
+        let mut run = loaded(protocol, "latency 40ms, client-timeout 60ms, election-timeout 1s..2s", 10);
+        assert_eq!(run.failing_read_mode(2 * SECOND), None, "{}", run.scenario());
     }
 }

@@ -5,6 +5,9 @@ use std::sync::Arc;
 use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
+use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::kv_store::Outcome;
+use raft_sim_scenario::settings::Setting;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::{Scenario, parse};
 
@@ -71,6 +74,24 @@ impl Experiment {
         self.world.step_until(end, usize::MAX, &mut Trace::silent());
         self.world.reach(end);
         assert_eq!(self.world.checker().violations(), [], "{}", self.scenario());
+    }
+
+    /// Reads in each mode that the protocol has. Returns the first mode that gives no value within `patience`.
+    pub fn failing_read_mode(&mut self, patience: u64) -> Option<&'static str> {
+        let modes = Setting::find("reads").expect("a setting").words;
+        modes.iter().copied().find(|mode| self.try_act(&format!("set reads {mode}")) && !self.reads_load(patience))
+    }
+
+    fn reads_load(&mut self, patience: u64) -> bool {
+        const POLLS: u64 = 100;
+        self.act("read load");
+        for _ in 0..POLLS {
+            self.wait(patience / POLLS);
+            if let Some((_, verdict)) = self.world.clients()[0].last_call().and_then(|call| call.result.as_ref()) {
+                return matches!(verdict, Verdict::Ok(Outcome::Value(Some(_))));
+            }
+        }
+        false
     }
 
     /// Lets time pass, and returns its figures.

@@ -2,6 +2,8 @@
 
 use raft_core::ServerId;
 use raft_sim_engine::world::rng::Chance;
+use raft_sim_scenario::settings::{TABLE, Takes};
+use raft_sim_scenario::{Action, Scope, Set, format_action};
 
 use crate::cluster::{Cluster, draw_mode, switch};
 use crate::experiment::Experiment;
@@ -9,9 +11,13 @@ use crate::experiment::Experiment;
 /// The highest factor by which a disturbance raises the load or the size of its entries.
 pub const SURGE: u64 = 4;
 
-/// Makes up to three disturbances, which can overlap, and repairs them. Returns the time that this took.
-pub fn disturb(run: &mut Experiment, cluster: &Cluster, chance: &mut Chance) -> u64 {
+/// Makes up to three disturbances, which can overlap, and repairs them. Meanwhile, one on/off setting has its other
+/// value: the seeds take them in turn. Returns the time that this took.
+pub fn disturb(run: &mut Experiment, cluster: &Cluster, seed: u64, chance: &mut Chance) -> u64 {
     let start = run.now();
+    let switches: Vec<_> = switches(run).collect();
+    // One turn has no switch.
+    let switched = switches.get(seed as usize % (switches.len() + 1)).filter(|[other, _]| run.try_act(other));
     let mut repairs = Vec::new();
     for _ in 0..=chance.below(3) {
         for (action, repair) in draw(run, cluster, chance) {
@@ -27,9 +33,21 @@ pub fn disturb(run: &mut Experiment, cluster: &Cluster, chance: &mut Chance) -> 
         }
     }
     repair(run, &mut repairs);
+    if let Some([_, back]) = switched {
+        run.act(back);
+    }
     let duration = run.now() - start;
     restore_members(run, cluster);
     duration
+}
+
+/// Returns two actions for each on/off setting: one for its other value, and one for its present value.
+pub fn switches(run: &Experiment) -> impl Iterator<Item = [String; 2]> {
+    TABLE.iter().filter(|setting| matches!(setting.takes, Takes::Switch(_))).map(|setting| {
+        let change = run.world.settings().all().current(setting.name).expect("a setting");
+        let back = format_action(&Action::Set(Set { change, on: Scope::All }));
+        [format!("set {} {}", setting.name, switch(back.ends_with("off"))), back]
+    })
 }
 
 fn repair(run: &mut Experiment, repairs: &mut Vec<String>) {

@@ -2,6 +2,8 @@
 //!
 //! A seed draws a cluster with a load well below its capacity (`cluster.rs`), and what is done to it (`faults.rs`).
 //! Once all is repaired and the backlog has had time to drain, its figures must be near those of an undisturbed twin.
+//! Then it must answer a read in each read mode.
+//!
 //! A failure prints a scenario for `raftlab run`. `cases.rs` has a small test for each way in which this once failed.
 
 mod cases;
@@ -70,7 +72,7 @@ fn judge(seed: u64) -> Verdict {
         return Verdict::Failed(format!("the twin misses its formula\n# {twin:?}\n{}", run.scenario()));
     }
 
-    let duration = faults::disturb(&mut run, &cluster, &mut chance);
+    let duration = faults::disturb(&mut run, &cluster, seed, &mut chance);
     let longest_log = run.world.servers().iter().map(|server| server.log().last_index().0).max().unwrap_or(0);
     let deadline = run.now() + time_to_recover(&cluster, duration, longest_log);
     // One good period can be luck.
@@ -87,7 +89,10 @@ fn judge(seed: u64) -> Verdict {
             }
         }
     }
-    Verdict::Recovered
+    match run.failing_read_mode(SETTLING * cluster.timeout) {
+        Some(mode) => Verdict::Failed(format!("no right answer with `reads {mode}`\n{}", run.scenario())),
+        None => Verdict::Recovered,
+    }
 }
 
 /// Returns the time that a cluster with so many entries may need after disturbances of this duration.
