@@ -215,7 +215,7 @@ impl Problem {
             Problem::Unclear(forms) => text!("write {forms}", forms = either(forms)),
             Problem::Forbidden(_) | Problem::OtherProtocol(_) => "delete it".into(),
             Problem::Unknown(what) => text!("write one such as {forms}", forms = either([example(what)?])),
-            Problem::Leftover => "delete it, or write it on the next line".into(),
+            Problem::Leftover => "end the line before it".into(),
             Problem::NextLine(action) => text!("write \"{action}\" on the next line", action = Text::verbatim(action)),
             Problem::Superfluous(words) => text!("delete \"{words}\"", words = Text::verbatim(*words)),
             Problem::LooksBack => "write it after \"expect\", without \"within\"".into(),

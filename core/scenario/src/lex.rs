@@ -225,6 +225,7 @@ impl<'a> Line<'a> {
 
     /// Takes the text between `{` and `}` if it is next.
     pub(crate) fn take_braced<T>(&mut self, read: impl FnOnce(&mut Line<'a>) -> Result<T>) -> Result<Option<T>> {
+        const UNCLOSED: Problem = Problem::Expected("a closing \"}\" after the condition");
         if !self.take_sign('{') {
             return Ok(None);
         }
@@ -233,8 +234,8 @@ impl<'a> Line<'a> {
         let mut inside = Line { text: &self.text[..end], ..*self };
         let inner = read(&mut inside)?;
         match (inside.here(), length) {
-            (Some(word), Some(_)) => Err(inside.error(word, Problem::Leftover)),
-            (_, None) => Err(inside.error_here(Problem::Expected("a closing \"}\" after the condition"))),
+            (Some(word), Some(_)) => Err(inside.error(word, UNCLOSED)),
+            (_, None) => Err(inside.error_here(UNCLOSED)),
             (None, Some(_)) => {
                 self.at = end + 1;
                 Ok(Some(inner))
@@ -268,7 +269,7 @@ impl<'a> Line<'a> {
     }
 
     pub(crate) fn end(&self) -> Result<()> {
-        self.peek().map_or(Ok(()), |word| Err(self.error(word, Problem::Leftover)))
+        self.peek().map_or(Ok(()), |word| Err(self.error(word, crate::parse::leftover::problem(self, word))))
     }
 
     /// Returns the text of the line, whatever has been read.

@@ -4,6 +4,7 @@
 mod action;
 mod ask;
 mod header;
+pub(crate) mod leftover;
 mod predicate;
 mod complete;
 
@@ -368,8 +369,10 @@ impl Parser {
         if word.text == "because" && !is_after_question {
             return Err(line.error(word, Problem::Expected("\"ask\" on the line above")));
         }
-        let actions = statement.parse.run(&mut line)?;
-        line.end().map_err(|error| repeated(statement, line, error))?;
+        let start = line;
+        let with_duration = |error| leftover::of_duration(&start, word, &error).unwrap_or(error);
+        let actions = statement.parse.run(&mut line).map_err(with_duration)?;
+        line.end().map_err(|error| with_duration(repeated(statement, line, error)))?;
         for action in actions {
             let Scenario { protocol, bugs, .. } = &self.parsed.scenario;
             if let Some(reason) = protocol.refuses(&action, bugs) {
@@ -407,7 +410,8 @@ impl Parser {
 fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, before_time: &str) -> Option<ParseError> {
     let next = line.peek().map_or("", |next| next.text);
     let nearest = match word.text {
-        "and" | "then" => return Some(line.error(word, Problem::Leftover)),
+        "and" => return Some(line.error(word, Problem::Superfluous("and"))),
+        "then" => return Some(line.error(word, Problem::Superfluous("then"))),
         text if text.parse::<u64>().is_err() && parse_time(text).is_some() => format!("{before_time} {text}"),
         text @ ("safe" | "votes" | "linearizable" | "joint" | "quiet" | "violated" | "no" | "one") => {
             format!("expect {text}")
@@ -424,7 +428,7 @@ fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, before_time: &
 
 /// Returns the error after an action for one server. If another server follows, the error says how to write it.
 fn repeated(statement: &Statement<action::Parse>, mut line: Line<'_>, error: ParseError) -> ParseError {
-    let takes_one = matches!(statement.parse, action::Parse::Who(_) | action::Parse::Each(_));
+    let takes_one = matches!(statement.parse, action::Parse::Who(_) | action::Parse::Each(_) | action::Parse::EachOrClient(..));
     // The completion asks for the words that are possible at the cursor: none.
     let is_word = line.peek().is_some_and(|word| word.text != CURSOR);
     if takes_one && is_word && line.who().is_ok() {

@@ -146,7 +146,7 @@ fn wrong_headers() {
     check_refused("title x\nraft 1", "1:1: a scenario starts with the line \"raft 1\", not with \"title\"");
     check_refused("raft", "1:5: the version, as in \"raft 1\", is missing");
     check_refused("raft 2", "1:6: \"raft 2\" is not supported: write \"raft 1\"");
-    check_refused("raft 1 2", "1:8: \"2\" is unexpected here: delete it, or write it on the next line");
+    check_refused("raft 1 2", "1:8: \"2\" is unexpected here: end the line before it");
     check_refused("raft 1\nraft 1", "2:1: the line \"raft\" is given twice");
     check_refused("raft 1\ntitle", "2:6: a text is missing");
     check_refused("raft 1\ntitle a\ntitle b", "3:1: the line \"title\" is given twice");
@@ -305,7 +305,7 @@ fn actions_on_servers() {
     check_refused("raft 1\nS2 term 3", "2:1: unknown statement \"S2\"; did you mean \"start S2\"?");
     check_refused("raft 1\nwhen S1 is leader 2s", "2:19: unknown action \"2s\"; did you mean \"within 2s\"?");
     check_mistake("safe", "2:8: unknown action \"safe\"; did you mean \"expect safe\"?");
-    check_mistake("and crash S1", "2:8: \"and\" is unexpected here: delete it, or write it on the next line");
+    check_mistake("and crash S1", "2:8: \"and\" is unexpected here: delete \"and\"");
     check_mistake(
         "expect election-safety violated",
         "2:15: expected a condition such as \"S1 is leader\", found \"election-safety\"; did you mean \"violated election-safety\"?",
@@ -664,7 +664,7 @@ fn wrong_predicates() {
         "2:15: expected a condition such as \"S1 is leader\", found \"qiet\"; did you mean \"quiet\"?",
     );
     check_mistake("expect safe and", "2:23: a condition such as \"S1 is leader\" is missing");
-    check_mistake("expect safe foo", "2:20: \"foo\" is unexpected here: delete it, or write it on the next line");
+    check_mistake("expect safe foo", "2:20: \"foo\" is unexpected here: end the line before it");
     check_mistake(
         "expect S9 is leader",
         "2:15: there is no server \"S9\" in this scenario: write \"servers 9\" in the header",

@@ -32,7 +32,7 @@ fn keys_that_expire_and_fencing_tokens() {
     check_mistake("lock job", "2:16: the time to live of the lock, such as \"ttl 10s\" is missing");
     check_mistake("write x=1 ttl 1s ttl 2s", "2:25: the word \"ttl\" is given twice");
     check_mistake("write x=1 ttl 0ms", "2:22: this time must be from 1ms to 86400s, not \"0ms\"");
-    check_mistake("cas x 1 2 ttl 1s", "2:18: \"ttl\" is unexpected here: delete it, or write it on the next line");
+    check_mistake("cas x 1 2 ttl 1s", "2:18: \"ttl\" is unexpected here: end the line before it");
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn changes_of_the_cluster() {
     check_mistake("reconfigure S1 learners", "2:31: a server such as S1, \"leader\" or \"follower\" is missing");
     check_mistake("reconfigure S1 learners S2 S1", "2:23: the server \"S1\" is given twice");
     check_action("add S6", change(Reconfiguration::Add(Who::Server(raft_core::ServerId(6))), None));
-    check_mistake("add S1 to S2", "2:15: \"to\" is unexpected here: delete it, or write it on the next line");
+    check_mistake("add S1 to S2", "2:15: \"to\" is unexpected here: end the line before it");
     check_mistake("promote S1 via", "2:22: a server such as S1, \"leader\" or \"follower\" is missing");
     check_mistake("ad S1", "2:8: unknown action \"ad\"; did you mean \"add\"?");
 }

@@ -59,8 +59,8 @@ fn an_error_names_the_right_form() {
     );
     check_refused("raft 1\nat 0ms\nwait 1s", "3:1: unknown action \"wait\"; did you mean \"after\"?");
     // Other words after a statement.
-    check_mistake("crash S1 now", "2:17: \"now\" is unexpected here: delete it, or write it on the next line");
-    check_mistake("cut S1->S2 S3", "2:19: \"S3\" is unexpected here: delete it, or write it on the next line");
+    check_mistake("crash S1 now", "2:17: \"now\" is unexpected here: end the line before it");
+    check_mistake("cut S1->S2 S3", "2:19: \"S3\" is unexpected here: end the line before it");
     // A key without a server, and parentheses.
     let wanted = "expected a condition such as \"S1 is leader\", found";
     check_mistake("expect x = 1", &format!("2:15: {wanted} \"x\"; did you mean \"S1 x\"?"));
@@ -73,4 +73,24 @@ fn an_error_names_the_right_form() {
     check_mistake("expect leaders", &format!("2:15: {wanted} \"leaders\"; did you mean \"leader\"?"));
     check_mistake("expect leader S1", "2:22: expected \"is\", found \"S1\"; did you mean \"is S1\"?");
     check_mistake("expect not (leader", "2:19: expected a condition without parentheses, found \"(leader\"");
+}
+
+#[test]
+fn the_advice_for_words_after_a_statement_gives_a_valid_text() {
+    for (statement, rest, next_line) in [
+        ("pause S1", "for 500ms", "after 500ms resume S1"),
+        ("pause C1", "for 1s", "after 1s resume C1"),
+        ("crash S2", "for 1s", "after 1s restart S2"),
+        ("cut S1->S2", "for 1s", "after 1s heal S1->S2"),
+        ("isolate S1", "for 1s", "after 1s heal"),
+        ("partition S1 S2", "for 1s", "after 1s heal"),
+        ("hold S1->S2", "for 1s", "after 1s release S1->S2"),
+        ("pause S1", "S2", "pause S2"),
+        ("crash S1", "and then restart S1", "restart S1"),
+        ("write x=1", "crash S1", "crash S1"),
+    ] {
+        let error = parse(&format!("raft 1\nat 0ms {statement} {rest}\n")).expect_err(statement).to_string();
+        assert!(error.ends_with(&format!("write \"{next_line}\" on the next line")), "{error}");
+        check_mistakes(&format!("raft 1\nat 0ms {statement}\n{next_line}\n"), &[]);
+    }
 }

@@ -85,7 +85,7 @@ fn questions_to_the_reader() {
     check_mistake("ask text \"Why S1?\" =", "2:28: a text is missing");
     check_mistake(
         "ask text \"Why S1?\" S1 (S2)",
-        "2:27: \"S1\" is unexpected here: delete it, or write it on the next line",
+        "2:27: \"S1\" is unexpected here: end the line before it",
     );
     check_mistake(
         &alloc::format!("ask text \"Why?\" = {}", "x".repeat(2_001)),
@@ -103,11 +103,11 @@ fn questions_to_the_reader() {
     check_mistake("ask \"Who?\" S1 {S1 is leader", "2:35: a closing \"}\" after the condition is missing");
     check_mistake(
         "ask \"Who?\" S1 {S1 is leader now} (S2)",
-        "2:36: \"now\" is unexpected here: delete it, or write it on the next line",
+        "2:36: expected a closing \"}\" after the condition, found \"now\"",
     );
     check_mistake(
         "ask \"Who?\" S1 {S1 is leader # } (S2)",
-        "2:36: \"#\" is unexpected here: delete it, or write it on the next line",
+        "2:36: expected a closing \"}\" after the condition, found \"#\"",
     );
     check_mistake(
         "ask \"Who?\" S1 {linearizable} (S2)",
