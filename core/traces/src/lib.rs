@@ -58,6 +58,7 @@ mod signals;
 mod text;
 mod tidy;
 mod time_stamps;
+mod time_zones;
 mod line_times;
 mod timers;
 mod write;

@@ -21,8 +21,9 @@ impl LogReader {
         source.is_open = !line.ends_with(['\n', '\r']);
         let Some(writer) = self.origins.get_mut(self.origin) else { return };
         let is_first = self.number == source.before + 1;
-        if let Some((at, exact)) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.stamped) {
-            let at = at.after(source.now);
+        if let Some(stamp) = time_stamps::better(time_stamps::stamp(&tidy(line)), self.stamped) {
+            let at = source.zones.align(stamp, source.now);
+            let exact = stamp.exact;
             let own = writer.now.map_or(at, |now| now.max(at));
             let goes_back = |at: Moment, now: Moment| self.server_log.is_server && at.0 + exact + JITTER < now.0;
             let is_named = writer.prefix.is_some() || writer.name.is_some();

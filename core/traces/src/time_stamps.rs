@@ -80,8 +80,16 @@ impl Moment {
     }
 }
 
-/// A time stamp, and its precision in microseconds.
-pub(crate) type TimeStamp = (Moment, i64);
+/// The time stamp of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct TimeStamp {
+    /// The time. Without a zone, it is read as UTC.
+    pub at: Moment,
+    /// The precision in microseconds.
+    pub exact: i64,
+    /// The offset of its zone from UTC in microseconds, if it has a zone.
+    pub offset: Option<i64>,
+}
 
 /// The number of bytes of a line that are read.
 const LONGEST: usize = 400;
@@ -100,7 +108,7 @@ pub(crate) fn stamp(line: &str) -> Option<TimeStamp> {
 
 /// Returns the better one of two time stamps of a line.
 pub(crate) fn better(first: Option<TimeStamp>, second: Option<TimeStamp>) -> Option<TimeStamp> {
-    let rank = |(at, exact): &TimeStamp| (at.known(), -exact);
+    let rank = |stamp: &TimeStamp| (stamp.at.known(), -stamp.exact);
     // Of equal time stamps the first one counts.
     second.into_iter().chain(first).max_by_key(rank)
 }
@@ -131,13 +139,12 @@ pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
     let bytes = &line.as_bytes()[..line.len().min(LONGEST)];
 
     let (_, end) = StampScanner { bytes, at: 0 }.any()?;
-    let rest = line.get(end..)?;
-    Some(rest.strip_prefix('Z').unwrap_or(rest).trim_start())
+    Some(line.get(end..)?.trim_start())
 }
 
 /// Returns the time that journald writes as microseconds since 1970.
 pub(crate) fn of_journal(micros: &str) -> Option<TimeStamp> {
-    micros.parse().ok().filter(|micros| (0..100_000 * DAY).contains(micros)).map(|micros| (Moment(micros), 1))
+    micros.parse().ok().filter(|micros| (0..100_000 * DAY).contains(micros)).map(|micros| TimeStamp { at: Moment(micros), exact: 1, offset: Some(0) })
 }
 
 #[derive(Clone, Copy)]
@@ -218,8 +225,11 @@ impl StampScanner<'_> {
         let small = |number: i64| u8::try_from(number).ok();
         let date = Date::from_calendar_date(year, Month::try_from(small(month)?).ok()?, small(day)?).ok()?;
         let time = Time::from_hms(small(hour)?, small(minute)?, small(second)?).ok()?;
-        let local = PrimitiveDateTime::new(date, time).assume_offset(self.zone().unwrap_or(UtcOffset::UTC));
-        Some(((Moment(local.unix_timestamp() * 1_000_000 + micros), exact), self.at))
+        let zone = self.zone();
+        let local = PrimitiveDateTime::new(date, time).assume_offset(zone.unwrap_or(UtcOffset::UTC));
+        let at = Moment(local.unix_timestamp() * 1_000_000 + micros);
+        let offset = zone.map(|zone| i64::from(zone.whole_seconds()) * 1_000_000);
+        Some((TimeStamp { at, exact, offset }, self.at))
     }
 
     /// Parses `.212345`. Returns its microseconds, and the value of its last digit.
@@ -238,8 +248,11 @@ impl StampScanner<'_> {
         (micros, unit)
     }
 
-    /// Parses `Z`, `+08:00` and ` +0800`. Returns `None` without an offset, which means UTC.
+    /// Parses `Z`, `+08:00` and ` +0800`.
     fn zone(&mut self) -> Option<UtcOffset> {
+        if self.next_if(b"Z").is_some() {
+            return Some(UtcOffset::UTC);
+        }
         let mut zone = *self;
         zone.next_if(b" ");
         let sign = if zone.next_if(b"+-")? == b'-' { -1 } else { 1 };
@@ -258,7 +271,7 @@ impl StampScanner<'_> {
             return None;
         }
         let (micros, exact) = self.fraction();
-        Some(((Moment(seconds * 1_000_000 + micros), exact), self.at))
+        Some((TimeStamp { at: Moment(seconds * 1_000_000 + micros), exact, offset: Some(0) }, self.at))
     }
 }
 
@@ -287,7 +300,7 @@ mod tests {
             ("I210101 12:00:00.000123 123 raft.go:720", "2021-01-01 12:00:00.000"),
             ("W0229 23:59:59.999999 1 x.go:1] slow", "02-29 23:59:59.999"),
         ] {
-            assert_eq!(stamp(line).map(|(at, _)| at.to_string()).as_deref(), Some(expected), "{line}");
+            assert_eq!(stamp(line).map(|stamp| stamp.at.to_string()).as_deref(), Some(expected), "{line}");
         }
         for line in ["", "S1 votes for S2 in term 3", "000104 VOTE S1", "2024-13-45 99:99:99", "1526587299", "May 2024"]
         {
@@ -299,7 +312,7 @@ mod tests {
         let read = |lines: &[&str]| {
             let mut now = Moment::default();
             for line in lines {
-                now = stamp(line).expect("a time").0.after(now);
+                now = stamp(line).expect("a time").at.after(now);
             }
             now.to_string()
         };

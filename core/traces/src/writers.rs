@@ -35,6 +35,7 @@ pub(crate) struct LogFile {
     pub before: u64,
     /// The time of the last line with a time stamp.
     pub now: Moment,
+    pub zones: super::time_zones::Zones,
     /// The true time of that line is up to so many microseconds later.
     pub slack: i64,
     /// The precision in microseconds of the coarsest time stamp of a fact.

@@ -80,7 +80,7 @@ impl OpenTrouble {
     /// Reads a line with its problems and clues, and records its news about earlier lines.
     pub(super) fn read(&mut self, rows: &[&Problem], line: &str, place: LinePlace, news: &mut NewsByLine) {
         // People paste the logs of several servers one after another.
-        let time = stamp(line);
+        let time = stamp(line).map(|stamp| (stamp.at, stamp.exact));
         if let Some((now, _)) = time {
             if now.0 + DISORDER < self.now.0 {
                 *self = OpenTrouble::default();

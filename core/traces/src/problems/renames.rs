@@ -24,7 +24,7 @@ struct ServerStart {
 impl NameReader {
     /// Reads a line with a clue, and returns whether a server opens the store of a stopped one with another name.
     pub(super) fn read(&mut self, clue: &str, line: &str) -> Option<bool> {
-        let now = stamp(line)?.0.0;
+        let now = stamp(line)?.at.0;
         let value = || line.rsplit_once(": ").map(|(_, value)| String::from(value.trim()));
         match clue {
             "own-name" => self.name = value(),
