@@ -1,6 +1,7 @@
 //! `raftlab check`: runs scenarios to their last step and prints the expectations that failed.
 
 mod header;
+mod unmatchable;
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -152,7 +153,9 @@ fn check(file: &str) -> (FileVerdict, Vec<Warning>) {
 /// Returns the warnings that need no simulation. `raftlab run` prints them, too.
 pub fn warnings_of_text(open: &OpenDocument, loaded: &Loaded) -> Vec<Warning> {
     let mut warnings = header::warnings(&open.document, &loaded.labelled);
-    warnings.extend(texts_that_name_servers(&loaded.parsed()));
+    let parsed = loaded.parsed();
+    warnings.extend(texts_that_name_servers(&parsed));
+    warnings.extend(unmatchable::warnings(&parsed));
     warnings
 }
 

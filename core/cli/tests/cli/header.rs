@@ -1,4 +1,4 @@
-//! Names and rules that do not mean what their author thinks.
+//! Names, rules and steps that do not mean what their author thinks.
 
 use super::raftlab;
 
@@ -70,5 +70,23 @@ fn run_warns_of_the_same_headers_as_check() {
         assert!(check(lines).contains(expected), "{lines}: {}", check(lines));
         let run = raftlab(&["run", "--state", "-"], &format!("raft 1\nservers 3\n{lines}\n"));
         assert!(run.code == 0 && run.out.starts_with('{') && run.err.contains(expected), "{lines}: {}", run.err);
+    }
+}
+
+#[test]
+fn a_step_that_can_match_nothing_gets_a_warning() {
+    for (step, expected, missing) in [
+        ("expect not S2 voted_for = S1", "write \"vote\"", "write voted_for=1"),
+        ("expect safe and S1 currentTerm != 3", "write \"term\"", "write currentTerm=1"),
+        ("expect S1 load != 9", "check its spelling", "set load 1/s"),
+        ("hold all heartbeat-reply", "is an \"append-reply\"", "set replication streaming"),
+        ("hold S1->S2 pre-vote", "set pre-vote on", "set pre-vote on on S1"),
+        ("hold S1->S2 read-index", "set reads index", "set reads lease"),
+        ("hold S1->S2 snapshot", "no server takes a snapshot", "set snapshot-every 5"),
+    ] {
+        let warned = check(&format!("at 0ms {step}"));
+        assert!(warned.starts_with("ok") && warned.contains("warning -:3: ") && warned.contains(expected), "{warned}");
+        let silent = check(&format!("at 0ms {step}\n{missing}"));
+        assert!(silent.starts_with("ok") && !silent.contains("warning"), "{silent}");
     }
 }
