@@ -145,6 +145,28 @@ fn the_first_sentence_names_the_servers_and_values_behind_each_cause() {
             4_000,
             "the servers have the bug prevote-bumps-term.",
         ),
+        ("set disk-blocks on, set fsync 15ms, set fsync 90ms on S3", "", 0, "disk writes on S1 and S2 take 15 ms."),
+        // Commits wait for the distant S3 only because of this disk.
+        ("set latency 40ms on S1-S3, set fsync 90ms on S2, set disk-blocks on", "", 0, "disk writes on S2 take 90 ms."),
+        (
+            "set latency 60ms on S1-S2",
+            "at 1s crash S3",
+            4_000,
+            "the leader S1 needs S2 for a majority, at a round trip of 120 ms.",
+        ),
+        (
+            "set latency 50ms on S1-S3, set latency 50ms on S2-S3, set never-leads on on S2, set election-timeout 500ms..600ms",
+            "at 1s crash S1, at 3s restart S1",
+            20_000,
+            "because the leader S3 needs a round trip of 100 ms to reach a majority.",
+        ),
+        ("set election-timeout 200ms", "at 2s crash S1", 9_000, "too alike, so candidates split the votes."),
+        (
+            "set election-timeout 5ms..9ms on S3",
+            "",
+            0,
+            "an election timeout of 5.0 ms on S3 is too short for a heartbeat every 50 ms.",
+        ),
         ("set load 10/s", "at 200s crash S1", 200_100, "because S1 crashed at 200.0 s."),
     ] {
         let cluster = "servers 3, set latency 10ms, set replication pipelined, set load 50/s";
@@ -259,6 +281,42 @@ fn a_change_that_deposes_the_leader_has_a_warning() {
 }
 
 #[test]
+fn a_change_whose_figures_may_not_last_has_a_warning() {
+    for (lines, name, warning) in [
+        ("set fsync 1ms rarely 100ms, set disk-blocks on", "Half the disk time", "Chance plays a part"),
+        ("set fsync 30ms", "Stop-and-wait", "A disk has a long queue"),
+    ] {
+        let cluster = "servers 3, set latency 2ms, set replication pipelined, set window 512, set load 200/s";
+        let report = answer_to(&format!("{cluster}, {lines}, at 0ms timeout S1"), 1_000);
+        let found = report.suggestions.iter().find(|it| it.name.starts_with(name)).and_then(|it| it.warning.as_ref());
+        assert!(found.is_some_and(|it| it.contains(warning)), "{lines}: {found:?} in {:?}", names(&report));
+    }
+}
+
+#[test]
+fn a_cancelled_transfer_is_not_measured() {
+    let lines = "servers 3, set replication pipelined, set load 50/s, set latency 10ms, at 0ms timeout S1, \
+        at 500ms set latency 90ms on S1-S2; set latency 90ms on S1-S3";
+    let report = answer_to(lines, 2_000);
+    assert_eq!(report.not_in_effect, ["another leader"]);
+    assert!(report.without_effect.iter().all(|name| name != "another leader"));
+}
+
+#[test]
+#[ignore = "long: needs thousands of writes under way"]
+fn a_window_of_nearly_empty_messages_is_named_without_their_size() {
+    let report = answer_to("servers 3, preset etcd-3.6, set latency 100ms, set load 15000/s, at 0ms timeout S1", 3_000);
+    assert!(report.diagnosis.headline.ends_with("only 512 messages in flight."), "{:?}", report.diagnosis);
+    assert_eq!(names(&report)[..2], ["4,096 messages in flight", "Adaptive batching"]);
+}
+
+#[test]
+#[ignore = "long: the highest load"]
+fn the_highest_load_gets_its_cause() {
+    assert_eq!(diagnosis_of("set load 100000/s, at 0ms timeout S1", 0).causes, [Cause::Limits]);
+}
+
+#[test]
 fn a_server_that_has_lost_its_disk_is_not_restarted() {
     let report = answer_to("servers 3, set load 50/s, at 0ms timeout S1, at 500ms wipe S2; crash S3", 1_000);
     assert_eq!(names(&report), ["Restart S3"]);
@@ -302,7 +360,7 @@ fn the_size_of_the_slices_changes_nothing() {
 #[ignore = "long: several runs reach the limit of events"]
 fn an_experiment_that_is_cut_short_clears_nothing() {
     let report = answer_to("servers 9, set latency 1ms, set window 512, set load 40000/s, at 0ms timeout S1", 0);
-    assert!(report.is_cut_short && report.diagnosis.causes == [Cause::Unknown], "{:?}", report.diagnosis);
+    assert!(report.is_cut_short && report.diagnosis.causes == [Cause::Limits], "{:?}", report.diagnosis);
     assert_eq!(report.not_measured, ["replication mode"]);
     assert!(report.without_effect.iter().all(|name| name != "replication mode"));
 }

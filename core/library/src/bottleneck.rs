@@ -3,9 +3,10 @@
 //! It replays the past for the cause, and continues the present for the cures:
 //!
 //! 1. `past.rs` finds the recent steps of the run, and `window.rs` chooses the period to explain.
-//! 2. `causes.rs` replays that period with ideal `factors.rs`, or without one of its `faults.rs`.
+//! 2. `causes.rs` replays that period with ideal `factors.rs`, or without one of its `faults.rs`. `suspects.rs` rules
+//!    out the factors whose arithmetic does not fit, and `blame.rs` tells a fault from the obstacle that it exposed.
 //! 3. `cures.rs` applies each change of `remedies.rs`, and ranks those that help.
-//! 4. `wording.rs` and `reasons.rs` write the sentences of the `report.rs`.
+//! 4. `wording.rs` and `reasons.rs` write the sentences of the `report.rs`, about the servers of `quorum.rs`.
 //!
 //! These steps read as if all results were known. A function that meets an unknown one returns it as its error, `lab.rs`
 //! runs that `experiment.rs` in slices, and the function is called again.
@@ -25,6 +26,9 @@
 mod past;
 mod window;
 mod causes;
+mod blame;
+mod suspects;
+mod quorum;
 mod factors;
 mod faults;
 mod cures;

@@ -1,17 +1,18 @@
 //! Random clusters with a planted cause: the answer must name it and a cure, and each cure must keep its promise.
+//! Beside a decoy, which looks worse but costs no write, it must name the same cause and not the decoy.
 
 use std::sync::Arc;
 
 use raft_core::Time;
-use raft_library::bottleneck::Cause::{self, Bandwidth, Disk, Faults, Limits, Loss, Timers};
+use raft_library::bottleneck::Cause::{self, Bandwidth, Disk, Faults, Latency, Limits, Loss, Timers};
 use raft_library::bottleneck::{Figures, Report, Suggestion};
 use raft_sim::metrics::WriteFigures;
-use raft_sim::scenario::{format, parse};
+use raft_sim::scenario::{format, parse, parse_time};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::event_log::Trace;
 use raft_sim::world::run::Run;
 
-use super::{answer, charts, names, run_until};
+use super::{answer, charts, diagnose, names, run_until};
 
 /// The settings that the page adds to a load.
 const FOR_LOAD: &str = "set ordered-links on\nset backtrack term\nset snapshot-every 10000\nset snapshot-margin 5000\n";
@@ -59,7 +60,7 @@ struct Plant {
     steps: fn(&Healthy, &mut Dice) -> String,
 }
 
-const PLANTS: [Plant; 17] = [
+const PLANTS: [Plant; 23] = [
     Plant {
         causes: &[Limits],
         cures: &["Pipelined", "Streaming", "entries per message"],
@@ -178,6 +179,56 @@ const PLANTS: [Plant; 17] = [
         cures: &["No lost messages"],
         steps: |_, dice| format!("at 1s set loss {}%", dice.between(50, 60)),
     },
+    // Pipelining would reset the timers more often.
+    Plant {
+        causes: &[Timers],
+        cures: &["Election timeout", "heartbeat", "Pipelined"],
+        steps: |cluster, dice| {
+            let shortest = cluster.round_trip * dice.between(60, 90) / 100;
+            format!("at 1s set replication stop-and-wait; set election-timeout {shortest}ms..{}ms", 2 * shortest)
+        },
+    },
+    // The crash only exposes that no election can end.
+    Plant {
+        causes: &[Timers],
+        cures: &["Election timeout"],
+        steps: |_, dice| {
+            let latency = dice.between(190, 230);
+            format!(
+                "at 900ms set window 512; set latency 100ms\nat 1s set latency {latency}ms\nat 2s crash S1\nafter 300ms restart S1"
+            )
+        },
+    },
+    Plant {
+        causes: &[Faults, Timers],
+        cures: &["Allow elections"],
+        steps: |_, dice| format!("at 1s set never-leads on\nat {}ms crash S1", dice.between(1_500, 3_500)),
+    },
+    Plant {
+        causes: &[Faults, Timers],
+        cures: &["as the leader"],
+        steps: |_, dice| {
+            let lowered = dice.between(2_000, 3_000);
+            format!(
+                "at 1s set election-timeout 30s..60s\nat 1500ms crash S1\nat {lowered}ms set election-timeout 150ms..300ms"
+            )
+        },
+    },
+    // One server deposes each other leader, and cannot win.
+    Plant {
+        causes: &[Timers],
+        cures: &["Election timeout", "PreVote"],
+        steps: |_, dice| format!("at 1s set load 20/s; set election-timeout {}ms..18ms on S2", dice.between(8, 15)),
+    },
+    // After a crash, the majority needs a distant server.
+    Plant {
+        causes: &[Faults, Latency],
+        cures: &["Restart", "as the leader"],
+        steps: |cluster, dice| {
+            let crashes = if cluster.servers == 3 { "crash S3" } else { "crash S3; crash S4" };
+            format!("at 1s set latency {}ms on S1-S2\nat 2s {crashes}", dice.between(50, 70))
+        },
+    },
 ];
 
 /// Returns true if the charts show at least the promised throughput within a tenth, and the latency within a share.
@@ -210,7 +261,7 @@ fn broken_promise(timeline: &Timeline, report: &Report, suggestion: &Suggestion)
 #[test]
 fn the_answer_names_a_planted_cause_and_each_cure_keeps_its_promise() {
     let mut failures = Vec::new();
-    for seed in 0..effort::runs(13 * PLANTS.len() as u64).max(6) {
+    for seed in 0..effort::runs(10 * PLANTS.len() as u64).max(PLANTS.len() as u64) {
         let mut dice = Dice(seed);
         let cluster = healthy(seed, &mut dice);
         let plant = &PLANTS[seed as usize % PLANTS.len()];
@@ -227,12 +278,75 @@ fn the_answer_names_a_planted_cause_and_each_cure_keeps_its_promise() {
             fail(format!("{:?} lacks {:?}", names(&report), plant.cures));
         }
         for suggestion in &report.suggestions {
+            let warns_of_failover = suggestion.warning.as_ref().is_some_and(|it| it.contains("failover then takes"));
+            if !report.is_replayed && warns_of_failover != suggestion.name.starts_with("Election timeout") {
+                fail(format!("{} has the warning {:?}", suggestion.name, suggestion.warning));
+            }
             if let Some(shown) = broken_promise(&timeline, &report, suggestion) {
                 fail(format!("{} promises {:?}, and gives {shown:?}", suggestion.name, suggestion.figures));
             }
         }
     }
     assert!(failures.is_empty(), "{} failures\n{}", failures.len(), failures.join("\n"));
+}
+
+/// A flaw that costs no write. `S0` stands for a server that no commit needs.
+struct Decoy {
+    steps: &'static str,
+    /// The words with which a sentence would blame it.
+    words: &'static str,
+}
+
+const DECOYS: [Decoy; 5] = [
+    Decoy { steps: "at 100ms set fsync 777ms on S0", words: "777 ms" },
+    Decoy { steps: "at 100ms set bandwidth 3KB/s on S1-S0", words: " 3 KB/s" },
+    Decoy { steps: "at 100ms set loss 93% on S1-S0", words: "lose 93 %" },
+    Decoy { steps: "at 100ms set latency 888ms on S1-S0", words: "888 ms" },
+    Decoy { steps: "at 1010ms crash S0\nat 1110ms restart S0", words: "S0 crashed" },
+];
+
+#[test]
+fn no_sentence_blames_a_decoy() {
+    let first = std::env::var("FIRST_SEED").map_or(0, |seed| seed.parse().expect("a number"));
+    let runs = effort::runs(2 * (PLANTS.len() * DECOYS.len()) as u64).max(PLANTS.len() as u64);
+    let mut failures = Vec::new();
+    for seed in first..first + runs {
+        let mut dice = Dice(seed);
+        let cluster = healthy(seed, &mut dice);
+        let plant = &PLANTS[seed as usize % PLANTS.len()];
+        let decoy = &DECOYS[seed as usize % DECOYS.len()];
+        let steps = (plant.steps)(&cluster, &mut dice);
+        // After a fault or under heavy loss, any voter may be needed, so only a learner is spare.
+        let is_learner = plant.causes.iter().any(|cause| [Faults, Timers, Loss].contains(cause));
+        let spare = format!("S{}", cluster.servers + u64::from(is_learner));
+        let role = if is_learner { "learners S0\nseed" } else { "set never-leads on on S0\nseed" };
+        let text = (cluster.text.replace("seed", role) + &merged(&steps, decoy.steps)).replace("S0", &spare);
+        let timeline = run_until(&text, ASKED_AT);
+        assert!(!timeline.run().is_halted(), "{text}");
+        let diagnosis = diagnose(&timeline);
+        let said = diagnosis.evidence.iter().fold(diagnosis.headline.to_string(), |all, it| format!("{all} {it}"));
+        let names_spare_disk = said.contains(&spare) && decoy.steps.contains("fsync");
+        if said.contains(&decoy.words.replace("S0", &spare)) || names_spare_disk {
+            failures.push(format!("seed {seed} blames the decoy: {said}\n{text}"));
+        } else if diagnosis.causes != plant.causes {
+            failures.push(format!("seed {seed} has {:?} for {:?}: {said}\n{text}", diagnosis.causes, plant.causes));
+        }
+    }
+    assert!(failures.is_empty(), "{} of {runs} fail\n{}", failures.len(), failures.join("\n"));
+}
+
+/// Merges two lists of steps by their times.
+fn merged(one: &str, other: &str) -> String {
+    let mut now = Time::ZERO;
+    let mut steps = Vec::new();
+    for line in one.lines().chain(other.lines()) {
+        let [trigger, time, actions] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
+        let time = parse_time(time).expect("a time");
+        now = if trigger == "at" { time } else { now + time };
+        steps.push((now, actions));
+    }
+    steps.sort_by_key(|(time, _)| *time);
+    steps.iter().map(|(time, actions)| format!("at {time} {actions}\n")).collect()
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn json_of(report: &Report, now: Time) -> Value {
         "scenario": format(&report.scenario),
         "changes": changes.collect::<Vec<_>>(),
         "no_improvement": report.without_effect.iter().map(Text::as_str).collect::<Vec<_>>(),
-        "not_measured": report.not_measured.iter().map(Text::as_str).collect::<Vec<_>>(),
+        "not_measured": report.not_measured.iter().chain(&report.not_in_effect).map(Text::as_str).collect::<Vec<_>>(),
         "seeds": 1,
         "cut_short": report.is_cut_short,
         "events": report.events,

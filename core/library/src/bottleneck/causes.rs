@@ -3,15 +3,16 @@
 use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
-use raft_sim_scenario::{Action, Change, Replication};
+use raft_sim_scenario::{Action, Change};
 
 use super::experiment::Outcome;
 use super::factors::Cause;
-use super::faults::{self, Fault, Incident};
+use super::faults::Incident;
 use super::figures::Figures;
 use super::lab::{Lab, Need};
 use super::remedies::set_everywhere;
-use super::timing::{Timing, depends_on_chance, everywhere, times, windows, writes_in};
+use super::suspects::Suspects;
+use super::timing::{Timing, depends_on_chance, everywhere, times, writes_in};
 use super::window::{Edit, Window};
 
 /// The factors that are tried first. Generous timers would hide several of them, and no latency nearly all.
@@ -24,9 +25,6 @@ const TAIL_PERCENT: u64 = 66;
 
 /// The number of round trips beyond which a latency needs an explanation.
 const MAX_HEALTHY_TRIPS: u64 = 3;
-
-/// The number of different faults up to which each is tried alone.
-const MAX_SUSPECTS: usize = 5;
 
 /// The figure that needs an explanation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -58,30 +56,34 @@ pub(super) struct Finding {
 pub(super) fn find(lab: &Lab, window: &Window) -> Result<Option<Finding>, Need> {
     let Some(actual) = &window.actual else { return Ok(None) };
     let symptom = if actual.figures.misses_writes(lab.load()) { Symptom::MissingWrites } else { Symptom::Latency };
-    let search = Search { lab, window, actual, origin: lab.state(window.origin)?.world(), symptom };
+    let search =
+        Search { lab, window, actual, origin: lab.state(window.origin)?.world(), symptom, keeps_faults: false };
     // A long tail matters more than a median that is about as low as the links and disks allow.
     let has_low_median = actual.figures.writes.median <= Some(times(2, Timing::of(search.present()).commit));
     if symptom == Symptom::Latency && has_low_median && actual.figures.long_tail().is_some() {
         let of_tail = Search { symptom: Symptom::Tail, ..search };
         let causes = of_tail.single_causes()?;
         if !causes.is_empty() {
-            return of_tail.finding(causes).map(Some);
+            return of_tail.beyond_trigger(of_tail.finding(causes)?).map(Some);
         }
     }
-    search.finding(search.causes()?).map(Some)
+    search.beyond_trigger(search.finding(search.causes()?)?).map(Some)
 }
 
-struct Search<'a> {
-    lab: &'a Lab,
-    window: &'a Window,
-    actual: &'a Outcome,
+/// The search for the causes of one symptom.
+pub(super) struct Search<'a> {
+    pub(super) lab: &'a Lab,
+    pub(super) window: &'a Window,
+    pub(super) actual: &'a Outcome,
     /// The world at the origin of the replays.
-    origin: &'a World,
-    symptom: Symptom,
+    pub(super) origin: &'a World,
+    pub(super) symptom: Symptom,
+    /// True if all replays keep the faults.
+    pub(super) keeps_faults: bool,
 }
 
 impl Search<'_> {
-    fn causes(&self) -> Result<Vec<Cause>, Need> {
+    pub(super) fn causes(&self) -> Result<Vec<Cause>, Need> {
         if self.actual.is_full && self.symptom == Symptom::MissingWrites {
             return Ok(vec![Cause::Simulator]);
         }
@@ -89,7 +91,8 @@ impl Search<'_> {
         if !single.is_empty() {
             return Ok(single);
         }
-        if self.actual.figures.is_unstable() && self.is_cured(self.ideal(&[Cause::Timers])?) {
+        if self.actual.figures.is_unstable() && self.fits(Cause::Timers) && self.is_cured(self.ideal(&[Cause::Timers])?)
+        {
             return Ok(vec![Cause::Timers]);
         }
         let mut factors = self.flawed_factors();
@@ -109,7 +112,7 @@ impl Search<'_> {
         }
         let has_slow_messages = everywhere(self.present()).any(|it| it.latency_slow > Time::ZERO);
         if ideal.is_some() && (self.symptom == Symptom::MissingWrites || has_slow_messages) {
-            for last_resort in [Cause::Latency, Cause::Timers] {
+            for last_resort in [Cause::Latency, Cause::Timers].into_iter().filter(|factor| self.fits(*factor)) {
                 // The first factor is the first to be restored, so it stays only if the others cannot replace it.
                 factors.insert(0, last_resort);
                 if self.is_cured(self.ideal(&factors)?) {
@@ -132,17 +135,12 @@ impl Search<'_> {
                 effects.push((factor, self.effect(outcome)));
             }
         }
-        // Huge messages can make up for lost ones, but that does not make an ample window their cause.
-        if effects.iter().any(|(factor, _)| *factor == Cause::Loss) && self.has_ample_window() {
-            effects.retain(|(factor, _)| *factor != Cause::Limits);
+        // A better spare follower would only bypass what commits wait for.
+        let is_needed = |(factor, _): &(Cause, u64)| !self.suspects().is_spare(*factor);
+        if effects.iter().any(is_needed) {
+            effects.retain(is_needed);
         }
         Ok(strongest(effects))
-    }
-
-    fn has_ample_window(&self) -> bool {
-        let all = self.present().settings().all();
-        let needed = writes_in(Timing::of(self.present()).commit, all);
-        all.replication != Replication::StopAndWait && windows(all).iter().all(|entries| *entries > needed)
     }
 
     /// Restores each ideal factor without which the outcome is still good, and returns the others.
@@ -156,7 +154,7 @@ impl Search<'_> {
         Ok(ideal)
     }
 
-    fn finding(&self, causes: Vec<Cause>) -> Result<Finding, Need> {
+    pub(super) fn finding(&self, causes: Vec<Cause>) -> Result<Finding, Need> {
         let mut removable = causes.clone();
         removable.retain(|cause| !matches!(cause, Cause::Simulator | Cause::Unknown));
         let mut alone = Vec::new();
@@ -170,39 +168,15 @@ impl Search<'_> {
             symptom: self.symptom,
             alone,
             together: if is_joint { self.ideal(&removable)?.map(|outcome| outcome.figures) } else { None },
-            incidents: if causes.contains(&Cause::Faults) { self.guilty_incidents()? } else { Vec::new() },
+            incidents: if causes.contains(&Cause::Faults) {
+                self.guilty_incidents(if is_joint { &removable } else { &[] })?
+            } else {
+                Vec::new()
+            },
             is_aftermath: !causes.is_empty() && !causes.contains(&Cause::Faults) && self.is_aftermath()?,
             is_incomplete: self.lab.is_cut_short(),
             causes,
         })
-    }
-
-    /// Returns the faults whose absence helps most, or all if none makes a difference alone.
-    fn guilty_incidents(&self) -> Result<Vec<Incident>, Need> {
-        let incidents = self.incidents();
-        if incidents.len() > MAX_SUSPECTS {
-            return Ok(incidents);
-        }
-        let mut effects = Vec::new();
-        for mut incident in incidents {
-            incident.lags_since = self.restart_without_catch_up(incident.fault)?;
-            let mut edit = Edit::default();
-            self.prevent(incident.fault, &mut edit);
-            effects.push((incident, self.effect(self.window.replay(self.lab, edit)?)));
-        }
-        Ok(strongest(effects))
-    }
-
-    /// Returns the time of a restart before the window, if the server still lacks entries from before the window.
-    fn restart_without_catch_up(&self, fault: Fault) -> Result<Option<Time>, Need> {
-        let start = self.window.period.start;
-        let committed = self.lab.state(start)?.world().checker().committed().min(self.present().checker().committed());
-        let Fault::Crash(id) = fault else { return Ok(None) };
-        let lags = self.present().server(id).is_some_and(|it| it.runs() && it.log().last_index() < committed);
-        let restart = fault.repair();
-        let latest =
-            self.lab.past.actions_since(self.window.origin).iter().rfind(|it| Some(&it.action) == restart.as_ref());
-        Ok(latest.map(|it| it.time).filter(|time| lags && *time < start))
     }
 
     /// Returns true if the symptom is gone when the latest settings hold from the origin on.
@@ -217,24 +191,7 @@ impl Search<'_> {
         Ok(self.is_cured(self.window.replay(self.lab, Edit::of_settings(sets))?))
     }
 
-    /// Returns the faults from the origin to the end of the window.
-    fn incidents(&self) -> Vec<Incident> {
-        let standing = faults::standing(self.origin).into_iter();
-        let mut incidents: Vec<Incident> =
-            standing.map(|fault| Incident { fault, times: Vec::new(), lags_since: None }).collect();
-        for past in self.lab.past.actions_since(self.window.origin).iter().filter(|it| it.time < self.window.period.end)
-        {
-            let Some(fault) = past.fault else { continue };
-            match incidents.iter_mut().find(|known| known.fault == fault) {
-                Some(known) if known.times.last() == Some(&past.time) => {}
-                Some(known) => known.times.push(past.time),
-                None => incidents.push(Incident { fault, times: vec![past.time], lags_since: None }),
-            }
-        }
-        incidents
-    }
-
-    /// Returns the factors that were not ideal all along.
+    /// Returns the factors that were not ideal all along, and that can have produced the symptom.
     fn flawed_factors(&self) -> Vec<Cause> {
         let is_flawed = |factor: &Cause| {
             let edit = self.edit(&[*factor]);
@@ -243,34 +200,37 @@ impl Search<'_> {
                 actions.any(|it| matches!(&it.action, Action::Set(set) if edit.frozen.contains(&set.change.name())));
             changes_later || edit.restores_rules || !edit.first.is_empty() || !edit.prevented.is_empty()
         };
-        FACTORS.into_iter().filter(is_flawed).collect()
+        FACTORS.into_iter().filter(is_flawed).filter(|factor| self.fits(*factor)).collect()
     }
 
-    fn ideal(&self, factors: &[Cause]) -> Result<Option<&Outcome>, Need> {
+    fn suspects(&self) -> Suspects<'_> {
+        Suspects { world: self.present(), actual: self.actual, symptom: self.symptom }
+    }
+
+    fn fits(&self, factor: Cause) -> bool {
+        if factor == Cause::Faults { !self.keeps_faults } else { self.suspects().fits(factor) }
+    }
+
+    pub(super) fn ideal(&self, factors: &[Cause]) -> Result<Option<&Outcome>, Need> {
         if factors.is_empty() { Ok(Some(self.actual)) } else { self.window.replay(self.lab, self.edit(factors)) }
     }
 
-    fn edit(&self, ideal: &[Cause]) -> Edit {
+    pub(super) fn edit(&self, ideal: &[Cause]) -> Edit {
         let has_wrong_rules = !self.origin.bugs().is_empty() || !self.origin.edited_rules().is_empty();
         let mut edit = Edit { restores_rules: has_wrong_rules && ideal.contains(&Cause::Rules), ..Edit::default() };
         for change in ideal.iter().flat_map(|factor| factor.ideal_settings(self.present())) {
             edit.first.extend(set_everywhere(self.origin, &|_| change.clone()));
             edit.frozen.push(change.name());
         }
+        // A running timer keeps its length.
+        edit.first.extend(self.origin.timer_restarts(&edit.first));
         if ideal.contains(&Cause::Faults) {
             self.incidents().iter().for_each(|incident| self.prevent(incident.fault, &mut edit));
         }
         edit
     }
 
-    fn prevent(&self, fault: Fault, edit: &mut Edit) {
-        if faults::standing(self.origin).contains(&fault) {
-            edit.first.extend(fault.repair());
-        }
-        edit.prevented.push(fault);
-    }
-
-    fn is_cured(&self, outcome: Option<&Outcome>) -> bool {
+    pub(super) fn is_cured(&self, outcome: Option<&Outcome>) -> bool {
         let enough = match self.symptom {
             Symptom::MissingWrites => MISSING_PERCENT,
             Symptom::Latency => LATENCY_PERCENT,
@@ -280,7 +240,7 @@ impl Search<'_> {
     }
 
     /// Returns the share of the symptom that a replay removes, in percent.
-    fn effect(&self, outcome: Option<&Outcome>) -> u64 {
+    pub(super) fn effect(&self, outcome: Option<&Outcome>) -> u64 {
         let load = self.lab.load();
         let size = |outcome: &Outcome| match self.symptom {
             Symptom::MissingWrites => Some(outcome.figures.shortfall(load)),
@@ -305,13 +265,13 @@ impl Search<'_> {
             .is_none_or(|trip| self.actual.figures.writes.median <= Some(times(MAX_HEALTHY_TRIPS, trip)))
     }
 
-    fn present(&self) -> &World {
+    pub(super) fn present(&self) -> &World {
         self.lab.present().world()
     }
 }
 
 /// Returns the suspects with at least half the best effect.
-fn strongest<T>(effects: Vec<(T, u64)>) -> Vec<T> {
+pub(super) fn strongest<T>(effects: Vec<(T, u64)>) -> Vec<T> {
     let best = effects.iter().map(|(_, effect)| *effect).max().unwrap_or_default();
     effects.into_iter().filter(|(_, effect)| 2 * effect >= best).map(|(suspect, _)| suspect).collect()
 }

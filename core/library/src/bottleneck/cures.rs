@@ -88,6 +88,11 @@ fn is_erratic(world: &World, figures: Figures) -> bool {
     depends_on_chance(world) && figures.writes.p99 > Some(times(ERRATIC_COMMITS, Timing::of(world).commit))
 }
 
+/// Returns false if a change should make a server the leader, and that server does not lead.
+fn is_in_effect(remedy: &Remedy, outcome: &Outcome) -> bool {
+    remedy.new_leader.is_none() || remedy.new_leader == outcome.leader.map(|(leader, _)| leader)
+}
+
 fn with_actions(world: &World, actions: &[Action]) -> World {
     let mut changed = world.clone();
     for action in actions {
@@ -116,18 +121,21 @@ impl Ranking<'_> {
         let mut candidates = Vec::new();
         let mut useless = Vec::new();
         let mut unmeasured = Vec::new();
+        let mut not_in_effect = Vec::new();
         for remedy in remedies.iter().filter(|remedy| self.is_worth_trying(remedy.subject)) {
             match self.outcome(remedy)? {
                 None => unmeasured.push(remedy.subject),
                 // It is impossible now, or lets a rule that is switched off do harm.
                 Some(outcome) if outcome.has_failed && !self.unchanged.has_failed => {}
-                Some(outcome) if self.helps(remedy, outcome) => candidates.push(Candidate { remedy, outcome }),
+                Some(outcome) if !is_in_effect(remedy, outcome) => not_in_effect.push(remedy.subject),
+                Some(outcome) if self.helps(outcome) => candidates.push(Candidate { remedy, outcome }),
                 // An outage that outlasts the window may still have become shorter.
                 Some(outcome) if self.is_replayed && outcome.figures.writes.committed == 0 => {}
                 Some(_) => useless.push(remedy.subject),
             }
         }
-        useless.retain(|subject| !unmeasured.contains(subject));
+        not_in_effect.retain(|subject| !unmeasured.contains(subject));
+        useless.retain(|subject| !unmeasured.contains(subject) && !not_in_effect.contains(subject));
         let names = |mut subjects: Vec<Subject>| {
             subjects.retain(|subject| candidates.iter().all(|it| it.remedy.subject != *subject));
             subjects.dedup();
@@ -135,6 +143,7 @@ impl Ranking<'_> {
         };
         report.without_effect = names(useless);
         report.not_measured = names(unmeasured);
+        report.not_in_effect = names(not_in_effect);
         let winners = winners(candidates);
         report.suggestions = winners.iter().take(MAX_SUGGESTIONS).map(|winner| self.suggest(*winner)).collect();
         report.also_helpful = winners.iter().skip(MAX_SUGGESTIONS).map(|it| it.remedy.subject.name()).collect();
@@ -145,7 +154,7 @@ impl Ranking<'_> {
         match subject {
             Subject::ShorterTimeout => self.is_replayed,
             // A timeout that never expires limits nothing.
-            Subject::LongerTimeout | Subject::PreVote => self.unchanged.figures.is_unstable(),
+            Subject::LongerTimeout | Subject::PreVote | Subject::Elections => self.unchanged.figures.is_unstable(),
             Subject::LogRepair => self.unchanged.figures.is_unstable() || self.unchanged.figures.writes.committed == 0,
             // Only hindsight knows which server a fault will hit.
             Subject::Leader | Subject::Faults => !self.is_replayed,
@@ -161,13 +170,10 @@ impl Ranking<'_> {
         }
     }
 
-    fn helps(&self, remedy: &Remedy, outcome: &Outcome) -> bool {
+    fn helps(&self, outcome: &Outcome) -> bool {
         let load = self.lab.load();
         let before = self.unchanged.figures;
         let after = outcome.figures;
-        if remedy.new_leader.is_some() && remedy.new_leader != outcome.leader.map(|(leader, _)| leader) {
-            return false;
-        }
         // Any change draws other elections, so it must save a third of the missing writes to be more than luck.
         if has_outage(&after.writes) && before.misses_writes(load) {
             return 3 * after.shortfall(load) <= 2 * before.shortfall(load);

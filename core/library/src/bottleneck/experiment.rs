@@ -11,6 +11,7 @@ use raft_sim_scenario::{Action, Scenario, Step, Trigger};
 
 use super::figures::{Figures, Latency};
 use super::meter::Meter;
+use super::quorum::Parts;
 use super::timing::{times, trip_to_majority};
 
 /// The number of times that a continued run is measured again because its backlog still drains.
@@ -43,7 +44,7 @@ pub(super) struct Outcome {
     pub(super) has_failed: bool,
     /// The leader at its end.
     pub(super) leader: Option<(ServerId, Term)>,
-    /// That leader's round trip to a majority.
+    /// That leader's round trip to its quickest majority.
     pub(super) round_trip: Option<Time>,
     /// True if the entries fill the simulator's memory at its end.
     pub(super) is_full: bool,
@@ -134,12 +135,13 @@ impl Running {
             return None;
         }
         let world = self.run.world();
+        let connected_leader = world.leader().filter(|leader| trip_to_majority(world, *leader).is_some());
         Some(Outcome {
             figures,
             scenario: self.run.scenario().clone(),
             has_failed: self.run.is_halted() || world.checker().violations().len() > self.known_violations,
             leader: leader_of(world),
-            round_trip: world.leader().and_then(|leader| trip_to_majority(world, leader)),
+            round_trip: connected_leader.map(|leader| Parts::of_commits(world, Some(leader)).round_trip()),
             is_full: world.is_full_of_entries(),
         })
     }

@@ -5,7 +5,8 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
 use raft_sim_scenario::{Change, Replication};
 
-use super::timing::Timing;
+use super::suspects::{has_stretched_timer, lacks_candidate};
+use super::timing::{Timing, is_busy};
 use crate::companions::UNLIMITED_BYTES;
 
 /// The highest batch that a scenario can set.
@@ -30,7 +31,7 @@ pub enum Cause {
     Disk,
     /// The limits on what a leader sends: its mode, batch and windows.
     Limits,
-    /// An election timeout that expires although the leader works.
+    /// Election timers that depose a working leader, or elect none.
     Timers,
     /// The simulator's limits of uncommitted entries and of memory.
     Simulator,
@@ -77,7 +78,12 @@ impl Cause {
                 Change::BatchBytes(UNLIMITED_BYTES),
                 Change::Window(MAX_UNCOMMITTED as u32),
                 Change::WindowBytes(UNLIMITED_BYTES),
+                Change::AdaptiveBatch(all.adaptive_batch || is_busy(world)),
             ],
+            Cause::Timers if world.leader().is_none() && lacks_candidate(world) => vec![Change::NeverLeads(false)],
+            Cause::Timers if world.leader().is_none() && has_stretched_timer(world) => {
+                vec![Change::ElectionTimeout(all.election_timeout.clone())]
+            }
             Cause::Timers => vec![Change::ElectionTimeout(Timing::of(world).generous_timeout(world.settings()))],
             Cause::Latency => {
                 let latency = all.latency.start.min(IDEAL_LATENCY);

@@ -6,17 +6,16 @@ use raft_sim_engine::world::load::MAX_UNCOMMITTED;
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
-use raft_sim_scenario::{Change, Replication, Settings, text};
+use raft_sim_scenario::{Change, Settings, text};
 
 use super::causes::{Finding, Symptom};
 use super::experiment::Outcome;
 use super::factors::Cause;
 use super::faults::{Fault, Incident};
+use super::quorum::{Parts, Quorum, mean_write, usual_write};
 use super::remedies::size;
-use super::timing::{
-    Timing, entries_per_message, entry_bytes, everywhere, lowest_bandwidth, times, trip_to_majority, windows, writes_in,
-};
-use crate::companions::can_reorder_entries;
+use super::suspects::{Limit, Suspects, TimerFlaw, candidates, has_stretched_timer, lacks_candidate};
+use super::timing::{entries_per_message, entry_bytes, everywhere, mean_round_trip, times, windows, writes_in};
 use crate::throughput::exceeds;
 
 /// The number of clauses about faults that fit into a sentence.
@@ -44,6 +43,7 @@ impl Reasons<'_> {
 
     /// Describes a cause. Returns `None` if the present settings no longer have it.
     fn describe(&self, cause: Cause) -> Option<Text> {
+        let parts = self.suspects().parts(cause);
         Some(match cause {
             Cause::Faults => faults(&self.finding.incidents),
             Cause::Rules => match (self.world.bugs(), self.world.edited_rules()) {
@@ -51,45 +51,70 @@ impl Reasons<'_> {
                 _ => text!("the servers follow changed rules"),
             },
             Cause::Loss => {
-                let percent = everywhere(self.world).map(|it| it.loss_percent).max().filter(|percent| *percent > 0)?;
-                text!(
-                    "{links} lose {percent} % of their messages",
-                    links = self.links(&|it| it.loss_percent == percent),
-                    percent
-                )
+                let percent = Some(parts.loss_percent()).filter(|percent| *percent > 0)?;
+                let links = self.links(&|it| it.loss_percent == percent);
+                text!("{links} lose {percent} % of their messages", links, percent)
             }
             Cause::Bandwidth => {
-                let lowest = lowest_bandwidth(self.world)?;
+                let lowest = parts.bandwidth()?;
                 let links = self.links(&|it| it.bandwidth == lowest);
                 text!("{links} have a bandwidth of only {rate}", links, rate = size(&Change::Bandwidth(lowest)))
             }
-            Cause::Disk => self.disks()?,
-            Cause::Limits => self.limits(),
-            Cause::Timers => self.timers(),
+            Cause::Disk => self.disks(&parts)?,
+            Cause::Limits => self.limits()?,
+            Cause::Timers => self.timers()?,
             Cause::Simulator if self.actual.is_full => text!("the logs fill the simulator's memory"),
             Cause::Simulator => {
                 text!("the simulator allows only {count} uncommitted entries", count = grouped(MAX_UNCOMMITTED))
             }
-            Cause::Latency => {
-                let longest = everywhere(self.world).map(|it| it.latency.end.max(it.latency_slow)).max()?;
-                text!("messages travel for up to {time}", time = length(longest))
-            }
+            Cause::Latency => self.latency(&parts)?,
             Cause::Unknown => return None,
         })
     }
 
-    fn links(&self, has_flaw: &dyn Fn(&Settings) -> bool) -> Text {
-        if everywhere(self.world).all(has_flaw) { text!("the links") } else { text!("some links") }
+    pub(super) fn suspects(&self) -> Suspects<'_> {
+        Suspects { world: self.world, actual: self.actual, symptom: self.finding.symptom }
     }
 
-    fn disks(&self) -> Option<Text> {
+    fn links(&self, has_flaw: &dyn Fn(&Settings) -> bool) -> Text {
+        if everywhere(self.world).all(has_flaw) {
+            text!("the links")
+        } else if self.suspects().needed().link_settings().all(has_flaw) {
+            text!("the links to the quickest majority")
+        } else {
+            text!("some links")
+        }
+    }
+
+    fn latency(&self, parts: &Parts) -> Option<Text> {
+        let has_stalls = parts.link_settings().any(|it| it.latency_slow > Time::ZERO);
+        if has_stalls || self.suspects().lacks_leader() || self.actual.round_trip.is_none() {
+            let longest = parts.link_settings().map(|it| it.latency.end.max(it.latency_slow)).max()?;
+            return Some(text!("messages travel for up to {time}", time = length(longest)));
+        }
+        let trip = parts.round_trip();
+        let time = length(trip);
+        let mut farthest =
+            parts.links.iter().filter(|(from, to)| mean_round_trip(self.world.settings(), *from, *to) == trip);
+        let (leader, server) = *farthest.next()?;
+        Some(match farthest.next() {
+            None => text!(
+                "the leader {leader} needs {server} for a majority, at a round trip of {time}",
+                leader,
+                server,
+                time
+            ),
+            Some(_) => text!("the leader {leader} needs a round trip of {time} to reach a majority", leader, time),
+        })
+    }
+
+    fn disks(&self, parts: &Parts) -> Option<Text> {
         let settings = self.world.settings();
-        let usual = |it: &Settings| it.fsync + Time(it.fsync_jitter.0 / 2);
-        let stalled = |it: &Settings| Time(it.fsync_slow.0 * u64::from(it.slow_share) / 100);
-        let mean = |id: &ServerId| usual(settings.of_server(*id)) + stalled(settings.of_server(*id));
-        let worst = self.world.ids().max_by_key(mean).filter(|id| mean(id) > Time::ZERO)?;
-        let slow: Vec<ServerId> = self.world.ids().filter(|id| times(4, mean(id)) > mean(&worst)).collect();
-        let writes = if slow.len() == self.world.servers().len() {
+        let mean = |id: &ServerId| mean_write(settings.of_server(*id));
+        let worst = parts.disks.iter().copied().max_by_key(mean).filter(|id| mean(id) > Time::ZERO)?;
+        let is_uniform = self.world.ids().all(|id| mean(&id) == mean(&worst));
+        let slow: Vec<ServerId> = parts.disks.iter().copied().filter(|id| times(4, mean(id)) > mean(&worst)).collect();
+        let writes = if is_uniform || slow.len() == self.world.servers().len() {
             text!("disk writes")
         } else {
             text!("disk writes on {servers}", servers = Text::list(&slow))
@@ -99,60 +124,68 @@ impl Reasons<'_> {
         let time = length(disk.fsync + disk.fsync_jitter);
         let time = if are_alike { Text::from(time) } else { text!("up to {time}", time) };
         let has_only_tail = self.finding.symptom == Symptom::Tail && disk.fsync_slow > Time::ZERO;
-        Some(if has_only_tail || times(2, stalled(disk)) > usual(disk) {
+        Some(if has_only_tail || times(2, mean_write(disk)) > times(3, usual_write(disk)) {
             text!(
                 "{percent} % of the {writes} stall for {time}",
                 percent = disk.slow_share,
                 writes,
                 time = length(disk.fsync_slow)
             )
-        } else if !disk.disk_blocks && writes_in(usual(disk), disk) > 1 {
+        } else if !disk.disk_blocks && writes_in(usual_write(disk), disk) > 1 {
             text!("{writes} take {time} each, without group commit", writes, time)
         } else {
             text!("{writes} take {time}", writes, time)
         })
     }
 
-    fn limits(&self) -> Text {
+    fn limits(&self) -> Option<Text> {
         let all = self.world.settings().all();
         let batch = entries(entries_per_message(all));
-        if all.replication == Replication::StopAndWait {
-            return match self.finding.symptom {
-                Symptom::MissingWrites => text!("stop-and-wait sends only {batch} per round trip", batch),
-                _ => text!("stop-and-wait holds new entries back until the previous reply arrives"),
-            };
-        }
-        let needed = writes_in(Timing::of(self.world).commit, all);
-        let [by_messages, by_bytes] = windows(all);
-        let is_reordered = everywhere(self.world).any(|it| can_reorder_entries(it) && !it.ordered_links);
-        if is_reordered && by_messages.min(by_bytes) >= needed {
-            return text!("pipelined messages overtake each other, and followers reject them");
-        }
         let bytes = size(&Change::WindowBytes(all.window_bytes));
+        let count = grouped(all.window.into());
         let messages = match all.window {
-            1 => text!("1 message of {batch}", batch),
-            count => text!("{count} messages of {batch}", count = grouped(count.into()), batch),
+            1 => text!("1 message of {batch}", batch = &batch),
+            _ => text!("{count} messages of {batch}", count = count.clone(), batch = &batch),
         };
-        if by_messages.max(by_bytes) < needed {
-            return text!("both limits of the window are too low: {messages}, and {bytes}", messages, bytes);
-        }
-        let limit = if by_bytes < by_messages.min(2 * needed) { bytes } else { messages };
-        text!("the window allows only {limit} in flight", limit)
+        let window = |limit: Text| text!("the window allows only {limit} in flight", limit);
+        Some(match self.suspects().limit()? {
+            Limit::Batch => text!("stop-and-wait sends only {batch} per round trip", batch),
+            Limit::Reply => text!("stop-and-wait holds new entries back until the previous reply arrives"),
+            Limit::Reordering => text!("pipelined messages overtake each other, and followers reject them"),
+            Limit::BothWindows => {
+                text!("both limits of the window are too low: {messages}, and {bytes}", messages, bytes)
+            }
+            Limit::Entries => window(messages),
+            Limit::Bytes => window(bytes),
+            Limit::Messages if all.window == 1 => window(text!("1 message")),
+            Limit::Messages => window(text!("{count} messages", count)),
+        })
     }
 
-    fn timers(&self) -> Text {
-        let timeout = self.shortest_timeout();
-        let heartbeat = everywhere(self.world).map(|it| it.heartbeat).max().unwrap_or_default();
-        let time = length(timeout);
-        if times(2, heartbeat) > timeout {
-            text!(
+    fn timers(&self) -> Option<Text> {
+        let shortest = self.suspects().timeouts().start;
+        let all = candidates(self.world);
+        let hasty: Vec<_> =
+            all.iter().filter(|id| self.world.settings().election_timeout(**id).start == shortest).collect();
+        let time = length(shortest);
+        let time = if hasty.len() == all.len() {
+            Text::from(time)
+        } else {
+            text!("{time} on {servers}", time, servers = Text::list(hasty))
+        };
+        Some(match self.suspects().timer_flaw()? {
+            TimerFlaw::NoCandidate => text!("no server that reaches a majority may start an election"),
+            TimerFlaw::Stretched => text!("the election timers still run with an earlier, longer timeout"),
+            TimerFlaw::BelowHeartbeat(interval) => text!(
                 "an election timeout of {time} is too short for a heartbeat every {interval}",
                 time,
-                interval = length(heartbeat)
-            )
-        } else {
-            text!("an election timeout of {time} is too short for these links and disks", time)
-        }
+                interval = length(interval)
+            ),
+            TimerFlaw::BelowDelays => {
+                text!("an election timeout of {time} is too short for these links and disks", time)
+            }
+            TimerFlaw::TooAlike => text!("the election timeouts are too alike, so candidates split the votes"),
+        })
     }
 
     /// Returns the facts and calculations that agree with the measurement.
@@ -162,38 +195,48 @@ impl Reasons<'_> {
         }
         let all = self.world.settings().all();
         let of_cause = |cause: &Cause| match cause {
-            Cause::Disk => self.outlasts_timeout(
-                text!("A slow disk write"),
-                everywhere(self.world).map(|it| it.fsync_slow.max(it.fsync)).max()?,
-            ),
-            _ if self.finding.symptom != Symptom::MissingWrites => None,
-            Cause::Limits if all.replication == Replication::StopAndWait => {
-                self.per_round_trip(entries_per_message(all))
+            Cause::Disk => {
+                self.outlasts_timeout(text!("A slow disk write"), self.suspects().parts(*cause).slowest_write())
             }
-            Cause::Limits => self.per_round_trip(windows(all).into_iter().min()?),
+            _ if self.finding.symptom != Symptom::MissingWrites => None,
+            Cause::Limits => match self.suspects().limit()? {
+                Limit::Batch => self.per_round_trip(entries_per_message(all)),
+                Limit::Messages => Some(text!(
+                    "The messages are not full. Writes wait for room in the window, until the simulator refuses more than {count} uncommitted entries.",
+                    count = grouped(MAX_UNCOMMITTED)
+                )),
+                _ => self.per_round_trip(windows(all).into_iter().min()?),
+            },
             Cause::Simulator if self.actual.is_full => {
                 Some(text!("More entries would need too much memory. Snapshots keep the log short."))
             }
             Cause::Simulator => self.per_round_trip(MAX_UNCOMMITTED),
             Cause::Faults => self.outage().or_else(|| self.disruption()),
             Cause::Latency | Cause::Timers => {
-                self.outlasts_timeout(text!("The slowest round trip"), Timing::of(self.world).slowest_trip)
+                self.outlasts_timeout(text!("A round trip to a majority"), self.suspects().needed().round_trip())
             }
             Cause::Bandwidth => self.link_capacity(),
             _ => None,
         };
-        self.finding.causes.iter().filter_map(of_cause).collect()
+        let mut sentences: Vec<Text> = self.finding.causes.iter().filter_map(of_cause).collect();
+        sentences.dedup();
+        sentences
     }
 
     /// Says why faults stop the commits, where the state of the cluster shows it.
     fn outage(&self) -> Option<Text> {
         let world = self.world;
-        if !world.servers().iter().any(|server| server.runs() && trip_to_majority(world, server.id).is_some()) {
+        if Quorum::of(world, None).is_none() {
             return Some(text!("No server reaches a majority."));
         }
-        let timeouts = Timing::of(world).timeouts(world.settings());
+        let timeouts = self.suspects().timeouts();
         let awaits_timeout = self.actual.leader.is_none() && self.actual.figures.writes.elections == 0;
-        awaits_timeout.then(|| {
+        if awaits_timeout && has_stretched_timer(world) {
+            let timers = candidates(world).into_iter().filter_map(|id| world.server(id)?.election_timer());
+            let time = length(timers.map(|(_, due)| due).min()?);
+            return Some(text!("There is no leader, and the first election timer expires at {time}.", time));
+        }
+        (awaits_timeout && !lacks_candidate(world)).then(|| {
             text!(
                 "There is no leader, and followers wait {low} to {high} before they start an election.",
                 low = length(timeouts.start),
@@ -215,7 +258,7 @@ impl Reasons<'_> {
     }
 
     fn per_round_trip(&self, count: u64) -> Option<Text> {
-        let trip = self.actual.round_trip? + self.world.settings().all().fsync;
+        let trip = self.actual.round_trip? + self.suspects().needed().disk_write();
         let tenths = Time::seconds(10 * count).0.checked_div(trip.0)?;
         let measured = self.actual.figures.tenths_per_second;
         let rate = grouped((tenths + 5) / 10);
@@ -231,7 +274,7 @@ impl Reasons<'_> {
 
     fn link_capacity(&self) -> Option<Text> {
         let all = self.world.settings().all();
-        let bandwidth = u64::from(lowest_bandwidth(self.world)?);
+        let bandwidth = u64::from(self.suspects().parts(Cause::Bandwidth).bandwidth()?);
         let capacity = bandwidth / entry_bytes(all);
         if all.entry_size > 0 && capacity < all.load.into() {
             let size = size(&Change::EntrySize(all.entry_size));
@@ -247,7 +290,7 @@ impl Reasons<'_> {
     }
 
     fn outlasts_timeout(&self, work: Text, time: Time) -> Option<Text> {
-        let timeout = self.shortest_timeout();
+        let timeout = self.suspects().timeouts().start;
         (self.actual.figures.writes.elections > 0 && time > timeout).then(|| {
             text!(
                 "{work} takes {time}, but an election can start after {timeout}.",
@@ -258,23 +301,24 @@ impl Reasons<'_> {
         })
     }
 
-    fn shortest_timeout(&self) -> Time {
-        Timing::of(self.world).timeouts(self.world.settings()).start
-    }
-}
-
-/// Returns the condition of the replay that removes a cause.
-pub(super) fn without(cause: Cause) -> Text {
-    match cause {
-        Cause::Faults => text!("without faults"),
-        Cause::Rules => text!("with the correct rules"),
-        Cause::Loss => text!("without lost messages"),
-        Cause::Bandwidth => text!("with unlimited bandwidth"),
-        Cause::Disk => text!("with instant disks"),
-        Cause::Limits => text!("with unlimited pipelining"),
-        Cause::Timers => text!("with a longer election timeout"),
-        Cause::Latency => text!("with a fast network"),
-        Cause::Simulator | Cause::Unknown => Text::default(),
+    /// Returns the condition of the replay that removes a cause.
+    pub(super) fn without(&self, cause: Cause) -> Text {
+        match cause {
+            Cause::Faults => text!("without faults"),
+            Cause::Rules => text!("with the correct rules"),
+            Cause::Loss => text!("without lost messages"),
+            Cause::Bandwidth => text!("with unlimited bandwidth"),
+            Cause::Disk => text!("with instant disks"),
+            Cause::Limits => text!("with unlimited pipelining"),
+            Cause::Timers => match self.suspects().timer_flaw() {
+                Some(TimerFlaw::NoCandidate) => text!("with elections allowed"),
+                Some(TimerFlaw::Stretched) => text!("with restarted timers"),
+                Some(TimerFlaw::TooAlike) => text!("with a wider range of timeouts"),
+                _ => text!("with a longer election timeout"),
+            },
+            Cause::Latency => text!("with a fast network"),
+            Cause::Simulator | Cause::Unknown => Text::default(),
+        }
     }
 }
 

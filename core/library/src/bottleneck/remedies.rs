@@ -13,6 +13,7 @@ use raft_sim_scenario::units::length;
 use raft_sim_scenario::{Action, Change, Protocol, Replication, Scope, Set, Settings, Who, text};
 
 use super::faults::{self, Fault};
+use super::suspects::lacks_candidate;
 use super::timing::{
     Timing, entries_per_message, entry_bytes, everywhere, lowest_bandwidth, members, times, trip_to_majority, writes_in,
 };
@@ -36,12 +37,14 @@ pub(super) enum Subject {
     Mode,
     Batch,
     Window,
+    AdaptiveBatch,
     GroupCommit,
     LinkOrder,
     Heartbeat,
     LongerTimeout,
     ShorterTimeout,
     PreVote,
+    Elections,
     LogRepair,
     Leader,
     Latency,
@@ -63,6 +66,8 @@ impl Subject {
             Subject::Mode => text!("replication mode"),
             Subject::Batch => text!("batch size"),
             Subject::Window => text!("window size"),
+            Subject::AdaptiveBatch => text!("adaptive batching"),
+            Subject::Elections => text!("allowing elections"),
             Subject::GroupCommit => text!("group commit"),
             Subject::LinkOrder => text!("ordered links"),
             Subject::Heartbeat => text!("heartbeat interval"),
@@ -150,7 +155,9 @@ impl List<'_> {
         if all.replication == Replication::StopAndWait {
             return;
         }
-        let more_messages = larger(all.window, self.writes_per_commit(), MAX_WINDOW);
+        // A typed value can exceed the slider.
+        let max = if self.writes_per_commit() > MAX_WINDOW.into() { MAX_UNCOMMITTED as u32 } else { MAX_WINDOW };
+        let more_messages = larger(all.window, self.writes_per_commit(), max);
         let more_bytes = larger(all.window_bytes, 2 * self.writes_per_commit() * entry_bytes(all), MAX_BYTES);
         let can_fill_bytes = u64::from(all.window_bytes) < MAX_UNCOMMITTED * entry_bytes(all);
         let mut counts = vec![more_messages];
@@ -185,9 +192,15 @@ impl List<'_> {
             );
             self.set_both(Subject::Window, name, [Change::Window(more_messages), bytes]);
         }
+        if all.window > 1 && all.batch > 1 && self.writes_per_commit() > all.window.into() {
+            self.set(Subject::AdaptiveBatch, Subject::AdaptiveBatch.name().capital(), Change::AdaptiveBatch(true));
+        }
     }
 
     fn add_switches(&mut self) {
+        if lacks_candidate(self.world) {
+            self.set(Subject::Elections, text!("Allow elections"), Change::NeverLeads(false));
+        }
         self.set(Subject::LogRepair, Subject::LogRepair.name().capital(), Change::Backtrack(Backtrack::Term));
         if everywhere(self.world).any(has_disk_time) {
             self.set(Subject::GroupCommit, text!("Group commit"), GROUP_COMMIT);

@@ -51,6 +51,8 @@ pub struct Report {
     pub without_effect: Vec<Text>,
     /// The names of the changes whose experiments were cut short.
     pub not_measured: Vec<Text>,
+    /// The names of the changes that were not in effect when they were to be measured, such as a cancelled transfer.
+    pub not_in_effect: Vec<Text>,
     /// True if a limit of events ended an experiment.
     pub is_cut_short: bool,
     /// The number of events of all experiments.
@@ -86,6 +88,7 @@ impl Report {
             also_helpful: Vec::new(),
             without_effect: Vec::new(),
             not_measured: Vec::new(),
+            not_in_effect: Vec::new(),
             is_cut_short: false,
             events: 0,
         }

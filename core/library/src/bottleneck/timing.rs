@@ -7,6 +7,8 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::{Scoped, Settings};
 
+use super::quorum::Parts;
+
 /// The resolution of the series of writes.
 pub(super) const TICK: Time = Time::millis(100);
 
@@ -18,11 +20,11 @@ const ENTRY_OVERHEAD: u64 = 32;
 /// The approximate size of a command of the load without padding.
 const COMMAND_BYTES: u64 = 16;
 
-/// The durations of a cluster's work.
+/// The durations of a cluster's work. Only voters count.
 pub(super) struct Timing {
     ids: Vec<ServerId>,
     /// The longest round trip of any link.
-    pub(super) slowest_trip: Time,
+    slowest_trip: Time,
     /// The longest ordinary disk write.
     disk_write: Time,
     /// The time for which one message with entries occupies the narrowest link.
@@ -35,26 +37,41 @@ pub(super) struct Timing {
 
 impl Timing {
     pub(super) fn of(world: &World) -> Timing {
-        let ids: Vec<ServerId> = world.ids().collect();
+        let ids = members(world).all_voters();
         let pairs = ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to)));
         let trips = pairs.filter(|(from, to)| from < to).map(|(from, to)| round_trip(world.settings(), from, to));
         let slowest_trip = trips.max().unwrap_or_default();
-        let disk_write = everywhere(world).map(|it| it.fsync + it.fsync_jitter).max().unwrap_or_default();
-        let trip = world.leader().and_then(|leader| trip_to_majority(world, leader)).unwrap_or(slowest_trip);
-        let transmission = transmission(world, trip);
+        let disks = ids.iter().map(|id| world.settings().of_server(*id));
+        let disk_write = disks.map(|it| it.fsync + it.fsync_jitter).max().unwrap_or_default();
+        let needed = Parts::of_commits(world, world.leader());
+        let transmission = transmission(world, Parts::of_voters(world).bandwidth(), needed.round_trip());
         Timing {
             ids,
             slowest_trip,
             disk_write,
             transmission,
-            commit: trip + times(2, disk_write) + transmission,
+            commit: Timing::commit_over(world, &needed),
             stall: everywhere(world).map(|it| it.fsync_slow.max(it.latency_slow)).max().unwrap_or_default(),
         }
+    }
+
+    /// Returns the time from the sending of a batch to its commit over these disks and links.
+    pub(super) fn commit_over(world: &World, parts: &Parts) -> Time {
+        let trip = parts.round_trip();
+        trip + times(2, parts.disk_write()) + transmission(world, parts.bandwidth(), trip)
     }
 
     /// Returns the time in which a timeout expires, its candidate wins, and all followers hear from it.
     pub(super) fn election(&self, settings: &Scoped) -> Time {
         whole_ticks(self.timeouts(settings).end + times(2, self.slowest_trip) + times(6, self.disk_write))
+    }
+
+    /// Returns the time in which the quickest majority elects a leader.
+    pub(super) fn failover(world: &World) -> Time {
+        let needed = Parts::of_commits(world, None);
+        let quickest =
+            Timing { slowest_trip: needed.round_trip(), disk_write: needed.disk_write(), ..Timing::of(world) };
+        quickest.election(world.settings())
     }
 
     /// Returns the longest time for which a follower or a candidate can hear nothing although nothing fails.
@@ -106,12 +123,14 @@ pub(super) fn members(world: &World) -> &Membership {
 /// Returns the mean round trip from a server to the nearest majority; `None` if it reaches none.
 pub(super) fn trip_to_majority(world: &World, from: ServerId) -> Option<Time> {
     let voters = &members(world).voters;
-    let is_in_reach =
-        |to: ServerId| world.server(to).is_some_and(Server::runs) && !world.is_cut(from, to) && !world.is_cut(to, from);
     let trip = |to: ServerId| if to == from { Time::ZERO } else { mean_round_trip(world.settings(), from, to) };
-    let trips: Vec<Time> = voters.iter().copied().filter(|to| is_in_reach(*to)).map(trip).collect();
+    let trips: Vec<Time> = voters.iter().copied().filter(|to| is_in_reach(world, from, *to)).map(trip).collect();
     let is_enough = |limit: &Time| trips.iter().filter(|trip| *trip <= limit).count() > voters.len() / 2;
     trips.iter().copied().filter(is_enough).min()
+}
+
+pub(super) fn is_in_reach(world: &World, from: ServerId, to: ServerId) -> bool {
+    world.server(to).is_some_and(Server::runs) && !world.is_cut(from, to) && !world.is_cut(to, from)
 }
 
 /// Returns the approximate size of one write of the load on the wire.
@@ -138,7 +157,7 @@ fn round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
     (settings.latency(from, to).end + settings.latency(to, from).end).since(Time(2))
 }
 
-fn mean_round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
+pub(super) fn mean_round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
     let mean = |range: Range<Time>| Time(range.start.0.midpoint(range.end.0));
     mean(settings.latency(from, to)) + mean(settings.latency(to, from))
 }
@@ -165,8 +184,8 @@ fn entries_in(bytes: u32, settings: &Settings) -> u64 {
     (u64::from(bytes) / u64::from(settings.entry_size).max(COMMAND_BYTES)).max(1)
 }
 
-fn transmission(world: &World, round_trip: Time) -> Time {
-    let Some(bandwidth) = lowest_bandwidth(world).map(u64::from) else { return Time::ZERO };
+fn transmission(world: &World, bandwidth: Option<u32>, round_trip: Time) -> Time {
+    let Some(bandwidth) = bandwidth.map(u64::from) else { return Time::ZERO };
     let all = world.settings().all();
     let entry = entry_bytes(all);
     let is_saturated = entry * u64::from(all.load) >= bandwidth;
@@ -194,4 +213,10 @@ fn round_up(time: Time) -> Time {
 /// Returns true if lost messages or rare stalls make one period differ from the next.
 pub(super) fn depends_on_chance(world: &World) -> bool {
     everywhere(world).any(|it| it.loss_percent > 0 || it.fsync_slow + it.latency_slow > Time::ZERO)
+}
+
+/// Returns true if a message for each write and server would take an experiment near its limit of events.
+pub(super) fn is_busy(world: &World) -> bool {
+    const MAX_COPIES_PER_SECOND: usize = 100_000;
+    world.settings().all().load as usize * world.servers().len() > MAX_COPIES_PER_SECOND
 }

@@ -1,7 +1,8 @@
 //! The period that an answer explains, and its replay.
 //!
 //! It is the later half of the time since the load or a setting last changed. A young run first plays on. If a fault of
-//! the last second costs writes, it is the second after that fault.
+//! the last second costs writes, it is the second after that fault. If writes are still missing when the cluster has had
+//! time to get over its last fault, it begins then.
 
 use std::ops::Range;
 
@@ -12,7 +13,8 @@ use raft_sim_scenario::{Action, Change};
 use super::experiment::{Outcome, Plan};
 use super::faults::{Fault, is_repair};
 use super::lab::{Lab, Need};
-use super::timing::{TICK, Timing, complete_ticks, time_of_writes, times, whole_ticks};
+use super::quorum::Quorum;
+use super::timing::{TICK, Timing, complete_ticks, established_leader, time_of_writes, times, whole_ticks};
 use crate::throughput::has_outage;
 
 const SECOND: Time = Time::seconds(1);
@@ -36,6 +38,7 @@ const WRITES_WITH_STALLS: u64 = 2_000;
 const MAX_WRITES_FOR_ELECTIONS: u64 = 10_000;
 
 /// The period that an answer explains.
+#[derive(Clone)]
 pub(super) struct Window {
     pub(super) period: Range<Time>,
     /// The time at which its replays branch off.
@@ -79,7 +82,8 @@ impl Window {
         {
             let start = whole_ticks(fault.time);
             let fresh = Window::over(lab, start..start + SECOND)?;
-            // A higher latency alone also moves some commits out of this second.
+            // A fault costs writes if they fail or pile up. Fewer commits prove nothing, because a higher latency also
+            // moves some out of this second.
             let costs_writes = fresh.actual.as_ref().is_some_and(|it| {
                 let writes = &it.figures.writes;
                 has_outage(writes) || it.figures.latency.median().is_none() || writes.committed < writes.waiting
@@ -89,7 +93,29 @@ impl Window {
                 return Ok(fresh);
             }
         }
+        if shortfall(&usual) > 0
+            && let Some(period) = usual.after_failover(lab)
+        {
+            let later = Window::over(lab, period)?;
+            if 2 * shortfall(&later) > shortfall(&usual) {
+                return Ok(Window { origin: later.origin.min(usual.origin), ..later });
+            }
+        }
         Ok(usual)
+    }
+
+    /// Returns a later period if this one has a failover that should be over by now.
+    fn after_failover(&self, lab: &Lab) -> Option<Range<Time>> {
+        let world = lab.present().world();
+        let mut start = settled_at(lab);
+        if start == Time::ZERO || start > world.now() || Quorum::of(world, None).is_none() {
+            return None;
+        }
+        if established_leader(world).is_none() {
+            // The replay with other timers needs time for its election, too.
+            start = start + whole_ticks(Timing::of(world).generous_timeout(world.settings()).end);
+        }
+        (start > self.period.start).then(|| start..self.period.end.max(start + shortest(world).max(times(2, SECOND))))
     }
 
     fn over(lab: &Lab, period: Range<Time>) -> Result<Window, Need> {
@@ -128,6 +154,13 @@ impl Window {
 /// Returns the earliest time that a window or its replay can need.
 pub(super) fn horizon(world: &World) -> Time {
     complete_ticks(world.now().since(times(2, longest(world)) + time_for_elections(world) + SECOND))
+}
+
+/// Returns the time by which an election after the last fault or repair should be over; zero without any.
+pub(super) fn settled_at(lab: &Lab) -> Time {
+    let world = lab.present().world();
+    let last = lab.past.actions_since(lab.past.horizon).iter().rfind(|it| it.fault.is_some() || is_repair(&it.action));
+    last.map_or(Time::ZERO, |it| whole_ticks(it.time) + Timing::failover(world))
 }
 
 /// Returns the shortest period that gives lasting figures.

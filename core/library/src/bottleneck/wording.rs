@@ -11,7 +11,7 @@ use super::causes::{Finding, Symptom};
 use super::experiment::Outcome;
 use super::factors::Cause;
 use super::figures::{Figures, Latency};
-use super::reasons::{Reasons, without};
+use super::reasons::Reasons;
 use super::report::{Diagnosis, Report};
 use super::window::Window;
 use crate::throughput::has_outage;
@@ -94,7 +94,7 @@ impl Wording<'_> {
         {
             sentences.push(text!("The p99 latency of this run is {time}.", time = length(p99)));
         }
-        if figures.has_disk_backlog {
+        if figures.has_disk_backlog && self.reasons().suspects().needed().has_overloaded_disk() {
             sentences.push(Warning::DiskBacklog.text());
         }
         if finding.is_incomplete {
@@ -168,7 +168,7 @@ impl Wording<'_> {
         };
         let mut sentences = Vec::new();
         for alike in alone.chunk_by(has_same_result) {
-            let conditions = alike.iter().map(|(cause, _)| without(*cause));
+            let conditions = alike.iter().map(|(cause, _)| self.reasons().without(*cause));
             let either = conditions.reduce(|condition, other| text!("{condition} or {other}", condition, other));
             sentences.push(sentence(either.unwrap_or_default(), alike[0].1));
         }
@@ -272,6 +272,13 @@ impl Report {
         if !self.not_measured.is_empty() {
             let changes = Text::list(&self.not_measured);
             notes.push(text!("Not measured, because the runs have too many events: {changes}.", changes));
+        }
+        if !self.not_in_effect.is_empty() {
+            let changes = Text::list(&self.not_in_effect);
+            notes.push(text!(
+                "Not measured, because the change did not take effect or did not last: {changes}.",
+                changes
+            ));
         }
         Text::sentences(notes)
     }
