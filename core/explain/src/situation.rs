@@ -6,18 +6,20 @@
 
 mod cluster;
 mod elections;
+mod given_up;
 mod load;
 mod members;
 mod replication;
 mod waiting;
 
 use alloc::borrow::ToOwned;
+use alloc::vec::Vec;
 
 use raft_core::{Note, Time};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::run::Run;
-use raft_sim_scenario::text::Text;
+use raft_sim_scenario::text::{Form, Text};
 use raft_sim_scenario::{Action, Remark, Trigger};
 
 pub use cluster::Cluster;
@@ -59,6 +61,16 @@ impl Caption {
     pub fn continues(&self, earlier: &Caption) -> bool {
         self.situation == earlier.situation && (self.situation == Situation::Measured || self.text == earlier.text)
     }
+
+    fn with(self, remark: Option<Text>) -> Caption {
+        let Some(remark) = remark else { return self };
+        let mut sentences = match self.text.form() {
+            Form::Sentences(all) => all.to_vec(),
+            _ => Vec::from([self.text]),
+        };
+        sentences.push(remark);
+        Caption { text: Text::sentences(sentences), ..self }
+    }
 }
 
 impl Situation {
@@ -85,8 +97,13 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
         return caption;
     }
     match cluster.leader_or_caption() {
-        Ok(leader) => cluster.replication(leader, past),
-        Err(caption) => caption,
+        Ok(leader) => {
+            let recent: Vec<&Record> = past.take(replication::RECENT).collect();
+            let caption = cluster.replication(leader, recent.iter().copied());
+            let has_room = matches!(caption.situation, Situation::Calm | Situation::Measured);
+            caption.with(cluster.cancelled_transfer(leader, &recent).filter(|_| has_room))
+        }
+        Err(caption) => caption.with(cluster.exhausted_client()),
     }
 }
 

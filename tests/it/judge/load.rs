@@ -8,7 +8,15 @@ use super::observed::Observed;
 use super::sentence::Sentence;
 
 /// Runs with these captions: the settings and steps, and a part of the last caption.
-pub const RUNS: [(&str, &str); 10] = [
+pub const RUNS: [(&str, &str); 12] = [
+    (
+        "set load 300/s\nat 0ms timeout S1\nat 500ms set latency 70ms\nat 1s transfer to S2\nat 2s",
+        "S1 has cancelled the transfer: S2 did not take over within the election timeout of 150 ms.",
+    ),
+    (
+        "set election-timeout 10s..20s\nat 0ms timeout S1\nat 1s crash S1\nwrite x=1\nat 9s",
+        "C1 has given up after 20 attempts",
+    ),
     ("set load 20/s\nat 0ms timeout S1\nat 1500ms", "keeps up with 20 writes"),
     ("set load 100/s\nset batch 1\nat 0ms timeout S1\nat 1500ms", "commits 50 of 100 writes per second, and"),
     ("set load 100/s\nset batch 1\nat 0ms timeout S1\nat 1s set batch 64\nat 2s", "while 100 are offered"),

@@ -67,6 +67,19 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         )
     };
     Some(match s.kind() {
+        // Attempts that were given up.
+        "{leader} has cancelled the transfer: {server} did not take over within the election timeout of {time}." => {
+            view()?.transfer.is_none() && s.server("server") != s.server("leader")
+        }
+        "{client} has given up after {count} attempts, before a leader was elected." => {
+            let mut calls = world.clients().iter().filter_map(|client| client.last_call());
+            nobody_leads
+                && calls.any(|call| {
+                    s.count("count") == Some(call.tries as usize)
+                        && matches!(call.result, Some((_, Verdict::Failed | Verdict::Unknown)))
+                })
+        }
+
         // Majorities.
         "All servers are down." => !world.servers().iter().any(Server::is_up),
         "No server that is up has a configuration, so none starts an election." => {

@@ -18,7 +18,7 @@ use super::cluster::{Link, configuration};
 use super::{Caption, Cluster};
 
 /// The number of entries at the end of a log, and of the latest records, that a caption looks at.
-const RECENT: usize = 64;
+pub(super) const RECENT: usize = 64;
 
 /// The number of missing committed entries from which a follower is behind. The slowest one often lacks one.
 const BEHIND: u64 = 2;
