@@ -428,7 +428,8 @@ fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, before_time: &
 
 /// Returns the error after an action for one server. If another server follows, the error says how to write it.
 fn repeated(statement: &Statement<action::Parse>, mut line: Line<'_>, error: ParseError) -> ParseError {
-    let takes_one = matches!(statement.parse, action::Parse::Who(_) | action::Parse::Each(_) | action::Parse::EachOrClient(..));
+    let takes_one =
+        matches!(statement.parse, action::Parse::Who(_) | action::Parse::Each(_) | action::Parse::EachOrClient(..));
     // The completion asks for the words that are possible at the cursor: none.
     let is_word = line.peek().is_some_and(|word| word.text != CURSOR);
     if takes_one && is_word && line.who().is_ok() {

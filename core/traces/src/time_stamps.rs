@@ -144,7 +144,11 @@ pub(crate) fn behind_stamp(line: &str) -> Option<&str> {
 
 /// Returns the time that journald writes as microseconds since 1970.
 pub(crate) fn of_journal(micros: &str) -> Option<TimeStamp> {
-    micros.parse().ok().filter(|micros| (0..100_000 * DAY).contains(micros)).map(|micros| TimeStamp { at: Moment(micros), exact: 1, offset: Some(0) })
+    micros.parse().ok().filter(|micros| (0..100_000 * DAY).contains(micros)).map(|micros| TimeStamp {
+        at: Moment(micros),
+        exact: 1,
+        offset: Some(0),
+    })
 }
 
 #[derive(Clone, Copy)]

@@ -1,6 +1,8 @@
 //! The warnings about steps that are valid, but name a key or a kind of message that the run never has.
 
-use raft_sim_scenario::{Action, Change, MessageKind, Parsed, Predicate, Reads, Replication, Scenario, Select, Trigger};
+use raft_sim_scenario::{
+    Action, Change, MessageKind, Parsed, Predicate, Reads, Replication, Scenario, Select, Trigger,
+};
 
 use super::Warning;
 

@@ -87,7 +87,8 @@ mod tests {
         let client = ClientId(2);
         for (answered_try, missed) in [(1, None), (2, Some(Index(2)))] {
             let mut fresh = Freshness::default();
-            let write = Request { client: Some(ClientId(1)), serial: 1, operation: operation.clone(), sessions: Sessions::All };
+            let write =
+                Request { client: Some(ClientId(1)), serial: 1, operation: operation.clone(), sessions: Sessions::All };
             fresh.applied(&write, Index(2));
             fresh.asks(client, 1, &read);
             fresh.answers(AttemptId { client, tries: 1, serial: 1 }, &key, Index(1));

@@ -24,8 +24,8 @@ use self::history::History;
 use self::overwritten::LogEnds;
 use super::lemmas::{BrokenLemma, Lemmas};
 use super::read_freshness::Freshness;
-use crate::world::proposals::AttemptId;
 use crate::world::kv_store::{ClientId, Request};
+use crate::world::proposals::AttemptId;
 pub use raft_sim_scenario::property::SafetyProperty;
 
 /// A violation of a safety property: two conflicting facts.

@@ -121,7 +121,16 @@ pub enum Verdict {
 impl Attempt {
     pub(crate) fn first(wish: Wish, asked: ServerId) -> Attempt {
         let timeout = (Time::ZERO, 0);
-        Attempt { wish, asked, tries: 0, maybe: false, open: false, max_tries: MOST_ATTEMPTS, tries_before_retry: 0, timeout }
+        Attempt {
+            wish,
+            asked,
+            tries: 0,
+            maybe: false,
+            open: false,
+            max_tries: MOST_ATTEMPTS,
+            tries_before_retry: 0,
+            timeout,
+        }
     }
 }
 

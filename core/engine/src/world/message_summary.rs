@@ -52,7 +52,7 @@ impl MessageSummary {
     fn new(term: Term, last: Position, entries: usize) -> MessageSummary {
         MessageSummary {
             term_or_serial: saturating_u32(term.0),
- is_request: false,
+            is_request: false,
             last_term: saturating_u32(last.term.0),
             last_index: saturating_u32(last.index.0),
             entries: entries.try_into().unwrap_or(u16::MAX),

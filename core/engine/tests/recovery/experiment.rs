@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::client::Verdict;
+use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::kv_store::Outcome;
-use raft_sim_scenario::settings::Setting;
 use raft_sim_engine::world::run::Run;
+use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::{Scenario, parse};
 
 use crate::cluster::SECOND;

@@ -83,10 +83,7 @@ fn questions_to_the_reader() {
     check_action("ask text \"Why S1?\"", text(""));
     check_action("ask text \"Why S1?\" = Its \"timer\" = 0 # first", text("Its \"timer\" = 0 # first"));
     check_mistake("ask text \"Why S1?\" =", "2:28: a text is missing");
-    check_mistake(
-        "ask text \"Why S1?\" S1 (S2)",
-        "2:27: \"S1\" is unexpected here: end the line before it",
-    );
+    check_mistake("ask text \"Why S1?\" S1 (S2)", "2:27: \"S1\" is unexpected here: end the line before it");
     check_mistake(
         &alloc::format!("ask text \"Why?\" = {}", "x".repeat(2_001)),
         "2:26: this text is too long: at most 2000 characters are allowed",
