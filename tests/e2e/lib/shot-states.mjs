@@ -177,7 +177,6 @@ export const STATES = {
   "sandbox-chinese": { stored: ["panel"], query: CHINESE, hash: SPLIT },
   "sandbox-projector": { screens: DESKTOP, query: "?theme=projector", hash: CRASH },
   "sandbox-code": PROGRAM_STATES.code,
-  "sandbox-recording": PROGRAM_STATES.recording,
 
   "dialog-share": { hash: "#demo=figure-8&stop=4", prepare: fixPublicUrl, act: press("s") },
   "dialog-help": { act: press("?") },
