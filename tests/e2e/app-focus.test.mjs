@@ -17,7 +17,7 @@ const SPLIT = `#text=${encodeURIComponent("raft 1\nat 0ms timeout S1\nat 50ms is
 
 const control = (page, name) => button(page, name).or(link(page, name)).first();
 
-/** Each case presses Enter on its controls. The focus ends on the control `returnsTo`, or else in the main region. */
+/** Each case presses Enter on its controls. The focus ends on the control `returnsTo`, or else in the `region`. */
 const CASES = [
   { hash: "", controls: [/^Play ./] },
   { hash: "#level=anyone", controls: ["Leave the game"] },
@@ -26,12 +26,12 @@ const CASES = [
   { hash: SPLIT, firstKey: ";", controls: ["End the presentation"] },
   { hash: SPLIT, controls: ["Raft Playground"] },
   { hash: SPLIT, controls: ["Partition …", "Heal all links"], returnsTo: "Partition …" },
-  { hash: STORY, query: "?embed=1&poster=0", controls: [/^S3 /, /^Crash/] },
+  { hash: SPLIT, query: "?embed=1&poster=0&controls=all", controls: ["Crash leader"], region: ".bar" },
   { hash: SPLIT, controls: ["Help", "What is simulated"], lastKey: "Escape", returnsTo: "Help" },
   { hash: SPLIT, controls: ["Share", "Save in this browser"], lastKey: "Escape", returnsTo: "Share" },
 ];
 
-for (const { firstKey, controls, lastKey, returnsTo, ...place } of CASES) {
+for (const { firstKey, controls, lastKey, returnsTo, region = "main", ...place } of CASES) {
   test(`the focus stays after ${controls.join(", ")}`, async (t) => {
     const page = await openPage(t, { ...place, reducedMotion: "reduce" });
     if (firstKey) await page.keyboard.press(firstKey);
@@ -42,7 +42,7 @@ for (const { firstKey, controls, lastKey, returnsTo, ...place } of CASES) {
     if (lastKey) await page.keyboard.press(lastKey);
     await settled(page);
     assert.deepEqual(await screenFaults(page), []);
-    const expected = returnsTo ? control(page, returnsTo) : page.getByRole("main");
+    const expected = returnsTo ? control(page, returnsTo) : page.locator(region);
     assert.ok(await expected.evaluate((element) => element.matches(":focus-within")), `${expected} has no focus`);
   });
 }

@@ -181,6 +181,8 @@ test("with 15 servers, a card changes neither the places nor the scale of clicks
   await closeCard(page);
   await assertUnmoved(page, SERVERS, servers, "closing it");
   // Clicks are converted with this scale, so it must be the one on the screen.
-  const error = await page.locator(".picture").evaluate((svg) => (svg.dataset.scale ?? 1000) * svg.getScreenCTM().a - 1000);
+  const error = await page
+    .locator(".picture")
+    .evaluate((svg) => (svg.dataset.scale ?? 1000) * svg.getScreenCTM().a - 1000);
   assert.ok(Math.abs(error) < 5, `the scale is wrong by ${error} ‰`);
 });

@@ -62,7 +62,8 @@ pub fn EditorBar(editor: Editor) -> impl IntoView {
             {link}
             <button on:click=move |_| download(&field.text())>{t(texts::DOWNLOAD)}</button>
             <label class="button">
-                <input type="file" accept=".raft,text/plain" on:change=on_file(move |file| open(editor, file)) />
+                // With `accept`, iOS greys out the files whose ending it does not know.
+                <input type="file" on:change=on_file(move |file| open(editor, file)) />
                 {t(texts::OPEN)}
             </label>
         </div>

@@ -172,11 +172,7 @@ fn ProgramBar() -> impl IntoView {
             <CompareButton />
             <button on:click=move |_| script::save(page)>{t(texts::SAVE)}</button>
             <label class="button">
-                <input
-                    type="file"
-                    accept=".mjs,.js,text/javascript"
-                    on:change=on_file(move |file| script::open(page, file))
-                />
+                <input type="file" on:change=on_file(move |file| script::open(page, file)) />
                 {t(texts::OPEN)}
             </label>
             <button on:click=move |_| script::replace(page, None)>{t(texts::ANEW)}</button>
