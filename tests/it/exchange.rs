@@ -225,3 +225,40 @@ fn a_message_beyond_the_limit_of_the_replay_has_only_its_fields() {
     assert_eq!((leg.fate, leg.end, leg.next), (Fate::Unknown, None, None));
     assert_eq!(leg.ended, leg.sent);
 }
+
+#[test]
+fn a_refusing_reply_gives_its_reason_before_it_arrives() {
+    for (logs, millis, kind, reason) in [
+        (
+            "start S3 term 0",
+            35,
+            MessageKind::AppendReply,
+            "S3 refuses: its log ends at index 0, before prevLogIndex 1.",
+        ),
+        (
+            "start S3 term 1 log 1",
+            35,
+            MessageKind::AppendReply,
+            "its entry at prevLogIndex 1 does not have prevLogTerm",
+        ),
+        ("start S3 term 2 log 2 2", 15, MessageKind::VoteReply, "The log of S3 was more up to date"),
+    ] {
+        let timeline = &mut run(&format!("start S1 term 2 log 2\n{logs}"), "");
+        check_says(&click(timeline, millis, kind, 1).sent, &[reason]);
+    }
+    let timeline = &mut run("", "at 75ms timeout S3");
+    check_says(&click(timeline, 82, MessageKind::AppendReply, 1).sent, &["S3 refuses: it is already in term 2."]);
+}
+
+#[test]
+fn a_follower_that_catches_up_shows_the_minimum_and_answers_a_snapshot() {
+    let behind = "crash S3\nat 50ms write x=1\nwrite x=2\nat 200ms restart S3";
+    let request = click(&mut run("set batch 1", behind), 225, MessageKind::Append, 3);
+    check_says(
+        &request.ended,
+        &["From 0 to 1. That is the minimum of leaderCommit (3) and the request's last index (1)."],
+    );
+    let timeline = &mut run("", &format!("{behind}\nsnapshot S1"));
+    let snapshot = click(timeline, 225, MessageKind::Snapshot, 3);
+    assert_eq!(go_on(timeline, &snapshot).sent.name, "InstallSnapshot reply");
+}

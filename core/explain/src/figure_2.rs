@@ -33,6 +33,7 @@ pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
     if let Parcel::Raft(envelope) = &flight.parcel {
         card.term = envelope.term;
         if world.protocol() == Protocol::Raft {
+            card.notes.extend(replies::refusal(world, envelope));
             mark_additions(&mut card, &envelope.message);
         }
     }
@@ -43,6 +44,9 @@ pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
 fn mark_additions(card: &mut MessageFacts, message: &Message) {
     let note = match message {
         Message::AppendEntries { .. } | Message::RequestVote { .. } | Message::RequestVoteReply { .. } => return,
+        Message::AppendAccepted { round: 0, .. } => {
+            text!("* Not in Figure 13: the follower acknowledges a whole snapshot like entries.")
+        }
         Message::AppendAccepted { .. } => text!("* Not in Figure 2: it says which entries this acknowledges."),
         Message::AppendRefused { .. } => {
             text!("* Not in Figure 2: the hint is the last entry that can match, and lastIndex ends the log.")

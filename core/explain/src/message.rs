@@ -51,6 +51,8 @@ fn name_of_rpc(message: &Message) -> Option<Text> {
         Message::RequestPreVote { .. } => Text::verbatim("PreVote"),
         Message::PreVoteReply { .. } => reply("PreVote"),
         Message::AppendEntries { .. } => Text::verbatim("AppendEntries"),
+        // A follower acknowledges a complete snapshot like entries, but without a round of heartbeats.
+        Message::PieceAccepted { .. } | Message::AppendAccepted { round: 0, .. } => reply("InstallSnapshot"),
         Message::AppendAccepted { .. } | Message::AppendRefused { .. } => reply("AppendEntries"),
         Message::InstallSnapshot { .. } => Text::verbatim("InstallSnapshot"),
         _ => return None,

@@ -2,7 +2,8 @@
 
 use alloc::vec;
 
-use raft_core::{Index, Message, Node, NotYet, Note, Progress, RoleName, ServerId, State, VoteRefusal};
+use raft_core::{Envelope, Index, Message, Node, NotYet, Note, Progress, RoleName, ServerId, State, VoteRefusal};
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text::Text;
@@ -37,6 +38,8 @@ impl Arrival<'_> {
         let rules = ["majority", "joint-majority", "counts-vote", "election-config"];
         let majority = self.check(text!("Are the votes a majority?"), facts, wins, &rules);
         card.checks = in_order(vec![self.same_term(), self.has_role(RoleName::Candidate), granted, majority]);
+        // The check repeats the reason of a refusal, if the candidate gets that far.
+        card.notes.retain(|note| !card.checks.iter().any(|check| check.answer.ends_with(note.as_str())));
         card.verdict =
             if wins { text!("{server} is the leader of term {term}.", server, term) } else { self.role_after() };
     }
@@ -48,7 +51,7 @@ impl Arrival<'_> {
         let mut success =
             self.check(text!("Is success true?"), facts, is_success || commits, &["match-after-rejection"]);
         let (index, facts) = self.copies().unwrap_or((Index(0), answered(false, self.unchanged_commit())));
-        let question = text!("Does a majority have a new entry of this term?");
+        let question = text!("Does a majority of matchIndex reach a new entry of this term?");
         let rules = ["majority", "joint-majority", "counts-for-commit"];
         let mut majority = self.check(question, facts, commits, &rules);
         // A broken rule commits although the answer is no.
@@ -218,6 +221,36 @@ impl Arrival<'_> {
             _ => text!("{server} does not use this reply.", server),
         })
     }
+}
+
+/// Returns the reason of a reply that refuses, as far as the reply itself shows it.
+pub(super) fn refusal(world: &World, reply: &Envelope) -> Option<Text> {
+    let server = reply.from;
+    let has_changed_rules = !world.bugs().is_empty() || !world.edited_rules().is_empty();
+    Some(match reply.message {
+        Message::PreVoteReply { refused: Some(VoteRefusal::StaleTerm { ours, .. }), .. } => {
+            text!("{server} refuses: it is already in term {term}.", server, term = ours)
+        }
+        Message::RequestVoteReply { refused } | Message::PreVoteReply { refused, .. } => {
+            refusal_in_words(server, refused?)
+        }
+        // Only the reply to an outdated leader has no round.
+        Message::AppendRefused { round: 0, .. } => {
+            text!("{server} refuses: it is already in term {term}.", server, term = reply.term)
+        }
+        Message::AppendRefused { previous, last, .. } if last < previous => {
+            text!(
+                "{server} refuses: its log ends at index {last}, before prevLogIndex {previous}.",
+                server,
+                last,
+                previous
+            )
+        }
+        Message::AppendRefused { previous, hint, .. } if hint.index < previous || !has_changed_rules => {
+            text!("{server} refuses: its entry at prevLogIndex {previous} does not have prevLogTerm.", server, previous)
+        }
+        _ => return None,
+    })
 }
 
 fn refusal_in_words(voter: ServerId, reason: VoteRefusal) -> Text {

@@ -42,7 +42,8 @@ impl Arrival<'_> {
             ),
             None => text!("Nothing is deleted."),
         };
-        let mut conflicts = self.check(text!("Delete conflicting entries"), facts, true, &["conflicts"]);
+        let mut conflicts =
+            self.check(text!("Delete a conflicting entry and all that follow it"), facts, true, &["conflicts"]);
         let stored =
             self.note(|note| if let Note::Stores { first, last } = *note { Some(entries(first, last)) } else { None });
         let facts = match stored {
@@ -55,7 +56,22 @@ impl Arrival<'_> {
         };
         let append = self.check(text!("Append new entries"), facts, true, &[]);
         let (before, after) = (self.before.brief().commit, self.after.brief().commit);
+        let last_new = Index(previous.index.0 + carried.len() as u64);
         let facts = match before == after {
+            // A broken rule takes no minimum.
+            false if after == leader_commit.min(last_new) => text!(
+                "From {before} to {after}. That is the minimum of leaderCommit ({leader_commit}) and the request's last index ({last_new}).",
+                before,
+                after,
+                leader_commit,
+                last_new
+            ),
+            true if leader_commit > before && last_new <= before => text!(
+                "It stays {before}. leaderCommit is {leader_commit}, but this request reaches only index {last_new}.",
+                before,
+                leader_commit,
+                last_new
+            ),
             true => text!("It stays {before}. leaderCommit is {leader_commit}.", before, leader_commit),
             false => text!("From {before} to {after}. leaderCommit is {leader_commit}.", before, after, leader_commit),
         };

@@ -15,6 +15,7 @@ pub struct Glyph(&'static str);
 pub const YES: Glyph = Glyph("m-4.5 .5l3 3l6-7");
 pub const SMALL_YES: Glyph = Glyph("m-3.3 .4l2.2 2.2l4.4-5.2");
 pub const NO: Glyph = Glyph("m-3.7-3.7l7.4 7.4m0-7.4l-7.4 7.4");
+pub const BARRED: Glyph = Glyph("m-4.2 4.2a6 6 0 0 1 8.4-8.4a6 6 0 0 1-8.4 8.4l8.4-8.4");
 pub const LARGE_NO: Glyph = Glyph("m-6-6l12 12m0-12l-12 12");
 pub const ASK: Glyph = Glyph("m-3-2.6c0-3.6 6-3.6 6 0c0 2-3 2-3 4.2m0 3.4h.01");
 pub const PAUSE: Glyph = Glyph("m-2.5-4v8m5-8v8");

@@ -8,7 +8,7 @@ use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
 use super::columns::{Fold, Grid};
-use super::glyphs::{MORE, NEXT, NO, YES};
+use super::glyphs::{BARRED, MORE, NEXT, YES};
 use super::{Layer, Sheet, entries, removed, snapshots, terms};
 use crate::caption::Caption;
 use crate::geometry::{Point, Rect, draw as add_steps, path, point};
@@ -279,8 +279,9 @@ fn deciding(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Option<
     let corner = point(area.left, area.top);
     Some([
         Shape::plate(area, 10.0).named("deciding").lined(Pen::new(Colour::Ink, 2.5)).into(),
-        Shape::plate(Rect::around(corner, 16.0, 16.0), 8.0).filled(Colour::Ink).into(),
-        if entry.passes { YES } else { NO }.lined(corner, Colour::On, 1.8),
+        Shape::plate(Rect::around(corner, 16.0, 16.0), 8.0).filled(Colour::Card).into(),
+        // A cross at a corner would look like a button that removes the entry.
+        if entry.passes { YES } else { BARRED }.lined(corner, Colour::Ink, 1.8),
     ])
 }
 
