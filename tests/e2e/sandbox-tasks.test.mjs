@@ -79,7 +79,7 @@ const TASKS = {
     await caption(page, "both lead");
     await speed(page, "auto");
     await press("Heal links");
-    await caption(page, "S3 has overwritten its log from entry 2 on");
+    await caption(page, "S3 has lost x=1, which was never confirmed");
     const logs = (await state(page)).servers.map(({ log }) => JSON.stringify(log));
     assert.equal(logs[2], logs[0]);
   },

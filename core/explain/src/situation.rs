@@ -9,6 +9,7 @@ mod elections;
 mod given_up;
 mod load;
 mod members;
+mod outcomes;
 mod replication;
 mod waiting;
 
@@ -23,6 +24,9 @@ use raft_sim_scenario::text::{Form, Text};
 use raft_sim_scenario::{Action, Remark, Trigger};
 
 pub use cluster::Cluster;
+
+/// The number of entries at the end of a log, and of the latest records, that a caption looks at.
+const RECENT: usize = 64;
 
 /// The caption of a moment.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -96,10 +100,10 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
     if let Some(caption) = cluster.repeated_elections() {
         return caption;
     }
-    match cluster.leader_or_caption() {
+    let recent = Vec::from_iter(past.take(RECENT));
+    match cluster.leader_or_caption(&recent) {
         Ok(leader) => {
-            let recent: Vec<&Record> = past.take(replication::RECENT).collect();
-            let caption = cluster.replication(leader, recent.iter().copied());
+            let caption = cluster.replication(leader, &recent);
             let has_room = matches!(caption.situation, Situation::Calm | Situation::Measured);
             caption.with(cluster.cancelled_transfer(leader, &recent).filter(|_| has_room))
         }

@@ -37,6 +37,27 @@ const WAITING: &str = "raft 1\nservers 5\nclients 2\nat 0ms timeout S3\nat 100ms
     at 700ms write x=2\nat 701ms write x=3 by C2\nat 1500ms write x=4\nread x by C2\n\
     at 1700ms isolate S3\nwrite x=5 to S3\nat 3s heal\nat 3100ms mark end";
 
+/// Experiments in the sandbox while S3 leads, each with the captions that tell its outcome. The last one ends the run.
+const EXPERIMENTS: [(&str, &[&str]); 4] = [
+    (
+        "partition S1 S3 | S2 S4 S5\nwrite x=1\nat 1200ms",
+        &[
+            "so C1 retries on the other side",
+            "S3 could not commit x=1. C1 retried on the other side, where S4 saved it.",
+        ],
+    ),
+    ("isolate S5\nwrite x=1\nat 1300ms heal\nat 1450ms", &["S5's higher term has deposed S3, but S5's log is too old"]),
+    ("isolate S3\nwrite x=1 to S3\nat 1300ms heal\nat 2s", &["S3 has lost x=1, which was never confirmed"]),
+    (
+        "crash S1\nwrite x=1\nwrite x=2\nwrite x=3\nat 890ms crash S3\nrestart S1\ntimeout S1\nwhen leader",
+        &["S1 has too few votes: its log is too old to win.", "C1 asks S3, which is down."],
+    ),
+];
+
+fn experiment(steps: &str) -> Scenario {
+    parse(&format!("raft 1\nseed 3\nat 270ms {steps} mark end")).unwrap().scenario
+}
+
 /// Returns true for a file with captions or short sentences.
 pub fn is_source(path: &str) -> bool {
     ["/situation/", "/narration/brief.rs", "/narration/headlines.rs"].iter().any(|part| path.contains(part))
@@ -190,6 +211,7 @@ fn no_caption_is_false_in_runs_that_have_each_kind_of_caption() {
     let mut judge = Judge::default();
     let shipped = [SHIPPED, BROKEN, EXERCISES, FIXES, RULES].into_iter().flatten();
     let shipped = shipped.map(|shipped| shipped.text).chain([WAITING]).map(|text| parse(text).unwrap().scenario);
+    let shipped = shipped.chain(EXPERIMENTS.map(|(steps, _)| experiment(steps)));
     for scenario in shipped.chain(former_mistakes().into_iter().map(|(scenario, ..)| scenario)) {
         Played::to_end(&scenario, |played| judge.caption(played, &scenario));
     }
@@ -284,6 +306,23 @@ fn each_former_caption_is_found_false_and_has_a_true_one_in_its_place() {
         let played = Played::to_end(&scenario, |_| {});
         assert_eq!(played.holds(&former), Some(false), "{former}");
         assert_eq!(played.caption(), right);
+    }
+}
+
+#[test]
+fn a_caption_tells_the_outcome_of_an_experiment() {
+    for (steps, expected) in EXPERIMENTS {
+        let scenario = experiment(steps);
+        let mut judge = Judge::default();
+        let mut said = Vec::new();
+        Played::to_end(&scenario, |played| {
+            judge.caption(played, &scenario);
+            said.push(played.caption().to_string());
+        });
+        judge.must_be_silent();
+        said.dedup();
+        assert!(expected.iter().all(|part| said.iter().any(|caption| caption.contains(part))), "{said:#?}");
+        assert!(said.last().unwrap().contains(expected.last().unwrap()), "{said:#?}");
     }
 }
 

@@ -5,12 +5,12 @@
 use std::collections::BTreeSet;
 
 use raft_core::RoleName::{Candidate, PreCandidate};
-use raft_core::{Index, Membership, Payload, RuleSet, ServerId, State, Term};
+use raft_core::{Index, Membership, Payload, Position, RuleSet, ServerId, State, Term};
 use raft_sim::scenario::{Action, Who};
 use raft_sim::world::World;
 use raft_sim::world::client::{Attempt, Verdict};
 use raft_sim::world::event_log::Trace;
-use raft_sim::world::kv_store::{ClientId, Operation};
+use raft_sim::world::kv_store::{ClientId, Operation, Request};
 use raft_sim::world::node_host::{Condition, Server};
 
 use super::events::is_request;
@@ -57,6 +57,11 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         };
         let deciding = world.servers().iter().filter(|server| nobody_leads || server.leads());
         Some(deciding.filter_map(Server::view).any(|view| fits(view.members) == Some(true)))
+    };
+    let has_old_log = || {
+        let own = named("candidate")?.view()?;
+        let accepts = |id| world.server(id).is_some_and(|voter| voter.log().last() <= own.last);
+        Some(campaigns("candidate")? && !m.is_majority(own.members, accepts))
     };
     let is_learner = || Some(view()?.members.listens(s.server("server")?));
     let is_joint = || {
@@ -139,6 +144,12 @@ pub fn holds(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{candidate} asks for votes to become leader." => campaigns("candidate")?,
         "{candidate} has too few votes to win term {term}." => {
             campaigns("candidate")? && named("candidate")?.term() == s.term("term")?
+        }
+        "{candidate} has too few votes: its log is too old to win." => has_old_log()?,
+        "{candidate}'s higher term has deposed {old}, but {candidate}'s log is too old to win." => {
+            // A crash can take the term away again before it is on the disk.
+            let has_slow_disk = world.settings().fsync(s.server("old")?) > raft_core::Time::ZERO;
+            has_old_log()? && nobody_leads && (has_slow_disk || named("old")?.term() >= named("candidate")?.term())
         }
         "{candidates} compete for the votes of term {term}."
         | "Split vote: {candidates} have too few votes in term {term}." => {
@@ -239,6 +250,12 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         let is_it = move |index: &Index| leader.log().entry(*index).is_some_and(|entry| is_request(entry, id, serial));
         Some(Index::all(leader.log().indexes()).filter(is_it))
     };
+    let is_stranded = || {
+        let (old, id, call) = (world.server(s.server("old")?)?, client()?.id, call("write")?);
+        let mut uncommitted =
+            Index::all(old.commit().next()..=old.log().last_index()).filter_map(|it| old.log().entry(it));
+        Some(call.tries > 1 && !reaches_majority(m, old) && uncommitted.any(|entry| is_request(entry, id, call.serial)))
+    };
     // Whatever the leader believes, a majority must have stored the entry at its commit index.
     let is_committed = || {
         let (index, term) = (leader.commit(), leader.log().term(leader.commit())?);
@@ -256,6 +273,27 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{server} has overwritten its log from entry {index} on with the leader's entries." => {
             let (id, index, (own, leaders)) = (follower()?.id, s.index("index")?, terms()?);
             own == leaders && past.range((id, index, Term(0))..(id, index.next(), Term(0))).count() > 1
+        }
+        "{server} has lost {write}, which was never confirmed: the leader's log has replaced it." => {
+            let server = follower()?;
+            let is_unconfirmed = |&(_, index, term): &(ServerId, Index, Term)| {
+                let Payload::Command(command) = world.checker().created_payload(Position { term, index })? else {
+                    return None;
+                };
+                let request = Request::decode(command).filter(|it| s.says("write", &it.operation))?;
+                let mut calls = world.client(request.client?)?.calls(request.serial);
+                Some(
+                    server.log().term(index) != Some(term)
+                        && !calls.any(|it| matches!(it.result, Some((_, Verdict::Ok(_))))),
+                )
+            };
+            past.iter().any(|entry| entry.0 == server.id && is_unconfirmed(entry) == Some(true))
+        }
+        "{old} could not commit {write}, so {client} retries on the other side of the partition." => {
+            is_stranded()? && world.is_cut(s.server("old")?, client()?.waits_for()?.asked)
+        }
+        "{old} could not commit {write}. {client} retried on the other side, where {leader} saved it." => {
+            is_stranded()? && matches!(call("write")?.result, Some((_, Verdict::Ok(_))))
         }
         "The log of {server} conflicts with the leader's at entry {index}." => terms()?.0 != terms()?.1,
         "{server} is behind, and needs the missing entries from {leader}." => {
@@ -287,7 +325,7 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         "{client} writes {write}, which the leader {leader} must store on a majority." => waits_for("write")?,
         "{leader} has {write} from an older term. {client} waits for its commit." => {
             let is_old = |index| index > leader.commit() && leader.log().term(index) < Some(leader.term());
-            waits_for("write")? && copies()?.any(is_old)
+            waits_for("write")? && copies()?.any(is_old) && client()?.waits_for()?.asked == leader.id
         }
         "{leader} counts {write} as committed. {client} still waits for the answer." => {
             waits_for("write")? && copies()?.next()? <= leader.commit()

@@ -328,3 +328,16 @@ fn a_phone_shows_blocked_streams_the_meaning_of_digits_and_two_majorities_after_
         assert_eq!(all.iter().filter(|it| it.contains(label)).count(), count, "stop {number}: {all:?}");
     }
 }
+
+#[test]
+fn a_refused_vote_is_no_longer_shown_once_the_voter_follows_the_winner() {
+    let election = "raft 1\nservers 3\nset network manual\nstart S1 term 1 log 1\nstart S2 term 1 log 1\nat 0ms timeout S1\n\
+                    timeout S2\ndeliver S1->S3 vote\ndeliver S2->S3 vote\ndeliver S3->S1 vote-reply\n";
+    for (step, is_shown) in [("", true), ("deliver S1->S3 append", false)] {
+        let mut walk = walk(&format!("{election}{step}"));
+        let records: Vec<Record> = walk.by_ref().flat_map(|step| step.records).collect();
+        let mut moment = walk.moment();
+        moment.show_mechanisms(walk.world(), &records, MechanismSet::named(&["votes"]));
+        assert_eq!(format!("{moment:?}").contains("already voted S1"), is_shown);
+    }
+}

@@ -3,6 +3,7 @@
 use alloc::vec::Vec;
 
 use raft_core::{RoleName, ServerId, Tally, Term, Time, View};
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::network::Flight;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
@@ -18,7 +19,7 @@ const NAMED_CANDIDATES: usize = 3;
 
 impl<'w> Cluster<'w> {
     /// Returns the only leader if it reaches a majority, and otherwise the caption that says why there is none.
-    pub(super) fn leader_or_caption(&self) -> Result<&'w Server, Caption> {
+    pub(super) fn leader_or_caption(&self, recent: &[&Record]) -> Result<&'w Server, Caption> {
         if let Some(text) = self.leaders_of_one_term() {
             return Err(UnderWay.says(text));
         }
@@ -30,7 +31,9 @@ impl<'w> Cluster<'w> {
                 })
             }));
         }
-        let leader = self.world.leading().ok_or_else(|| UnderWay.says(self.election()))?;
+        let Some(leader) = self.world.leading() else {
+            return Err(UnderWay.says(self.hopeless_candidate(recent).unwrap_or_else(|| self.election())));
+        };
         self.dispute(leader).map_or(Ok(leader), Err)
     }
 
@@ -128,6 +131,9 @@ impl<'w> Cluster<'w> {
         let old = outdated.id;
         let is_stuck = outdated.runs() && self.is_cut_off(outdated);
         let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
+        if is_stuck && let Some(text) = self.retry_elsewhere(outdated, newest) {
+            return Some(situation.says(text));
+        }
         Some(situation.says(match (is_stuck && link == Link::Clear, self.conflict(outdated, newest)) {
             (true, None) => {
                 text!("{old} and {leader} both lead, but only the newer one reaches a majority.", old, leader)
@@ -177,7 +183,7 @@ impl<'w> Cluster<'w> {
     }
 
     /// Returns the highest term that has candidates, and these candidates.
-    fn latest_candidates(&self) -> Option<(Term, Vec<ServerId>)> {
+    pub(super) fn latest_candidates(&self) -> Option<(Term, Vec<ServerId>)> {
         let term = self.with_role(RoleName::Candidate).map(Server::term).max()?;
         Some((term, self.with_role(RoleName::Candidate).filter(|it| it.term() == term).map(|it| it.id).collect()))
     }
@@ -188,7 +194,7 @@ impl<'w> Cluster<'w> {
     }
 
     /// Returns true if a candidate may still get a vote. A vote can also wait for a disk, or be a program's message.
-    fn are_votes_under_way(&self) -> bool {
+    pub(super) fn are_votes_under_way(&self) -> bool {
         let is_vote = |flight: &Flight| {
             matches!(flight.kind(), MessageKind::Vote | MessageKind::VoteReply) || flight.parcel.of_program().is_some()
         };

@@ -15,18 +15,15 @@ use raft_sim_scenario::text::Text;
 
 use super::Situation::{Calm, Elected, UnderWay};
 use super::cluster::{Link, configuration};
-use super::{Caption, Cluster};
-
-/// The number of entries at the end of a log, and of the latest records, that a caption looks at.
-pub(super) const RECENT: usize = 64;
+use super::{Caption, Cluster, RECENT};
 
 /// The number of missing committed entries from which a follower is behind. The slowest one often lacks one.
 const BEHIND: u64 = 2;
 
 impl Cluster<'_> {
     /// Returns the caption of a cluster with this leader.
-    pub(super) fn replication<'r>(&self, leader: &Server, past: impl Iterator<Item = &'r Record>) -> Caption {
-        let Some(view) = leader.view() else { return Calm.says(self.calm(leader)) };
+    pub(super) fn replication(&self, leader: &Server, recent: &[&Record]) -> Caption {
+        let Some(view) = leader.view() else { return Calm.says(self.calm(leader, recent)) };
         if let Some(server) = view.transfer {
             return UnderWay.says(text!(
                 "{leader} tries to hand its leadership over to {server}.",
@@ -40,7 +37,7 @@ impl Cluster<'_> {
         if self.world.settings().all().load > 0 {
             return self.under_load(leader);
         }
-        if let Some(text) = self.repair(leader, &view, past).or_else(|| self.open_request(leader)) {
+        if let Some(text) = self.repair(leader, &view, recent).or_else(|| self.open_request(leader)) {
             return UnderWay.says(text);
         }
         let (log, term) = (leader.log(), leader.term());
@@ -54,12 +51,12 @@ impl Cluster<'_> {
                 server,
                 leader = leader.id
             )),
-            None => Calm.says(self.calm(leader)),
+            None => Calm.says(self.calm(leader, recent)),
         }
     }
 
     /// Describes a follower whose log the leader cannot simply extend.
-    fn repair<'r>(&self, leader: &Server, view: &View<'_>, past: impl Iterator<Item = &'r Record>) -> Option<Text> {
+    fn repair(&self, leader: &Server, view: &View<'_>, recent: &[&Record]) -> Option<Text> {
         let (log, leader) = (leader.log(), leader.id);
         let gets_snapshot = |(_, progress): &(_, &Progress)| matches!(progress.state, State::Snapshot { .. });
         // An edited rule can make a leader send a snapshot although its log is complete.
@@ -75,19 +72,19 @@ impl Cluster<'_> {
         if self.world.protocol() != Protocol::Raft {
             return None;
         }
-        let replaced = past.take(RECENT).find_map(|record| {
+        let replaced = recent.iter().find_map(|record| {
             let What::Decided(server, Note::Truncates { from, .. }) = &record.what else { return None };
             let (follower, progress) = self.followers(view).find(|(follower, _)| follower.id == *server)?;
             // The new entry can be that of an earlier leader, or with a broken rule the same one again.
             let term = follower.log().term(from.index).filter(|term| *term != from.term)?;
-            (progress.matched < from.index && log.term(from.index) == Some(term)).then_some((server, from.index))
+            (progress.matched < from.index && log.term(from.index) == Some(term)).then_some((*server, *from))
         });
-        if let Some((server, index)) = replaced {
-            return Some(text!(
+        if let Some((server, removed)) = replaced {
+            return self.lost_write(server, removed).or(Some(text!(
                 "{server} has overwritten its log from entry {index} on with the leader's entries.",
                 server,
-                index
-            ));
+                index = removed.index
+            )));
         }
         self.followers(view).find_map(|(follower, _)| {
             let index = first_conflict(follower.log(), log)?;
@@ -113,9 +110,13 @@ impl Cluster<'_> {
         let open: Vec<_> = open.map(|(client, call)| (client, call, index_of_write(leader, client, call))).collect();
         let is_commit_backed = || self.is_commit_backed(leader);
         let (log, commit, term, leader) = (leader.log(), leader.commit(), leader.term(), leader.id);
+        let asks_leader =
+            |client| self.world.client(client).and_then(Client::waits_for).is_some_and(|it| it.asked == leader);
         // A majority alone does not commit an entry of an older term: Figure 8.
         let is_old = |index: Index| index > commit && log.term(index) < Some(term);
-        if let Some((client, call, _)) = open.iter().find(|(.., index)| index.is_some_and(is_old)) {
+        if let Some((client, call, _)) =
+            open.iter().find(|(client, _, index)| asks_leader(*client) && index.is_some_and(is_old))
+        {
             let write = Text::verbatim(&call.operation);
             return Some(text!(
                 "{leader} has {write} from an older term. {client} waits for its commit.",
@@ -131,12 +132,11 @@ impl Cluster<'_> {
             return (!open.is_empty()).then(|| self.several_requests(leader));
         };
         let write = Text::verbatim(&call.operation);
-        let asks_leader = self.world.client(client).and_then(Client::waits_for).is_some_and(|it| it.asked == leader);
         Some(match index {
             _ if !matches!(call.operation, Operation::Set { .. }) => {
                 text!("{client} waits for the answer to {request}.", client, request = write)
             }
-            None if !asks_leader => {
+            _ if !asks_leader(client) && index.is_none_or(is_old) => {
                 text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader)
             }
             Some(index) if index <= commit && !is_commit_backed() => {
@@ -169,7 +169,7 @@ impl Cluster<'_> {
     }
 
     /// Describes a cluster in which nothing is under way.
-    fn calm(&self, leader: &Server) -> Text {
+    fn calm(&self, leader: &Server, recent: &[&Record]) -> Text {
         let last = leader.log().entry(leader.log().last_index()).map(|entry| &entry.payload);
         let latest_result = match last {
             _ if leader.commit() != leader.log().last_index() || !self.is_commit_backed(leader) => None,
@@ -182,7 +182,11 @@ impl Cluster<'_> {
             _ => None,
         };
         let is_alone = || configuration(leader).is_some_and(|members| members.all() == [leader.id]);
-        let news = self.fault(leader).or(latest_result).or_else(|| self.doubtful_majority(leader));
+        let news = self
+            .fault(leader)
+            .or_else(|| self.latest_loss(recent))
+            .or(latest_result)
+            .or_else(|| self.doubtful_majority(leader));
         news.unwrap_or_else(|| match is_alone() {
             true => text!("{leader} is the only member, so it is a majority by itself.", leader = leader.id),
             false => text!("{leader} is the leader. Its followers wait for its heartbeats.", leader = leader.id),
@@ -240,13 +244,13 @@ impl Cluster<'_> {
     }
 
     /// Returns the latest call of each client.
-    fn calls(&self) -> impl Iterator<Item = (ClientId, &Call)> {
+    pub(super) fn calls(&self) -> impl Iterator<Item = (ClientId, &Call)> {
         self.world.clients().iter().filter_map(|client| Some((client.id, client.last_call()?)))
     }
 }
 
 /// Returns the index at which the leader has the write of a call.
-fn index_of_write(leader: &Server, client: ClientId, call: &Call) -> Option<Index> {
+pub(super) fn index_of_write(leader: &Server, client: ClientId, call: &Call) -> Option<Index> {
     let is_it = |index: &Index| leader.log().entry(*index).is_some_and(|it| Request::is_in(it, client, call.serial));
     (1..=leader.log().last_index().0).rev().take(RECENT).map(Index).find(is_it)
 }

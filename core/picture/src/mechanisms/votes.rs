@@ -184,6 +184,8 @@ fn read_campaign<'r>(
     // The reasons outlast a round of pre-votes, so that they do not blink while a server keeps asking.
     let mut is_counting = matches!(view.role, RoleName::Candidate | RoleName::PreCandidate);
     let mut ended_by = None;
+    // These voters have found a leader since. Their refusals would look like answers to its AppendEntries.
+    let mut following = Vec::new();
     for record in records.iter().rev() {
         match &record.what {
             What::Crashed(id, _) if *id == candidate => return,
@@ -212,8 +214,10 @@ fn read_campaign<'r>(
                 }
                 _ => {}
             },
+            What::Decided(voter, Note::Follows { leader, .. }) if *leader != candidate => following.push(*voter),
             What::Decided(voter, note)
                 if answered_candidate(note) == Some(candidate)
+                    && !following.contains(voter)
                     && ended_by.is_none_or(|id| id == *voter && is_about_term(note))
                     && !answers.iter().any(|known| (known.voter, known.candidate) == (*voter, candidate)) =>
             {
