@@ -31,6 +31,7 @@ mod picture;
 mod properties;
 mod real_logs;
 mod real_systems;
+mod reasons;
 mod right_answers;
 mod seeds;
 mod short_links;

@@ -499,7 +499,15 @@ fn why_gives_facts_with_their_events_and_what_it_would_take() {
 
 const NOBODY_LEADS: &str = "\
 Why is there no leader? (at 10.000 ms)
-  No server has won an election yet.
+  No server leads: the leader S1 crashed, and S3 lacks votes because the log of S3 is too old for S2, and S1 is down. · §5.2
+History
+    0.000 ms  S1 starts an election for term 1 and votes for itself: the election timer expired.
+    0.000 ms  S1 becomes the leader of term 1 with votes from S1 and S2.
+    0.000 ms  C1 sends x=1 to S1.
+   10.000 ms  S1 crashes.
+   10.000 ms  S3 starts an election for term 2 and votes for itself: the election timer expired.
+Facts
+  No candidate has enough votes yet.
   S1 is down.  (event 2, 10.000 ms)
   S1 was the leader of term 1 until it crashed. · §5.2  (event 2, 10.000 ms)
   Voters that are up: 2 of 3 (S2 and S3). A majority is 2. · §5.2
@@ -522,6 +530,23 @@ fn why_answers_in_json_at_a_moment() {
     assert_eq!((&told["so"], &told["at_us"]), (&true.into(), &5_000.into()));
     assert_eq!(told["takes"][0]["script"], "deliver S2->S1 append-reply #1");
     assert_eq!(told["reasons"][0]["section"], "§5.3");
+}
+
+#[test]
+fn why_explains_leaders_and_entries_and_corrects_a_wrong_assumption() {
+    for (question, is_so, reason) in [
+        ("why is S1 the leader?", true, "S1 leads term 1, because S1 and S2 voted for it."),
+        ("why is S2 the leader?", false, "S2 follows S1"),
+        ("why is entry 1 committed?", true, "Entry 1 is committed: S1 counted 2 of 3 copies"),
+        ("why is entry 9 committed?", false, "No log has an entry at index 9."),
+        ("what happened to entry 2@1?", true, "Entry 2 is on a majority, but not committed"),
+    ] {
+        let answer = raftlab(&["why", "-", question, "--at", "5ms", "--json"], CRASHED);
+        let told: serde_json::Value = serde_json::from_str(&answer.out).expect("JSON");
+        assert_eq!(told["so"], is_so, "{question}");
+        assert!(told["answer"]["text"].as_str().is_some_and(|text| text.starts_with(reason)), "{told}");
+    }
+    assert!(raftlab(&["why", "-", "what happened to entry 2@x"], CRASHED).err.contains("entry 2@1?"));
 }
 
 const OVERLOADED: &str = "raft 1\nservers 3\nset latency 10ms\nset batch 1\nset load 100/s\n";

@@ -22,7 +22,7 @@ impl Inspector<'_> {
                 Reason::new(deciding.claim(), state, cause).see("thesis §9.6")
             }
             Some(winner) => {
-                let state = text!("{server} has lost the election", server);
+                let state = text!("{server} has lost, but is still a candidate", server);
                 let cause = text!("it has not heard that {leader} leads term {term}", leader = winner.id, term);
                 return Reason::new(Claim::Defeated, state, cause).see("§5.2");
             }
@@ -78,6 +78,14 @@ impl Inspector<'_> {
         let vote = host.voted_for().filter(|_| is_election && host.term() == view.term);
         let kind = if is_election { MessageKind::Vote } else { MessageKind::PreVote };
         let request = self.flight(here, there, &|it| it.kind() == kind && it.trip().gist.term() == view.term);
+        // A fault after the voter's refusal has cost no vote.
+        if let (
+            None,
+            Some(Obstacle::NewerLog | Obstacle::KnowsRemoval | Obstacle::HearsLeader | Obstacle::VotedForOther),
+        ) = (request, answer)
+        {
+            return if self.accepts_log(view, voter) { answer } else { Some(Obstacle::NewerLog) };
+        }
         self.lasting_refusal(view, voter).or(Some(match (request, answer) {
             _ if host.term() > view.term => Obstacle::NewerTerm,
             _ if vote.is_some_and(|it| it != view.id) => Obstacle::VotedForOther,

@@ -69,8 +69,10 @@ impl Inspector<'_> {
             }
         }
         let cause = match (answer, self.fault(server, server)) {
-            (Some(flight), _) => both(refusal(host), in_flight(flight, text!("the refusal"))),
-            (None, _) if !attempt.open => both(refusal(host), text!("{client} pauses before it goes on", client)),
+            (Some(flight), _) => both(self.refusal(server), in_flight(flight, text!("the refusal"))),
+            (None, _) if !attempt.open => {
+                both(self.refusal(server), text!("{client} pauses before it goes on", client))
+            }
             (None, Some(fault)) => {
                 text!("it has asked {server}, but {fault}", server, fault = fault.clause(server, &[server]))
             }
@@ -84,10 +86,24 @@ impl Inspector<'_> {
                 reason.explaining(text!("{client} finds no leader with a majority for {request}", client, request))
             }
             None if self.world.leading().is_none() && needs_majority => {
-                Reason::new(Claim::Waiting, state, both(text!("no server leads"), cause)).see("§8")
+                Reason::new(Claim::Waiting, state, text!("{cause}, while no server leads", cause)).see("§8")
             }
             None => Reason::new(Claim::Waiting, state, cause).see("§8"),
         })
+    }
+
+    /// Says why a server has last turned a client away.
+    fn refusal(&self, server: ServerId) -> Text {
+        let refuses =
+            |note: &Note| matches!(note, Note::Redirects { .. } | Note::RefusesCommand { .. } | Note::FailsRead { .. });
+        match self.last_decision(server, &refuses) {
+            Some((_, Note::RefusesCommand { .. })) => text!("{server} refused it during a leadership transfer", server),
+            Some((_, Note::Redirects { leader: Some(leader) })) => {
+                text!("{server} refused it in favour of {leader}", server, leader)
+            }
+            Some((_, Note::FailsRead { .. })) => text!("{server} gave the read up when no leader confirmed it", server),
+            _ => text!("{server} refused it for lack of a known leader", server),
+        }
     }
 
     fn wait_for_entry(&self, host: &Server, entry: Position, state: Text) -> Reason {
@@ -191,7 +207,9 @@ impl Inspector<'_> {
             }
             (Verdict::Failed | Verdict::Unknown, _) => {
                 let cause = match answerer {
-                    Some(server) => text!("it asked only {server}, which could not act as the leader", server),
+                    Some(server) => {
+                        text!("it asked only {server}, which was not a leader that accepts requests", server)
+                    }
                     None => self.silence_until(client, end.unwrap_or(0)),
                 };
                 let state = match call.tries {
@@ -243,13 +261,6 @@ fn is_of(flight: &Flight, client: &Client, attempt: &Attempt) -> bool {
         return false;
     };
     (serial, tries) == (client.serial, attempt.tries)
-}
-
-fn refusal(host: &Server) -> Text {
-    match host.view().and_then(|view| view.transfer) {
-        Some(_) => text!("{server} refused it during a leadership transfer", server = host.id),
-        None => text!("{server} could not accept it as the leader", server = host.id),
-    }
 }
 
 fn in_flight(flight: &Flight, message: Text) -> Text {

@@ -51,7 +51,12 @@ impl Inspector<'_> {
                     text!("Entry {index} is lost, although it was committed", index)
                 }
                 Some(Server { id: leader, .. }) => {
-                    text!("The leader {leader} lacks entry {index}, although it was committed", leader, index)
+                    text!(
+                        "The leader {leader} lacks entry {index} of term {term}, although it was committed",
+                        leader,
+                        index,
+                        term = entry.term
+                    )
                 }
                 None => return reason.and(self.danger(entry)),
             };
@@ -131,7 +136,9 @@ impl Inspector<'_> {
                     text!("Entry {index} of term {term} is applied, but conflicts with an earlier commit", index, term);
                 Reason::new(Claim::State, state, cause)
             }
-            Some(_) => Reason::new(Claim::State, text!("Entry {index} is not committed", index), cause),
+            Some(_) => {
+                Reason::new(Claim::State, text!("Entry {index} of term {term} is not committed", index, term), cause)
+            }
         };
         reason.and(self.removal(entry)).see("§5.3")
     }
@@ -147,7 +154,8 @@ impl Inspector<'_> {
                 return Reason::new(Claim::State, state, text!("no log has it any more")).and(self.removal(entry));
             }
             Some(leader) => {
-                let cause = text!("{leader} leads term {term} without it", leader = leader.id, term = leader.term());
+                let cause =
+                    text!("{leader} leads term {term} without that entry", leader = leader.id, term = leader.term());
                 Reason::new(Claim::State, state, cause).and(text!("No committed entry rules it out yet.")).see("§5.3")
             }
             None => self.no_leader().explaining(text!("Entry {index} has no leader that could commit it", index)),
@@ -170,7 +178,10 @@ impl Inspector<'_> {
     pub(super) fn danger(&self, entry: Position) -> Text {
         match &self.rivals(entry)[..] {
             [] => Text::default(),
-            rivals => text!("{rivals} could still win an election without it, and replace it.", rivals = names(rivals)),
+            rivals => text!(
+                "{rivals} could still win an election without this entry, and replace it.",
+                rivals = names(rivals)
+            ),
         }
     }
 

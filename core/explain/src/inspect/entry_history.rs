@@ -23,9 +23,17 @@ impl Inspector<'_> {
         let mut holders = self.initial_holders(entry);
         // The terms whose leaders have the entry.
         let mut terms = Vec::from([entry.term]);
-        let mut informed = Vec::new();
+        let mut informed = Vec::from_iter(self.starts.iter().filter(|it| it.commit >= index).map(|it| it.server));
         let mut places = Vec::new();
         for (place, record) in self.records.iter().enumerate().skip(start.unwrap_or(0)) {
+            if let What::Decided(
+                server,
+                Note::Commits { index: known, .. } | Note::InstallsSnapshot { last: Position { index: known, .. }, .. },
+            ) = record.what
+                && known >= index
+            {
+                set(&mut informed, server, true);
+            }
             let is_about_it = match record.what {
                 _ if Some(place) == decision => true,
                 What::Decided(server, Note::Leads { term, .. }) => {

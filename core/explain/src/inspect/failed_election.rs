@@ -64,7 +64,9 @@ impl Inspector<'_> {
             _ => None,
         }));
         match candidates.iter().map(|server| (self.defeat(*server, election), *server)).max() {
-            Some((Obstacle::VotedForOther, _)) if candidates.len() > 1 => split_vote(&candidates),
+            Some((Obstacle::VotedForOther, _)) if candidates.len() > 1 => {
+                text!("{candidates} split the vote", candidates = names(&candidates))
+            }
             Some((Obstacle::Down, server)) => text!("{server} reached no majority", server),
             Some((Obstacle::NewerLog, server)) => text!("the log of {server} was too old", server),
             Some((Obstacle::KnowsRemoval, server)) => text!("{server} was no longer a voter", server),
@@ -101,8 +103,4 @@ impl Inspector<'_> {
         let members = Membership { voters, ..Membership::default() };
         self.shortfall(candidate, &members, &fate).map_or(Obstacle::RequestInFlight, |it| it.deciding)
     }
-}
-
-pub(super) fn split_vote(candidates: &[ServerId]) -> Text {
-    text!("{candidates} split the vote", candidates = names(candidates))
 }

@@ -8,11 +8,10 @@ use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
-use super::failed_election::split_vote;
 use super::obstacle::{Obstacle, both};
 use super::server::stepped_down;
 use super::{Claim, Inspector, Reason};
-use crate::narration::stalls;
+use crate::narration::{names, stalls};
 
 impl Inspector<'_> {
     pub(super) fn no_leader(&self) -> Reason {
@@ -38,7 +37,7 @@ impl Inspector<'_> {
         };
         let reason = Reason::new(Claim::Waiting, state, both(cause, self.present_election())).see("§5.2");
         if failed.is_some() && !ending.is_empty() {
-            reason.and(text!("Before that, {ending}.", ending))
+            reason.and(text!("Besides, {fact}.", fact = ending))
         } else {
             reason
         }
@@ -78,7 +77,7 @@ impl Inspector<'_> {
         };
         let cause = match shortfall.deciding {
             Obstacle::Down | Obstacle::Paused => shortfall.cause,
-            _ => both(shortfall.cause, text!("no other server can get a majority either")),
+            _ => text!("{cause}; no other server gets a majority either", cause = shortfall.cause),
         };
         Some(Reason::new(Claim::Blocked, state, cause).and(self.majority_size(view.members)).see("§5.2"))
     }
@@ -123,14 +122,18 @@ impl Inspector<'_> {
         let mut candidates = self.running();
         candidates.retain(|view| matches!(view.role, RoleName::Candidate | RoleName::PreCandidate));
         let shortfalls = candidates.iter().filter_map(|view| Some((view, self.missing_votes(view)?)));
+        // Some server can win, so a candidate without a reachable majority is beside the point.
+        let shortfalls = shortfalls.filter(|(_, it)| !it.deciding.is_fault());
         let Some((view, shortfall)) = shortfalls.max_by_key(|(view, it)| (it.deciding, view.term)) else {
-            return text!("the followers wait for an election timer to expire");
+            return text!("the servers that could win still wait for their election timers");
         };
         let server = view.id;
         let rivals = candidates.iter().filter(|it| (it.role, it.term) == (view.role, view.term));
         let rivals = Vec::from_iter(rivals.map(|it| it.id));
         match shortfall.deciding {
-            Obstacle::VotedForOther if rivals.len() > 1 => split_vote(&rivals),
+            Obstacle::VotedForOther if rivals.len() > 1 => {
+                text!("{candidates} have split the vote of term {term}", candidates = names(&rivals), term = view.term)
+            }
             deciding if deciding <= Obstacle::Held => {
                 text!("{server} lacks votes because {cause}", server, cause = shortfall.cause)
             }

@@ -33,6 +33,8 @@ pub(super) enum Obstacle {
     Held,
     NeedsSnapshot,
     Behind,
+    /// The leader sends nothing new before a reply to earlier entries.
+    AwaitsEarlier,
     Unsent,
     RequestInFlight,
     Disk,
@@ -75,17 +77,24 @@ impl Obstacle {
             Obstacle::Cut => text!("{server} is cut off from {others}", server, others),
             Obstacle::CutThere => text!("the way from {server} to {others} is cut", server, others),
             Obstacle::CutBack => text!("the way from {others} to {server} is cut", others, server),
-            Obstacle::TotalLoss => text!("message loss is 100% between {server} and {others}", server, others),
+            Obstacle::TotalLoss => {
+                text!("the network loses all of {server}'s messages to or from {others}", server, others)
+            }
             Obstacle::NewerLog => text!("the log of {server} is too old for {others}", server, others),
             Obstacle::KnowsRemoval => text!("{server} is no longer a voter for {others}", server, others),
             Obstacle::NewerTerm => text!("a newer term has begun on {others}", others),
             Obstacle::HearsLeader => text!("{others} still trusted a leader when {server} asked", others, server),
             Obstacle::VotedForOther => text!("{others} already voted for another candidate", others),
-            Obstacle::Missed => text!("{others} could not be reached when {server} asked", others, server),
-            Obstacle::Lost => text!("the network lost messages between {server} and {others}", server, others),
-            Obstacle::Held => text!("the network holds messages between {server} and {others}", server, others),
+            Obstacle::Missed => {
+                text!("an earlier crash or cut stopped {server}'s messages to or from {others}", server, others)
+            }
+            Obstacle::Lost => text!("the network lost {server}'s messages to or from {others}", server, others),
+            Obstacle::Held => text!("the network holds {server}'s messages to or from {others}", server, others),
             Obstacle::NeedsSnapshot => text!("{others} must first install a snapshot", others),
             Obstacle::Behind => text!("{others} must first catch up on earlier entries", others),
+            Obstacle::AwaitsEarlier => {
+                text!("{server} still waits for {others} to acknowledge earlier entries", server, others)
+            }
             Obstacle::Unsent => text!("{server} has yet to send the entry to {others}", server, others),
             Obstacle::RequestInFlight => {
                 text!("the request of {server} is still on its way to {others}", server, others)
@@ -150,11 +159,24 @@ impl Inspector<'_> {
             true => it.is_fault(),
             false => *it == deciding || *it < deciding && !decides_alone,
         });
+        for (voter, obstacle) in missing.clone() {
+            // A restart alone does not bring back a server that is also cut off.
+            if obstacle <= Obstacle::Paused && self.world.is_cut(server, voter) && self.world.is_cut(voter, server) {
+                let place = missing.partition_point(|(id, _)| *id < voter);
+                missing.insert(place, (voter, Obstacle::Cut));
+            }
+        }
         let mut cause = Text::default();
         while let Some(obstacle) = missing.iter().map(|(_, obstacle)| *obstacle).max() {
             let voters: Vec<ServerId> = missing.iter().filter(|(_, it)| *it == obstacle).map(|(id, _)| *id).collect();
             missing.retain(|(_, it)| *it != obstacle);
-            cause = both(cause, obstacle.clause(server, &voters));
+            let clause = obstacle.clause(server, &voters);
+            let is_in_middle = !cause.is_empty() && !missing.is_empty();
+            cause = if is_in_middle {
+                text!("{first}, {second}", first = cause, second = clause)
+            } else {
+                both(cause, clause)
+            };
         }
         Some(Shortfall { deciding, cause })
     }

@@ -1,10 +1,11 @@
 //! What a leader lacks to commit an entry, and what a server lacks to learn of a commit (§5.3, §5.4.2).
 
-use raft_core::{Index, Position, RuleSet, ServerId, State};
+use raft_core::{Index, Membership, Position, RuleSet, ServerId, State, Term, View};
 use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::network::{Flight, Loss, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind::{AppendReply, HeartbeatReply, StreamAck};
+use raft_sim_scenario::text::Text;
 
 use super::obstacle::{Obstacle, Shortfall};
 use super::{Claim, Inspector, Reason, holds};
@@ -24,9 +25,10 @@ impl Inspector<'_> {
         let state =
             if is_on_majority { text!("Entry {index} is on a majority, but not committed", index) } else { state };
         let is_old = entry.term < term && !self.world.in_force().rules.counts_for_commit(entry.term, term);
-        let first_own = log.last_not_newer(log.last_index(), raft_core::Term(term.0.saturating_sub(1))).index.next();
+        let first_own = log.last_not_newer(log.last_index(), Term(term.0.saturating_sub(1))).index.next();
         let needed = if is_old { first_own } else { index };
-        let shortfall = self.shortfall(leader, view.members, &|voter| self.missing_copy(leading, voter, needed));
+        let members = if needed > view.members_index { self.next_members(&view) } else { view.members.clone() };
+        let shortfall = self.shortfall(leader, &members, &|voter| self.missing_copy(leading, voter, needed));
         let Some(Shortfall { deciding, cause }) = shortfall else {
             return Reason::new(Claim::State, state, text!("{leader} has not counted its copies", leader)).see("§5.3");
         };
@@ -41,7 +43,8 @@ impl Inspector<'_> {
                     need = tally.need
                 ),
             };
-            return Reason::new(deciding.claim(), state, cause).and(count).see("§5.3");
+            let loss = self.lost_copy(entry).filter(|_| deciding.is_fault()).unwrap_or_default();
+            return Reason::new(deciding.claim(), state, cause).and(loss).and(count).see("§5.3");
         }
         let rule = text!(
             "the entry is from term {old}, and {leader} counts copies only in its own term {term}",
@@ -50,7 +53,9 @@ impl Inspector<'_> {
             term
         );
         let reason = match log.position(needed) {
-            _ if deciding.is_fault() => Reason::new(Claim::Blocked, state, cause).and(text!("Besides, {rule}.", rule)),
+            _ if deciding.is_fault() => {
+                Reason::new(Claim::Blocked, state, cause).and(text!("Besides, {fact}.", fact = rule))
+            }
             Some(own) => Reason::new(Claim::Waiting, state, rule)
                 .and(text!("It commits together with entry {needed}, but {cause}.", needed, cause))
                 .naming(own),
@@ -58,6 +63,30 @@ impl Inspector<'_> {
                 .and(text!("{leader} has no entry of that term yet, so it needs one more write.", leader)),
         };
         if is_on_majority { reason.and(self.danger(entry)) } else { reason }.see("§5.4.2")
+    }
+
+    /// Returns the voters that decide about a leader's later entries: only the new ones, if joint consensus can end.
+    pub(super) fn next_members(&self, view: &View<'_>) -> Membership {
+        let missing = |voter| self.missing_copy(self.world.server(view.id)?, voter, view.members_index);
+        let can_end =
+            |members| self.shortfall(view.id, members, &missing).is_none_or(|it| it.deciding > Obstacle::NewerTerm);
+        let has_majority = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).agreed;
+        if view.members.is_joint() && !has_majority && can_end(view.members) {
+            view.members.left()
+        } else {
+            view.members.clone()
+        }
+    }
+
+    /// Names a server that would have got an entry in its term, but for the loss of a single message.
+    fn lost_copy(&self, entry: Position) -> Option<Text> {
+        self.records.iter().find_map(|record| {
+            let What::Lost(trip, Loss::Chance | Loss::Dropped) = record.what else { return None };
+            let server = self.world.server(trip.to.server()?)?;
+            let is_copy = trip.gist.term() == entry.term && trip.gist.carries(entry.index);
+            (is_copy && !holds(self.world, server, entry))
+                .then(|| text!("Earlier, the network lost its copy for {server}.", server = server.id))
+        })
     }
 
     /// Returns the reason why a leader does not count a server's copy of the entry at an index.
@@ -110,7 +139,11 @@ impl Inspector<'_> {
             } else if gets_snapshot || index <= leading.log().base().index {
                 Obstacle::NeedsSnapshot
             } else {
-                let otherwise = if has(index.previous()) { Obstacle::Unsent } else { Obstacle::Behind };
+                let otherwise = match has(index.previous()) {
+                    false => Obstacle::Behind,
+                    true if stored(&view, server).next() < index => Obstacle::AwaitsEarlier,
+                    true => Obstacle::Unsent,
+                };
                 self.loss(here, there, &carries).unwrap_or(otherwise)
             },
         )

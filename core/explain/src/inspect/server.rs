@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Note, RoleName, ServerId, StepDown, View};
+use raft_core::{Index, Note, RoleName, ServerId, StepDown, Time, View};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::{Loss, Place};
 use raft_sim_engine::world::node_host::Server;
@@ -13,6 +13,9 @@ use super::obstacle::{Obstacle, Shortfall};
 use super::reason::sentence;
 use super::{Claim, Inspector, Reason};
 use crate::narration::names;
+
+/// The time for which a lost message explains a lag, if the records do not have the missing entry.
+const RECENT: Time = Time::seconds(2);
 
 impl Inspector<'_> {
     pub(super) fn server(&self, host: &Server) -> Reason {
@@ -35,7 +38,7 @@ impl Inspector<'_> {
 
     /// Returns what keeps a leader from getting a majority for a new request.
     pub(super) fn lost_majority(&self, view: &View<'_>) -> Option<Shortfall> {
-        self.shortfall(view.id, view.members, &|voter| {
+        self.shortfall(view.id, &self.next_members(view), &|voter| {
             let has_moved_on = self.world.server(voter).is_some_and(|it| it.term() > view.term);
             self.fault(view.id, voter).or(has_moved_on.then_some(Obstacle::NewerTerm))
         })
@@ -107,8 +110,11 @@ impl Inspector<'_> {
         if let Some(newest) = newest.filter(|it| it.term > term) {
             let cause =
                 text!("it has not heard that {leader} leads term {term}", leader = newest.id, term = newest.term);
-            let silence = self.silence(server, newest.id).map(sentence);
-            return Reason::new(Claim::Waiting, state, cause).and(silence.unwrap_or_default()).see("§5.1");
+            let cause = match self.silence(server, newest.id) {
+                Some(fault) => text!("{effect}, because {cause}", effect = cause, cause = fault),
+                None => cause,
+            };
+            return Reason::new(Claim::Waiting, state, cause).see("§5.1");
         }
         if let Some(cause) = self.silence(server, leader) {
             let state = text!("{server} still follows {leader}, but gets no new heartbeats", server, leader);
@@ -158,11 +164,15 @@ impl Inspector<'_> {
         })
     }
 
-    /// Returns the loss of the last message that would have brought a server's log up to an index.
+    /// Returns the last loss that has kept the committed entry at an index from a server.
     fn loss_of(&self, server: ServerId, index: Index) -> Option<Loss> {
+        // A leader repeats the first missing entries, so no lost message may have carried this one.
+        let creation = self.committed_at(index).and_then(|entry| self.creation_of(entry));
+        let appended = creation.map_or(self.world.now().since(RECENT), |place| self.records[place].at);
         self.records.iter().rev().find_map(|record| match record.what {
-            What::Lost(trip, loss) if trip.to == Place::Server(server) && trip.gist.last().index >= index => {
-                (loss != Loss::Chance || trip.gist.carries(index)).then_some(loss)
+            What::Lost(trip, loss) if trip.to == Place::Server(server) && record.at >= appended => {
+                (matches!(loss, Loss::Down | Loss::Cut) && trip.from.server().is_some() || trip.gist.carries(index))
+                    .then_some(loss)
             }
             _ => None,
         })

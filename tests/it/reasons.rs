@@ -1,0 +1,167 @@
+//! The reasons and histories of servers, entries and clients. A true fact need not be the reason, so these tests act
+//! on what a reason says.
+
+mod claims;
+mod histories;
+mod planted;
+mod runs;
+mod stories;
+
+use std::collections::BTreeSet;
+
+use raft_core::{Index, Position, ServerId, Term, Time};
+use raft_sim::explain::exchange::follow;
+use raft_sim::explain::inspect::{Claim, Subject, explain, named};
+use raft_sim::scenario::{MessageKind, parse};
+use raft_sim::timeline::Timeline;
+use raft_sim::world::kv_store::ClientId;
+use raft_sim_picture::mentions::mentions;
+
+/// S3 leads, is cut off with S1, and gets a write. The client's retry is saved on the other side.
+const PARTITION: &str = "seed 3\nat 270ms partition S1 S3 | S2 S4 S5\nat 280ms write x=1\nat 1300ms heal";
+
+fn at(text: &str, millis: u64) -> Timeline {
+    let mut timeline = Timeline::new(parse(&format!("raft 1\n{text}\n")).expect(text).scenario);
+    timeline.seek(Time::millis(millis));
+    timeline
+}
+
+fn entry(index: u64, term: u64) -> Subject {
+    Subject::Entry(Position { index: Index(index), term: Term(term) })
+}
+
+fn server(number: u32) -> Subject {
+    Subject::Server(ServerId(number))
+}
+
+#[track_caller]
+fn check(text: &str, millis: u64, subject: Subject, expected: &str) {
+    let reason = explain(subject, &at(text, millis)).reason.unwrap().text();
+    assert!(reason.contains(expected), "{reason}");
+}
+
+#[test]
+fn the_claims_at_random_moments_hold() {
+    let mut seen = BTreeSet::new();
+    for seed in 0..effort::runs(400).max(60) {
+        let mut fates = claims::Fates::default();
+        runs::play(seed, |timeline| {
+            fates.check(timeline);
+            claims::check_moment(timeline, &mut fates, &mut seen);
+        });
+    }
+    for (subject, claims) in [
+        ("cluster", &[Claim::Blocked, Claim::Waiting][..]),
+        ("server", &[Claim::Blocked, Claim::Outdated, Claim::Defeated, Claim::Waiting]),
+        ("entry", &[Claim::Committed, Claim::Lost, Claim::OldTerm, Claim::Blocked, Claim::Waiting]),
+        ("client", &[Claim::Announced, Claim::Blocked, Claim::Waiting]),
+        ("knowledge", &[Claim::Announced, Claim::OldTerm, Claim::Blocked]),
+        ("fact", &[Claim::Announced]),
+    ] {
+        claims.iter().for_each(|claim| assert!(seen.contains(&(subject, *claim)), "no {subject} was {claim:?}"));
+    }
+}
+
+#[test]
+fn a_write_to_a_minority_is_explained_from_each_side() {
+    check(PARTITION, 300, server(3), "S3 still leads, but cannot commit new writes: S3 is cut off from S2, S4 and S5.");
+    check(PARTITION, 1010, server(3), "S3 still leads, because no message of a newer term has reached it.");
+    check(
+        PARTITION,
+        1010,
+        server(1),
+        "S1 still follows S3: it has not heard that S4 leads term 3, because S1 is cut off",
+    );
+    check(PARTITION, 1010, server(4), "S4 leads term 3, because S2, S4 and S5 voted for it.");
+    check(PARTITION, 1010, entry(3, 3), "Entry 3 is committed: S4 counted 3 of 5 copies in its own term.");
+    check(PARTITION, 1600, entry(2, 1), "removed it to match S4. C1's retry was saved as entry 3");
+    check(PARTITION, 1010, Subject::Client(ClientId(1)), "x=1 is saved: it was committed as entry 3.");
+}
+
+#[test]
+fn names_lead_to_their_subjects_and_lines_to_their_messages() {
+    let timeline = at(PARTITION, 1010);
+    let reason = explain(Subject::Client(ClientId(1)), &timeline).reason.unwrap();
+    let subjects = mentions(&reason.first).into_iter().filter_map(|(_, mention)| named(&mention, &reason.entries));
+    assert_eq!(Vec::from_iter(subjects), [Subject::Client(ClientId(1)), entry(3, 3)]);
+    let history = explain(entry(3, 3), &timeline).history;
+    let commit = history.iter().find(|line| line.text.starts_with("S4 commits")).unwrap();
+    let reply = follow(&timeline, commit.message.unwrap()).unwrap();
+    assert_eq!((reply.flight.kind(), reply.end.unwrap().event), (MessageKind::AppendReply, commit.event));
+    let history = explain(Subject::Cluster, &timeline).history;
+    let actions = history.iter().filter(|line| line.is_action).map(|line| line.at);
+    assert_eq!(Vec::from_iter(actions), [270, 280].map(Time::millis));
+    assert!(history.iter().any(|line| line.text == "Nobody won term 2: S4 and S5 split the vote."));
+}
+
+#[test]
+fn an_explanation_ignores_the_future_and_the_passing_of_time() {
+    let mut rewound = at(PARTITION, 2000);
+    rewound.seek(Time::millis(1010));
+    for subject in [Subject::Cluster, server(1), server(3), entry(2, 1), entry(3, 3), Subject::Client(ClientId(1))] {
+        assert_eq!(explain(subject, &rewound), explain(subject, &at(PARTITION, 1234)));
+    }
+}
+
+#[test]
+fn failing_elections_get_their_cause() {
+    let in_step = "servers 2\nset election-timeout 100ms\nat 0ms timeout S1\ntimeout S2";
+    check(in_step, 50, Subject::Cluster, "S1 and S2 have split the vote of term 1");
+    check(in_step, 2000, Subject::Cluster, "equal election timeouts split the vote");
+    check("set latency 300ms", 3000, Subject::Cluster, "a round trip takes longer than the election timeout");
+    check("at 0ms timeout S2\nat 99ms crash S2", 100, Subject::Cluster, "the leader S2 crashed");
+}
+
+#[test]
+fn a_later_fault_is_not_the_reason_for_an_earlier_refusal() {
+    let text = "set check-quorum on\nat 0ms timeout S1\nat 200ms cut S1->S2\nat 220ms timeout S2\nat 260ms isolate S2";
+    check(text, 270, server(2), "S2 cannot win term 2: S1, S3, S4 and S5 still trusted a leader");
+}
+
+#[test]
+fn a_follower_says_why_it_lags_or_has_stepped_down() {
+    let start = "servers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms";
+    let behind = format!("set batch 1\n{start} crash S3\nwrite x=1\nwrite x=2\nat 300ms restart S3");
+    check(&behind, 335, server(3), "S3 lags behind its leader S1: it missed entries while it was down.");
+    check(&format!("{start} timeout S2"), 115, server(1), "S1 stepped down when S2 told it of term 2.");
+}
+
+#[test]
+fn a_changed_rule_or_a_damaged_disk_voids_all_promises() {
+    for (text, cause) in [
+        (format!("rule up-to-date = true\n{PARTITION}"), "the rule up-to-date is changed"),
+        (format!("{PARTITION}\nwipe S2"), "“wipe S2” has damaged a disk"),
+    ] {
+        for subject in [entry(2, 1), entry(3, 3)] {
+            let said = explain(subject, &at(&text, 1300)).reason.unwrap().text();
+            assert!(said.contains(cause) && !said.contains("never") && !said.contains("future"), "{said}");
+        }
+    }
+    assert_eq!(explain(server(1), &at("protocol multi-paxos", 500)).reason, None);
+}
+
+#[test]
+fn retries_and_joint_consensus_are_counted_as_raft_does() {
+    let start = "servers 3\nset latency 10ms\nat 0ms timeout S1\nat 100ms";
+    check(&format!("{start} write x=1\nat 200ms retry C1"), 300, entry(3, 1), "sessions skip it as a duplicate");
+    check(
+        &format!("{start} write x=1"),
+        125,
+        entry(2, 1),
+        "on a majority, but not committed: the replies of S2 and S3",
+    );
+    check(&format!("{start} reconfigure S1 S4 S5"), 500, entry(2, 1), "of 3 old and 2 of 3 new voters");
+}
+
+#[test]
+fn a_load_changes_no_card_of_a_healthy_cluster() {
+    let mut timeline = at("set replication pipelined\nset window 256\nset load 1000/s\nat 0ms timeout S1", 300);
+    let cards =
+        |timeline: &Timeline| [Subject::Cluster, server(1), server(2), entry(9, 1)].map(|it| explain(it, timeline));
+    let first = cards(&timeline);
+    assert_eq!(first[3].gap.as_deref(), Some("Under load, single writes are not recorded."));
+    for millis in (307..500).step_by(7) {
+        timeline.seek(Time::millis(millis));
+        assert_eq!(cards(&timeline), first);
+    }
+}
