@@ -117,7 +117,8 @@ test("beside a tool a server has a menu, which leads to its card and to a stale 
 });
 
 test("the remark about a refused vote opens the request", async (t) => {
-  const text = "raft 1\nservers 3\nset latency 10ms\nstart S2 log 1\nstart S3 log 1\nstart S1 term 1\nat 0ms timeout S1";
+  const text =
+    "raft 1\nservers 3\nset latency 10ms\nstart S2 log 1\nstart S3 log 1\nstart S1 term 1\nat 0ms timeout S1";
   const page = await openPage(t, { hash: `#text=${encodeURIComponent(text)}&at=30ms&in=tools` });
   await atRest(page);
   await page.locator(".remark", { hasText: "refused S1" }).last().click({ force: true });

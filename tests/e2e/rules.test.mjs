@@ -94,7 +94,7 @@ test("without a rule the same run stops where a promise falls, and says what cla
   await page.keyboard.press("!");
   await search(page, "at most one");
   await rules(page).filter({ visible: true }).click();
-  await page.getByRole("main").getByText(/Election Safety is violated/).waitFor();
+  await page.locator(".violation-line").getByText(/Election Safety is violated/).waitFor();
   await panel(page).getByText("This run violates Election Safety.").waitFor();
   await chip(page).click();
   const { t: at, playing } = await state(page);

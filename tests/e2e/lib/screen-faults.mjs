@@ -61,33 +61,33 @@ function findFaults(inView) {
     const { left, top, right, bottom } = element.getClientRects()[0];
     const x = (left + right) / 2;
     const y = (top + bottom) / 2;
-    // An editor's field is as long as its text, and so can be higher than its place.
-    const rows = element.matches("textarea") ? [y] : [y, top + 2, bottom - 2];
-    return [...rows.map((y) => ({ x, y })), { x: left + 2, y }, { x: right - 2, y }];
+    return [
+      { x, y },
+      { x, y: top + 2 },
+      { x, y: bottom - 2 },
+      { x: left + 2, y },
+      { x: right - 2, y },
+    ];
   }
 
-  /** Returns the reason why an element is not wholly visible, or null. `ignored` selects what may lie above it. */
-  function obstruction(element, ignored) {
+  /** Returns the reason why a point of an element is not visible, or null. `ignored` selects what may lie above it. */
+  function obstruction(element, { x, y }, ignored) {
     // The two sliders of a range share one track, and messages pass over the servers.
     const area = element.closest(".thumbs, .picture, label") ?? element;
-    const counts = (above) => above.closest(ignored)?.contains(element) ?? true;
-    for (const { x, y } of probes(element)) {
-      const above = document.elementsFromPoint(x, y).find(counts);
-      if (!above) return "leaves the window";
-      if (area.contains(above)) continue;
-      return above.contains(area) ? "is cut off" : `is covered by ${nameOf(above.closest(CONTROLS) ?? above)}`;
-    }
-    return null;
+    const above = document.elementsFromPoint(x, y).find((other) => other.closest(ignored)?.contains(element) ?? true);
+    if (!above) return "leaves the window";
+    if (area.contains(above)) return null;
+    return above.contains(area) ? "is cut off" : `is covered by ${nameOf(above.closest(CONTROLS) ?? above)}`;
   }
 
-  /** Reads a value with an element scrolled into view. `scrollIntoView` would also scroll what a user cannot. */
-  function whileScrolledTo(element, read) {
+  /** Reads a value with a point of an element scrolled into view. `scrollIntoView` also scrolls what a user cannot. */
+  function whileScrolledTo(element, point, read) {
     const scrolls = (part) => /auto|scroll/.test(getComputedStyle(part).overflow);
     const page = document.documentElement;
     const scrollers = [...ancestors(element.parentElement).filter(scrolls), page];
     const positions = scrollers.map((part) => ({ part, left: part.scrollLeft, top: part.scrollTop }));
     for (const part of scrollers) {
-      const [{ x, y }] = probes(element);
+      const { x, y } = point();
       const centre = part === page ? { x, y: innerHeight / 2 } : probes(part)[0];
       part.scrollBy({ left: x - centre.x, top: y - centre.y, behavior: "instant" });
     }
@@ -99,8 +99,14 @@ function findFaults(inView) {
   function controlFault(control) {
     const isTooNarrow = control.matches("button") && control.scrollWidth > control.clientWidth + TOLERANCE;
     if (isTooNarrow) return "is too narrow for its label";
-    const read = () => obstruction(control, POPUPS);
-    return read() && whileScrolledTo(control, read);
+    // A control can be higher than its scrolling place, so each point gets its own scroll position.
+    for (const index of probes(control).keys()) {
+      const point = () => probes(control)[index];
+      const read = () => obstruction(control, point(), POPUPS);
+      const fault = read() && whileScrolledTo(control, point, read);
+      if (fault) return fault;
+    }
+    return null;
   }
 
   /** Returns the visible box of each line of a text node. */
@@ -149,7 +155,9 @@ function findFaults(inView) {
   for (const control of shown(`:is(${CONTROLS}):not(${TRANSPARENT})`)) report(control, controlFault(control));
   if (inView) {
     if (shown(inView).length === 0) faults.push(`nothing shows of ${inView}`);
-    for (const part of shown(inView)) report(part, obstruction(part, TRANSPARENT));
+    for (const part of shown(inView)) {
+      for (const point of probes(part)) report(part, obstruction(part, point, TRANSPARENT));
+    }
   }
   if (window.lastFocused && document.hasFocus() && document.activeElement === document.body) {
     report(window.lastFocused, "has lost the focus to the body");
