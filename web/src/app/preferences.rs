@@ -104,6 +104,7 @@ fn ThemeChoice() -> impl IntoView {
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
         browser::store("theme", &name);
         presentation::keep_theme(page);
+        page.measure_window();
         scheduler::soon(move || page.repaint());
     };
     view! {

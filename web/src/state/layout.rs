@@ -26,6 +26,9 @@ const DIAGRAM_KEY: &str = "diagram";
 /// The name under which the browser stores that the user has opened or folded the side panel.
 const PANEL_KEY: &str = "panel";
 
+/// The greatest zoom of `styles/projector.css`.
+const PROJECTOR_ZOOM: f64 = 1.25;
+
 /// Returns the workspace at the start of a visit.
 pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
     let fold = match browser::stored(PANEL_KEY).as_deref() {
@@ -98,9 +101,11 @@ impl Page {
         !self.is_embed && self.layout.get_untracked() == Layout::Tools
     }
 
-    /// Gives the workspace the present size of the window.
+    /// Gives the workspace the present size of the window, and the zoom of the theme.
     pub fn measure_window(&self) {
+        let is_projected = browser::root().get_attribute("data-theme").as_deref() == Some("projector");
         self.arrange(|workspace| {
+            workspace.zoom = if is_projected { PROJECTOR_ZOOM } else { 1.0 };
             workspace.width = browser::width();
             workspace.height = browser::height();
         });

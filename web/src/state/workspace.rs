@@ -109,6 +109,8 @@ pub struct Workspace {
     pub width: f64,
     /// The height of the window.
     pub height: f64,
+    /// The factor by which the theme enlarges everything.
+    pub zoom: f64,
     /// The number of servers, which the diagram and the charts must leave in view.
     pub servers: usize,
     /// The chosen tab, which keeps its content while a card covers it.
@@ -130,6 +132,7 @@ impl Workspace {
         Workspace {
             width,
             height,
+            zoom: 1.0,
             servers: 0,
             tab: FIRST_TAB,
             card: None,
@@ -237,7 +240,7 @@ impl Workspace {
     pub fn shows_diagram(&self) -> bool {
         match self.diagram {
             Diagram::Closed => false,
-            Diagram::IfRoom => self.height >= MIN_DIAGRAM_HEIGHT && (!self.has_charts || self.fits_both()),
+            Diagram::IfRoom => self.height / self.zoom >= MIN_DIAGRAM_HEIGHT && (!self.has_charts || self.fits_both()),
             Diagram::Asked => true,
         }
     }
@@ -266,7 +269,7 @@ impl Workspace {
     /// Returns true if the diagram and the charts together leave room for all servers.
     fn fits_both(&self) -> bool {
         let second_rows = if self.shape() == WindowShape::Narrow { HEIGHT_OF_SECOND_ROWS } else { 0.0 };
-        self.height >= HEIGHT_AROUND_SERVERS + second_rows + self.servers as f64 * ROW_HEIGHT
+        self.height / self.zoom >= HEIGHT_AROUND_SERVERS + second_rows + self.servers as f64 * ROW_HEIGHT
     }
 }
 
