@@ -79,6 +79,15 @@ fn a_write_to_a_minority_is_explained_from_each_side() {
 }
 
 #[test]
+fn a_lost_write_a_retry_and_a_stale_read_are_called_so() {
+    let client = Subject::Client(ClientId(1));
+    check(&PARTITION.replace("x=1", "x=1 to S3"), 1600, client, "C1's request x=1 is lost: entry 2 of term 3");
+    check(PARTITION, 1010, entry(3, 3), "It is C1's retry of entry 2 of term 1.");
+    let stale = format!("set reads local\n{}", PARTITION.replace("heal", "read x from S3"));
+    check(&stale, 1400, client, "S3 read locally, without checking with a majority, and this stale answer lacks");
+}
+
+#[test]
 fn names_lead_to_their_subjects_and_lines_to_their_messages() {
     let timeline = at(PARTITION, 1010);
     let reason = explain(Subject::Client(ClientId(1)), &timeline).reason.unwrap();
@@ -113,7 +122,14 @@ fn failing_elections_get_their_cause() {
 }
 
 #[test]
-fn a_later_fault_is_not_the_reason_for_an_earlier_refusal() {
+fn a_later_event_does_not_hide_the_reason() {
+    check(
+        &PARTITION.replace("1300ms heal", "400ms pause S3"),
+        410,
+        entry(2, 1),
+        "S3 is cut off from S2, S4 and S5, and",
+    );
+    check("servers 2\nat 0ms timeout S1\ndrop all\ntimeout S2", 1, server(1), "the network lost S1's messages");
     let text = "set check-quorum on\nat 0ms timeout S1\nat 200ms cut S1->S2\nat 220ms timeout S2\nat 260ms isolate S2";
     check(text, 270, server(2), "S2 cannot win term 2: S1, S3, S4 and S5 still trusted a leader");
 }

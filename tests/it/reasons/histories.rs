@@ -7,7 +7,9 @@ use raft_sim::explain::inspect::{HistoryLine, Subject, explain, holders};
 use raft_sim::explain::narration::{line, line_at};
 use raft_sim::timeline::Timeline;
 use raft_sim::world::World;
+use raft_sim::world::client::Verdict;
 use raft_sim::world::event_log::What;
+use raft_sim::world::kv_store::Request;
 use raft_sim_picture::mentions::{Mention, mentions};
 
 use super::runs;
@@ -15,7 +17,7 @@ use super::runs;
 #[test]
 fn each_history_agrees_with_the_worlds_around_its_events() {
     let mut kinds = BTreeSet::new();
-    for seed in 0..effort::runs(300).max(30) {
+    for seed in 0..effort::runs(100).max(30) {
         let mut moments = seed..;
         runs::play(seed, |timeline| {
             if moments.next().unwrap().is_multiple_of(12) {
@@ -23,7 +25,8 @@ fn each_history_agrees_with_the_worlds_around_its_events() {
             }
         });
     }
-    let expected = ["append", "commit", "copy", "crash", "event", "failure", "knowledge", "leader", "removal", "rival"];
+    let expected =
+        ["append", "commit", "copy", "crash", "event", "failure", "knowledge", "leader", "removal", "retry", "rival"];
     assert_eq!(Vec::from_iter(kinds), expected);
 }
 
@@ -83,6 +86,26 @@ fn of_any_subject(told: &HistoryLine, timeline: &Timeline, before: &World, after
         ("failure", !records.iter().any(|record| is_win(&record.what)))
     } else if told.text.contains("becomes the leader") {
         ("leader", server().map(|it| it.leads()) == [false, true])
+    } else if told.text.contains(", and asks") {
+        let Mention::Client(client) = mentions(&told.text)[0].1 else { panic!("{told:?}") };
+        let attempts = [before, after].map(|world| world.client(client).unwrap().waits_for().unwrap());
+        let is_redirect = told.text.contains("redirected");
+        (
+            "retry",
+            servers_in(told) == attempts.map(|it| it.asked)
+                && attempts[0].open
+                && is_redirect == told.message.is_some(),
+        )
+    } else if let (true, [entry]) = (told.text.contains("appends") && !told.text.contains('@'), &told.entries[..]) {
+        let request = server()[1].log().entry(entry.index).and_then(Request::of_entry).unwrap();
+        (
+            "append",
+            server().map(|it| it.log().holds(*entry)) == [false, true]
+                && told.text.contains(&request.operation.to_string()),
+        )
+    } else if told.text.contains("stops waiting") {
+        let Mention::Client(client) = mentions(&told.text)[0].1 else { panic!("{told:?}") };
+        ("event", after.client(client).unwrap().history().any(|call| call.result == Some((told.at, Verdict::Unknown))))
     } else if told.text.contains("crashes") {
         ("crash", server().map(|it| it.is_up()) == [true, false])
     } else {

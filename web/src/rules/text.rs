@@ -143,7 +143,7 @@ pub fn conflict(conflict: &Conflict) -> [Text; 2] {
             text!("{server} applies an entry of term {term} at the same index.", server, term = second),
         ],
         Conflict::StaleRead { server, client, applied: index, missed } => [
-            text!("A client received the response that the write of entry {index} is done.", index = missed),
+            text!("The write of entry {index} is applied, and a client then hears of it.", index = missed),
             text!("{server} answers {client}'s later read with the state of entry {index}.", server, client, index),
         ],
     }

@@ -87,6 +87,8 @@ impl Inspector<'_> {
             return if self.accepts_log(view, voter) { answer } else { Some(Obstacle::NewerLog) };
         }
         self.lasting_refusal(view, voter).or(Some(match (request, answer) {
+            // This voter has never seen the request, so what it has done since is not the reason.
+            (None, Some(obstacle @ (Obstacle::Lost | Obstacle::Missed))) => obstacle,
             _ if host.term() > view.term => Obstacle::NewerTerm,
             _ if vote.is_some_and(|it| it != view.id) => Obstacle::VotedForOther,
             (Some(request), _) => Obstacle::RequestInFlight.unless_held(request),

@@ -1,5 +1,7 @@
 //! What a client waits for, or what became of its request (§8, thesis §6.3, §6.4).
 
+use alloc::vec::Vec;
+
 use raft_core::{Note, Position, ServerId, Time};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::client::{Attempt, Call, Client, Verdict};
@@ -229,11 +231,17 @@ impl Inspector<'_> {
             Conflict::StaleRead { client: id, missed, .. } if id == client => Some(missed),
             _ => None,
         });
+        let mut meanwhile = self.records.iter().filter(|record| (invoked..=ended).contains(&record.at));
+        let is_confirmed = meanwhile.any(|record| matches!(record.what, What::Decided(_, Note::AnswersRead { .. })));
+        let source = match is_confirmed {
+            true => text!("{server} read its own state, without a log entry", server),
+            false => text!("{server} read locally, without checking with a majority", server),
+        };
         match missed {
             Some(index) => {
-                text!("{server} read a stale state, without the committed write at index {index}", server, index)
+                text!("{source}, and this stale answer lacks the committed write at index {index}", source, index)
             }
-            None => text!("{server} read its own state, without a log entry", server),
+            None => source,
         }
     }
 
@@ -242,16 +250,24 @@ impl Inspector<'_> {
         if let Some(index) = self.world.checker().first_applied(client, call.serial) {
             return reason.and(text!("It has taken effect all the same, as entry {index}.", index));
         }
-        let is_own =
-            |entry| self.request_in(entry).is_some_and(|it| (it.client, it.serial) == (Some(client), call.serial));
-        let appended = self.records.iter().rev().find_map(|record| match record.what {
+        let entries = self.entries_of_request(client, call.serial);
+        let Some(&last) = entries.last() else { return reason };
+        let fate = self.entry(last);
+        // Another attempt may still be in flight, or in another log.
+        if fate.claim == Claim::Lost && entries.len() == 1 && call.tries == 1 {
+            let state = text!("{client}'s request {request} is lost", client, request = quoted(&call.operation));
+            return fate.explaining(state).and(reason.first);
+        }
+        reason.and(fate.first).naming(last)
+    }
+
+    /// Returns the recorded entries of a request, the oldest first.
+    pub(super) fn entries_of_request(&self, client: ClientId, serial: u64) -> Vec<Position> {
+        let is_own = |entry| self.request_in(entry).is_some_and(|it| (it.client, it.serial) == (Some(client), serial));
+        Vec::from_iter(self.records.iter().filter_map(|record| match record.what {
             What::Decided(_, Note::AppendsCommand { at }) if is_own(at) => Some(at),
             _ => None,
-        });
-        match appended {
-            Some(entry) => reason.and(self.entry(entry).first).naming(entry),
-            None => reason,
-        }
+        }))
     }
 }
 

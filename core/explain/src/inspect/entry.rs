@@ -213,13 +213,20 @@ impl Inspector<'_> {
         }
     }
 
-    /// Adds the other entry in which the same request has taken effect (thesis §6.3).
+    /// Adds the other entry of a request that was sent twice (thesis §6.3).
     fn with_twin(&self, reason: Reason, entry: Position) -> Reason {
         let Some(Request { client: Some(client), serial, sessions, operation }) = self.request_in(entry) else {
             return reason;
         };
         let twin = self.world.checker().first_applied(client, serial).and_then(|index| self.committed_at(index));
-        let Some(twin) = twin.filter(|twin| *twin != entry && !operation.is_read()) else { return reason };
+        let Some(twin) = twin.filter(|twin| *twin != entry && !operation.is_read()) else {
+            return match self.entries_of_request(client, serial).first().filter(|first| **first < entry) {
+                Some(Position { index, term }) => {
+                    reason.and(text!("It is {client}'s retry of entry {index} of term {term}.", client, index, term))
+                }
+                None => reason,
+            };
+        };
         let Position { index, term } = twin;
         reason.and(match self.committed_at(entry.index) == Some(entry) {
             false if twin > entry => {

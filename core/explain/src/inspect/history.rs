@@ -5,6 +5,7 @@ use core::mem::discriminant;
 
 use raft_core::{Cause, Note, Position, ServerId, Time};
 use raft_sim_engine::checks::safety::Conflict;
+use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::{Loss, Place};
@@ -14,7 +15,7 @@ use raft_sim_scenario::{Action, Trigger, Who};
 use super::failed_election::FailedElection;
 use super::{Inspector, Subject};
 use crate::exchange::Followed;
-use crate::narration::{line, line_at, names};
+use crate::narration::{line, line_at, names, quoted};
 
 /// The maximum number of lines of a history.
 const MAX_LINES: usize = 12;
@@ -245,7 +246,24 @@ impl Inspector<'_> {
                 text!("Nobody won term {term}: {cause}.", term = failed.term, cause = self.failure(failed)),
                 group.len(),
             ),
-            (_, What::Asks { .. }, _) => line(record).text,
+            // The event list leaves the outcome open, but the reason above this history may know it.
+            (_, What::Ended { client, operation, verdict: Verdict::Unknown }, _) => text!(
+                "{client} stops waiting, without learning the outcome of {request}.",
+                client,
+                request = quoted(operation)
+            ),
+            (_, What::Asks { .. }, _) => self.retry(place).unwrap_or_else(|| line(record).text),
+            (_, What::Decided(leader, Note::AppendsCommand { at }), _) => {
+                let named = self.request_in(*at).map(|request| {
+                    text!(
+                        "{leader} appends {request} as entry {index}.",
+                        leader,
+                        request = quoted(&request.operation),
+                        index = at.index
+                    )
+                });
+                repeated(named.unwrap_or_else(|| line(record).text), group.len())
+            }
             // In its run, a vote has its term.
             (_, What::Decided(_, Note::GrantsVote { .. }), _) => {
                 line_at(self.records, place).unwrap_or_else(|| line(record)).text
@@ -256,11 +274,26 @@ impl Inspector<'_> {
         HistoryLine { at: record.at, event: record.event, text, message, is_action, entries }
     }
 
+    /// Returns the line of a retry with its cause, if that is a redirect or a timeout.
+    fn retry(&self, place: usize) -> Option<Text> {
+        let What::Asks { client, server, tries: attempt @ 2.., .. } = self.records[place].what else { return None };
+        let cause = if let Some(refusal) = self.trigger(place) {
+            text!("{client} is redirected by {other}", client, other = refusal.from)
+        } else {
+            let mut earlier = self.records[..place].iter().map(|record| &record.what);
+            match *earlier.rfind(|it| it.subject() == Some(Place::Client(client)) && !matches!(it, What::Lost(..)))? {
+                What::Asks { server: other, .. } => text!("{client} has no answer from {other}", client, other),
+                _ => return None,
+            }
+        };
+        Some(text!("{cause}, and asks {server} (attempt {attempt}).", cause, server, attempt))
+    }
+
     /// Returns the entry that the sentence of a record calls by its index.
     fn entry_in(&self, place: usize) -> Option<Position> {
         let What::Decided(_, note) = &self.records[place].what else { return None };
         match *note {
-            Note::Truncates { from, .. } => Some(from),
+            Note::Truncates { from: at, .. } | Note::AppendsCommand { at } => Some(at),
             Note::Stores { .. } => Some(self.trigger(place)?.gist.last()),
             Note::Commits { index, .. } | Note::AnswersRead { index, .. } => self.committed_at(index),
             _ => None,
@@ -269,5 +302,5 @@ impl Inspector<'_> {
 }
 
 fn repeated(last: Text, count: usize) -> Text {
-    if count == 1 { last } else { Text::sentences([last, text!("This is the last of {count} in a row.", count)]) }
+    if count == 1 { last } else { Text::sentences([last, text!("(The last of {count} similar events.)", count)]) }
 }

@@ -7,7 +7,7 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind::{AppendReply, HeartbeatReply, StreamAck};
 use raft_sim_scenario::text::Text;
 
-use super::obstacle::{Obstacle, Shortfall};
+use super::obstacle::{Obstacle, Shortfall, both};
 use super::{Claim, Inspector, Reason, holds};
 use crate::why::{stored, tells_commit};
 
@@ -18,7 +18,11 @@ impl Inspector<'_> {
         let index = entry.index;
         let state = text!("Entry {index} is not committed", index);
         let Some(view) = leading.view().filter(|_| leading.runs()) else {
-            return Reason::new(Claim::Blocked, state, text!("the leader {leader} is paused", leader));
+            let fault = |voter| self.fault(leader, voter).filter(|_| voter != leader);
+            let faults = leading.view().and_then(|view| self.shortfall(leader, view.members, &fault));
+            let cause =
+                both(faults.map(|it| it.cause).unwrap_or_default(), text!("the leader {leader} is paused", leader));
+            return Reason::new(Claim::Blocked, state, cause);
         };
         let is_on_disk = |id| self.world.server(id).is_some_and(|it| it.disk().log.holds(entry));
         let is_on_majority = self.tally(view.members, &is_on_disk).agreed;
