@@ -116,6 +116,28 @@ test("beside a tool a server has a menu, which leads to its card and to a stale 
   assert.match(await scenario(page), /set reads local\n.*read x from S3/);
 });
 
+test("a struck-out entry and a snapshot have cards, and a server's earlier events unfold", async (t) => {
+  const steps = "at 1010ms heal\nat 1010ms heartbeat S4\nat 1500ms snapshot S3\nat 1500ms isolate S3";
+  const page = await openPage(t, { hash: `${wallWith(steps)}&at=1010ms&in=tools`, reducedMotion: "reduce" });
+  const removed = page.locator("#log-3 .replaced");
+  for (let time = 1_020_000; time < 1_500_000 && (await removed.count()) === 0; time += 20_000) {
+    await command(page, "seek", { t: time });
+  }
+  await removed.click();
+  await explains(page, LOST);
+
+  await command(page, "seek", { t: 1_510_000 });
+  await page.locator("#log-3 .cell.folded").click();
+  await page.getByText("On S3, a snapshot of the state machine replaces the log").waitFor();
+
+  await page.locator(OLD_LEADER.target).click();
+  const card = cardOf(page, "S3");
+  assert.ok(await button(card, "Cut its links").isDisabled());
+  assert.equal(await card.getByRole("listitem").count(), 3);
+  await button(card, "Earlier events").click();
+  await card.getByRole("listitem").filter({ hasText: "leader of term 1" }).first().waitFor();
+});
+
 test("the remark about a refused vote opens the request", async (t) => {
   const text =
     "raft 1\nservers 3\nset latency 10ms\nstart S2 log 1\nstart S3 log 1\nstart S1 term 1\nat 0ms timeout S1";

@@ -5,6 +5,7 @@ import { after, before, test } from "node:test";
 
 import { axe, pages } from "./lib/browser.mjs";
 import { actionsOf } from "./lib/cards.mjs";
+import { frames } from "./lib/frames.mjs";
 import { atRest } from "./lib/picture.mjs";
 import { button, leader, scenario, skipElection, speed, state, until } from "./lib/play.mjs";
 
@@ -80,7 +81,9 @@ test("the menu of a server begins with its state, does not pause, and keeps the 
 });
 
 test("a click on the middle of a server reaches it under a paused message", async (t) => {
-  const page = await openPage(t, { hash: "#tools&at=170ms" });
+  const page = await openPage(t, { hash: "#tools&at=170ms", reducedMotion: "reduce" });
+  await button(page, /^Tools$/).click();
+  await frames(page);
   const message = button(page, /from S3 to S1$/);
   const coversMiddle = async () => {
     const { x, y, width, height } = await button(page, /^S2 /).boundingBox();

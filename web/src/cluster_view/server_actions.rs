@@ -77,15 +77,20 @@ fn FirstActions(id: ServerId, shown: ShownSection) -> impl IntoView {
         let known = page.cluster.with(|cluster| cluster.server(id).map(|server| (server.role, server.condition)));
         known.unwrap_or((RoleName::Follower, Condition::Down))
     });
+    let is_isolated = Memo::new(move |_| {
+        page.moment.track();
+        page.world(|world| world.ids().all(|other| other == id || (world.is_cut(id, other) && world.is_cut(other, id))))
+    });
     let button = move |position: usize| {
         let action = move || state.with(|(role, condition)| FirstAction::all(*role, *condition)[position]);
+        let is_done = move || action() == FirstAction::Isolate && is_isolated.get();
         // The read modes say how the cluster is set up, which an exam can ask.
         let is_hidden = move || page.embed_options.exam && action() == FirstAction::Read;
         view! {
             <button
                 hidden=is_hidden
                 class=if position == 0 { "first-action first" } else { "first-action" }
-                disabled=move || !action().is_possible(state.get().1)
+                disabled=move || is_done() || !action().is_possible(state.get().1)
                 on:click=move |_| carry_out(page, untrack(action), id, shown)
             >
                 {move || t(action().label())}

@@ -178,7 +178,7 @@ fn fact(subject: Subject) -> Option<Fact> {
     match subject {
         Subject::Server(id) | Subject::Log(id) => Some(Fact::Server(id)),
         Subject::Client(id) => Some(Fact::Client(id)),
-        Subject::Entry(at, _) => Some(Fact::Entry(at)),
+        Subject::Entry(at, _) | Subject::Replaced(at) => Some(Fact::Entry(at)),
         _ => None,
     }
 }

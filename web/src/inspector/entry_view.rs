@@ -10,6 +10,7 @@ use super::heading;
 use super::history_view::HistoryList;
 use super::reason_view::{ReasonBox, explanation};
 use crate::state::app_state::use_page;
+use crate::text::language::t;
 
 /// The card. The entry can have left all logs, or not exist yet.
 #[component]
@@ -18,8 +19,12 @@ pub fn EntryCard(entry: Position, questions: AnyView) -> impl IntoView {
     let subject = Subject::Entry(entry);
     let explanation = explanation(subject);
     let detail = Memo::new(move |_| page.watch(|playback| heading::of_entry(playback.world(), entry)));
+    let snapshots = Memo::new(move |_| page.watch(|playback| heading::of_snapshots(playback.world(), entry)));
     view! {
         <CardFrame name=text!("Entry {index}", index = entry.index) detail>
+            <p class="snapshot-note" hidden=move || snapshots.with(Option::is_none)>
+                {move || snapshots.get().map(t)}
+            </p>
             <ReasonBox subject explanation />
             {questions}
             <HistoryList subject explanation />

@@ -1,4 +1,4 @@
-//! The words after the name of a card. They have only state, so they also appear during an open question.
+//! The words at the top of a card. They have only state, so they also appear during an open question.
 
 use raft_core::{Position, RoleName};
 use raft_sim_engine::world::World;
@@ -34,6 +34,17 @@ pub fn of_entry(world: &World, entry: Position) -> Text {
     };
     let parts = [content, text!("term {n}", n = entry.term), copies];
     common::with_commas(&mut parts.into_iter().filter(|part| !part.is_empty()))
+}
+
+/// Returns the sentence about the snapshots that end with an entry, because a click on a snapshot selects this entry.
+pub fn of_snapshots(world: &World, entry: Position) -> Option<Text> {
+    let servers: Vec<_> = world.servers().iter().filter(|it| it.log().base() == entry).map(|it| it.id).collect();
+    (!servers.is_empty()).then(|| {
+        text!(
+            "On {servers}, a snapshot of the state machine replaces the log up to this entry (§7).",
+            servers = common::list(&servers)
+        )
+    })
 }
 
 #[cfg(test)]

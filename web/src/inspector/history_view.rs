@@ -15,6 +15,9 @@ use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::{t, verbatim};
 
+/// The number of latest lines that fit between a server's state and its actions.
+const LINES_OF_SERVER: usize = 3;
+
 /// The moment that the user has left by a line of a history.
 #[derive(Clone, PartialEq)]
 struct Departure {
@@ -50,7 +53,14 @@ pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl
         page.change(|playback| playback.go_to_event(target));
     });
     let has_departed = move || departure(page).with(Option::is_some);
-    let gap = move || shown.with(|shown| shown.gap.clone());
+    let shows_all = RwSignal::new(!matches!(subject, Subject::Server(_)));
+    let folded = move || {
+        let earlier = shown.with(|shown| shown.history.len().saturating_sub(LINES_OF_SERVER));
+        // The button that unfolds them takes the room of one line.
+        if shows_all.get() || earlier == 1 { 0 } else { earlier }
+    };
+    let lines = move || shown.get().history.into_iter().skip(folded()).collect::<Vec<_>>();
+    let gap = move || shown.with(|shown| shown.gap.clone()).filter(|_| folded() == 0);
     let title = if subject == Subject::Cluster {
         view! { <h3>{t("What happened")}</h3> }.into_any()
     } else {
@@ -67,8 +77,11 @@ pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl
             <p class="history-gap" hidden=move || gap().is_none()>
                 {move || gap().map(t)}
             </p>
+            <button class="inspect-fold" hidden=move || folded() == 0 on:click=move |_| shows_all.set(true)>
+                {t("Earlier events")}
+            </button>
             <ol>
-                <Each items=move || shown.with(|shown| shown.history.clone()) let:line>
+                <Each items=lines let:line>
                     <HistoryRow line subject go_to />
                 </Each>
             </ol>

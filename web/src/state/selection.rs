@@ -173,7 +173,8 @@ impl Page {
         }
         if self.has_card_for(Selection::Entry(at)) {
             self.select(Selection::Entry(at));
-        } else {
+        } else if self.world(|world| world.servers().iter().any(|server| server.log().holds(at))) {
+            // A stop of the whiteboard points at the emphasized entry, which therefore must be in a log.
             self.pin(Some(Fact::Entry(at)));
         }
     }
