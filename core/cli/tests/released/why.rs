@@ -1,6 +1,6 @@
 //! The JSON of `raftlab why` in 0.1.7 and 0.1.8. Its sentences and figures may improve, but its keys and types stay.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::raftlab;
 
@@ -11,9 +11,30 @@ fn the_answer_about_slow_writes_keeps_its_keys_and_their_types() {
     for released in [include_str!("files/slow-writes.json"), include_str!("files/slow-writes-with-causes.json")] {
         check_shape(&answer, &serde_json::from_str(released).expect("JSON"), "answer");
     }
-    assert_eq!(answer["causes"], serde_json::json!(["limits"]));
+    assert_eq!(answer["causes"], json!(["limits"]));
     assert_eq!(answer["load"], 200);
     assert_eq!(answer["keeps_up"], false);
+}
+
+#[test]
+fn the_flags_of_the_answer_keep_their_values_of_version_0_1_8() {
+    for (at, keeps_up, is_recovering, causes) in [
+        ("1s", true, false, json!([])),
+        ("7900ms", false, false, json!(["limits"])),
+        ("8s", false, true, json!(["limits"])),
+    ] {
+        let printed =
+            raftlab(["why", "tests/released/files/backlog.raft", "Why are writes slow?", "--json", "--at", at]);
+        let answer: Value = serde_json::from_str(&printed).expect("JSON");
+        let flags = json!({
+            "load": 200, "keeps_up": keeps_up, "causes": causes, "continues_run": true, "seeds": 1, "cut_short": false,
+        });
+        for (key, value) in flags.as_object().expect("an object") {
+            assert_eq!(answer[key], *value, "{key} at {at}");
+        }
+        assert_eq!(answer["recovering"].is_string(), is_recovering, "at {at}");
+        assert_eq!(answer["changes"][0]["replayed"], false, "at {at}");
+    }
 }
 
 /// Checks that a value has all keys of the released one, with the same types. Of a list, the first item counts.
