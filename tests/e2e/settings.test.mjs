@@ -255,3 +255,14 @@ test("Ctrl+Z undoes a confirmed value, and Events names the setting as its contr
   await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("button", { name: /Setting changed: Disk write 7 ms\./ }).waitFor();
 });
+
+test("a lower election timeout restarts the timers that exceed it", async (t) => {
+  const text = "raft 1\nservers 3\nset election-timeout 10s..20s\nat 0ms timeout S1\nat 500ms crash S1\n";
+  const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(text)}&in=tools&at=1s` });
+  await openSettings(page);
+  await field(page, "Election timeout").fill("150ms..300ms");
+  await page.keyboard.press("Enter");
+  await command(page, "seek", { t: 2_000_000 });
+  assert.ok(leader(await state(page)));
+  assert.match(await scenario(page), /resume S2\s+resume S3/);
+});

@@ -1,7 +1,7 @@
 //! The sections of a server's actions, and their items. These show the moment at which they were built.
 
 use leptos::prelude::*;
-use raft_core::{RoleName, ServerId, Time};
+use raft_core::{RoleName, ServerId};
 use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_engine::world::node_host::Condition;
@@ -254,8 +254,6 @@ fn ClockField(id: ServerId, pace: Pace) -> impl IntoView {
 
 /// Returns the action that makes the disk slow, or fast again.
 pub fn disk(page: Page, id: ServerId) -> (&'static str, Action) {
-    const SLOW: Time = Time::millis(50);
-    let slow = page.world(|world| world.settings().fsync(id) >= SLOW);
-    let (words, time) = if slow { ("Normal disk speed", Time::ZERO) } else { ("Slow disk: 50 ms per write", SLOW) };
-    (words, Action::Set(raft_sim_scenario::Set { change: Change::Fsync(time), on: Scope::Server(id) }))
+    let (words, set) = page.world(|world| crate::state::tuning::disk_switch(world.settings(), id));
+    (words, Action::Set(set))
 }

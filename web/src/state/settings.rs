@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 use raft_library::random_faults::fits_link;
-use raft_sim_scenario::{Action, Scoped, Set, Step, Trigger, text};
+use raft_sim_scenario::{Scoped, Set, Step, Trigger, text};
 
 use super::app_state::Page;
+use super::tuning;
 
 impl Page {
     /// Returns a setting of the present moment.
@@ -17,7 +18,7 @@ impl Page {
 
     /// Changes settings now, in one step. Returns false if that is impossible, or if the run would outgrow its link.
     pub fn set_all(&self, sets: Vec<Set>) -> bool {
-        let actions: Vec<Action> = sets.into_iter().map(Action::Set).collect();
+        let actions = self.world(|world| tuning::step(world, sets));
         let mut longer = self.read(|playback| playback.run().scenario_until_now());
         longer.steps.push(Step { trigger: Trigger::At(self.now()), actions: actions.clone() });
         // A run from a large file has no link to lose.

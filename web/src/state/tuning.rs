@@ -5,9 +5,13 @@ pub mod typed;
 pub mod load;
 pub mod remarks;
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Time};
+use raft_sim_engine::world::World;
 use raft_sim_scenario::settings::Setting;
-use raft_sim_scenario::{Change, Scope, Scoped};
+use raft_sim_scenario::{Action, Change, Scope, Scoped, Set};
+
+/// The time of a write on a disk that a server's menu has made slow.
+const SLOW_DISK: Time = Time::millis(50);
 
 /// Returns the value that a setting has in a scope.
 pub fn value_in(settings: &Scoped, setting: &Setting, scope: Scope) -> Change {
@@ -17,6 +21,41 @@ pub fn value_in(settings: &Scoped, setting: &Setting, scope: Scope) -> Change {
         Scope::Server(id) => settings.of_server(id),
     };
     values.current(setting.name).expect("each row of the table has a value")
+}
+
+/// Returns the step with which a control makes these changes.
+///
+/// A server that has once had a value of its own no longer follows the cluster's, so it gets a line of its own if the
+/// two were equal. Running timers that exceed a new setting start again.
+pub fn step(world: &World, sets: Vec<Set>) -> Vec<Action> {
+    let old = world.settings();
+    let mut new = old.clone();
+    let mut actions = Vec::new();
+    for set in sets {
+        new.apply(&set);
+        actions.push(Action::Set(set.clone()));
+        let setting = set.change.setting();
+        let shared = value_in(old, setting, Scope::All);
+        if set.on == Scope::All && set.change != shared {
+            let left_behind = world.ids().map(Scope::Server).filter(|on| value_in(&new, setting, *on) == shared);
+            actions.extend(left_behind.map(|on| Action::Set(Set { on, ..set.clone() })));
+        }
+    }
+    actions.extend(world.timer_restarts(&actions));
+    actions
+}
+
+/// Returns the menu item that makes a server's disk slower than the cluster's, or like it again.
+pub fn disk_switch(settings: &Scoped, id: ServerId) -> (&'static str, Set) {
+    let usual = settings.all().fsync;
+    let (words, time) = if settings.fsync(id) > usual {
+        ("Normal disk speed", usual)
+    } else if usual < SLOW_DISK {
+        ("Slow disk: 50 ms per write", SLOW_DISK)
+    } else {
+        ("Slow disk: twice the usual time", (usual + usual).min(raft_sim_scenario::MAX_TIME))
+    };
+    (words, Set { change: Change::Fsync(time), on: Scope::Server(id) })
 }
 
 /// Returns both directions of each link between two groups of servers.

@@ -1,6 +1,7 @@
 //! Tests of the sliders' steps, typed values and remarks.
 
 use raft_core::Time;
+use raft_sim_engine::world::event_log::Trace;
 use raft_sim_scenario::settings::TABLE;
 use raft_sim_scenario::{Action, Set, parse};
 
@@ -133,4 +134,25 @@ fn the_first_load_of_a_preset_brings_what_its_system_has_and_says_what_differs()
         "Also switched on for the load: group commit, unlimited bytes in flight and unlimited bytes per message. \
          Unlike in hashicorp/raft, group commit also delays heartbeats here."
     );
+}
+
+#[test]
+fn a_disk_that_is_normal_again_follows_the_slider() {
+    let server = ServerId(2);
+    for usual in [5, 80] {
+        let mut world = after_one_second(&format!("set fsync {usual}ms\nset fsync 1ms on S3")).world().clone();
+        let apply = |world: &mut World, set| {
+            for action in step(world, vec![set]) {
+                world.act(&action, &mut Trace::silent()).expect("a possible action");
+            }
+        };
+        for is_slow in [true, false] {
+            let (_, set) = disk_switch(world.settings(), server);
+            apply(&mut world, set);
+            assert_eq!(world.settings().fsync(server) > Time::millis(usual), is_slow);
+        }
+        assert_eq!(world.settings().fsync(server), Time::millis(usual));
+        apply(&mut world, Set { change: Change::Fsync(Time::millis(9)), on: Scope::All });
+        assert_eq!([1, 2, 3].map(|id| world.settings().fsync(ServerId(id))), [9, 9, 1].map(Time::millis));
+    }
 }
