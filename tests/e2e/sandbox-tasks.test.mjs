@@ -181,5 +181,19 @@ test("each comparison has a URL, and Back closes it", async (t) => {
   await page.getByRole("button", { name: "Crash leader" }).click();
   await page.keyboard.press("r");
   await page.getByRole("region", { name: "This run" }).waitFor();
-  await (await reopens(/dialog=compare-branch/)).getByText("This tab does not have the other branch.").waitFor();
+  assert.match(await fragment(page), /dialog=compare-branch/);
+  const elsewhere = await openPage(t, { hash: await fragment(page) });
+  await elsewhere.getByText("The run opens without its comparison.").waitFor();
+  assert.equal(await elsewhere.getByRole("dialog").count(), 0);
+  assert.equal((await state(elsewhere)).digest, (await state(page)).digest);
+});
+
+test("the end of a linked comparison ends with its run", async (t) => {
+  const page = await openPage(t, { hash: "#tools&at=1s&compare=pre-vote.off.on&until=17s" });
+  const clock = page.getByRole("dialog").getByRole("slider");
+  assert.equal(await clock.getAttribute("max"), "17000");
+  await page.keyboard.press("Escape");
+  await newCluster(page, { Servers: "3" });
+  await page.keyboard.press("r");
+  assert.ok(Number(await clock.getAttribute("max")) < 17_000);
 });

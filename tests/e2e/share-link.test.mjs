@@ -165,3 +165,14 @@ test("a mistyped public URL is refused, and an accepted one can be tried without
   await field.press("Enter");
   assert.equal(await notice.getByRole("link", { name: "Try the URL" }).getAttribute("href"), hosted);
 });
+
+test("a long run is compared with its link when the seek arrives", async (t) => {
+  const text = "raft 1\nservers 3\nset load 3000/s\nset batch 512\n";
+  const link = `#text=${encodeURIComponent(text)}&at=10s`;
+  const notice = "This run differs from the shared one.";
+  const changed = await openPage(t, { hash: `${link}&digest=0123456789abcdef` });
+  await changed.getByText(notice).waitFor();
+  const same = await openPage(t, { hash: `${link}&digest=${(await state(changed)).digest}` });
+  await until(same, "the link's moment", (now) => now.t === 10_000_000);
+  assert.equal(await same.getByText(notice).count(), 0);
+});

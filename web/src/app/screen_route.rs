@@ -17,7 +17,6 @@ use super::missing;
 use crate::library::Section;
 use crate::state::activity::{Activity, Layout, asks_for_story, stop_name};
 use crate::state::app_state::{Dialog, Model, Page};
-use crate::state::comparison::LinkedEnd;
 use crate::state::first_run;
 use crate::state::playback::{Pace, Reader, is_story};
 use crate::text::common;
@@ -70,7 +69,6 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         return Route { overlay, ..route };
     }
     let run = page.labelled();
-    let linked_end = page.state::<LinkedEnd>().0.get();
     let mut route = page.with(|model| {
         let playback = &model.playback;
         // The link that opened the run describes it only until the user changes the scenario.
@@ -95,7 +93,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         let contrast = page.contrast.get();
         route.view.compare = if overlay == Some(Overlay::CompareSettings) { contrast } else { None };
         if route.view.compare.is_some() {
-            let end = model.moment_and_end().1.max(linked_end);
+            let end = model.moment_and_end().1.max(model.linked_end);
             route.compared_until = (end > route.view.at.unwrap_or_default()).then_some(end);
         }
         if let Some(Pace { simulated, real }) = playback.pace

@@ -21,7 +21,7 @@ use crate::dom::flow::{Anew, When};
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::widgets::Expander;
 use crate::state::app_state::{Dialog, Model, Page, use_page};
-use crate::state::comparison::{GivenRuns, LinkedEnd};
+use crate::state::comparison::GivenRuns;
 use crate::state::playback::{Pace, Playback};
 use crate::text::common::moment;
 use crate::text::language::{t, verbatim};
@@ -55,18 +55,28 @@ pub fn given(page: Page, runs: GivenRuns) {
 #[derive(Default)]
 struct Resume(std::cell::Cell<Option<u32>>);
 
-/// Opens the dialog that a URL names. `is_return` is true if this tab has shown it.
-pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) {
+/// Opens the dialog that a URL names. `is_return` is true if this tab has shown it. Returns false if this tab
+/// lacks the other run.
+pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) -> bool {
+    let branches = page.read(|playback| playback.branches().len());
     match (overlay, page.state::<Chosen>().0.get_untracked()) {
         (Overlay::CompareModes(workload), _) => show(page, Pairing::Modes(*workload)),
         (Overlay::CompareProgram, _) => show(page, Pairing::Raft),
-        (Overlay::CompareBranch, Some(branch @ Pairing::Branch(_))) => show(page, branch),
+        (Overlay::CompareBranch, Some(branch @ Pairing::Branch(index))) if index < branches => show(page, branch),
         (Overlay::CompareBranch, Some(given @ Pairing::Given(_))) if is_return => show(page, given),
+        (Overlay::CompareBranch, _) if branches == 0 => {
+            // The notice that the run itself differs matters more.
+            if page.notice.with_untracked(Option::is_none) {
+                page.inform("The run opens without its comparison.", "The link contains only one of the two runs.");
+            }
+            return false;
+        }
         (Overlay::CompareBranch, _) => show(page, Pairing::Branch(0)),
         // The view of the URL has chosen its setting.
         (_, Some(contrast @ Pairing::Contrast(_))) => show(page, contrast),
         _ => vary(page, Knob::REPLICATION),
     }
+    true
 }
 
 /// Opens the dialog, or shows other runs in it, and lets the URL name them.
@@ -98,7 +108,7 @@ pub fn CompareDialog() -> impl IntoView {
     let runs = move || {
         let pairing = page.state::<Chosen>().0.get()?;
         let (at, played) = page.with(Model::moment_and_end);
-        let played = played.max(page.state::<LinkedEnd>().0.get());
+        let played = played.max(page.with(|model| model.linked_end));
         Some(match page.read(|playback| Comparison::new(playback, pairing, at, played)) {
             Ok(comparison) => view! { <Runs comparison is_unfolded /> }.into_any(),
             Err(why) => view! {

@@ -1,7 +1,5 @@
 //! The runs that a part of the page can ask *Compare* to show.
 
-use std::cell::Cell;
-
 use raft_core::Time;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
@@ -18,7 +16,3 @@ pub struct GivenRuns {
     /// The time up to which they are measured.
     pub end: Time,
 }
-
-/// The time up to which the author of the opened link has compared the runs.
-#[derive(Default)]
-pub struct LinkedEnd(pub Cell<Time>);

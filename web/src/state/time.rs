@@ -3,10 +3,14 @@
 //! A frame does one of three things: it continues a long seek or search, animates the story in the viewer, or lets
 //! simulated time pass. Playing has a budget of CPU time, so a busy run slows down instead of dropping frames.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use raft_core::Time;
+use raft_sim_engine::share_link::View;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::timeline::go_to::Progress;
+use raft_sim_engine::world::World;
 
 use super::app_state::{Model, Page};
 use super::keymap::Command;
@@ -65,6 +69,14 @@ impl Model {
     /// Returns true if the next frame shows another picture although the run may be the same.
     fn is_unsettled(&self) -> bool {
         self.is_stale || self.cluster_screen.is_sliding() || self.playback.is_preparing()
+    }
+
+    /// Returns the view of the link that opened the run, if the run is unchanged and has the link's time.
+    fn link_to_now(&self) -> Option<View> {
+        let route = &self.origin.as_ref().filter(|it| Arc::ptr_eq(&it.scenario, self.playback.scenario()))?.route;
+        let is_now = route.view.at == Some(self.playback.now()) && route.view.event.is_none();
+        // A link without its program has a notice of its own.
+        (is_now && !route.needs_program).then_some(route.view)
     }
 
     /// Continues a seek or a search. Returns the result of a search that has ended.
@@ -139,10 +151,12 @@ impl Page {
         }
         let mut search_result = None;
         let mut has_arrived = false;
+        let mut reached_link = None;
         let needs_drawing = self.try_update(|model| {
             if model.is_seeking() {
                 search_result = model.continue_seek();
                 has_arrived = !model.is_seeking();
+                reached_link = model.link_to_now().filter(|_| has_arrived && search_result.is_none());
                 return true;
             }
             if model.pressed_message.is_some() {
@@ -164,6 +178,9 @@ impl Page {
                 self.refresh_throttled();
             }
         }
+        if let Some(view) = reached_link {
+            self.compare_with_link(&view);
+        }
         if let Some(search_result) = search_result {
             self.dispatch(Task::SearchEnded(search_result));
         }
@@ -173,6 +190,13 @@ impl Page {
             return true;
         }
         self.with(|model| model.playback.is_playing() || model.is_seeking() || model.is_unsettled())
+    }
+
+    /// Shows a notice if the run, which has reached the moment of its link, lacks the state of the link's digest.
+    pub(crate) fn compare_with_link(&self, view: &View) {
+        if view.digest.is_some_and(|expected| expected != self.world(World::digest)) {
+            self.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
+        }
     }
 
     /// Starts to play.

@@ -14,7 +14,6 @@ use raft_library::variant::{Variant, shrink};
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Place, Route};
 use raft_sim_engine::share_link::{LinkError, View};
 use raft_sim_engine::timeline::Branch;
-use raft_sim_engine::world::World;
 use raft_sim_explain::storyboard::{stops_in, without_stale_choices};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::{self as scenario, Scenario};
@@ -29,7 +28,6 @@ use crate::state::activity::{
     Activity, Layout, Mode, RunKind, Sandbox, asks_for_story, has_moment, library_scenario, stop_position,
 };
 use crate::state::app_state::{Model, Page, Selection};
-use crate::state::comparison::LinkedEnd;
 use crate::state::navigation::Origin;
 use crate::state::playback::{Pace, Playback, is_story};
 use crate::state::variant::OpenVariant;
@@ -58,12 +56,13 @@ pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&L
         scenario = scenario.map(without_stale_choices);
     }
     let changed = run.with_scenario(scenario.map_err(LinkError::Scenario)?);
-    page.state::<LinkedEnd>().0.set(route.compared_until.take().unwrap_or_default());
+    let linked_end = route.compared_until.take().unwrap_or_default();
     if opens_viewer(page, &route, &changed) {
         show_story(page, route, changed, left)?;
     } else {
         show_run(page, route, changed, left)?;
     }
+    page.update(|model| model.linked_end = linked_end);
     page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run.scenario) }));
     Ok(())
 }
@@ -109,15 +108,10 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     }
     if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
-    } else if differs_from_link(page, &view) {
-        page.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
+    } else if !page.with(Model::is_seeking) {
+        page.compare_with_link(&view);
     }
     Ok(())
-}
-
-/// Returns true if the run has reached the link's moment, but not the state whose digest the link contains.
-fn differs_from_link(page: Page, view: &View) -> bool {
-    !page.with(Model::is_seeking) && view.digest.is_some_and(|expected| expected != page.world(World::digest))
 }
 
 fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {

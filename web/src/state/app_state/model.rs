@@ -61,6 +61,8 @@ pub struct Model {
     pub(crate) seek_target: Option<Time>,
     /// The target of a second seek, which starts when the first one has arrived.
     pub(crate) next_seek: Option<Time>,
+    /// The time up to which the author of this run's link has compared it with another.
+    pub(crate) linked_end: Time,
     /// True for the first scenario before any action of the user.
     pub(crate) is_untouched: bool,
     /// True while an embed is not visible. It is then paused.

@@ -118,6 +118,7 @@ impl Page {
             model.is_untouched = false;
             model.cancel_seek();
             model.origin = None;
+            model.linked_end = Time::ZERO;
             model.playback = Playback::new(run);
             model.unedited = Some(model.playback.labelled());
             model.painter.forget();
