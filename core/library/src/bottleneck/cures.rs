@@ -9,7 +9,7 @@ use raft_core::Time;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::event_log::Trace;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Scenario};
+use raft_sim_scenario::{Action, Replication, Scenario};
 
 use super::experiment::{Outcome, Plan, leader_of};
 use super::factors::Cause;
@@ -91,6 +91,14 @@ fn is_erratic(world: &World, figures: Figures) -> bool {
 /// Returns false if a change should make a server the leader, and that server does not lead.
 fn is_in_effect(remedy: &Remedy, outcome: &Outcome) -> bool {
     remedy.new_leader.is_none() || remedy.new_leader == outcome.leader.map(|(leader, _)| leader)
+}
+
+/// Returns true if a heartbeat can wait behind entries for longer than the shortest election timeout.
+fn risks_elections(world: &World) -> bool {
+    let timing = Timing::of(world);
+    let all = world.settings().all();
+    let is_protected = all.pre_vote || all.replication == Replication::Streaming;
+    !is_protected && timing.transmission > timing.timeouts(world.settings()).start
 }
 
 fn with_actions(world: &World, actions: &[Action]) -> World {
@@ -205,9 +213,10 @@ impl Ranking<'_> {
             return warnings;
         }
         let present = self.lab.present().world();
+        let changed = with_actions(present, &remedy.actions);
         if has_outage(&outcome.figures.writes) && !outcome.is_full {
             warnings.push(Warning::Elections);
-        } else if is_erratic(&with_actions(present, &remedy.actions), outcome.figures) {
+        } else if is_erratic(&changed, outcome.figures) || risks_elections(&changed) {
             warnings.push(Warning::Chance);
         }
         if outcome.figures.has_disk_backlog {

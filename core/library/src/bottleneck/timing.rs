@@ -28,7 +28,7 @@ pub(super) struct Timing {
     /// The longest ordinary disk write.
     disk_write: Time,
     /// The time for which one message with entries occupies the narrowest link.
-    transmission: Time,
+    pub(super) transmission: Time,
     /// The time from the leader's sending of a batch to its commit.
     pub(super) commit: Time,
     /// The longest of the rare slow disk writes and messages.
