@@ -306,7 +306,7 @@ async function cards() {
   await opened(SANDBOXES.at(-1), { at: 60 }, async (page) => {
     // Under load, the logs are bars until the user asks for entries.
     await page.getByRole("button", { name: "Earlier entries" }).click();
-    for (const [name, target] of Object.entries({ leader: "#server-1", follower: "#server-2", entry: ".cell.committed" })) {
+    for (const [name, target] of Object.entries({ leader: "#server-1", follower: "#server-2", entry: ".cell" })) {
       const times = [];
       for (let turn = 0; turn < 9; turn += 1) {
         times.push(await page.locator(target).first().evaluate(timeToCard));
