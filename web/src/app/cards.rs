@@ -62,7 +62,11 @@ pub fn SelectionCard(in_panel: bool) -> impl IntoView {
             Selection::Server(id) => view! { <ServerCard id /> }.into_any(),
             other => DETAILS.view(move |details| (details.card)(Some(other))),
         };
-        Some(view! { <div class="card-place" class:own-place=!in_panel>{content}</div> })
+        Some(view! {
+            <div class="card-place" class:own-place=!in_panel>
+                {content}
+            </div>
+        })
     };
     view! { <Anew view=card /> }
 }

@@ -150,7 +150,9 @@ pub fn PartitionCard() -> impl IntoView {
     view! {
         <PopoverCard popover=Popover::Partition title="Partition the network">
             <p>
-                {t("Choose the servers on the other side of the partition. Servers cannot reach the other side, but clients reach both.")}
+                {t(
+                    "Choose the servers on the other side of the partition. Servers cannot reach the other side, but clients reach both.",
+                )}
             </p>
             <div class="groups" role="group" aria-label=t("Sides")>
                 {servers.into_iter().enumerate().map(button).collect_view()}

@@ -44,10 +44,7 @@ pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: Childr
     };
     view! {
         <div class="dropdown" node_ref=root on:keydown=escape>
-            <button
-                aria-expanded=move || open.get().to_string()
-                on:click=move |_| open.update(|open| *open = !*open)
-            >
+            <button aria-expanded=move || open.get().to_string() on:click=move |_| open.update(|open| *open = !*open)>
                 {label}
                 <DownIcon />
             </button>

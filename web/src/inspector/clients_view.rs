@@ -157,7 +157,12 @@ fn RequestLine(chosen: ClientId, requests: Memo<Vec<PastRequest>>, n: usize) -> 
                 <span>{move || t(part(texts::result))}</span>
                 <small>{move || t(part(texts::when))}</small>
             </button>
-            <button class="quiet" hidden=move || !page.offers_questions() aria-label=move || t(texts::why(&asked())) on:click=ask>
+            <button
+                class="quiet"
+                hidden=move || !page.offers_questions()
+                aria-label=move || t(texts::why(&asked()))
+                on:click=ask
+            >
                 {t(texts::WHY)}
             </button>
         </li>

@@ -139,15 +139,21 @@ pub fn ViolationLine() -> impl IntoView {
     let facts = watch_violation(page);
     let has_card = move || page.workspace.get().card == Some(Card::Violation);
     view! {
-            <div class="violation-line">
-                <b>{move || t(facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.promise))))}</b>
-                <button hidden=has_card on:click=move |_| page.show_violation()>{t(common::WHY)}</button>
-                // After the last step of a script, the next line asks how to go on.
-                <When holds=move || page.halt.with(Option::is_some) || !page.watch(Playback::is_stranded)>
-    <ContinueButton />
-    </When>
-            </div>
-        }
+        <div class="violation-line">
+            <b>
+                {move || t(
+                    facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.promise))),
+                )}
+            </b>
+            <button hidden=has_card on:click=move |_| page.show_violation()>
+                {t(common::WHY)}
+            </button>
+            // After the last step of a script, the next line asks how to go on.
+            <When holds=move || page.halt.with(Option::is_some) || !page.watch(Playback::is_stranded)>
+                <ContinueButton />
+            </When>
+        </div>
+    }
 }
 
 /// The facts of the first violation, as a card of the side panel.
@@ -204,7 +210,11 @@ fn ConflictingFacts(facts: ViolationFacts) -> impl IntoView {
 #[component]
 fn ContinueButton() -> impl IntoView {
     let page = use_page();
-    view! { <button class="primary" on:click=move |_| page.play()>{t(common::CONTINUE)}</button> }
+    view! {
+        <button class="primary" on:click=move |_| page.play()>
+            {t(common::CONTINUE)}
+        </button>
+    }
 }
 
 /// The two facts of a violation, and the lemmas that were broken before.

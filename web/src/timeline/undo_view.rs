@@ -22,17 +22,17 @@ use crate::text::language::t;
 pub fn UndoButton() -> impl IntoView {
     let page = use_page();
     view! {
-            <button
-                class="icon"
-                id="undo"
-                aria-label=t(common::UNDO)
-                aria-keyshortcuts="Control+Z"
-                aria-disabled=move || (!undo::is_possible(page, Travel::Undo)).to_string()
-                title=t("Undo your last change (Ctrl+Z)")
-                on:click=move |_| _ = page.command(Command::Undo)
-            >
-                <UndoIcon />
-            </button>
+        <button
+            class="icon"
+            id="undo"
+            aria-label=t(common::UNDO)
+            aria-keyshortcuts="Control+Z"
+            aria-disabled=move || (!undo::is_possible(page, Travel::Undo)).to_string()
+            title=t("Undo your last change (Ctrl+Z)")
+            on:click=move |_| _ = page.command(Command::Undo)
+        >
+            <UndoIcon />
+        </button>
     }
 }
 

@@ -52,12 +52,21 @@ pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
         Line::HowToDraw => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
         Line::Halt => view! { <HaltCard /> }.into_any(),
         // The caption still stresses the things that it names.
-        Line::Field => view! { <div hidden><CaptionLine /></div> }.into_any(),
+        Line::Field => view! {
+            <div hidden>
+                <CaptionLine />
+            </div>
+        }
+        .into_any(),
         Line::Violation => view! { <ViolationLine /> }.into_any(),
         Line::Stall => view! { <StallCard /> }.into_any(),
         Line::Unstable => view! { <UnstableCard /> }.into_any(),
         Line::Task => view! { <StartWarning /> }.into_any(),
-        Line::Caption => view! { <StartWarning /><CaptionLine /> }.into_any(),
+        Line::Caption => view! {
+            <StartWarning />
+            <CaptionLine />
+        }
+        .into_any(),
     };
     view! {
         // Long texts scroll here, also by keyboard.

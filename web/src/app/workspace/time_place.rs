@@ -22,7 +22,9 @@ pub fn TimePlace() -> impl IntoView {
                 <When holds=move || page.workspace.get().shows_diagram()>
                     <SpaceTimeDiagram />
                 </When>
-                <When holds=move || page.workspace.get().shows_charts()>{DETAILS.view(|details| (details.load_charts)())}</When>
+                <When holds=move || {
+                    page.workspace.get().shows_charts()
+                }>{DETAILS.view(|details| (details.load_charts)())}</When>
                 <DiagramButton />
                 <ScrubBar />
                 <div class="time-tools">
