@@ -9,6 +9,7 @@ use super::activity::Layout;
 use super::app_state::{Page, Selection};
 use super::keymap::Command;
 use super::playback::Playback;
+use super::quiz::Halt;
 use super::workspace::{Card, INSPECT};
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::{browser, scheduler};
@@ -51,9 +52,9 @@ impl Page {
 
     /// Returns true while a reason or a history could give the answer to a question away, and subscribes to that.
     pub fn hides_reasons(&self) -> bool {
-        self.halt.track();
         self.bookmark.track();
-        self.read(|playback| self.has_open_question(playback))
+        let is_answered = self.halt.with(|halt| matches!(halt, Some(Halt::Asked(asked)) if asked.given));
+        !is_answered && self.read(|playback| self.has_open_question(playback))
     }
 
     /// Returns true if a card has more questions under its reason, and subscribes to that.
