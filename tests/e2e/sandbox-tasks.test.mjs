@@ -88,7 +88,10 @@ const TASKS = {
     await press(/^S5 /, /^Crash(?! leader)/, "Write x=1", "Play");
     await glimpse(page, ".client", "saved");
     await speed(page, "auto");
-    await press(/^S3 /, "Snapshot", /^S5 /, /^Restart/);
+    // A phone's card has only one row of actions.
+    if (page.viewportSize().width < 600) await unfoldMenu(page, /^S3 /);
+    else await press(/^S3 /);
+    await press("Snapshot", /^S5 /, /^Restart/);
     await caption(page, "S3 sends S5 a snapshot");
     await page.locator("#server-5 .value", { hasText: "x=1" }).waitFor();
   },

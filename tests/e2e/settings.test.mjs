@@ -264,5 +264,6 @@ test("a lower election timeout restarts the timers that exceed it", async (t) =>
   await page.keyboard.press("Enter");
   await command(page, "seek", { t: 2_000_000 });
   assert.ok(leader(await state(page)));
+  await field(page, "Election timeout").blur();
   assert.match(await scenario(page), /resume S2\s+resume S3/);
 });

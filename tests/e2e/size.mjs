@@ -19,7 +19,7 @@ const play = (name) => (page) => read(page).then(() => hurried(page, "playTo", e
 async function inspect(page) {
   await page.locator("#server-1").click();
   await page.getByRole("button", { name: "Inspect" }).click();
-  await page.locator(".inspect-reason").waitFor();
+  await page.locator("#inspect-reason").waitFor();
 }
 
 const [OF_LINK, OF_LESSON] = [1_000_000, 1_230_000];

@@ -130,6 +130,7 @@ for (const [name, options] of Object.entries({
 
 test("what led to an event: its past and future in the story and in the diagram", async (t) => {
   const page = await openPage(t, { stored: ["panel", "diagram"], hash: CRASH });
+  await page.getByRole("tab", { name: "Events" }).click();
   await page.getByRole("button", { name: /S4 becomes the leader of term 2/ }).first().click();
   await page.getByRole("button", { name: "Causes" }).click();
   await page.getByText(/events caused this event \(solid bar\)/).first().waitFor();

@@ -129,7 +129,7 @@ test("a write, a partition and a branch move no button of the bar", async (t) =>
 });
 
 test("a tab keeps its scroll position and its unsaved text under a card", async (t) => {
-  const page = await openRun(t, WALL, 1280, 650);
+  const page = await openRun(t, WALL, 1280, 540);
   await tab(page, "Rules").click();
   const pane = page.locator("#pane");
   await pane.getByRole("switch").last().scrollIntoViewIfNeeded();
