@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use raft_sim_explain::exchange::EventTime;
 use raft_sim_explain::inspect::{Explanation, HistoryLine, Subject};
 use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use super::reason_view::{NameStyle, with_names};
 use super::text as texts;
@@ -13,7 +14,7 @@ use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::embed_options::Control;
 use crate::state::playback::Playback;
 use crate::text::common;
-use crate::text::language::{t, verbatim};
+use crate::text::language::t;
 
 /// The number of latest lines that fit between a server's state and its actions.
 const LINES_OF_SERVER: usize = 3;
@@ -127,12 +128,12 @@ fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -
         let label = t(text!("Go to {time}", time = time.clone()));
         view! {
             <button class="history-time" aria-label=label on:click=move |_| go_to.run(moment)>
-                {verbatim(time)}
+                {t(Text::verbatim(&time))}
             </button>
         }
         .into_any()
     } else {
-        view! { <span class="history-time">{verbatim(time)}</span> }.into_any()
+        view! { <span class="history-time">{t(Text::verbatim(&time))}</span> }.into_any()
     };
     let message = if is_story { None } else { line.message };
     let open_message = move || message.into_iter().for_each(|message| page.inspect(Selection::Message(message.id)));

@@ -9,6 +9,7 @@ use raft_sim_scenario::text::Text;
 
 use super::names;
 use crate::components::sentence::chip_class;
+use crate::dom::direction::direction;
 use crate::dom::events::on_enter;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
@@ -92,7 +93,13 @@ pub fn with_names(sentence: Text, entries: &[Position], own: Subject, style: Nam
             None => words.into_any(),
         }
     };
-    names::split(&t(sentence), entries).into_iter().map(piece).collect_view().into_any()
+    let sentence = t(sentence);
+    let pieces = names::split(&sentence, entries).into_iter().map(piece).collect_view();
+    view! {
+        <span class="sentence" dir=direction(&sentence)>
+            {pieces}
+        </span>
+    }.into_any()
 }
 
 /// A name in a sentence. It is no `<button>`, after which a line could break before the full stop.
