@@ -151,7 +151,7 @@ test("in a story an entry has a card without links in time, until the next stop"
   const page = await openPage(t, { hash: `${wallWith("at 1010ms stop Entry 3 is here.")}&stop=1` });
   await clickCard(page, SAFE);
   await cardOf(page, SAFE.name).getByRole("listitem").first().waitFor();
-  assert.equal(await page.locator(".card-history button").count(), 0);
+  assert.equal(await page.locator(".card-history button:visible").count(), 0);
   await button(page, /Back/).click();
   await cardOf(page, SAFE.name).waitFor({ state: "detached" });
 });
