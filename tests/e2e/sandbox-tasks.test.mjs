@@ -55,6 +55,7 @@ const TASKS = {
       await press(new RegExp(`^S${id} `));
       await button(actionsOf(page, `S${id}`), /^Time out/).click();
     }
+    await press("Close");
     await caption(page, "4 candidates compete for the votes of term 2.");
     await press("Play");
     await caption(page, "Split vote");
@@ -73,7 +74,7 @@ const TASKS = {
       .waitFor();
   },
   async "an overwritten entry"(page, press) {
-    await press(/^S3 /, "Cut its links", /^S3 /, /^Write to it/);
+    await press(/^S3 /, "Cut its links", /^S3 /, /^Write to it/, "Close");
     await speed(page, "1/5");
     await press("Play");
     await caption(page, "both lead");
@@ -91,7 +92,7 @@ const TASKS = {
     // A phone's card has only one row of actions.
     if (page.viewportSize().width < 600) await unfoldMenu(page, /^S3 /);
     else await press(/^S3 /);
-    await press("Snapshot", /^S5 /, /^Restart/);
+    await press("Snapshot", /^S5 /, /^Restart/, "Close");
     await caption(page, "S3 sends S5 a snapshot");
     await page.locator("#server-5 .value", { hasText: "x=1" }).waitFor();
   },
