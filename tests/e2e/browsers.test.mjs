@@ -143,6 +143,17 @@ test("cards: a server and two entries explain themselves, and a line opens its m
   await found("the reply", () => document.querySelector(".check-verdict")?.innerText.includes("S4 commits"));
 });
 
+test("story: the first tile is whole, and its thumbnail has round servers", async () => {
+  await open(server.url(WALL));
+  await click("Make a story");
+  const [list, tile, dot] = await found("a thumbnail", () => {
+    const parts = [".stops", ".stops > *", ".thumbnail u"].map((selector) => document.querySelector(selector));
+    return parts.every(Boolean) && parts.map((part) => part.getBoundingClientRect().toJSON());
+  });
+  assert.ok(dot.width > 6 && Math.abs(dot.width - dot.height) < 1, `a server has ${dot.width}×${dot.height} px`);
+  assert.ok(tile.left >= list.left && tile.top >= list.top && tile.right <= list.right);
+});
+
 test("link: it shows the state that it was made for", async () => {
   const course = readFileSync(new URL("../embeds/v1/course.html", import.meta.url), "utf8");
   const link = /link="(#s[^"]*)"/.exec(course)[1].replaceAll("&amp;", "&");

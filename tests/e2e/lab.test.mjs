@@ -54,7 +54,7 @@ describe("a lab on the page", { skip }, () => {
     assert.match(await card.textContent(), /^S1 applied index 1 \(term 1\) before it was committed/);
     const { y, height } = await card.boundingBox();
     assert.ok(y >= 0 && y + height <= page.viewportSize().height, "the card is on the screen");
-    assert.equal(await page.getByRole("region", { name: "Your fields" }).isVisible(), false);
+    await page.getByRole("region", { name: "Your fields" }).waitFor();
     assert.doesNotMatch(await page.locator(".stage").innerText(), /x=1 is committed/);
     await axe(page);
 
