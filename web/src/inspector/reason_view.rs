@@ -99,7 +99,8 @@ pub fn with_names(sentence: Text, entries: &[Position], own: Subject, style: Nam
         <span class="sentence" dir=direction(&sentence)>
             {pieces}
         </span>
-    }.into_any()
+    }
+    .into_any()
 }
 
 /// A name in a sentence. It is no `<button>`, after which a line could break before the full stop.
