@@ -258,7 +258,7 @@ test("Ctrl+Z undoes a confirmed value, and Events names the setting as its contr
 
 test("a lower election timeout restarts the timers that exceed it", async (t) => {
   const text = "raft 1\nservers 3\nset election-timeout 10s..20s\nat 0ms timeout S1\nat 500ms crash S1\n";
-  const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(text)}&in=tools&at=1s` });
+  const page = await openPage(t, { ...SANDBOX, hash: `#text=${encodeURIComponent(text)}&at=1s&in=tools` });
   await openSettings(page);
   await field(page, "Election timeout").fill("150ms..300ms");
   await page.keyboard.press("Enter");
