@@ -262,7 +262,10 @@ test("a lower election timeout restarts the timers that exceed it", async (t) =>
   await openSettings(page);
   await field(page, "Election timeout").fill("150ms..300ms");
   await page.keyboard.press("Enter");
-  await command(page, "seek", { t: 2_000_000 });
+  await command(page, "seek", { t: 1_300_000 });
+  assert.equal((await state(page)).servers[1].term, 2, "an election begins within the new timeout");
+  // With this seed, the first three elections are split.
+  await command(page, "seek", { t: 3_000_000 });
   assert.ok(leader(await state(page)));
   await field(page, "Election timeout").blur();
   assert.match(await scenario(page), /resume S2\s+resume S3/);
