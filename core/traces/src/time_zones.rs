@@ -5,7 +5,7 @@
 
 use super::time_stamps::{Moment, TimeStamp};
 
-/// What the lines of a file have shown about its time zones so far.
+/// The time zones that the lines of a file have shown so far.
 #[derive(Debug, Default)]
 pub(crate) struct Zones {
     /// True if the first time stamp has a zone.

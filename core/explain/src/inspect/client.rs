@@ -1,4 +1,4 @@
-//! What a client waits for, or what became of its request (§8, thesis §6.3, §6.4).
+//! The reason for a client's wait, or the outcome of its request (§8, thesis §6.3, §6.4).
 
 use alloc::vec::Vec;
 

@@ -1,4 +1,4 @@
-//! What keeps a server from a majority. Elections, commits and reads each find the obstacle of every voter, and only
+//! The obstacles to a majority. Elections, commits and reads each find the obstacle of every voter, and only
 //! those that cost the majority are the reason: one crashed server of five explains nothing.
 
 use alloc::vec::Vec;

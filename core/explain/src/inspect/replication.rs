@@ -1,4 +1,4 @@
-//! What a leader lacks to commit an entry, and what a server lacks to learn of a commit (§5.3, §5.4.2).
+//! The obstacles to a leader's commit, and to a server's learning of it (§5.3, §5.4.2).
 
 use raft_core::{Index, Membership, Position, RuleSet, ServerId, State, Term, View};
 use raft_sim_engine::world::event_log::{Trip, What};
