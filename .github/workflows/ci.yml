@@ -31,7 +31,7 @@ jobs:
           - parts: compat peers lab etcd
           - parts: page trunk
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     container:
       image: rust:1-bookworm
       options: --init --shm-size=2g
@@ -48,7 +48,7 @@ jobs:
   dist:
     needs: site
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     container:
       image: rust:1-bookworm
       options: --init --shm-size=2g
@@ -76,7 +76,7 @@ jobs:
           - parts: browser
           - parts: firefox webkit hosted installed size
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     container:
       image: rust:1-bookworm
       options: --init --shm-size=2g
