@@ -6,28 +6,17 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { drop } from "./lib/logs.mjs";
 import { examples, manual } from "./lib/manual.mjs";
-import { atRest } from "./lib/picture.mjs";
-import { button, leader, link, state, until } from "./lib/play.mjs";
+import { button, command, leader, link, state, until } from "./lib/play.mjs";
 import { says } from "./lib/viewer.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
 
 const PATIENCE = 60_000;
-
-/** Runs in the page. Pauses once the leader sends the write on, so that a slow test cannot miss its messages. */
-function pauseAtReplication(pauseButton) {
-  const watch = () => {
-    const tokens = [...document.querySelectorAll(".capsule")].filter((token) => token.textContent === "x=2");
-    // The client's request has the same label, but travels alone.
-    if (tokens.length > 1) pauseButton.click();
-    else requestAnimationFrame(watch);
-  };
-  watch();
-}
+const LATE_MICROS = 30_000_000;
 
 test("the first steps of the README work as written", { timeout: 300_000 }, async (t) => {
   const [, steps] = /^## First steps$(.*?)^## /ms.exec(manual("README.md"));
-  const [write, follow, followReply, playOn, crash, library, topic, next, toEnd, ...untried] = new Set(
+  const [write, followReply, playOn, crash, library, topic, next, toEnd, ...untried] = new Set(
     [...steps.matchAll(/\*(.+?)\*/g)].map(([, label]) => label),
   );
   assert.deepEqual(untried, []);
@@ -35,21 +24,22 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   const caption = (words) => page.locator("main .says", { hasText: words }).waitFor({ timeout: PATIENCE });
 
   const first = leader(await until(page, "a leader", leader, PATIENCE));
-  await button(page, "Pause").evaluate(pauseAtReplication);
   await button(page, write).click({ timeout: PATIENCE });
-  await until(page, "the messages with x=2", ({ playing }) => !playing, PATIENCE);
-  await atRest(page);
-  // The message's own button lies over its label.
-  await page.locator(".capsule", { hasText: "x=2" }).first().click({ force: true });
+  await caption("hears “saved”");
+  // The steps also work for a reader who lets the run play for minutes.
+  await command(page, "seek", { t: LATE_MICROS });
+  await until(page, "a late moment", (now) => now.t >= LATE_MICROS, PATIENCE);
+  await page.locator(".cell", { hasText: "x=2" }).first().click();
+  await page.locator(".inspect-reason", { hasText: "is committed" }).waitFor();
+  const [, historyLine] = /envelope after "(.+?)"/.exec(steps);
+  await button(page.getByRole("listitem").filter({ hasText: historyLine }), /^Show the message/).click();
   const card = page.locator(".message-card");
   await card.getByText("x=2, term").waitFor();
-  await button(card, new RegExp(follow.replace("…", "S\\d"))).click();
   await card.getByText("Is term at least currentTerm?").waitFor();
   await button(card, followReply).click();
   await card.getByText(`Is ${first.id} still the leader?`).waitFor();
   await button(card, playOn).click();
 
-  await caption("hears “saved”");
   await button(page, crash).click();
   await caption("still has x=2");
   assert.notEqual(leader(await state(page)).id, first.id);

@@ -270,6 +270,7 @@ mod tests {
         let readme = fs::read_to_string(root().join("README.md")).expect("the file is part of the repository");
         let installation = readme.lines().find(|line| line.starts_with("$ cargo install --locked trunk "));
         assert_eq!(installation.and_then(version_in).as_deref(), Some(TRUNK.version));
+        assert!(readme.contains(&format!("trunk/releases/tag/v{})", TRUNK.version)));
     }
 
     #[test]
