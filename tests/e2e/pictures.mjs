@@ -123,50 +123,45 @@ async function overload(page) {
   await page.mouse.move(0, 0);
 }
 
+/** Takes the first two steps of "Follow a message" in docs/interface.md. */
+async function followMessage(page) {
+  await button(page, /from S1 to S2/).click();
+  await button(page, "Follow it to").click();
+  await page.mouse.move(0, 0);
+}
+
 /** Makes shared links start with a host's URL instead of the test server's. */
 const setPublicUrl = (page) =>
   page.addInitScript(() => {
     if (window === top) localStorage["raft-playground.public-url"] = "https://example.org/raft/";
   });
 
-/** Films the card of a message from the click to the effect of its reply. */
-async function filmCard(page, camera, message) {
-  const card = page.locator(".message-card");
-  await camera.click(message);
-  // The card's code may still be loading.
-  await card.waitFor();
-  await camera.roll(400);
-  camera.hold(1_200);
-  const follow = async (label) => {
-    await camera.click(button(card, label));
-    await camera.until("the message's arrival", async () => !(await state(page)).playing);
+/** Films the card of the written entry, and from its history the message that copied it. */
+async function filmCards(page, camera) {
+  const read = async (target, content) => {
+    await camera.click(target);
+    await camera.until("a card", () => content.isVisible());
     await camera.roll(400);
-    camera.hold(2_500);
+    camera.hold(4_000);
   };
-  await follow("Follow it to");
+  await read(page.locator("#log-5 .cell", { hasText: "x=1" }), page.getByText("Entry 2 is committed:"));
   camera.useAsPoster();
-  await follow("Follow the reply");
-  await card.getByRole("status").getByText("commits entry 2").waitFor();
-  await camera.click(button(card, "Play on"));
+  await read(button(page, /^Show the message: Entry 2 is copied/), page.getByText("Is term at least currentTerm?"));
 }
 
-/** Films an election, a write with one of its messages, and the leader's crash in the sandbox. */
+/** Films an election, a write, the leader's crash and the write's cards in the sandbox. */
 async function filmSandbox(page, name) {
   const camera = new Camera(page, await page.context().newCDPSession(page), { x: 700, y: 470 });
   const committed = (index, count) => async () =>
     (await state(page)).servers.filter(({ commit }) => commit >= index).length >= count;
   await camera.until("the first leader's commit", committed(1, 5));
   await camera.click(button(page, "Write x=1"));
-  const messages = page.locator(".capsule", { hasText: "x=1" });
-  await camera.until("the write's messages", async () => (await messages.count()) === 4);
-  await camera.roll(250);
-  // The reply to this one completes the majority.
-  await filmCard(page, camera, messages.first());
   await camera.until("the write on all servers", committed(2, 5));
   camera.hold(1_000);
   await camera.click(button(page, "Crash leader"));
   await camera.until("the next leader's commit", committed(3, 4));
-  camera.hold(3_000);
+  camera.hold(1_000);
+  await filmCards(page, camera);
   save(name, await encode(camera.frames));
 }
 
@@ -238,7 +233,7 @@ const PICTURES = {
   load: {
     stored: ["tools"],
     paused: true,
-    viewport: { width: 1040, height: 800 },
+    viewport: { width: 1200, height: 800 },
     act: overload,
     shows: [
       ".load-charts",
@@ -263,6 +258,13 @@ const PICTURES = {
     act: annotate,
     shows: NUMBERED.map((_, index) => `body > b:text-is("${index + 1}")`),
   },
+  message: {
+    hash: `${linkTo(ALL_PARTS)}&at=115ms&in=tools`,
+    viewport: { width: 1200, height: 660 },
+    reducedMotion: "reduce",
+    act: followMessage,
+    shows: ["text=Is term at least currentTerm?", "text=Follow the reply"],
+  },
   course: { hash: "#lesson=one-vote&stop=6", shows: ["text=One x, two answers", "text=Which rule would you add?"] },
   game: {
     hash: "#level=anyone&moves=w11s12t3",
@@ -275,7 +277,7 @@ const PICTURES = {
   },
   "first-story": {
     hash: "#whiteboard",
-    viewport: { width: 1024, height: 700 },
+    viewport: { width: 1100, height: 800 },
     reducedMotion: "reduce",
     act: drawFirstStory,
     shows: ["#story-says:has-text('refuses')", ".check.decides"],
@@ -289,7 +291,7 @@ const PICTURES = {
   },
   exercise: {
     hash: linkTo(examples("docs/authoring.md")[0]),
-    viewport: { width: 1024, height: 740 },
+    viewport: { width: 1100, height: 740 },
     shows: ["text=Make a second server the leader"],
   },
   scenario: {
@@ -319,7 +321,7 @@ const PICTURES = {
     capture: photographDialog,
   },
   code: { ...PROGRAM_STATES["code-failed"], viewport: WIDE, shows: ["main >> text=Raft does this instead"] },
-  lab: { serve: serveFailingLab, viewport: { width: 1100, height: 720 }, shows: ["text=Look at raft/raft.go"] },
+  lab: { serve: serveFailingLab, viewport: WIDE, shows: ["text=Look at raft/raft.go", ".inspect-card"] },
 };
 
 const asked = process.argv.slice(2);
