@@ -282,21 +282,37 @@ async function cpuPerSecond(page) {
 /** The wait for the answer to "Why are writes slow?" while an overloaded cluster keeps playing. */
 async function why() {
   console.log("\nThe answer to “Why are writes slow?” at 3,000 writes per second, in milliseconds");
-  row("latency", "cause and aim", "cures and aim", "simulated meanwhile");
+  row("latency", "page", "cause and aim", "cures and aim", "simulated meanwhile");
+  const stored = ["tools", "panel"];
   for (const latency of ["15ms", "10ms..20ms"]) {
     const text = `raft 1\nset latency ${latency}\nset ordered-links on\nset load 3000/s\nat 0ms timeout S1\n`;
-    await opened({ text, stored: ["tools", "panel"] }, { at: 3 }, async (page) => {
-      await command(page, "play");
-      await page.locator(".why-slow:visible").first().click();
-      const before = await state(page);
-      const began = performance.now();
-      await page.waitForFunction(() => document.querySelector(".slow-answer"));
-      const cause = Math.round(performance.now() - began);
-      await page.waitForFunction(() => document.querySelector(".slow-changes"));
-      const wait = Math.round(performance.now() - began);
-      row(latency, verdict(cause, 1_000), verdict(wait, 3_000), Math.round(((await state(page)).t - before.t) / 1_000));
-    });
+    // A fresh page is asked as soon as it offers the question: its code is cold, and its run must first play ahead.
+    for (const [kind, at] of [["fresh", 0], ["3 s into the run", 3]]) {
+      await opened({ text, stored }, { at }, async (page) => {
+        await command(page, "play");
+        const question = page.locator(".why-slow:visible").first();
+        await question.waitFor();
+        const before = await state(page);
+        const [cause, cures] = await question.evaluate(timesToAnswer);
+        row(latency, kind, verdict(cause, 1_000), verdict(cures, 3_000), Math.round(((await state(page)).t - before.t) / 1_000));
+      });
+    }
   }
+}
+
+/** Runs in the page: clicks the question, and returns the milliseconds until the cause and the cures appear. */
+async function timesToAnswer(question) {
+  const began = performance.now();
+  question.click();
+  const times = [];
+  for (const part of [".slow-answer", ".slow-changes"]) {
+    while (!document.querySelector(part)) {
+      if (performance.now() > began + 60_000) throw new Error(`the answer has no ${part}`);
+      await new Promise(requestAnimationFrame);
+    }
+    times.push(Math.round(performance.now() - began));
+  }
+  return times;
 }
 
 /** The time from a click to the frame with its card, after a minute under load. */
@@ -344,6 +360,8 @@ function compared(times, share) {
 async function browsers() {
   console.log("\nReal time of a frame in each browser, from its first script until it is drawn, in milliseconds");
   row("browser", "world", "frames a second", "p50", "p95", "max");
+  // Without a GPU, WebKit emulates one, and even one moving dot is slow.
+  Object.assign(process.env, { WEBKIT_DISABLE_COMPOSITING_MODE: "1", WEBKIT_SKIA_ENABLE_CPU_RENDERING: "1" });
   for (const name of BROWSERS) {
     let page;
     try {
