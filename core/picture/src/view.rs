@@ -89,6 +89,9 @@ pub struct View<'a> {
     /// True while time runs. Each message then keeps one form for its whole flight, even where it passes another one.
     /// In a still, it takes the nearest place on its line where it covers nothing.
     pub is_moving: bool,
+    /// True if time runs so slowly that the eye can follow the messages of a heavy load.
+    #[doc(hidden)]
+    pub is_slow_motion: bool,
     /// The places of the messages in the previous picture and at the coming stop.
     #[doc(hidden)]
     pub motion: &'a Motion,
@@ -144,6 +147,7 @@ impl View<'_> {
             final_index: 0,
             extent: Extent::default(),
             is_moving: false,
+            is_slow_motion: false,
             motion: &NO_MOTION,
             first_column: None,
             mentions: &[],

@@ -391,7 +391,7 @@ fn the_whiteboard_draws_the_messages_of_a_heavy_load_and_no_flow() {
 fn a_heavy_load_is_a_flow_to_each_running_follower_and_an_election_is_still_drawn() {
     let run = "raft 1\nset load 500/s\nat 0ms timeout S1\nat 100ms crash S4\nat 200ms timeout S2";
     let mut played = Played::new(parse(run).unwrap().scenario);
-    let view = View::new(DESKTOP.0, DESKTOP.1, Arrangement::Rows);
+    let view = moving(DESKTOP, Arrangement::Rows);
     played.advance(Time::millis(190));
     let drawn = picture(&played.moment(), &view);
     let ends = |line: Vec<Point>| format!("{}>{}", nearest(&drawn.seating, line[0]), nearest(&drawn.seating, line[1]));
@@ -399,6 +399,34 @@ fn a_heavy_load_is_a_flow_to_each_running_follower_and_an_election_is_still_draw
     assert_eq!(drawn.messages, []);
     played.advance(Time::millis(205));
     assert_eq!(picture(&played.moment(), &view).messages.len(), 4);
+}
+
+#[test]
+fn a_paused_or_slow_load_has_single_messages_if_they_are_few_and_keeps_its_look() {
+    let paused = View::new(DESKTOP.0, DESKTOP.1, Arrangement::Rows);
+    let mut slow = moving(DESKTOP, Arrangement::Rows);
+    slow.is_slow_motion = true;
+    for (mode, load, are_few) in [
+        ("stop-and-wait", 100, true),
+        ("stop-and-wait", 3_000, true),
+        ("pipelined", 200, true),
+        ("streaming", 200, true),
+        ("pipelined", 1_000, false),
+    ] {
+        let run = format!("raft 1\nset replication {mode}\nset load {load}/s\nat 0ms timeout S1");
+        let mut played = Played::new(parse(&run).unwrap().scenario);
+        for millis in (200..500).step_by(7) {
+            played.advance(Time::millis(millis));
+            let moment = played.moment();
+            for view in [&paused, &slow] {
+                let drawn = picture(&moment, view);
+                let look = (drawn.messages.len(), lines(&drawn, "entry-flow").len());
+                let expected = if are_few { (moment.messages.len(), 0) } else { (0, 4) };
+                assert_eq!(look, expected, "{mode}, {load}/s, {millis} ms");
+                assert!(drawn.messages.len() <= 48, "{mode} turns into specks at {millis} ms");
+            }
+        }
+    }
 }
 
 #[test]

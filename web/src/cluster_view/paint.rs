@@ -16,7 +16,7 @@ use crate::drawing::screen::Pass;
 use crate::drawing::translated;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Model, Page, Selection, Target};
-use crate::state::embed_options::Part;
+use crate::state::embed_options::{Control, Part};
 use crate::state::highlight::{Highlight, HighlightNotes};
 use crate::state::playback::Playback;
 use crate::state::playback::destination::steer;
@@ -48,9 +48,7 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
         (view.width, view.height) = cluster_screen.size;
         view.is_phone = cluster_screen.is_phone;
         view.is_board = playback.is_board(view.width);
-        let has_card = untrack(|| page.card()).is_some();
-        let is_read = playback.reader().is_some() || page.layout.get_untracked() == Layout::Answer;
-        if has_card || is_read || page.is_in_workspace() {
+        if shrinks_to_fit(page, playback) {
             cluster_screen.shrink_to_fit(&moment, &mut view);
         } else {
             cluster_screen.reset_scale();
@@ -86,6 +84,17 @@ pub fn paint(model: &mut Model, page: Page, notes: &HighlightNotes, pass: Pass, 
     }
 }
 
+/// Returns true if a picture that is too high shrinks. Otherwise, it scrolls.
+fn shrinks_to_fit(page: Page, playback: &Playback) -> bool {
+    let has_fixed_place = match page.layout.get_untracked() {
+        Layout::Answer => true,
+        Layout::Present => !playback.is_lesson(),
+        Layout::Tools => page.embed_options.has(Control::Faults),
+        _ => false,
+    };
+    has_fixed_place || playback.reader().is_some() || untrack(|| page.card()).is_some()
+}
+
 /// Returns the things that the leading sentence names, outside the viewer.
 fn leading_mentions(page: Page, playback: &Playback) -> Vec<Mention> {
     let leading = page.sentences.with_untracked(|all| all.iter().rfind(|(_, named)| !named.is_empty()).cloned());
@@ -111,6 +120,7 @@ fn add_choices(view: &mut View<'_>, page: Page, playback: &Playback) {
     }
     // A pause on the way to a stop freezes the frame, because a still would put the messages elsewhere.
     view.is_moving = playback.reader().map_or(playback.is_playing(), |reader| !reader.has_arrived());
+    view.is_slow_motion = playback.is_slow_motion();
 }
 
 /// Returns the view of a run outside the viewer.
@@ -133,7 +143,8 @@ fn view_of_run<'v>(page: Page, playback: &'v Playback, moment: &Moment<'_>, ment
     view.labels = playback.labels();
     view.mentions = mentions;
     view.has_idle_clients = playback.is_staged();
-    let can_be_sandbox = matches!(layout, Layout::Start | Layout::Tools | Layout::Present) && !page.is_embed;
+    let has_actions = page.embed_options.has(Control::Faults);
+    let can_be_sandbox = matches!(layout, Layout::Start | Layout::Tools | Layout::Present) && has_actions;
     view.is_sandbox = can_be_sandbox && !playback.is_by_hand() && !playback.is_staged();
     if let Some(Selection::Client(id)) = page.selection.get_untracked() {
         view.selected_client = Some(id);

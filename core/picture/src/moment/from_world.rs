@@ -48,6 +48,7 @@ impl<'a> Moment<'a> {
             slow_links: settings.special_links().filter(|(from, to)| is_slow_link(settings, *from, *to)).collect(),
             has_load: settings.all().load > 0,
             is_heavy_load: world.is_under_heavy_load(),
+            has_few_messages: world.is_under_heavy_load() && super::traffic::is_light(world),
             streams: leader.as_ref().map(|leader| streams(world, leader)).unwrap_or_default(),
             key: key(world),
             members: members(world),

@@ -15,6 +15,7 @@ mod waits;
 mod lag;
 mod past_entries;
 mod term_runs;
+mod traffic;
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -80,9 +81,11 @@ pub struct Moment<'a> {
     pub slow_links: Vec<(ServerId, ServerId)>,
     /// True if the leader receives a steady load of writes. Their messages move without names.
     pub has_load: bool,
-    /// True if the load is too high to show single entries and messages.
+    /// True if the load is too high to show single entries.
     #[doc(hidden)]
     pub is_heavy_load: bool,
+    /// True if the messages of a heavy load are few enough to draw one by one.
+    pub(crate) has_few_messages: bool,
     /// The open streams of entries, from leader to follower.
     pub streams: Vec<(ServerId, ServerId)>,
     /// The streams among them whose entries the network holds.

@@ -12,6 +12,9 @@ const MEASURED_MICROS: u64 = 1_000_000;
 /// The share of the wanted speed from which it counts as reached.
 const NEARLY: f64 = 0.95;
 
+/// The real time in which the eye can follow a message along its link, in microseconds.
+const MIN_FLIGHT_MICROS: f64 = 250_000.0;
+
 /// Measures simulated time per real time.
 #[derive(Default)]
 pub(super) struct Speedometer {
@@ -75,6 +78,13 @@ impl Playback {
     /// Returns the chosen speed, or real time under a heavy load; `None` if the speed follows what happens.
     pub(super) fn steady_pace(&self) -> Option<Pace> {
         if self.plays_in_real_time() { Some(Pace::REAL_TIME) } else { self.fixed_pace() }
+    }
+
+    /// Returns true if the speed is steady, and so low that the eye can follow a message.
+    pub fn is_slow_motion(&self) -> bool {
+        let latency = &self.world().settings().all().latency;
+        let flight_micros = latency.start.0.midpoint(latency.end.0) as f64;
+        self.steady_pace().is_some_and(|pace| flight_micros / pace.number() >= MIN_FLIGHT_MICROS)
     }
 
     /// Returns the speed of a heavy load, such as `0.4×`, unless it is the one that the user has chosen.

@@ -85,9 +85,12 @@ impl Squares {
     }
 }
 
-/// Returns true if flows stand for replication. On the whiteboard nothing flows, because each message waits.
+/// Returns true if flows stand for replication, because its messages are too many or too fast. On the whiteboard nothing
+/// flows, because each message waits.
 fn has_flows(sheet: &Sheet<'_>) -> bool {
-    sheet.moment.is_heavy_load && !sheet.view.is_whiteboard
+    let Sheet { moment, view, .. } = sheet;
+    let can_be_followed = moment.has_few_messages && (!view.is_moving || view.is_slow_motion);
+    moment.is_heavy_load && !can_be_followed && !view.is_whiteboard
 }
 
 /// Returns true if a flow stands for a message. Elections, snapshots and the cause of a stop are still drawn.

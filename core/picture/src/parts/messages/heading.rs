@@ -112,7 +112,12 @@ fn flow_title(sheet: &Sheet<'_>) -> Option<Title> {
     let senders = crowd::flows(sheet).into_iter().filter_map(|(leader, _)| sheet.moment.server(leader));
     let leader = senders.max_by_key(|leader| leader.term)?;
     let from = text!("from {sender}", sender = leader.id);
-    let details = Vec::from([text!("{from}, too many to draw one by one", from = &from), from]);
+    let with_reason = if sheet.moment.has_few_messages {
+        text!("{from}, too fast to draw one by one", from = &from)
+    } else {
+        text!("{from}, too many to draw one by one", from = &from)
+    };
+    let details = Vec::from([with_reason, from]);
     Some(Title { name: text::request(MessageKind::Append).into(), term: leader.term, details })
 }
 

@@ -164,7 +164,9 @@ pub fn load(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Opt
     let ranges = queue.messages.iter().filter_map(|message| indexes(message));
     let (first, last) = ranges.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
     // The writes of a load differ only in their numbers, and a reader without logs knows no numbers.
-    let shows_value = first == last && !sheet.is_busy() || !sheet.moment.parts.has(RaftPart::Logs);
+    // The bars of a heavy load have no values to compare it with.
+    let is_value_useful = !sheet.is_busy() && !sheet.moment.has_log_bars();
+    let shows_value = first == last && is_value_useful || !sheet.moment.parts.has(RaftPart::Logs);
     if let Load::Entries(_, [.., entry]) = latest.load
         && shows_value
     {
