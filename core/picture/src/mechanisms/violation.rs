@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, ServerId};
+use raft_core::{Index, ServerId, Time};
 use raft_sim_engine::checks::lemmas::LemmaViolation;
 use raft_sim_engine::checks::safety::{Conflict, SafetyProperty, Violation};
 use raft_sim_engine::world::World;
@@ -11,6 +11,9 @@ use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
 
 use super::remark::{Remark, Topic, entry_name};
+
+/// The least time for which a stale read is visible. Its server can catch up before the answer reaches the client.
+const STALE_READ_STAYS: Time = Time::millis(500);
 
 /// A visible violation.
 #[derive(Clone, Debug)]
@@ -121,7 +124,8 @@ fn facts(world: &World, violation: &Violation) -> Option<(Fact, Option<Fact>)> {
         }
         Conflict::StaleRead { server, client, missed, .. } => {
             let has_asked_again = world.client(client)?.last_call()?.invoked > violation.at;
-            if has_asked_again {
+            let has_caught_up = world.server(server)?.commit() >= missed;
+            if has_asked_again || (has_caught_up && world.now() > violation.at + STALE_READ_STAYS) {
                 return None;
             }
             let answered = text!("answered {client}", client = Text::verbatim(client));
