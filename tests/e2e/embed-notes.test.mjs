@@ -15,6 +15,20 @@ const started = (frame) => frame.locator("html[data-boot=ready]").waitFor({ stat
 const FAR = '<div style="height: 3000px"></div>';
 const STORY = "raft 1\nservers 3\nat 400ms stop One.\nat 500ms stop Two.\n";
 
+/** The full Chromium runs tests in a private window, which gives an iframe storage only in a page of the same site. */
+const onSameSite = (site) => site.url().replace("localhost", "127.0.0.1");
+
+/** Clicks where the reader sees a control of a slide. Playwright ignores the scale of an iframe in another process. */
+async function clickInSlide(page, control) {
+  const frame = await page.locator("iframe").boundingBox();
+  const share = await control.evaluate((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return { x: (x + width / 2) / innerWidth, y: (y + height / 2) / innerHeight };
+  });
+  await page.mouse.click(frame.x + share.x * frame.width, frame.y + share.y * frame.height);
+  await control.and(page.frameLocator("iframe").locator(":focus")).waitFor();
+}
+
 async function openNotes(t, html, { files, ...options } = {}) {
   const site = await serveSite({ "/": html, ...files });
   t.after(site.close);
@@ -43,7 +57,8 @@ test("ten embeds download the program once, not at all on a second visit, and to
   const site = await serveSite({ "/": tenEmbeds(server) });
   t.after(site.close);
   const prepare = (page) => page.addInitScript(watchStorage, JSON.parse(read("storage-0.1.5.json")));
-  const { page, problems, close } = await open(openPage.browser, server, { url: site.url(), wait: null, prepare });
+  const url = onSameSite(site);
+  const { page, problems, close } = await open(openPage.browser, server, { url, wait: null, prepare });
   t.after(close);
   const downloads = () => paths.splice(0).filter((path) => /\.wasm$|\/packed-/.test(path)).length;
 
@@ -58,16 +73,22 @@ test("ten embeds download the program once, not at all on a second visit, and to
   if (!DRAFT) {
     assert.equal(downloads(), 1);
     await page.goto("about:blank");
-    await page.goto(site.url());
+    await page.goto(url);
     await readAll(page);
     assert.equal(downloads(), 0);
   }
   assert.deepEqual(await problems(), []);
 });
 
-test("a framed course keeps its progress", async (t) => {
-  const page = await openNotes(t, notes(iframe(openPage.server.url("#lesson=one-server"))));
-  await page.frameLocator("iframe").getByRole("button", { name: "Write x=1" }).click();
+test("a framed course works on any site, and keeps its progress where it gets storage", async (t) => {
+  const site = await serveSite({ "/": notes(iframe(openPage.server.url("#lesson=one-server"))) });
+  t.after(site.close);
+  const page = await openPage(t, { url: site.url(), wait: null, reducedMotion: "reduce" });
+  const write = page.frameLocator("iframe").getByRole("button", { name: "Write x=1" });
+  await write.click();
+  await page.frames()[1].waitForFunction(() => location.hash.endsWith("&stop=2"));
+  await page.goto(onSameSite(site));
+  await write.click();
   await page.frames()[1].waitForFunction(() => Object.values(localStorage).includes("#lesson=one-server&stop=2"));
 });
 
@@ -213,7 +234,7 @@ test("a trial begins with its question, and a clicker goes on from its slider", 
   const top = async (selector) => (await trial.locator(selector).boundingBox()).y;
   assert.ok((await top("#trial-title")) < (await top(".load-charts")));
   for (const control of [slider, trial.locator(".bar").getByRole("slider")]) {
-    await control.click();
+    await clickInSlide(page, control);
     const value = await slider.inputValue();
     await page.keyboard.press("PageDown");
     await page.waitForFunction(() => Reveal.getIndices().h === 1);
