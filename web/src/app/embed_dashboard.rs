@@ -12,7 +12,7 @@ use crate::dom::flow::When;
 use crate::dom::resize::watch_box;
 use crate::dom::signal::react;
 use crate::embed::{embedded_page, post_message};
-use crate::state::app_state::{Notice, Page, use_page};
+use crate::state::app_state::{Notice, use_page};
 use crate::state::embed_options::dashboard::parse_settings;
 use crate::state::playback::Playback;
 use crate::text::language::t;
@@ -22,7 +22,6 @@ use crate::trials::view::OpenTrial;
 #[component]
 pub fn EmbedDashboard() -> impl IntoView {
     let page = use_page();
-    start_at_first_change(page);
     let content = NodeRef::<html::Div>::new();
     react(move || {
         if let Some(content) = content.get() {
@@ -44,16 +43,6 @@ pub fn EmbedDashboard() -> impl IntoView {
             </div>
         </section>
     }
-}
-
-/// Starts an embed that still waits behind its poster when the reader changes the run, so that the change has an effect.
-fn start_at_first_change(page: Page) {
-    Effect::new(move || {
-        page.version.track();
-        if page.poster.get_untracked() && page.is_edited() && !browser::reduced_motion() {
-            untrack(|| page.play());
-        }
-    });
 }
 
 /// The controls that the option `settings` names, or its error.

@@ -153,7 +153,7 @@ pub fn EmbedHalt() -> impl IntoView {
         scheduler::later(0, move || embedded_page::report_height(page));
     });
     view! {
-        // A run can halt at its start. A click here then removes the poster, the play button that covers the picture.
+        // A run can halt at its start. A click here then removes the poster, the play button above the picture.
         <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.poster.set(false)>
             <Anew view=card />
         </section>

@@ -119,11 +119,22 @@ fn server_of(event: &Event) -> Option<Selection> {
 /// Opens the menu or the card of what is under the pointer. A click beside everything clears the selection.
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
-    match message_under(page, &svg, event).map(Selection::Message).or_else(|| server_of(event)) {
+    let message = message_under(page, &svg, event);
+    let is_on_entry = browser::target(event).is_some_and(|target| browser::closest(&target, ".cell").is_some());
+    let has_card = (message.is_some() || is_on_entry) && !page.embed_options.exam;
+    match message.map(Selection::Message).or_else(|| server_of(event)) {
         _ if wall_gesture::drawn(page) => {}
+        _ if page.poster.get_untracked() && !has_card => start_embed(page, event),
         Some(chosen) => activate(page, chosen, event),
         None if event.type_() == "click" => click_beside_servers(page, &svg, event),
         None => {}
+    }
+}
+
+fn start_embed(page: Page, event: &MouseEvent) {
+    if event.type_() == "click" {
+        event.stop_propagation();
+        page.play();
     }
 }
 
@@ -260,7 +271,8 @@ fn MessageTarget(id: u64, reached: Memo<Option<u64>>) -> impl IntoView {
     }
 }
 
-/// The title above an embed that has not started yet. A click on it or on the picture plays.
+/// The title above an embed that has not started yet. A click on it plays, and so does one on the picture, except on a
+/// message or an entry.
 #[component]
 pub fn Poster() -> impl IntoView {
     let page = use_page();

@@ -35,6 +35,16 @@ pub fn begin(page: Page) {
     let _ = watch_view(page);
 }
 
+/// Starts an embed that still waits behind its poster when the reader changes the run, so that the change has an effect.
+pub fn start_at_first_change(page: Page) {
+    Effect::new(move || {
+        page.version.track();
+        if page.poster.get_untracked() && page.is_edited() && !browser::reduced_motion() {
+            untrack(|| page.play());
+        }
+    });
+}
+
 /// Shows the mistake in the text of an embed, with the whole line for its author.
 pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
     let line = text.lines().nth((mistake.line as usize).saturating_sub(1)).unwrap_or_default();

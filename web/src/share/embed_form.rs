@@ -11,9 +11,11 @@ use crate::state::embed_options::dashboard::Dashboard;
 /// The place from which a run is shared.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Source {
-    /// The sandbox or the viewer.
+    /// A story or an exercise, in the sandbox or the viewer.
     #[default]
     Run,
+    /// A run without stops, with which readers can play.
+    Sandbox,
     /// A trial in the sandbox.
     Trial(&'static Trial),
     /// The whiteboard.
@@ -50,6 +52,8 @@ pub struct EmbedForm {
     pub moment: usize,
     /// True if the author wants the logs.
     pub has_logs: bool,
+    /// True if the author wants the action buttons.
+    pub has_actions: bool,
     /// True if the author wants the charts.
     pub has_charts: bool,
     /// True if a trial opens without the author's changes.
@@ -82,7 +86,7 @@ impl EmbedForm {
 
     /// Returns true if a code block can stand for the run. It lacks the card of a trial and the other runs of a chapter.
     pub fn takes_block(&self) -> bool {
-        self.is_component && !self.is_slide && matches!(self.source, Source::Run | Source::Whiteboard)
+        self.is_component && !self.is_slide && matches!(self.source, Source::Run | Source::Sandbox | Source::Whiteboard)
     }
 
     /// Returns the moment at which the embed opens.
@@ -91,7 +95,7 @@ impl EmbedForm {
             _ if self.is_story => Opening::Story,
             Source::Whiteboard | Source::Chapter => Opening::Present,
             Source::Trial(trial) if self.restarts_trial => Opening::Trial(trial),
-            Source::Trial(_) | Source::Run => Opening::Moment,
+            Source::Trial(_) | Source::Run | Source::Sandbox => Opening::Moment,
         }
     }
 
@@ -109,13 +113,15 @@ impl EmbedForm {
     /// Returns a linked run with the chosen options.
     pub fn applied_to(&self, linked: Run) -> Run {
         let is_chapter = self.source == Source::Chapter;
+        let is_sandbox = self.source == Source::Sandbox;
         let has_logs = self.has_logs || self.is_staged();
         let trial = if let Source::Trial(trial) = self.source { Some(trial) } else { None };
         let dashboard = Dashboard { has_charts: self.has_charts, trial, settings: self.settings.clone() };
         Run {
             has_logs,
+            has_actions: is_sandbox && self.has_actions,
             is_story: self.is_story && !is_chapter,
-            names_view: !is_chapter && has_logs != self.has_logs_by_default,
+            names_view: is_sandbox || (!is_chapter && has_logs != self.has_logs_by_default),
             dashboard: if self.takes_dashboard() { dashboard } else { Dashboard::default() },
             theme: self.theme,
             is_slide: self.is_slide,
@@ -169,6 +175,14 @@ mod tests {
             let form = EmbedForm { source, has_logs, ..EmbedForm::default() };
             assert_eq!(code(&form).contains("view="), names_view, "{form:?}");
         }
+    }
+
+    #[test]
+    fn only_the_code_of_a_sandbox_names_the_action_buttons() {
+        let form = EmbedForm { source: Source::Sandbox, has_logs: true, has_actions: true, ..EmbedForm::default() };
+        assert!(code(&form).contains("&view=rows,legend&controls=step,play,clock,scrub,faults#"));
+        assert!(!code(&EmbedForm { has_actions: false, ..form.clone() }).contains("controls="));
+        assert!(!code(&EmbedForm { source: Source::Run, ..form }).contains("controls="));
     }
 
     #[test]

@@ -19,6 +19,8 @@ pub struct Run {
     pub title: String,
     /// True if the embed shows the logs.
     pub has_logs: bool,
+    /// True if the embed has the buttons that write, crash and partition.
+    pub has_actions: bool,
     /// True if the embed opens in the viewer.
     pub is_story: bool,
     /// True if the snippet has the option `view`, and does not leave the logs to the default.
@@ -59,6 +61,9 @@ impl Theme {
 /// The parts of an embed with logs.
 const WITH_LOGS: &str = "rows,legend";
 
+/// The controls of an embed with the action buttons.
+const WITH_ACTIONS: &str = "step,play,clock,scrub,faults";
+
 /// The width for which a frame has its height.
 const WIDTH: i32 = 640;
 
@@ -76,6 +81,7 @@ impl Run {
             fragment: ["demo=", name].concat(),
             title: scenario.title.clone(),
             has_logs: Surface::Embed.arrangement(&Labelled::plain(scenario.clone()), true) == Arrangement::Rows,
+            has_actions: false,
             is_story: true,
             names_view: false,
             theme: Theme::Light,
@@ -93,6 +99,7 @@ impl Run {
             fragment,
             title,
             has_logs: false,
+            has_actions: false,
             is_story: false,
             names_view: false,
             theme: Theme::Light,
@@ -160,6 +167,9 @@ impl Run {
     /// Returns the options that differ from their defaults, each after a separator and with its value in quotes.
     fn options(&self, separator: &str, quote: &str) -> String {
         let mut options = self.dashboard.options();
+        if self.has_actions {
+            options.insert(0, ("controls", WITH_ACTIONS.into()));
+        }
         if self.names_view {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
             options.insert(0, ("view", parts.into()));

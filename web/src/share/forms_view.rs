@@ -41,7 +41,7 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let ChosenForm(chosen) = *page.state::<ChosenForm>();
     on_cleanup(move || chosen.set(None));
-    let has_logs = RwSignal::new(page.embeds_logs_of(&page.labelled()));
+    let has_logs = RwSignal::new(source(page) == Source::Sandbox || page.embeds_logs_of(&page.labelled()));
     let button = move |(form, name, used)| {
         view! {
             <button
@@ -102,6 +102,7 @@ fn EmbedFields(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -
         is_component: form == Form::Component,
         has_logs_by_default: page.embeds_logs_of(&page.labelled()),
         has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
+        has_actions: true,
         restarts_trial: true,
         ..EmbedForm::default()
     });
@@ -117,6 +118,9 @@ fn EmbedFields(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -
                 </span>
                 <TickBox name=texts::WITH_LOGS is_on=has_logs />
             </span>
+            <When holds=move || source == Source::Sandbox>
+                <TickBox name="With the action buttons" is_on=field(form, |form| &mut form.has_actions) />
+            </When>
             <When holds=move || form.with(EmbedForm::takes_dashboard)>
                 <TickBox name="With the charts" is_on=field(form, |form| &mut form.has_charts) />
                 <When holds=move || matches!(source, Source::Trial(_))>
@@ -154,8 +158,12 @@ fn source(page: Page) -> Source {
         Source::Chapter
     } else if page.layout.get_untracked() == Layout::Whiteboard {
         Source::Whiteboard
+    } else if let Some(trial) = untrack(|| page.trial()) {
+        Source::Trial(trial)
+    } else if subject_view::stops(page).is_empty() && page.scenario().goals.is_empty() {
+        Source::Sandbox
     } else {
-        untrack(|| page.trial()).map_or(Source::Run, Source::Trial)
+        Source::Run
     }
 }
 
