@@ -86,7 +86,8 @@ test("a presentation shows servers, logs and one text, readable from the last ro
   await page.keyboard.press(";");
   const speech = page.getByRole("region", { name: "What happens" });
   const size = (of) => of.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize) * element.currentCSSZoom);
-  assert.ok((await size(speech.getByText("Who can win?"))) >= 28);
+  const onFullHd = 1920 / (await page.evaluate(() => innerWidth));
+  assert.ok((await size(speech.getByText("Who can win?"))) * onFullHd >= 28);
   await page.locator(".picture-box .log-row").nth(2).locator(".cell").waitFor();
   assert.equal(await page.getByRole("tab").count(), 0, "no tools");
   const strip = await speech.boundingBox();

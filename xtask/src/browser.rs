@@ -42,6 +42,7 @@ const MAIN_FILES: &[&str] = &[
     "exam",
     "game",
     "grade",
+    "in-class",
     "inspect",
     "learn-first-minute",
     "learn-quiz",

@@ -26,6 +26,9 @@ use crate::timeline::text as timeline_text;
 /// The simulated time in which the next section must start.
 const MAX_SECTION_DISTANCE: Time = Time::seconds(600);
 
+/// The width and the height at which a presentation is laid out. The zoom enlarges it until it fills the screen.
+const LAYOUT_SIZE: (f64, f64) = (960.0, 540.0);
+
 /// The theme to which the page returns after the presentation.
 #[derive(Default)]
 struct ThemeAfterwards(RefCell<Option<String>>);
@@ -101,6 +104,12 @@ fn open_viewer(page: Page, position: usize) {
 /// Gives the layout of a presentation the whole screen and the theme for projectors.
 pub fn follow(page: Page) {
     react(move || {
+        if page.layout.get() == Layout::Present {
+            let workspace = page.workspace.get();
+            set_zoom(workspace.width, workspace.height);
+        }
+    });
+    react(move || {
         let root = browser::root();
         let starts = page.layout.get() == Layout::Present;
         if starts == root.has_attribute("data-present") {
@@ -120,6 +129,14 @@ pub fn follow(page: Page) {
     });
 }
 
+/// Gives `www/styles/presentation.css` the zoom for a window.
+fn set_zoom(width: f64, height: f64) {
+    let fitting = (width / LAYOUT_SIZE.0).min(height / LAYOUT_SIZE.1);
+    // A rounding error must not leave the layout a fraction of a pixel less than its size.
+    let zoom = ((fitting * 64.0).floor() / 64.0).max(1.0);
+    js::call(&js::get(&browser::root(), "style"), "setProperty", &["--present-zoom".into(), zoom.into()]);
+}
+
 /// Keeps the theme that was chosen during the presentation.
 pub fn keep_theme(page: Page) {
     page.state::<ThemeAfterwards>().0.replace(browser::root().get_attribute("data-theme"));
@@ -128,6 +145,24 @@ pub fn keep_theme(page: Page) {
 /// Switches between full screen and the window.
 pub fn toggle_full_screen(page: Page) {
     if is_full_screen() { exit_full_screen() } else { enter_full_screen(Some(page)) }
+}
+
+/// The button in the sandbox's header. Beside the story editor, it starts at the story's beginning.
+#[component]
+pub fn PresentButton() -> impl IntoView {
+    let page = use_page();
+    let present = move |_| {
+        if untrack(|| page.shows_story_editor()) && page.can_open_in_viewer() {
+            present_story(page);
+        } else {
+            toggle(page);
+        }
+    };
+    view! {
+        <button class="quiet start-presentation" on:click=present>
+            {t(texts::PRESENT)}
+        </button>
+    }
 }
 
 /// The two buttons of the help dialog: presentation mode and full screen.

@@ -24,7 +24,10 @@ pub fn MenuActions(id: ServerId, shown: ShownSection) -> impl IntoView {
     let is_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
     let leads_to_card = !is_whiteboard && !page.is_embed;
     let inspect = move |_| {
-        page.show_tools();
+        // A presentation has the card under its picture.
+        if page.layout.get_untracked() != Layout::Present {
+            page.show_tools();
+        }
         page.inspect(Selection::Server(id));
     };
     let section = move || match shown.get() {

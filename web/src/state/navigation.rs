@@ -176,6 +176,7 @@ impl Page {
     pub fn present(&self, starts: bool) {
         if self.activity.with_untracked(|activity| activity.layout(starts)) != self.layout.get_untracked() {
             self.leave_card();
+            self.popover.set_if_new(None);
             self.is_presenting.set(starts);
             self.adapt_playback();
         }

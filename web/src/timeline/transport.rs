@@ -43,13 +43,13 @@ pub fn ControlBar(children: Children) -> impl IntoView {
 
 /// The three buttons for time, with its children after them.
 #[component]
-pub fn StepButtons(children: Children) -> impl IntoView {
+pub fn StepButtons(#[prop(optional)] children: Option<Children>) -> impl IntoView {
     view! {
         <div class="transport" role="group" aria-label=t("Controls")>
             <BackButton />
             <PlayButton />
             <ForwardButton />
-            {children()}
+            {children.map(|children| children())}
         </div>
     }
 }
@@ -107,7 +107,7 @@ pub fn ForwardButton() -> impl IntoView {
 
 /// The choice of a speed.
 #[component]
-fn SpeedChoice() -> impl IntoView {
+pub fn SpeedChoice() -> impl IntoView {
     let page = use_page();
     // The speed of a link or an embedding page can be missing in the list.
     let paces = move || {

@@ -60,7 +60,8 @@ impl Playback {
                 self.stand_still();
             }
             Drive::Clock { .. } | Drive::ByHand => {
-                self.drive = Drive::Clock { obeys_speed: layout == Layout::Tools, has_caption }
+                self.drive =
+                    Drive::Clock { obeys_speed: matches!(layout, Layout::Tools | Layout::Present), has_caption }
             }
         }
     }

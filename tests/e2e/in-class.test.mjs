@@ -1,0 +1,145 @@
+// A live run in front of a class: in a presentation on a small projector, and pasted into course notes.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+
+import { axe, pages } from "./lib/browser.mjs";
+import { actionsOf, cardOf, WALL } from "./lib/cards.mjs";
+import { notes } from "./lib/notes.mjs";
+import { atRest } from "./lib/picture.mjs";
+import { button, command, leader, play, speed, state, until } from "./lib/play.mjs";
+import { poll } from "./lib/poll.mjs";
+import { screenFaults } from "./lib/screen-faults.mjs";
+import { serveSite } from "./lib/server.mjs";
+import { embedCode } from "./lib/share.mjs";
+
+const openPage = pages({ before, after });
+
+const SMALL_EMBED = { width: 640, height: 480 };
+
+/** A full screen cannot be resized. */
+const inWindow = (page) => page.addInitScript(() => delete Element.prototype.requestFullscreen);
+
+/** Waits until neither the window nor a scrolling box cuts off a part of these elements. */
+async function areInView(elements) {
+  const visibleShare = (element) =>
+    new Promise((done) => new IntersectionObserver(([seen]) => done(seen.intersectionRatio)).observe(element));
+  await elements.first().waitFor();
+  for (const element of await elements.all()) {
+    await poll(
+      `${element} is in view`,
+      () => element.evaluate(visibleShare),
+      (share) => share > 0.99,
+      10_000,
+    );
+  }
+}
+
+test("a presentation has the same layout on each projector, with its four actions and the menus in view", async (t) => {
+  const page = await openPage(t, { hash: WALL, prepare: inWindow, reducedMotion: "reduce" });
+  await button(page, "Present").click();
+  for (const [width, height] of [
+    [1920, 1080],
+    [1280, 720],
+    [1024, 768],
+  ]) {
+    await page.setViewportSize({ width, height });
+    await page.waitForFunction(() => Math.abs(document.querySelector(".app").offsetWidth - 960) < 10);
+    await atRest(page);
+    await areInView(page.locator(".server, .bar button"));
+    assert.equal(await page.locator("#log-4 .cell").count(), 3, `entries at ${width} px`);
+    assert.deepEqual(await screenFaults(page), []);
+    await page.locator("#server-3").click();
+    await areInView(actionsOf(page, "S3"));
+    await page.keyboard.press("Escape");
+  }
+  await axe(page);
+  await page.locator("#server-3").click();
+  await button(actionsOf(page, "S3"), "Inspect").click();
+  await areInView(cardOf(page, "S3").locator(".inspect-reason"));
+  await page.keyboard.press("Escape");
+
+  await button(page, "Heal links").click();
+  await button(page, "Write x=2").click();
+  await speed(page, "1×");
+  await play(page);
+  await until(page, "all commit the write", (now) => now.servers.every((server) => server.commit === 4));
+  await button(page, "Crash leader").click();
+  assert.equal((await state(page)).servers[3].role, "down");
+  await page.keyboard.press("x");
+  await areInView(page.getByRole("dialog", { name: "Partition the network" }));
+  await button(page, /^Partition$/).click();
+  await page.locator("[data-layout=present] .heal[aria-disabled=false]").waitFor();
+});
+
+test("a fault in a presented story leaves all servers in view", async (t) => {
+  const page = await openPage(t, { hash: "#demo=figure-8&stop=2", prepare: inWindow, reducedMotion: "reduce" });
+  await button(page, "Present").click();
+  await button(page, "End the presentation").waitFor();
+  await page.keyboard.press("c");
+  await button(page, "Heal links").waitFor();
+  assert.equal((await state(page)).servers[4].role, "down");
+  await areInView(page.locator(".server"));
+});
+
+test("in the sandbox's pasted snippet, a reader writes, crashes the leader and opens cards", async (t) => {
+  const author = await openPage(t, { hash: "#sandbox", reducedMotion: "reduce" });
+  await command(author, "pause");
+  await command(author, "seek", { t: 500_000 });
+  const { id } = leader(await until(author, "a leader", (now) => now.t === 500_000 && leader(now)));
+  await button(author, /^Write x=/).click();
+  await command(author, "seek", { t: 505_000 });
+  const code = await embedCode(author, "Iframe");
+  await author.getByRole("checkbox", { name: "With the action buttons" }).uncheck();
+  assert.doesNotMatch(await embedCode(author, "Iframe"), /controls=/);
+
+  const site = await serveSite({ "/": notes(`<style>iframe { width: 640px; height: 480px }</style>${code}`) });
+  t.after(site.close);
+  const page = await openPage(t, { url: site.url(), wait: null, reducedMotion: "no-preference" });
+  const embed = page.frameLocator("iframe");
+  await button(embed, /^Play: /).waitFor();
+  await areInView(embed.locator(".server, .bar button"));
+  const openMessage = async () => {
+    await embed.locator(".targets rect").last().click();
+    await areInView(button(embed, /^Follow it/));
+  };
+  await openMessage();
+
+  // A write alone starts the run.
+  await page.reload();
+  await button(embed, /^Write x=/).click();
+  const entry = embed.locator('.cell[data-fact="e3.1"]');
+  await entry.nth(4).waitFor();
+  await button(embed, "Crash leader").click();
+  await button(embed, new RegExp(`${id}.*(crashed|down)`)).waitFor();
+  await embed.getByText("candidate", { exact: true }).first().waitFor();
+  await button(embed, "Pause").click();
+  await openMessage();
+  await entry.first().click();
+  await areInView(cardOf(embed, "Entry 3").locator(".inspect-reason"));
+  await areInView(embed.locator(".server"));
+});
+
+test("a small embed of a trial has the answer about slow writes and its whole reason in view", async (t) => {
+  const options = { query: "?embed=1&view=rows,events", hash: "#trial=batch", viewport: SMALL_EMBED };
+  const page = await openPage(t, options);
+  await button(page, "Why are writes slow?").click();
+  await areInView(page.locator("#why-answer p", { hasText: "because" }).first());
+  await page.getByRole("slider", { name: "Entries per message" }).press("End");
+  await play(page);
+  await page.locator("#trial-title").scrollIntoViewIfNeeded();
+  await areInView(page.getByText("only larger ones clear a backlog"));
+});
+
+test("a load has single messages while it is paused or slow, and flows in real time", async (t) => {
+  const text = encodeURIComponent("raft 1\nset load 200/s\nset replication pipelined\n");
+  const page = await openPage(t, { hash: `#text=${text}&at=1s&in=tools` });
+  await page.locator(".targets rect").last().click();
+  await button(page, /^Follow it/).waitFor();
+  await page.keyboard.press("Escape");
+  await play(page);
+  await page.getByText("too fast to draw one by one").waitFor();
+  await speed(page, "1/100");
+  await page.locator(".entry-flow").first().waitFor({ state: "detached" });
+  assert.equal((await state(page)).playing, true);
+});
