@@ -269,7 +269,7 @@ impl<'a> Line<'a> {
     }
 
     pub(crate) fn end(&self) -> Result<()> {
-        self.peek().map_or(Ok(()), |word| Err(self.error(word, crate::parse::leftover::problem(self, word))))
+        self.peek().map_or(Ok(()), |word| Err(self.error(word, Problem::Leftover)))
     }
 
     /// Returns the text of the line, whatever has been read.

@@ -4,7 +4,7 @@
 mod action;
 mod ask;
 mod header;
-pub(crate) mod leftover;
+mod leftover;
 mod predicate;
 mod complete;
 
@@ -259,7 +259,14 @@ impl Parser {
         Parser { parsed, given: Vec::new(), actions: 0, takes_reason: false, earliest: Time::ZERO }
     }
 
-    fn statement(&mut self, mut line: Line<'_>) -> Result<()> {
+    fn statement(&mut self, line: Line<'_>) -> Result<()> {
+        self.read_statement(line).map_err(|error| {
+            let in_steps = !self.parsed.scenario.steps.is_empty();
+            leftover::of_second_statement(&line, &error, in_steps).unwrap_or(error)
+        })
+    }
+
+    fn read_statement(&mut self, mut line: Line<'_>) -> Result<()> {
         let Some(word) = line.take() else { return Ok(()) };
         if let Some(trigger) = Statement::find(TRIGGERS, word.text) {
             let start = line;

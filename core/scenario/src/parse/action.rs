@@ -487,14 +487,8 @@ fn request(operation: Operation, line: &mut Line<'_>) -> Result<Action> {
                 let nearest = Some(if is_word { place.into() } else { format!("{place} {text}") });
                 return Err(ParseError { nearest, ..line.error(word, Problem::Leftover) });
             }
-            _ if writes => {
-                return Err(line.unknown(
-                    word,
-                    super::leftover::problem(line, word),
-                    ["to", "from", "by", "ttl", "token"],
-                ));
-            }
-            _ => return Err(line.unknown(word, super::leftover::problem(line, word), ["to", "from", "by"])),
+            _ if writes => return Err(line.unknown(word, Problem::Leftover, ["to", "from", "by", "ttl", "token"])),
+            _ => return Err(line.unknown(word, Problem::Leftover, ["to", "from", "by"])),
         }
     }
     let operation = match operation.by(by.unwrap_or(ClientId(1))) {

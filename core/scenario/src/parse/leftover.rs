@@ -9,14 +9,18 @@ use crate::error::{ParseError, Problem};
 use crate::lex::{Line, Word};
 use crate::parse_time;
 
-/// Returns the problem of a line that continues with this word: a second statement, or words without a meaning.
-pub(crate) fn problem(line: &Line<'_>, word: Word<'_>) -> Problem {
-    let rest = &line.whole()[word.at..];
+/// Corrects an error at a second statement, if the next line may have that statement.
+pub(super) fn of_second_statement(line: &Line<'_>, error: &ParseError, in_steps: bool) -> Option<ParseError> {
+    if error.problem != Problem::Leftover || error.nearest.is_some() {
+        return None;
+    }
+    let (start, _) = line.whole().char_indices().nth(error.column as usize - 1)?;
+    let rest = &line.whole()[start..];
     let rest = ["and ", "then "].iter().fold(rest, |rest, filler| rest.strip_prefix(filler).unwrap_or(rest).trim());
-    let first = rest.split(' ').next().unwrap_or_default();
-    let is_statement =
-        is_trigger(first) || Statement::find(ACTIONS, first).is_some() || Statement::find(HEADER, first).is_some();
-    if is_statement { Problem::NextLine(shown(rest)) } else { Problem::Leftover }
+    let first = rest.split_whitespace().next()?;
+    let is_allowed =
+        if in_steps { Statement::find(ACTIONS, first).is_some() } else { Statement::find(HEADER, first).is_some() };
+    (is_allowed || is_trigger(first)).then(|| ParseError { problem: Problem::NextLine(shown(rest)), ..error.clone() })
 }
 
 /// Corrects an error at the duration of a fault, as in `pause S1 for 500ms`: it names the step that ends the fault.
@@ -34,6 +38,12 @@ pub(super) fn of_duration(line: &Line<'_>, action: Word<'_>, error: &ParseError)
         "isolate" | "partition" => String::from("heal"),
         _ => return None,
     };
+    // The role can belong to another server by the time that the fault ends.
+    if end.contains("leader") || end.contains("follower") {
+        return Some(
+            line.error_here(Problem::Expected("a name such as S1, with which a later step can end this fault")),
+        );
+    }
     let problem = Problem::NextLine(format!("after {duration} {end}"));
     Some(ParseError { found: shown(&format!("for {duration}")), problem, nearest: None, ..*error })
 }

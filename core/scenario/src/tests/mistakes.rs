@@ -94,3 +94,13 @@ fn the_advice_for_words_after_a_statement_gives_a_valid_text() {
         check_mistakes(&format!("raft 1\nat 0ms {statement}\n{next_line}\n"), &[]);
     }
 }
+
+#[test]
+fn no_advice_names_a_line_that_would_fail() {
+    check_mistake("crash S1 seed 3", "2:17: \"seed\" is unexpected here: end the line before it");
+    check_refused("raft 1\nseed 3 crash S1", "2:8: \"crash\" is unexpected here: end the line before it");
+    check_mistake(
+        "crash leader for 1s",
+        "2:14: expected a name such as S1, with which a later step can end this fault, found \"leader\"",
+    );
+}
