@@ -3,7 +3,7 @@
 //! It replays the past for the cause, and continues the present for the cures:
 //!
 //! 1. `past.rs` finds the recent steps of the run, and `window.rs` chooses the period to explain.
-//! 2. `causes.rs` replays that period with ideal `factors.rs`, or without one of its `faults.rs`. `suspects.rs` rules
+//! 2. `causes.rs` replays that period with one of `ideals.rs`, or without one of its `faults.rs`. `suspects.rs` rules
 //!    out the factors whose arithmetic does not fit, and `blame.rs` tells a fault from the obstacle that it exposed.
 //! 3. `cures.rs` applies each change of `remedies.rs`, and ranks those that help.
 //! 4. `wording.rs` and `reasons.rs` write the sentences of the `report.rs`, about the servers of `quorum.rs`.
@@ -30,6 +30,7 @@ mod blame;
 mod suspects;
 mod quorum;
 mod factors;
+mod ideals;
 mod faults;
 mod cures;
 mod remedies;
@@ -41,6 +42,7 @@ mod experiment;
 mod meter;
 mod figures;
 mod timing;
+mod cluster;
 
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;

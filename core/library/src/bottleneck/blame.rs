@@ -5,13 +5,14 @@
 
 use raft_core::Time;
 
-use super::causes::{Finding, Search, Symptom, strongest};
-use super::factors::Cause;
+use super::causes::{Finding, Search, strongest};
+use super::cluster::times;
+use super::factors::{Cause, Symptom};
 use super::faults::{self, Fault, Incident};
 use super::figures::Latency;
 use super::lab::Need;
 use super::quorum::Quorum;
-use super::timing::{Timing, times};
+use super::timing::Timing;
 use super::window::{Edit, Window, settled_at};
 
 /// The number of different faults up to which each is tried alone.

@@ -5,14 +5,15 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::load::MAX_UNCOMMITTED;
 use raft_sim_scenario::{Action, Change};
 
+use super::cluster::{depends_on_chance, everywhere, times, writes_in};
 use super::experiment::Outcome;
-use super::factors::Cause;
+use super::factors::{Cause, Symptom};
 use super::faults::Incident;
 use super::figures::Figures;
 use super::lab::{Lab, Need};
 use super::remedies::set_everywhere;
 use super::suspects::Suspects;
-use super::timing::{Timing, depends_on_chance, everywhere, times, writes_in};
+use super::timing::Timing;
 use super::window::{Edit, Window};
 
 /// The factors that are tried first. Generous timers would hide several of them, and no latency nearly all.
@@ -25,15 +26,6 @@ const TAIL_PERCENT: u64 = 66;
 
 /// The number of round trips beyond which a latency needs an explanation.
 const MAX_HEALTHY_TRIPS: u64 = 3;
-
-/// The figure that needs an explanation.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Symptom {
-    MissingWrites,
-    Latency,
-    /// The p99 latency.
-    Tail,
-}
 
 /// The result of the search.
 pub(super) struct Finding {

@@ -11,13 +11,14 @@ use raft_sim_engine::world::event_log::Trace;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Replication, Scenario};
 
+use super::cluster::{depends_on_chance, established_leader, times};
 use super::experiment::{Outcome, Plan, leader_of};
 use super::factors::Cause;
 use super::figures::Figures;
 use super::lab::{Lab, Need};
 use super::remedies::{Remedy, Subject};
 use super::report::{Diagnosis, Report, Suggestion};
-use super::timing::{Timing, depends_on_chance, established_leader, times, whole_ticks};
+use super::timing::{Timing, whole_ticks};
 use super::window::{self, Edit, Window};
 use super::wording::Warning;
 use crate::companions::{GROUP_COMMIT, group_commit_caveat};

@@ -9,10 +9,10 @@ use raft_sim_engine::world::event_log::Trace;
 use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::{Action, Scenario, Step, Trigger};
 
+use super::cluster::{times, trip_to_majority};
 use super::figures::{Figures, Latency};
 use super::meter::Meter;
 use super::quorum::Parts;
-use super::timing::{times, trip_to_majority};
 
 /// The number of times that a continued run is measured again because its backlog still drains.
 const MAX_POSTPONEMENTS: u64 = 3;

@@ -1,19 +1,13 @@
-//! The possible causes, and the ideal settings that remove each of them.
+//! The symptoms of slow writes, and their possible causes.
 
-use raft_core::Time;
-use raft_sim_engine::world::World;
-use raft_sim_engine::world::load::MAX_UNCOMMITTED;
-use raft_sim_scenario::{Change, Replication};
-
-use super::suspects::{has_stretched_timer, lacks_candidate};
-use super::timing::{Timing, is_busy};
-use crate::companions::UNLIMITED_BYTES;
-
-/// The highest batch that a scenario can set.
-const IDEAL_BATCH: u32 = 10_000;
-
-/// A latency that is no limit. With none at all, messages could circle without any time passing.
-const IDEAL_LATENCY: Time = Time::millis(1);
+/// The figure that needs an explanation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Symptom {
+    MissingWrites,
+    Latency,
+    /// The p99 latency.
+    Tail,
+}
 
 /// A thing that can make writes slow.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -55,41 +49,6 @@ impl Cause {
             Cause::Simulator => "simulator",
             Cause::Latency => "latency",
             Cause::Unknown => "unknown",
-        }
-    }
-
-    /// Returns the settings with which it no longer slows a cluster down.
-    pub(super) fn ideal_settings(self, world: &World) -> Vec<Change> {
-        let all = world.settings().all();
-        match self {
-            Cause::Loss => vec![Change::Loss(0)],
-            Cause::Bandwidth => vec![Change::Bandwidth(0)],
-            Cause::Disk => {
-                vec![Change::Fsync(Time::ZERO), Change::FsyncJitter(Time::ZERO), Change::FsyncSlow(Time::ZERO)]
-            }
-            Cause::Limits => vec![
-                // A follower rejects a pipelined message that overtakes another.
-                Change::OrderedLinks(true),
-                Change::Replication(match all.replication {
-                    Replication::StopAndWait => Replication::Pipelined,
-                    mode => mode,
-                }),
-                Change::Batch(IDEAL_BATCH),
-                Change::BatchBytes(UNLIMITED_BYTES),
-                Change::Window(MAX_UNCOMMITTED as u32),
-                Change::WindowBytes(UNLIMITED_BYTES),
-                Change::AdaptiveBatch(all.adaptive_batch || is_busy(world)),
-            ],
-            Cause::Timers if world.leader().is_none() && lacks_candidate(world) => vec![Change::NeverLeads(false)],
-            Cause::Timers if world.leader().is_none() && has_stretched_timer(world) => {
-                vec![Change::ElectionTimeout(all.election_timeout.clone())]
-            }
-            Cause::Timers => vec![Change::ElectionTimeout(Timing::of(world).generous_timeout(world.settings()))],
-            Cause::Latency => {
-                let latency = all.latency.start.min(IDEAL_LATENCY);
-                vec![Change::Latency(latency..latency + Time(1)), Change::LatencySlow(Time::ZERO)]
-            }
-            Cause::Faults | Cause::Rules | Cause::Simulator | Cause::Unknown => Vec::new(),
         }
     }
 }

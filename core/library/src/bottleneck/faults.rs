@@ -8,7 +8,7 @@ use raft_sim_engine::world::node_host::Condition;
 use raft_sim_scenario::clock::Pace;
 use raft_sim_scenario::{Action, Change, Heal, Network, Scope, Select, Set, Which, Who};
 
-use super::timing::members;
+use super::cluster::members;
 
 /// A kind of fault, with the server that it hits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

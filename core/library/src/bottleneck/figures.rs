@@ -8,7 +8,7 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 
-use super::timing::{everywhere, times};
+use super::cluster::{everywhere, times};
 use crate::throughput::{exceeds, has_outage, lasting_tenths, latency_grows};
 
 /// The share in percent by which a change must lower the latency if it adds no throughput.

@@ -6,8 +6,8 @@ use raft_sim_engine::world::World;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::{Replication, Settings};
 
+use super::cluster::{entry_bytes, is_in_reach, mean_round_trip, members, times};
 use super::factors::Cause;
-use super::timing::{entry_bytes, is_in_reach, mean_round_trip, members, times};
 
 const SECOND: Time = Time::seconds(1);
 

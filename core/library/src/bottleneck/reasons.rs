@@ -8,14 +8,14 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 use raft_sim_scenario::{Change, Settings, text};
 
-use super::causes::{Finding, Symptom};
+use super::causes::Finding;
+use super::cluster::{entries_per_message, entry_bytes, everywhere, mean_round_trip, times, windows, writes_in};
 use super::experiment::Outcome;
-use super::factors::Cause;
+use super::factors::{Cause, Symptom};
 use super::faults::{Fault, Incident};
 use super::quorum::{Parts, Quorum, mean_write, usual_write};
 use super::remedies::size;
 use super::suspects::{Limit, Suspects, TimerFlaw, candidates, has_stretched_timer, lacks_candidate};
-use super::timing::{entries_per_message, entry_bytes, everywhere, mean_round_trip, times, windows, writes_in};
 use crate::throughput::exceeds;
 
 /// The number of clauses about faults that fit into a sentence.

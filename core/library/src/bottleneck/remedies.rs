@@ -12,11 +12,12 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 use raft_sim_scenario::{Action, Change, Protocol, Replication, Scope, Set, Settings, Who, text};
 
+use super::cluster::{
+    entries_per_message, entry_bytes, everywhere, lowest_bandwidth, members, times, trip_to_majority, writes_in,
+};
 use super::faults::{self, Fault};
 use super::suspects::lacks_candidate;
-use super::timing::{
-    Timing, entries_per_message, entry_bytes, everywhere, lowest_bandwidth, members, times, trip_to_majority, writes_in,
-};
+use super::timing::Timing;
 use crate::companions::{GROUP_COMMIT, can_reorder_entries, has_disk_time};
 
 /// The factor by which a batch or a window grows or shrinks. A smaller step could leave the limit where it is.

@@ -9,12 +9,12 @@ use raft_core::{ServerId, Time, Timer};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::Replication;
 
-use super::causes::Symptom;
+use super::cluster::{entries_per_message, entry_bytes, times, trip_to_majority, windows, writes_in};
 use super::experiment::Outcome;
-use super::factors::Cause;
+use super::factors::{Cause, Symptom};
 use super::figures::Latency;
 use super::quorum::{Parts, Quorum, running_voters};
-use super::timing::{Timing, entries_per_message, entry_bytes, times, trip_to_majority, windows, writes_in};
+use super::timing::Timing;
 use crate::companions::can_reorder_entries;
 
 /// The share of lost messages from which several heartbeats in a row are often missing.

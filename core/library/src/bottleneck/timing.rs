@@ -2,23 +2,17 @@
 
 use std::ops::Range;
 
-use raft_core::{Membership, ServerId, Time};
+use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::node_host::Server;
-use raft_sim_scenario::{Scoped, Settings};
+use raft_sim_scenario::Scoped;
 
+use super::cluster::{entries_per_message, entry_bytes, everywhere, members, times, writes_in};
 use super::quorum::Parts;
 
 /// The resolution of the series of writes.
 pub(super) const TICK: Time = Time::millis(100);
 
 const MAX_TRANSMISSION: Time = Time::seconds(60);
-
-/// The bytes of an entry on the wire, besides its padding.
-const ENTRY_OVERHEAD: u64 = 32;
-
-/// The approximate size of a command of the load without padding.
-const COMMAND_BYTES: u64 = 16;
 
 /// The durations of a cluster's work. Only voters count.
 pub(super) struct Timing {
@@ -95,93 +89,14 @@ impl Timing {
     }
 }
 
-/// Returns the settings of each server, and of each link that has its own.
-pub(super) fn everywhere(world: &World) -> impl Iterator<Item = &Settings> {
-    let settings = world.settings();
-    let links = settings.special_links().map(|(from, to)| settings.of_link(from, to));
-    world.ids().map(|id| settings.of_server(id)).chain(links)
-}
-
-/// Returns the leader if it is a voter and has committed an entry of its term. A leader without any may not last.
-pub(super) fn established_leader(world: &World) -> Option<ServerId> {
-    let leader = world.leading()?;
-    let has_committed = leader.log().term(leader.commit()) == Some(leader.term());
-    (has_committed && members(world).voters.contains(&leader.id)).then_some(leader.id)
-}
-
-/// Returns the configuration of the leader, or else that of the latest log.
-pub(super) fn members(world: &World) -> &Membership {
-    // A server that waits to join has no configuration.
-    let views = world.leading().into_iter().chain(world.servers()).filter_map(Server::view);
-    let latest = views.filter(|view| !view.members.voters.is_empty()).max_by_key(|view| {
-        let is_leader = world.leader() == Some(view.id);
-        (is_leader, view.last)
-    });
-    latest.map_or(world.members_at_start(), |view| view.members)
-}
-
-/// Returns the mean round trip from a server to the nearest majority; `None` if it reaches none.
-pub(super) fn trip_to_majority(world: &World, from: ServerId) -> Option<Time> {
-    let voters = &members(world).voters;
-    let trip = |to: ServerId| if to == from { Time::ZERO } else { mean_round_trip(world.settings(), from, to) };
-    let trips: Vec<Time> = voters.iter().copied().filter(|to| is_in_reach(world, from, *to)).map(trip).collect();
-    let is_enough = |limit: &Time| trips.iter().filter(|trip| *trip <= limit).count() > voters.len() / 2;
-    trips.iter().copied().filter(is_enough).min()
-}
-
-pub(super) fn is_in_reach(world: &World, from: ServerId, to: ServerId) -> bool {
-    world.server(to).is_some_and(Server::runs) && !world.is_cut(from, to) && !world.is_cut(to, from)
-}
-
-/// Returns the approximate size of one write of the load on the wire.
-pub(super) fn entry_bytes(settings: &Settings) -> u64 {
-    u64::from(settings.entry_size) + ENTRY_OVERHEAD
-}
-
-/// Returns the number of writes that arrive in a time, rounded up.
-pub(super) fn writes_in(time: Time, settings: &Settings) -> u64 {
-    (time.0 * u64::from(settings.load)).div_ceil(Time::seconds(1).0)
-}
-
 /// Returns the time in which a number of writes arrive.
 pub(super) fn time_of_writes(count: u64, world: &World) -> Time {
     whole_ticks(Time(Time::seconds(count).0 / u64::from(world.settings().all().load.max(1))))
 }
 
-pub(super) fn times(count: u64, time: Time) -> Time {
-    Time(count * time.0)
-}
-
 fn round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
     // A range excludes its end.
     (settings.latency(from, to).end + settings.latency(to, from).end).since(Time(2))
-}
-
-pub(super) fn mean_round_trip(settings: &Scoped, from: ServerId, to: ServerId) -> Time {
-    let mean = |range: Range<Time>| Time(range.start.0.midpoint(range.end.0));
-    mean(settings.latency(from, to)) + mean(settings.latency(to, from))
-}
-
-/// Returns the bytes per second of the narrowest link, if any has a limit.
-pub(super) fn lowest_bandwidth(world: &World) -> Option<u32> {
-    everywhere(world).map(|it| it.bandwidth).filter(|bandwidth| *bandwidth > 0).min()
-}
-
-/// Returns the number of entries in a full message.
-pub(super) fn entries_per_message(settings: &Settings) -> u64 {
-    u64::from(settings.batch).min(entries_in(settings.batch_bytes, settings))
-}
-
-/// Returns the entries in flight that the window of messages allows, and those that the window of bytes allows.
-pub(super) fn windows(settings: &Settings) -> [u64; 2] {
-    let batch = entries_per_message(settings);
-    // The first message leaves whatever its size.
-    [u64::from(settings.window) * batch, entries_in(settings.window_bytes, settings).max(batch)]
-}
-
-/// Returns the number of entries that a limit in bytes allows. It counts only their commands.
-fn entries_in(bytes: u32, settings: &Settings) -> u64 {
-    (u64::from(bytes) / u64::from(settings.entry_size).max(COMMAND_BYTES)).max(1)
 }
 
 fn transmission(world: &World, bandwidth: Option<u32>, round_trip: Time) -> Time {
@@ -208,15 +123,4 @@ pub(super) fn complete_ticks(time: Time) -> Time {
 fn round_up(time: Time) -> Time {
     let mut round = (0..6).flat_map(|exponent| [1, 2, 5].map(|digit| Time::millis(digit * 10_u64.pow(exponent))));
     round.find(|round| *round >= time).unwrap_or(Time::seconds(500))
-}
-
-/// Returns true if lost messages or rare stalls make one period differ from the next.
-pub(super) fn depends_on_chance(world: &World) -> bool {
-    everywhere(world).any(|it| it.loss_percent > 0 || it.fsync_slow + it.latency_slow > Time::ZERO)
-}
-
-/// Returns true if a message for each write and server would take an experiment near its limit of events.
-pub(super) fn is_busy(world: &World) -> bool {
-    const MAX_COPIES_PER_SECOND: usize = 100_000;
-    world.settings().all().load as usize * world.servers().len() > MAX_COPIES_PER_SECOND
 }

@@ -10,11 +10,12 @@ use raft_core::{Index, Time};
 use raft_sim_engine::world::World;
 use raft_sim_scenario::{Action, Change};
 
+use super::cluster::{established_leader, times};
 use super::experiment::{Outcome, Plan};
 use super::faults::{Fault, is_repair};
 use super::lab::{Lab, Need};
 use super::quorum::Quorum;
-use super::timing::{TICK, Timing, complete_ticks, established_leader, time_of_writes, times, whole_ticks};
+use super::timing::{TICK, Timing, complete_ticks, time_of_writes, whole_ticks};
 use crate::throughput::has_outage;
 
 const SECOND: Time = Time::seconds(1);

@@ -7,9 +7,9 @@ use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::units::length;
 
-use super::causes::{Finding, Symptom};
+use super::causes::Finding;
 use super::experiment::Outcome;
-use super::factors::Cause;
+use super::factors::{Cause, Symptom};
 use super::figures::{Figures, Latency};
 use super::reasons::Reasons;
 use super::report::{Diagnosis, Report};
