@@ -105,7 +105,7 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
         Ok(leader) => {
             let caption = cluster.replication(leader, &recent);
             let has_room = matches!(caption.situation, Situation::Calm | Situation::Measured);
-            caption.with(cluster.cancelled_transfer(leader, &recent).filter(|_| has_room))
+            if has_room { caption.with(cluster.cancelled_transfer(leader, &recent)) } else { caption }
         }
         Err(caption) => caption.with(cluster.exhausted_client()),
     }

@@ -251,7 +251,9 @@ fn holds_of_logs(s: &Sentence, m: &Moment, past: &PastEntries) -> Option<bool> {
         Some(Index::all(leader.log().indexes()).filter(is_it))
     };
     let is_stranded = || {
-        let (old, id, call) = (world.server(s.server("old")?)?, client()?.id, call("write")?);
+        let old = world.server(s.server("old")?)?;
+        let id = client()?.id;
+        let call = call("write")?;
         let mut uncommitted =
             Index::all(old.commit().next()..=old.log().last_index()).filter_map(|it| old.log().entry(it));
         Some(call.tries > 1 && !reaches_majority(m, old) && uncommitted.any(|entry| is_request(entry, id, call.serial)))

@@ -68,8 +68,9 @@ pub fn check_moment(timeline: &Timeline, fates: &mut Fates, seen: &mut BTreeSet<
         assert!(holds, "{} {}", reason.text(), runs::replay(timeline));
         seen.insert(("knowledge", reason.claim));
         // Without a leader, the facts are about the messages of an election.
-        for fact in Answer::to(question, world, timeline.records()).reasons.iter().filter(|_| world.leader().is_some())
-        {
+        let facts =
+            if world.leader().is_some() { Answer::to(question, world, timeline.records()).reasons } else { Vec::new() };
+        for fact in &facts {
             if let Some(is_kept) = keeps_promise(&fact.fact, server, index, world) {
                 assert!(is_kept, "{question} {fact:?} {}", runs::replay(timeline));
                 seen.insert(("fact", Claim::Announced));
@@ -154,7 +155,9 @@ fn keeps_promise(fact: &Fact, server: ServerId, index: Index, world: &World) -> 
 fn the_promise_of_a_useless_message_is_found_false() {
     let text = "servers 3\nset no-op off\nset latency 5ms\nstart S1 term 1 log 1\nstart S2 term 1 log 1\n\
                 start S3 term 1 log 1 commit 1\nat 0ms timeout S1";
-    let (leader, server, index) = (ServerId(1), ServerId(2), Index(1));
+    let leader = ServerId(1);
+    let server = ServerId(2);
+    let index = Index(1);
     for millis in [112, 130] {
         let timeline = at(text, millis);
         let world = timeline.run().world();

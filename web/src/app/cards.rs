@@ -55,8 +55,10 @@ pub fn SelectionCard(in_panel: bool) -> impl IntoView {
     let is_other_card = |old: Option<&Option<Selection>>, new: Option<&Option<Selection>>| {
         old != new && !matches!((old, new), (Some(Some(Selection::Message(_))), Some(Some(Selection::Message(_)))))
     };
-    let shown =
-        Memo::new_with_compare(move |_| page.card().filter(|_| page.has_card_in_panel() == in_panel), is_other_card);
+    let shown = Memo::new_with_compare(
+        move |_| if page.has_card_in_panel() == in_panel { page.card() } else { None },
+        is_other_card,
+    );
     let card = move || {
         let content = match shown.get()? {
             Selection::Server(id) => view! { <ServerCard id /> }.into_any(),

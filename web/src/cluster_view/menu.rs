@@ -119,7 +119,8 @@ fn menu_key(page: Page, event: &Event) {
 fn walk(event: &Event, down: bool) {
     event.prevent_default();
     event.stop_propagation();
-    let (all, active) = (browser::all(".items button:enabled"), browser::document().active_element());
+    let all = browser::all(".items button:enabled");
+    let active = browser::document().active_element();
     let here = all.iter().position(|button| Some(button) == active.as_ref());
     let count = all.len().max(1);
     let next = here.map_or(0, |here| if down { here + 1 } else { here + count - 1 } % count);

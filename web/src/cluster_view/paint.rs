@@ -182,7 +182,7 @@ fn message_notes(playback: &Playback, chosen: Option<Selection>, focus: Option<F
         return Vec::new();
     }
     // The card of a followed message has these words.
-    let chosen = chosen.filter(|_| playback.followed_message().is_none());
+    let chosen = if playback.followed_message().is_some() { None } else { chosen };
     let is_noted = |id: u64| chosen == Some(Selection::Message(id)) || focus == Some(Fact::Message(id));
     if chosen.and_then(Selection::message).is_none() && !matches!(focus, Some(Fact::Message(_))) {
         return Vec::new();

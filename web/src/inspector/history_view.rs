@@ -61,7 +61,7 @@ pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl
         if shows_all.get() || earlier == 1 { 0 } else { earlier }
     };
     let lines = move || shown.get().history.into_iter().skip(folded()).collect::<Vec<_>>();
-    let gap = move || shown.with(|shown| shown.gap.clone()).filter(|_| folded() == 0);
+    let gap = move || if folded() == 0 { shown.with(|shown| shown.gap.clone()) } else { None };
     let title = if subject == Subject::Cluster {
         view! { <h3>{t("What happened")}</h3> }.into_any()
     } else {

@@ -108,7 +108,7 @@ pub fn with_names(sentence: Text, entries: &[Position], own: Subject, style: Nam
 fn NameLink(words: String, selection: Selection, style: NameStyle) -> impl IntoView {
     let page = use_page();
     let class = move || {
-        let id = selection.server().filter(|_| style == NameStyle::Chip)?;
+        let (Selection::Server(id), NameStyle::Chip) = (selection, style) else { return None };
         let server = page.cluster.with(|cluster| cluster.server(id).cloned())?;
         chip_class(Look::Server(id, server.term, server.role, server.condition))
     };

@@ -17,7 +17,8 @@ use crate::dom::{browser, scheduler};
 impl Page {
     /// Returns the selection if its card is open, and subscribes to that.
     pub fn card(&self) -> Option<Selection> {
-        self.selection.get().filter(|_| self.workspace.get().card == Some(Card::Selection))
+        let selection = self.selection.get()?;
+        (self.workspace.get().card == Some(Card::Selection)).then_some(selection)
     }
 
     /// Returns true if the card of a subject is in view, and subscribes to that.

@@ -156,7 +156,9 @@ impl Page {
             if model.is_seeking() {
                 search_result = model.continue_seek();
                 has_arrived = !model.is_seeking();
-                reached_link = model.link_to_now().filter(|_| has_arrived && search_result.is_none());
+                if has_arrived && search_result.is_none() {
+                    reached_link = model.link_to_now();
+                }
                 return true;
             }
             if model.pressed_message.is_some() {

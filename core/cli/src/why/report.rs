@@ -60,7 +60,6 @@ impl Report {
     /// Returns the reason, the history, and for an open wait its facts and the steps that end it.
     pub fn as_text(&self, world: &World) -> String {
         let Explanation { reason, history, gap, .. } = &self.explanation;
-        let found = self.found.as_ref().filter(|_| self.is_so);
         let mut rows = vec![format!("{} (at {})", self.question, millis(world.now()))];
         match reason {
             Some(reason) => rows.push(format!("  {}{}", reason.text(), cited(reason.section))),
@@ -71,7 +70,9 @@ impl Report {
             rows.extend(gap.iter().map(|gap| format!("  {gap}")));
             rows.extend(history.iter().map(|line| format!("  {:>10}  {}", millis(line.at), line.text)));
         }
-        if let Some(found) = found {
+        if self.is_so
+            && let Some(found) = &self.found
+        {
             if reason.is_some() {
                 rows.push("Facts".into());
                 rows.extend(self.fact_rows());
@@ -98,7 +99,8 @@ impl Report {
         let history = history.iter().map(|line| json!({ "text": line.text, "event": line.event, "at_us": line.at.0 }));
         let reasons = self.facts.iter().flat_map(|facts| &facts.reasons).map(|reason| {
             let (text, section) = text::fact(&reason.fact);
-            let (event, at) = (reason.since.map(|since| since.event), reason.since.map(|since| since.at.0));
+            let event = reason.since.map(|since| since.event);
+            let at = reason.since.map(|since| since.at.0);
             json!({ "text": text, "section": section, "event": event, "at_us": at })
         });
         let steps = self.way().iter().map(|step| json!({ "text": text::step(world, step), "script": script(step) }));

@@ -75,7 +75,7 @@ impl Inspector<'_> {
         if answer == Some(Obstacle::Disk) && host.is_writing() && can_reply {
             return answer;
         }
-        let vote = host.voted_for().filter(|_| is_election && host.term() == view.term);
+        let vote = if is_election && host.term() == view.term { host.voted_for() } else { None };
         let kind = if is_election { MessageKind::Vote } else { MessageKind::PreVote };
         let request = self.flight(here, there, &|it| it.kind() == kind && it.trip().gist.term() == view.term);
         // A fault after the voter's refusal has cost no vote.

@@ -39,7 +39,8 @@ impl Inspector<'_> {
     }
 
     fn wait(&self, waiting: &Client, attempt: &Attempt) -> Option<Reason> {
-        let (client, server) = (waiting.id, attempt.asked);
+        let client = waiting.id;
+        let server = attempt.asked;
         let request = quoted(&attempt.wish.operation);
         let state = text!("{client} waits for the answer to {request}", client, request = &request);
         let answer = self.flight(Place::Server(server), Place::Client(client), &|it| is_of(it, waiting, attempt));
@@ -48,7 +49,11 @@ impl Inspector<'_> {
             return Some(Reason::new(Claim::Announced, state, cause).see("§8"));
         }
         let host = self.world.server(server)?;
-        if let Some(process) = host.process().filter(|_| host.runs() && attempt.open && answer.is_none()) {
+        if host.runs()
+            && attempt.open
+            && answer.is_none()
+            && let Some(process) = host.process()
+        {
             let is_own = |id, serial| (id, serial) == (client, waiting.serial);
             let mut writes = process.waiting.iter();
             if let Some((index, write)) =
@@ -83,14 +88,14 @@ impl Inspector<'_> {
         // No server would do better, so the fate of this attempt is not the reason.
         let needs_majority =
             !attempt.wish.operation.is_read() || matches!(self.world.settings().all().reads, Reads::Log | Reads::Index);
-        Some(match self.nobody_can_win().filter(|_| needs_majority) {
-            Some(reason) => {
+        Some(match self.nobody_can_win() {
+            Some(reason) if needs_majority => {
                 reason.explaining(text!("{client} finds no leader with a majority for {request}", client, request))
             }
             None if self.world.leading().is_none() && needs_majority => {
                 Reason::new(Claim::Waiting, state, text!("{cause}, while no server leads", cause)).see("§8")
             }
-            None => Reason::new(Claim::Waiting, state, cause).see("§8"),
+            _ => Reason::new(Claim::Waiting, state, cause).see("§8"),
         })
     }
 
@@ -125,7 +130,7 @@ impl Inspector<'_> {
         let server = host.id;
         let leader = host.view()?.leader.unwrap_or(server);
         let leading = self.world.server(leader)?;
-        let view = leading.view().filter(|_| leading.leads());
+        let view = if leading.leads() { leading.view() } else { None };
         let need = match read.from {
             Some(index) => text!("{server} must first apply the log up to index {index}", server, index),
             None if view.is_some_and(|it| leading.log().term(it.commit) != Some(it.term)) => {
@@ -134,8 +139,11 @@ impl Inspector<'_> {
             None if leader == server => text!("a majority must first confirm that {server} still leads", server),
             None => text!("{server} must first get a read index from {leader}", server, leader),
         };
-        let fault = self.fault(server, leader).map(|fault| fault.clause(server, &[leader]));
-        let fault = fault.or_else(|| Some(self.lost_majority(&view.filter(|_| read.from.is_none())?)?.cause));
+        let fault = match (self.fault(server, leader), view) {
+            (Some(fault), _) => Some(fault.clause(server, &[leader])),
+            (None, Some(view)) if read.from.is_none() => self.lost_majority(&view).map(|shortfall| shortfall.cause),
+            (None, _) => None,
+        };
         let cause = match fault {
             Some(fault) => text!("{need}, but {fault}", need, fault),
             None => need,

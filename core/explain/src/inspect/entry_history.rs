@@ -32,7 +32,7 @@ impl Inspector<'_> {
             ) = record.what
                 && known >= index
             {
-                set(&mut informed, server, true);
+                set_membership(&mut informed, server, true);
             }
             let is_about_it = match record.what {
                 _ if Some(place) == decision => true,
@@ -42,20 +42,22 @@ impl Inspector<'_> {
                 }
                 What::Decided(server, Note::Stores { first, last }) if (first..=last).contains(&index) => {
                     let is_it = self.trigger(place).is_some_and(|request| terms.contains(&request.gist.term()));
-                    set(&mut holders, server, is_it);
+                    set_membership(&mut holders, server, is_it);
                     is_it
                 }
                 What::Decided(server, Note::Truncates { from, last, .. }) if (from.index..=last).contains(&index) => {
-                    set(&mut holders, server, false) || from == entry
+                    set_membership(&mut holders, server, false) || from == entry
                 }
                 What::Decided(server, Note::InstallsSnapshot { last, kept: false }) => {
                     let has_it = is_committed && last.index >= index;
-                    set(&mut holders, server, has_it) != has_it
+                    set_membership(&mut holders, server, has_it) != has_it
                 }
-                What::LostEntries { server, first, .. } if first <= index => set(&mut holders, server, false),
-                What::Wiped(server) => set(&mut holders, server, false),
+                What::LostEntries { server, first, .. } if first <= index => {
+                    set_membership(&mut holders, server, false)
+                }
+                What::Wiped(server) => set_membership(&mut holders, server, false),
                 What::Decided(server, Note::LearnsCommit { index: commit }) if is_committed && commit >= index => {
-                    holders.contains(&server) && !set(&mut informed, server, true)
+                    holders.contains(&server) && !set_membership(&mut informed, server, true)
                 }
                 What::Decided(_, Note::NotCommitted { at, why: NotYet::OldTerm { .. } }) => at == entry,
                 What::Asks { client: id, .. } => client == Some(id),
@@ -63,7 +65,7 @@ impl Inspector<'_> {
                 _ => appended(&record.what).filter(|(_, at)| at.index == index).is_some_and(|(leader, at)| {
                     // A leader that appends another entry here has lost this one in a crash.
                     terms.retain(|term| at == entry || *term != at.term);
-                    set(&mut holders, leader, at == entry);
+                    set_membership(&mut holders, leader, at == entry);
                     at == entry
                 }),
             };
@@ -107,7 +109,7 @@ impl Inspector<'_> {
         let mut calls = self.world.client(request.client?)?.calls(request.serial);
         let waits =
             calls.any(|it| it.invoked <= appended && it.result.as_ref().is_none_or(|(end, _)| *end >= appended));
-        request.client.filter(|_| waits)
+        if waits { request.client } else { None }
     }
 }
 
@@ -123,7 +125,7 @@ fn appended(what: &What) -> Option<(ServerId, Position)> {
 }
 
 /// Adds a server to a set or removes it, and returns true if it was in the set before.
-fn set(servers: &mut Vec<ServerId>, server: ServerId, is_member: bool) -> bool {
+fn set_membership(servers: &mut Vec<ServerId>, server: ServerId, is_member: bool) -> bool {
     let was_member = servers.contains(&server);
     servers.retain(|other| *other != server);
     servers.extend(is_member.then_some(server));

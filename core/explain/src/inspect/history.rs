@@ -224,7 +224,7 @@ impl Inspector<'_> {
         let place = group[group.len() - 1];
         let record = &self.records[place];
         let is_action = self.is_action(place);
-        let failed = failed.filter(|_| !is_action);
+        let failed = if is_action { None } else { failed };
         let mut entries = Vec::from_iter(self.entry_in(place));
         let text = match (subject, &record.what, failed) {
             (Subject::Entry(entry), What::Decided(_, note @ (Note::Stores { .. } | Note::LearnsCommit { .. })), _) => {
@@ -270,7 +270,7 @@ impl Inspector<'_> {
             }
             _ => repeated(line(record).text, group.len()),
         };
-        let message = self.message_of(place).filter(|_| failed.is_none());
+        let message = if failed.is_some() { None } else { self.message_of(place) };
         HistoryLine { at: record.at, event: record.event, text, message, is_action, entries }
     }
 

@@ -63,11 +63,14 @@ impl<'a> Inspector<'a> {
 
     /// Drops a reason that would be a guess, and cites the paper only for a run that keeps its rules.
     pub fn qualified(&self, reason: Option<Reason>) -> Option<Reason> {
-        let reason = reason.filter(|_| self.runs_own_raft())?;
-        Some(match self.deviation().filter(|_| reason.section.is_some()) {
-            Some(cause) => Reason { section: None, ..reason }
+        if !self.runs_own_raft() {
+            return None;
+        }
+        let reason = reason?;
+        Some(match self.deviation() {
+            Some(cause) if reason.section.is_some() => Reason { section: None, ..reason }
                 .and(text!("Raft's guarantees may not hold here, because {cause}.", cause)),
-            None => reason,
+            _ => reason,
         })
     }
 

@@ -54,8 +54,14 @@ impl Reason {
 
     /// Creates a reason from its first sentence.
     pub(super) fn plain(first: Text) -> Reason {
-        let (rest, cause) = Default::default();
-        Reason { first, rest, section: None, entries: Vec::new(), claim: Claim::State, cause }
+        Reason {
+            first,
+            rest: Text::default(),
+            section: None,
+            entries: Vec::new(),
+            claim: Claim::State,
+            cause: Text::default(),
+        }
     }
 
     /// Creates a reason from two clauses.

@@ -14,11 +14,14 @@ use crate::why::{stored, tells_commit};
 impl Inspector<'_> {
     /// Explains why a leader has an entry, and has not committed it.
     pub(super) fn uncommitted(&self, leading: &Server, entry: Position) -> Reason {
-        let (leader, term, log) = (leading.id, leading.term(), leading.log());
+        let leader = leading.id;
+        let term = leading.term();
+        let log = leading.log();
         let index = entry.index;
         let state = text!("Entry {index} is not committed", index);
-        let Some(view) = leading.view().filter(|_| leading.runs()) else {
-            let fault = |voter| self.fault(leader, voter).filter(|_| voter != leader);
+        let running = if leading.runs() { leading.view() } else { None };
+        let Some(view) = running else {
+            let fault = |voter| if voter == leader { None } else { self.fault(leader, voter) };
             let faults = leading.view().and_then(|view| self.shortfall(leader, view.members, &fault));
             let cause =
                 both(faults.map(|it| it.cause).unwrap_or_default(), text!("the leader {leader} is paused", leader));
@@ -47,7 +50,7 @@ impl Inspector<'_> {
                     need = tally.need
                 ),
             };
-            let loss = self.lost_copy(entry).filter(|_| deciding.is_fault()).unwrap_or_default();
+            let loss = if deciding.is_fault() { self.lost_copy(entry).unwrap_or_default() } else { Text::default() };
             return Reason::new(deciding.claim(), state, cause).and(loss).and(count).see("§5.3");
         }
         let rule = text!(
@@ -133,24 +136,19 @@ impl Inspector<'_> {
         }
         let gets_snapshot =
             view.followers.iter().any(|it| it.server == server && matches!(it.state, State::Snapshot { .. }));
-        Some(
-            if self
-                .flight(here, there, &|it| it.held.is_some())
-                .or(self.flight(there, here, &|it| it.held.is_some()))
-                .is_some()
-            {
-                Obstacle::Held
-            } else if gets_snapshot || index <= leading.log().base().index {
-                Obstacle::NeedsSnapshot
-            } else {
-                let otherwise = match has(index.previous()) {
-                    false => Obstacle::Behind,
-                    true if stored(&view, server).next() < index => Obstacle::AwaitsEarlier,
-                    true => Obstacle::Unsent,
-                };
-                self.loss(here, there, &carries).unwrap_or(otherwise)
-            },
-        )
+        let holds_message = |from, to| self.flight(from, to, &|it| it.held.is_some()).is_some();
+        if holds_message(here, there) || holds_message(there, here) {
+            return Some(Obstacle::Held);
+        }
+        if gets_snapshot || index <= leading.log().base().index {
+            return Some(Obstacle::NeedsSnapshot);
+        }
+        let otherwise = match has(index.previous()) {
+            false => Obstacle::Behind,
+            true if stored(&view, server).next() < index => Obstacle::AwaitsEarlier,
+            true => Obstacle::Unsent,
+        };
+        Some(self.loss(here, there, &carries).unwrap_or(otherwise))
     }
 
     /// Returns an obstacle if the last fitting message on a link is lost.
@@ -168,7 +166,8 @@ impl Inspector<'_> {
 
     /// Explains whether a server knows that an entry is committed.
     pub(super) fn knowledge(&self, host: &Server, entry: Position) -> Reason {
-        let (server, index) = (host.id, entry.index);
+        let server = host.id;
+        let index = entry.index;
         if host.commit() >= index {
             let state = text!("{server} knows that entry {index} is committed", server, index);
             return Reason::new(Claim::State, state, text!("its commit index has reached the entry")).naming(entry);
@@ -180,7 +179,8 @@ impl Inspector<'_> {
     }
 
     fn missing_commit(&self, host: &Server, entry: Position) -> Reason {
-        let (server, index) = (host.id, entry.index);
+        let server = host.id;
+        let index = entry.index;
         let state = text!("{server} does not know that entry {index} is committed", server, index);
         if let Some(fault) = self.fault(server, server) {
             return Reason::new(Claim::Blocked, state, fault.clause(server, &[server]));

@@ -34,6 +34,9 @@ impl Cluster<'_> {
 
     /// Names a client whose attempts have run out since the cluster lost its leader.
     pub(super) fn exhausted_client(&self) -> Option<Text> {
+        if self.world.leader().is_some() {
+            return None;
+        }
         let now = self.world.now();
         let (since, _) = self.world.metrics().spans(now).last().filter(|(_, end)| *end == now)?;
         let of_client = |client: &Client| {
@@ -46,6 +49,6 @@ impl Cluster<'_> {
                 )
             })
         };
-        self.world.clients().iter().filter(|_| self.world.leader().is_none()).find_map(of_client)
+        self.world.clients().iter().find_map(of_client)
     }
 }

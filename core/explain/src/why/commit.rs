@@ -143,10 +143,10 @@ impl Past<'_> {
 
     /// Returns a reason if a leader does not count the copies of an entry that it has not committed (§5.4.2).
     fn old_term(&self, leader: &Server, index: Index) -> Option<Reason> {
-        let at = leader.log().position(index).filter(|_| leader.commit() < index)?;
+        let at = leader.log().position(index)?;
         let current = leader.term();
         let counts = at.term >= current || self.world.in_force().rules.counts_for_commit(at.term, current);
-        if counts || self.world.protocol() != Protocol::Raft {
+        if counts || leader.commit() >= index || self.world.protocol() != Protocol::Raft {
             return None;
         }
         let noted = |note: &Note| matches!(note, Note::NotCommitted { at: other, .. } if *other == at);
@@ -290,7 +290,10 @@ impl Past<'_> {
         let is_reached = leading.runs() && server.runs() && !self.world.is_cut(leader, id);
         let would_learn =
             is_matched && is_reached && server.term() <= leading.term() && server.log().last_index() >= index;
-        if let Some((_, due)) = leading.heartbeat_timer().filter(|_| telling.is_empty() && would_learn) {
+        if telling.is_empty()
+            && would_learn
+            && let Some((_, due)) = leading.heartbeat_timer()
+        {
             reasons.push(Fact::NextWord { leader, server: id, left: due.since(self.now()) }.alone());
         }
         reasons

@@ -54,7 +54,7 @@ pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
 fn write(world: &World) -> Option<Action> {
     let idle = world.clients().iter().find(|client| client.waits_for().is_none() && !client.is_paused());
     let by = Some(idle.or(world.clients().first())?.id);
-    let to = world.leader().filter(|_| world.network().cuts.is_empty()).map(Who::Server);
+    let to = if world.network().cuts.is_empty() { world.leader().map(Who::Server) } else { None };
     Some(Action::Request { operation: Operation::Set { key: "w".into(), value: "1".into() }, to, by })
 }
 

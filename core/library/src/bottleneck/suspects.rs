@@ -95,7 +95,7 @@ impl<'a> Suspects<'a> {
 
     /// Returns the leader whose commits were measured, if it has lasted.
     pub(super) fn leader(self) -> Option<ServerId> {
-        self.actual.leader.filter(|_| !self.lacks_leader()).map(|(leader, _)| leader)
+        if self.lacks_leader() { None } else { self.actual.leader.map(|(leader, _)| leader) }
     }
 
     /// Returns the disks and links that commits wait for.
