@@ -181,3 +181,19 @@ fn a_load_changes_no_card_of_a_healthy_cluster() {
         assert_eq!(cards(&timeline), first);
     }
 }
+
+#[test]
+fn a_read_is_stale_only_if_a_stale_answer_has_reached_its_client() {
+    let start = "servers 3\nset reads local\nset latency 10ms\nat 0ms timeout S1\nat 100ms isolate S3\nwrite x=1\n\
+                 at 200ms read x from S3";
+    for (rest, is_stale) in [
+        ("", true),
+        ("at 300ms read x from S3", true),
+        ("at 300ms read x from S1", false),
+        ("at 300ms delete x to S1\nat 400ms read x from S1", false),
+        ("at 215ms drop S3->C1\nheal\nat 600ms retry C1", false),
+    ] {
+        let reason = explain(Subject::Client(ClientId(1)), &at(&format!("{start}\n{rest}"), 700)).reason.unwrap().first;
+        assert!(reason.contains("read locally") && reason.contains("stale") == is_stale, "{rest}: {reason}");
+    }
+}

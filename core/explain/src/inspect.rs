@@ -15,6 +15,7 @@ mod failed_election;
 mod entry;
 mod replication;
 mod client;
+mod stale_reads;
 mod history;
 mod entry_history;
 
@@ -23,6 +24,7 @@ use alloc::vec::Vec;
 use raft_core::{Note, Position, ServerId};
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::mentions::Mention;
@@ -92,6 +94,11 @@ pub fn answer(question: Question, timeline: &Timeline) -> Option<Reason> {
         Question::Waits(client, Some(serial)) => inspector.request(world.client(client)?, serial),
         _ => inspector.reason(Subject::of(question, world)),
     })
+}
+
+/// Returns the positions in a client's history of the reads that are known to be stale.
+pub fn stale_reads(client: &Client, world: &World, timeline: &Timeline) -> Vec<usize> {
+    Inspector::within(world, timeline).stale_reads(client).into_iter().map(|(position, _)| position).collect()
 }
 
 /// Returns the subject that some words name. `entries` are those of their [`Reason`] or [`HistoryLine`].

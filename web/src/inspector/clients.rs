@@ -29,6 +29,8 @@ pub struct PastRequest {
     pub end: End,
     /// The answer to the client, if any.
     pub told: Option<Outcome>,
+    /// True for a read whose answer lacks an earlier write.
+    pub is_stale: bool,
     /// The number of attempts.
     pub tries: u32,
     /// The time of the first attempt.
@@ -40,11 +42,12 @@ pub struct PastRequest {
 /// The maximum number of visible operations of a history.
 pub const SHOWN: usize = 60;
 
-/// Returns the latest operations of a client, oldest first, and the number of earlier ones.
-pub fn history(client: &Client) -> (Vec<PastRequest>, usize) {
-    let requests: Vec<PastRequest> = client.latest(SHOWN).map(request).collect();
-    let earlier = client.history().count().saturating_sub(requests.len());
-    (requests, earlier)
+/// Returns the latest operations of a client, oldest first, and the number of earlier ones. `stale` has the positions
+/// of its stale reads among all its operations.
+pub fn history(client: &Client, stale: &[usize]) -> (Vec<PastRequest>, usize) {
+    let earlier = client.history().count().saturating_sub(SHOWN);
+    let marked = |(position, call)| PastRequest { is_stale: stale.contains(&position), ..request(call) };
+    ((earlier..).zip(client.latest(SHOWN)).map(marked).collect(), earlier)
 }
 
 /// Returns one operation of the history.
@@ -59,6 +62,7 @@ pub fn request(call: &Call) -> PastRequest {
         asked: call.operation.to_string(),
         end: end(call),
         told,
+        is_stale: false,
         tries: call.tries,
         from: call.invoked,
         to: call.result.as_ref().map(|(at, _)| *at),

@@ -8,7 +8,7 @@ use raft_core::{ServerId, Time};
 use raft_sim_engine::world::client::Client;
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Token};
 use raft_sim_engine::world::network;
-use raft_sim_explain::inspect::Subject;
+use raft_sim_explain::inspect::{Subject, stale_reads};
 use raft_sim_explain::why::Question;
 use raft_sim_scenario::Action;
 use raft_sim_scenario::text::Text;
@@ -26,7 +26,7 @@ use crate::dom::flow::{Anew, Each, Repeat, When};
 use crate::drawing::emphasis::{Emphasis, Fact};
 use crate::drawing::geometry::tenths;
 use crate::drawing::painter::{Painter, overlay};
-use crate::drawing::spacetime::{ENDS, Frame, SIGNS};
+use crate::drawing::spacetime::{ENDS, Frame};
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::playback::Playback;
 use crate::state::tasks::Task;
@@ -42,7 +42,13 @@ pub fn ClientCard(chosen: ClientId, questions: AnyView) -> impl IntoView {
     let explanation = explanation(subject);
     let actions = (!page.embed_options.readonly).then(|| view! { <ClientActions chosen /> }).into_any();
     let past = Memo::new(move |_| {
-        page.watch(|playback| Some(clients::history(client(playback, chosen)?))).unwrap_or_default()
+        let hides_reasons = page.hides_reasons();
+        page.watch(|playback| {
+            let Some(client) = client(playback, chosen) else { return Default::default() };
+            let stale =
+                if hides_reasons { Vec::new() } else { stale_reads(client, playback.world(), playback.timeline()) };
+            clients::history(client, &stale)
+        })
     });
     let locks = move || {
         let locks = page.watch(|playback| Some(clients::locks(client(playback, chosen)?, playback.world())));
@@ -142,7 +148,8 @@ fn RequestLine(chosen: ClientId, requests: Memo<Vec<PastRequest>>, n: usize) -> 
         move |of: fn(&PastRequest) -> Text| requests.with(|requests| requests.get(n).map(of).unwrap_or_default());
     let call = move || requests.with(|requests| requests.get(n).map(|request| (chosen, request.serial)));
     let fact = move || call().map(|(id, serial)| Fact::Call(id, serial).to_string());
-    let class = move || format!("deed {}", part(|request| ENDS[request.end as usize].into()));
+    let kind = |request: &PastRequest| if request.is_stale { "stale-read" } else { ENDS[request.end as usize] }.into();
+    let class = move || format!("deed {}", part(kind));
     let asked = move || part(|request| Text::verbatim(&request.asked));
     let ask = move |_| {
         if let Some((id, serial)) = untrack(call) {
@@ -152,7 +159,7 @@ fn RequestLine(chosen: ClientId, requests: Memo<Vec<PastRequest>>, n: usize) -> 
     view! {
         <li class="row">
             <button class=class data-fact=fact>
-                <i aria-hidden="true">{move || t(part(|request| SIGNS[request.end as usize].into()))}</i>
+                <i aria-hidden="true">{move || t(part(|request| Text::verbatim(texts::sign(request))))}</i>
                 <b class="mono">{move || t(asked())}</b>
                 <span>{move || t(part(texts::result))}</span>
                 <small>{move || t(part(texts::when))}</small>

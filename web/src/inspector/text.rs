@@ -47,10 +47,16 @@ pub fn lock(lock: &Lock) -> Text {
     }
 }
 
+/// Returns the sign before the result of an operation.
+pub fn sign(request: &PastRequest) -> &'static str {
+    if request.is_stale { "!" } else { SIGNS[request.end as usize] }
+}
+
 /// Returns the result of an operation: `OK: done`.
 pub fn result(request: &PastRequest) -> Text {
     match (request.end, &request.told) {
         (End::Waits, _) => "waiting".into(),
+        (End::Ok, Some(told)) if request.is_stale => text!("STALE: {response}", response = answer(told)),
         (End::Ok, Some(told)) => text!("OK: {response}", response = answer(told)),
         (End::Ok, None) => "OK".into(),
         (End::Failed, _) => "FAILED: it was not applied and never will be".into(),
@@ -82,7 +88,7 @@ fn span(from: Time, to: Option<Time>) -> Text {
 
 /// Returns an operation in one line: `C1 x=1 ✓ OK: done · 100.0 ms – 143.2 ms`.
 pub fn line(client: ClientId, request: &PastRequest) -> Text {
-    let asked = Text::verbatim(format!("{client} {} {}", request.asked, SIGNS[request.end as usize]));
+    let asked = Text::verbatim(format!("{client} {} {}", request.asked, sign(request)));
     text!("{asked} {told} · {when}", asked, told = result(request), when = when(request))
 }
 

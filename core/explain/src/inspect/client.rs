@@ -3,7 +3,6 @@
 use alloc::vec::Vec;
 
 use raft_core::{Note, Position, ServerId, Time};
-use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::client::{Attempt, Call, Client, Verdict};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
@@ -29,7 +28,7 @@ impl Inspector<'_> {
         }
         let call = client.calls(serial).last()?;
         let reason = match &call.result {
-            Some((ended, verdict)) => self.result(client.id, call, *ended, verdict),
+            Some((ended, verdict)) => self.result(client, call, *ended, verdict),
             None => self.wait(client, client.waits_for()?)?,
         };
         Some(match call.tries {
@@ -191,7 +190,8 @@ impl Inspector<'_> {
         cause.unwrap_or_else(|| text!("{server} did not answer in time", server))
     }
 
-    fn result(&self, client: ClientId, call: &Call, ended: Time, verdict: &Verdict) -> Reason {
+    fn result(&self, caller: &Client, call: &Call, ended: Time, verdict: &Verdict) -> Reason {
+        let client = caller.id;
         let request = quoted(&call.operation);
         let until = self.records.partition_point(|record| record.at <= ended);
         let end = self.records[..until].iter().rposition(|record| {
@@ -210,7 +210,7 @@ impl Inspector<'_> {
                 let state = text!("{client} has its answer to {request}", client, request);
                 let cause = match (applied, answerer) {
                     (Some(index), _) => text!("it was committed as entry {index}", index),
-                    (None, Some(server)) => self.read_source(client, server, call.invoked, ended),
+                    (None, Some(server)) => self.read_source(caller, server, call, ended),
                     (None, None) => return Reason::plain(told),
                 };
                 Reason::new(Claim::State, state, cause).and(told).see("§8")
@@ -233,13 +233,10 @@ impl Inspector<'_> {
     }
 
     /// Says where the answer to a read without an entry came from.
-    fn read_source(&self, client: ClientId, server: ServerId, invoked: Time, ended: Time) -> Text {
-        let violations = self.world.checker().violations().iter();
-        let missed = violations.filter(|it| (invoked..=ended).contains(&it.at)).find_map(|it| match it.clash {
-            Conflict::StaleRead { client: id, missed, .. } if id == client => Some(missed),
-            _ => None,
-        });
-        let mut meanwhile = self.records.iter().filter(|record| (invoked..=ended).contains(&record.at));
+    fn read_source(&self, client: &Client, server: ServerId, call: &Call, ended: Time) -> Text {
+        let is_this_call = |(position, _): &(usize, _)| client.history().nth(*position) == Some(call);
+        let missed = self.stale_reads(client).into_iter().find(is_this_call).map(|(_, index)| index);
+        let mut meanwhile = self.records.iter().filter(|record| (call.invoked..=ended).contains(&record.at));
         let is_confirmed = meanwhile.any(|record| matches!(record.what, What::Decided(_, Note::AnswersRead { .. })));
         let source = match is_confirmed {
             true => text!("{server} read its own state, without a log entry", server),

@@ -1,9 +1,11 @@
 //! Tests with small runs whose answers to clients are known.
 
 use super::*;
+use crate::inspector::text::line;
 use crate::state::playback::Playback;
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
+use raft_sim_explain::inspect::stale_reads;
 use raft_sim_scenario::parse;
 
 fn at(text: &str, at: u64) -> Playback {
@@ -28,7 +30,7 @@ const SCENARIO: &str = "raft 1\nservers 3\nclients 2\nset latency 10ms\nset clie
 #[test]
 fn a_history_has_operations_attempts_and_results() {
     let playback = at(SCENARIO, 800);
-    let (requests, earlier) = history(&playback.world().clients()[0]);
+    let (requests, earlier) = history(&playback.world().clients()[0], &[]);
     let short: Vec<_> =
         requests.iter().map(|request| (request.asked.as_str(), request.end, request.told.clone())).collect();
     assert_eq!(short[0], ("x=1", End::Ok, Some(Outcome::Done)));
@@ -125,4 +127,15 @@ fn bars_begin_and_end_with_signs_and_retries_stand_above_them() {
     let tries: u32 = world.clients()[0].history().map(|call| call.tries - 1).sum();
     assert_eq!(count(&signs.retries), tries as usize);
     assert_eq!(count(&diamonds(&frame, &[(ClientId(1), Time::millis(120))])), 1);
+}
+
+#[test]
+fn a_stale_read_is_not_listed_as_ok() {
+    let text = "raft 1\nservers 3\nset reads local\nat 0ms timeout S1\nat 100ms write x=1\nat 300ms isolate S3\n\
+                write x=2\nat 400ms read x from S3\nat 500ms read x from S1\n";
+    let playback = at(text, 600);
+    let client = &playback.world().clients()[0];
+    let (requests, _) = history(client, &stale_reads(client, playback.world(), playback.timeline()));
+    let lines: Vec<_> = requests.iter().map(|request| line(client.id, request)).collect();
+    assert!(lines[2].starts_with("C1 read x ! STALE") && lines[3].starts_with("C1 read x ✓ OK"), "{lines:?}");
 }
