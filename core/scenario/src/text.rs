@@ -113,15 +113,20 @@ impl Text {
 
     /// Returns the text with other names. `replace` gets each verbatim part, and returns `None` to keep it.
     pub(crate) fn with_verbatim(&self, replace: &dyn Fn(&str) -> Option<String>) -> Text {
-        let all = |parts: &[Text]| parts.iter().map(|part| part.with_verbatim(replace)).collect::<Vec<_>>();
+        self.replacing_verbatim(&|part| Some(Text::new(OWN_NAME, [Text::verbatim(replace(part)?)])))
+    }
+
+    /// Returns the text with other texts in place of some verbatim parts.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replacing_verbatim(&self, replace: &dyn Fn(&str) -> Option<Text>) -> Text {
+        let all = |parts: &[Text]| parts.iter().map(|part| part.replacing_verbatim(replace)).collect::<Vec<_>>();
         match &self.form {
             Form::Words | Form::Template(OWN_NAME, _) => self.clone(),
-            Form::Verbatim => {
-                replace(self).map_or_else(|| self.clone(), |name| Text::new(OWN_NAME, [Text::verbatim(name)]))
-            }
+            Form::Verbatim => replace(self).unwrap_or_else(|| self.clone()),
             Form::Template(template, arguments) => filled(template, all(arguments).into()),
             Form::Sentences(sentences) => Text::sentences(all(sentences)),
-            Form::Capital(clause) => clause.with_verbatim(replace).capital(),
+            Form::Capital(clause) => clause.replacing_verbatim(replace).capital(),
         }
     }
 

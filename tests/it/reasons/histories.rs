@@ -41,6 +41,7 @@ fn check(subject: Subject, timeline: &Timeline, kinds: &mut BTreeSet<&'static st
         let is_in_flight = |id, world: &World| world.flights().iter().any(|flight| flight.id == id);
         let has_arrived = line.message.is_none_or(|it| is_in_flight(it.id, before) && !is_in_flight(it.id, after));
         assert!(holds && has_arrived && after.now() == line.at, "{subject:?}: {line:?} {}", runs::replay(timeline));
+        assert!(!line.text.contains('@'), "{line:?}");
         kinds.insert(kind);
     }
     if let (Subject::Entry(entry), None) = (subject, explanation.gap) {
@@ -96,7 +97,9 @@ fn of_any_subject(told: &HistoryLine, timeline: &Timeline, before: &World, after
                 && attempts[0].open
                 && is_redirect == told.message.is_some(),
         )
-    } else if let (true, [entry]) = (told.text.contains("appends") && !told.text.contains('@'), &told.entries[..]) {
+    } else if let (true, [entry]) =
+        (told.text.contains("appends") && !told.text.contains(" of term "), &told.entries[..])
+    {
         let request = server()[1].log().entry(entry.index).and_then(Request::of_entry).unwrap();
         (
             "append",
@@ -112,6 +115,6 @@ fn of_any_subject(told: &HistoryLine, timeline: &Timeline, before: &World, after
         // `judge.rs` compares the lines of the event list with the worlds.
         let places = (0..records.len()).filter(|place| records[*place].event == told.event);
         let mut lines = places.flat_map(|place| [Some(line(&records[place])), line_at(records, place)]).flatten();
-        ("event", lines.any(|line| told.text.starts_with(line.text.as_str())))
+        ("event", lines.any(|line| told.text.starts_with(&line.text.replace('@', " of term "))))
     }
 }
