@@ -25,6 +25,7 @@ use raft_core::{Note, Position, ServerId};
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::client::Client;
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::mentions::Mention;
@@ -83,6 +84,11 @@ pub fn explain_in(subject: Subject, world: &World, timeline: &Timeline) -> Expla
     let inspector = Inspector::within(world, timeline);
     let (history, gap) = inspector.history(subject);
     Explanation { reason: inspector.qualified(inspector.reason(subject)), history, gap }
+}
+
+/// Fills the cluster's history up from records that the timeline no longer stores, which come the latest first.
+pub fn add_older(history: &mut Vec<HistoryLine>, older: &mut dyn Iterator<Item = &Record>, timeline: &Timeline) {
+    Inspector::new(timeline).add_older(history, older);
 }
 
 /// Returns the reason that answers a question; `None` if only the facts of [`Answer`](crate::why::Answer) do.

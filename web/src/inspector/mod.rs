@@ -4,6 +4,7 @@
 //! and histories, and `app/cards.rs` adds the parts that belong to other features.
 
 pub mod heading;
+pub mod content;
 pub mod names;
 pub mod clients;
 pub mod fields;

@@ -3,11 +3,11 @@
 use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 use raft_core::Position;
-use raft_sim_explain::inspect::{self, Explanation, Subject};
+use raft_sim_explain::inspect::{Explanation, Subject};
 use raft_sim_picture::mentions::Look;
 use raft_sim_scenario::text::Text;
 
-use super::names;
+use super::{content, names};
 use crate::components::sentence::chip_class;
 use crate::dom::direction::direction;
 use crate::dom::events::on_enter;
@@ -48,7 +48,7 @@ pub fn explanation(subject: Subject) -> RwSignal<Explanation> {
         if page.playing.get() && state == explained_state && can_wait {
             return;
         }
-        explanation.set_if_new(page.read(|it| inspect::explain_in(subject, it.world(), it.timeline())));
+        explanation.set_if_new(page.read(|playback| content::of(subject, playback)));
         explained_state = state;
         explained_events = events;
         due_micros = started + (scheduler::clock().saturating_sub(started) * WAIT_PER_COST).min(MAX_WAIT_MICROS);

@@ -6,7 +6,7 @@ use core::mem::discriminant;
 use raft_core::{Cause, Index, Note, Position, ServerId, Term, Time};
 use raft_sim_engine::checks::safety::Conflict;
 use raft_sim_engine::world::client::Verdict;
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::{Loss, Place};
 use raft_sim_scenario::text::Text;
@@ -57,6 +57,18 @@ impl Inspector<'_> {
             lines.insert(0, self.line(group, subject, failed_at(group[group.len() - 1])));
         }
         (lines, self.gap(subject, groups.next().is_some()))
+    }
+
+    /// Fills the cluster's history up with the turning points among older records, which come the latest first.
+    pub(super) fn add_older(&self, lines: &mut Vec<HistoryLine>, older: &mut dyn Iterator<Item = &Record>) {
+        while lines.len() < MAX_LINES
+            && let Some(record) = older.next()
+        {
+            let alone = Inspector { records: core::slice::from_ref(record), flights: Vec::new(), ..*self };
+            if alone.is_turning_point(0) {
+                lines.insert(0, alone.line(&[0], Subject::Cluster, None));
+            }
+        }
     }
 
     fn places(&self, fits: &dyn Fn(usize) -> bool) -> Vec<usize> {
