@@ -18,7 +18,7 @@ use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, Selection};
 use crate::text::common;
 use crate::text::common::steps;
-use crate::why::{Reply, about};
+use crate::why::{Reply, about, card_of};
 
 /// The real time between two steps, in milliseconds.
 const STEP: u64 = 450;
@@ -114,7 +114,7 @@ pub(super) fn open(page: Page, subject: Subject) {
 
 /// Answers a question from another part of the page.
 pub fn ask(page: Page, question: Question) {
-    let subject = page.world(|world| Subject::of(question, world));
+    let subject = page.world(|world| card_of(question, world));
     page.open_subject(subject);
     answer(page, question, subject);
     reveal();

@@ -18,7 +18,6 @@ use raft_sim_explain::inspect::{self, Subject};
 use raft_sim_explain::narration::answer::{self, AnswerLine};
 use raft_sim_explain::narration::why::Said;
 use raft_sim_explain::why::{Answer, Goal, Question};
-use raft_sim_scenario::text::Text;
 
 use self::text as texts;
 use crate::state::playback::Playback;
@@ -55,8 +54,7 @@ impl Reply {
         if let Some(reason) = inspect::answer(question, playback.timeline())
             && inspect::explain(subject, playback.timeline()).reason.is_none_or(|own| own.first != reason.first)
         {
-            let text = Text::sentences([reason.first, reason.rest]);
-            lines.insert(0, AnswerLine { text, section: reason.section, since: None });
+            lines.insert(0, AnswerLine { text: reason.text(), section: reason.section, since: None });
         }
         if let Subject::Entry(entry) = subject
             && let Some((text, section)) = other_entry(question, entry, world)
@@ -86,6 +84,15 @@ pub fn about(subject: Subject, world: &World) -> Question {
         Subject::Client(id) => Question::Waits(id, None),
         Subject::Server(id) => Question::NotLeader(id),
         Subject::Cluster => questions(world).first().copied().unwrap_or(Question::NoLeader),
+    }
+}
+
+/// Returns the subject whose card answers a question.
+pub fn card_of(question: Question, world: &World) -> Subject {
+    match Subject::of(question, world) {
+        // In Multi-Paxos, a question about an index means no certain term, and so no certain entry.
+        Subject::Entry(entry) if entry.term.0 == 0 => Subject::Cluster,
+        subject => subject,
     }
 }
 

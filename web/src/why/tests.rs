@@ -115,3 +115,11 @@ fn in_paxos_a_selected_entry_is_not_replaced_by_itself() {
     let last = playback.world().server(ServerId(1)).expect("a server").log().last();
     assert_eq!(other_entry(Question::NotCommitted(last.index), last, playback.world()), None);
 }
+
+#[test]
+fn a_question_about_an_index_of_paxos_opens_no_entry_of_term_0() {
+    let question = Question::NotCommitted(Index(2));
+    assert_eq!(card_of(question, at_time(SCENARIO, 115).world()), Subject::Entry(entry(2, 1)));
+    let paxos = SCENARIO.replace("servers", "protocol multi-paxos\nservers");
+    assert_eq!(card_of(question, at_time(&paxos, 115).world()), Subject::Cluster);
+}
