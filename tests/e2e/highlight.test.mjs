@@ -150,3 +150,25 @@ test("a tap lights up, and the page still scrolls", async (t) => {
   await page.getByRole("tab", { name: "Events" }).first().tap();
   assert.ok((await lit(page)).lines.length > 0, "it stays lit in the story");
 });
+
+test("a side panel that was folded and opened again still lights its new lines", async (t) => {
+  const page = await openPage(t, { hash: WRITE });
+  for (const isReopened of [false, true]) {
+    if (isReopened) {
+      await page.locator(".panel-toggle").click();
+      await page.locator(".side").waitFor({ state: "detached" });
+      await page.locator(".panel-toggle").click();
+    }
+    await showEvents(page);
+    await page.locator("#server-1").hover();
+    await page.locator("#server-1[data-lit]").waitFor();
+    // No frame is drawn in between, so only the panel's observer can mark this line.
+    const isLit = await page.evaluate(async () => {
+      const line = document.querySelector(".side").appendChild(document.createElement("p"));
+      line.dataset.fact = document.getElementById("server-1").dataset.fact;
+      await Promise.resolve();
+      return line.hasAttribute("data-lit");
+    });
+    assert.ok(isLit, `reopened: ${isReopened}`);
+  }
+});

@@ -4,7 +4,7 @@
 //! An element names its fact in `data-fact`, and gets `data-lit` while it is emphasized. Messages and arrows are too
 //! many to have elements of their own, so they are found by their position and emphasized by a path above the picture.
 
-use std::cell::Cell;
+use std::cell::OnceCell;
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -53,30 +53,27 @@ fn mark_elements(emphasis: &Emphasis) {
     }
 }
 
-/// Installs, once, an observer that marks new lines of the event list before the browser paints them. While time runs,
-/// the page keeps rebuilding these lines.
+/// Lets an observer mark new lines of the event list before the browser paints them. While time runs, the page keeps
+/// rebuilding these lines.
 pub fn observe_side_column(page: Page) {
     #[derive(Default)]
-    struct IsWatched(Cell<bool>);
+    struct Observer(OnceCell<Option<MutationObserver>>);
     let Some(side) = browser::find(".side") else { return };
-    let was_watched = page.state::<IsWatched>().0.replace(true);
-    if was_watched {
-        return;
-    }
-    let on_mutation: Closure<dyn FnMut()> = Closure::new(move || {
+    let Some(observer) = page.state::<Observer>().0.get_or_init(|| marking_observer(page)) else { return };
+    let options = MutationObserverInit::new();
+    options.set_child_list(true);
+    options.set_subtree(true);
+    // The page reuses an element for another fact.
+    options.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
+    // Each opening of the panel makes a new column. Observing the same one again changes nothing.
+    let _ = observer.observe_with_options(&side, &options);
+}
+
+fn marking_observer(page: Page) -> Option<MutationObserver> {
+    let on_mutation = Closure::<dyn FnMut()>::new(move || {
         page.with(|model| mark_elements(&model.emphasis));
         highlights::view::shade(page);
         causality::shade(page);
     });
-    if let Ok(observer) = MutationObserver::new(on_mutation.as_ref().unchecked_ref()) {
-        let options = MutationObserverInit::new();
-        options.set_child_list(true);
-        options.set_subtree(true);
-        // The page reuses an element for another fact.
-        options.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
-        let _ = observer.observe_with_options(&side, &options);
-        // Both must live as long as the page.
-        std::mem::forget(observer);
-        on_mutation.forget();
-    }
+    MutationObserver::new(on_mutation.into_js_value().unchecked_ref()).ok()
 }
