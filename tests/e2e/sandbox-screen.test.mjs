@@ -129,5 +129,6 @@ test("a manual network pauses after its last step, and goes on automatically or 
     await choice.waitFor({ state: "detached" });
     if (way === "Auto") await until(page, "S1 leads", (now) => now.servers[0].role === "leader");
     else await page.locator("[data-layout=board]").waitFor();
+    await page.locator(".app :focus").waitFor({ state: "attached" });
   }
 });

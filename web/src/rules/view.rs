@@ -39,8 +39,10 @@ pub fn open(page: Page) {
     page.show_panel(ID);
     scroll_to_top();
     browser::focus_soon("rule-search");
-    // On a narrow page the list is further down.
-    browser::reveal("#tab-rules");
+    // In a narrow embed, the list is further down.
+    if page.is_embed {
+        browser::reveal("#tab-rules");
+    }
 }
 
 /// Returns the panel, as `app/side_panel.rs` lists it. `view` builds a [`RulesPanel`].

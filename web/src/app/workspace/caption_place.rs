@@ -7,7 +7,6 @@ use crate::app::main_area::{HaltCard, StartWarning};
 use crate::cluster_view::text::DRAW_NOW;
 use crate::dom::flow::{Anew, When};
 use crate::dom::signal::WithSome as _;
-use crate::dom::{browser, scheduler};
 use crate::event_list::caption_view::CaptionLine;
 use crate::exercise::view::ExerciseCard;
 use crate::rules::violation_card::{RulesOffBanner, StallCard, UnstableCard, ViolationLine};
@@ -122,25 +121,16 @@ fn is_at_script_end(page: Page) -> bool {
 #[component]
 fn ScriptEndCard() -> impl IntoView {
     let page = use_page();
-    let auto = move |_| {
-        page.let_flow();
-        browser::focus("play");
-    };
-    let by_hand = move |_| {
-        page.go_by_hand();
-        // The switch exists only after the layout has changed.
-        scheduler::later(50, || browser::focus_soon("mode"));
-    };
     view! {
         <When holds=move || is_at_script_end(page)>
             <div class="script-end" role="group" aria-labelledby="script-end">
                 <span id="script-end" role="status">
                     {t("No steps are left. How should messages be delivered now?")}
                 </span>
-                <button class="primary" on:click=auto>
+                <button class="primary" on:click=move |_| page.let_flow()>
                     {t("Auto")}
                 </button>
-                <button on:click=by_hand>{t("By hand")}</button>
+                <button on:click=move |_| page.go_by_hand()>{t("By hand")}</button>
             </div>
         </When>
     }
