@@ -285,9 +285,9 @@ impl Route {
                 ((Place::Text(text), view), rest)
             }
             LinkForm::Text => {
-                let (written, parts) = rest.split_at(end_of_text(rest));
-                let (text, view) = super::written(written)?;
-                ((Place::Text(text), view), parts)
+                let (written, parts) = split_text(rest);
+                let (text, view) = super::written(&written)?;
+                return Route { view, ..Place::Text(text).into() }.with_parts(&parts);
             }
         };
         Route { place, view, ..Route::default() }.with_parts(parts)
@@ -438,11 +438,22 @@ fn end_of_src(rest: &str) -> usize {
     parts.map_or(rest.len(), |(file, _)| file.len())
 }
 
-/// Returns the length of `text=` with its view. The text can contain `&`, so the other parts are found from the end.
-fn end_of_text(mut rest: &str) -> usize {
-    let is_part = |(name, value): (&str, &str)| PARTS.iter().any(|(known, _)| *known == name) && word(value) == value;
-    while let Some((before, _)) = rest.rsplit_once('&').filter(|(_, part)| part.split_once('=').is_some_and(is_part)) {
+/// Separates `text=` with its view from the other parts. The text can contain `&`, so all parts are found from the end.
+fn split_text(mut rest: &str) -> (String, String) {
+    let mut view = String::new();
+    let mut others = String::new();
+    while let Some((before, part)) = rest.rsplit_once('&')
+        && let Some((name, value)) = part.split_once('=')
+    {
+        let group = if super::is_view_part(name) {
+            &mut view
+        } else if PARTS.iter().any(|(known, _)| *known == name) && word(value) == value {
+            &mut others
+        } else {
+            break;
+        };
+        group.insert_str(0, &rest[before.len()..]);
         rest = before;
     }
-    rest.len()
+    ([rest, &view].concat(), others)
 }

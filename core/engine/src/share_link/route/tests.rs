@@ -158,6 +158,13 @@ fn the_names_on_the_page_open_the_same_places_as_the_released_names() {
 }
 
 #[test]
+fn the_parts_after_a_text_can_have_any_order() {
+    let route = Route::parse("#text=a%20&b&in=tools&at=1s").expect("a route");
+    assert_eq!(route.place, Place::Text("a &b".into()));
+    assert_eq!(Route::parse("#text=a%20&b&at=1s&in=tools"), Ok(route));
+}
+
+#[test]
 fn an_invalid_part_is_refused_with_an_example() {
     let error = Route::parse("#demo=terms&in=tool").expect_err("no such layout");
     assert_eq!(error.to_string(), "the link has an invalid part \"in=tool\": write for example \"in=tools\"");
