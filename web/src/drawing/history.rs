@@ -24,6 +24,16 @@ pub struct ListedRecord {
     pub record: Record,
 }
 
+impl ListedRecord {
+    /// Returns true for a line that outlasts the details. Pipelining can cause thousands of rejections per second, which
+    /// would push out the elections and the faults.
+    fn is_worth_keeping(&self) -> bool {
+        let is_rejection =
+            matches!(self.record.what, What::Decided(_, Note::RefusesAppend { .. } | Note::Backtracks { .. }));
+        self.weight == Weight::Story && !is_rejection
+    }
+}
+
 impl Borrow<Record> for ListedRecord {
     fn borrow(&self) -> &Record {
         &self.record
@@ -131,7 +141,7 @@ impl History {
     fn stay_small(&mut self) {
         if self.listed.len() > MAX_LISTED_RECORDS {
             let late = self.listed[MAX_LISTED_RECORDS / 2].place;
-            self.listed.retain(|item| item.place >= late || item.weight == Weight::Story);
+            self.listed.retain(|item| item.place >= late || item.is_worth_keeping());
             let spare = self.listed.len().saturating_sub(MAX_LISTED_RECORDS * 3 / 4);
             self.listed.drain(..spare);
         }
@@ -249,6 +259,18 @@ mod tests {
         history.cut(1, Time::millis(20));
         assert_eq!(history.leaders, [LeaderInterval { to: None, ..first }]);
         assert_eq!((history.listed.len(), history.marks.len()), (1, 0));
+    }
+
+    #[test]
+    fn a_flood_of_rejections_pushes_out_no_election() {
+        let note = Note::Backtracks { follower: ServerId(2), next: raft_core::Index(1) };
+        let rejection = Record { at: Time::millis(20), event: 20, what: What::Decided(ServerId(1), note) };
+        let mut records = vec![rejection; MAX_LISTED_RECORDS + 1];
+        records[0] = leads(10, 1, 1);
+        let mut history = History::default();
+        history.read(0, &records);
+        assert!(history.listed.len() < MAX_LISTED_RECORDS);
+        assert_eq!(history.listed[0].record, records[0]);
     }
 
     #[test]
