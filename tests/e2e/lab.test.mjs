@@ -94,7 +94,7 @@ describe("a lab on the page", { skip }, () => {
       .waitFor();
     await noteIn(fields, "votedFor").filter({ hasText: "was -1 until" }).waitFor();
     await unfoldState(page);
-    assert.doesNotMatch(await page.locator(".inspect-card").textContent(), /on disk/);
+    assert.doesNotMatch(await page.locator(".inspect-card").textContent(), /on disk|votes from none/);
   });
 
   test("a run with snapshots has logs, snapshots and applied entries", { timeout: 300_000 }, async (t) => {

@@ -81,6 +81,10 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             detail(text!("{candidate} receives {voter}'s rejection: {reason}.", candidate = id, voter = from, reason))
                 .see(section)
         }
+        // An external program need not report its votes.
+        Note::Leads { term, votes } if votes.is_empty() => {
+            story(text!("{server} becomes the leader of term {term}.", server = id, term)).see("§5.2")
+        }
         Note::Leads { term, votes } => {
             let voters = names(votes);
             story(text!("{leader} becomes the leader of term {term} with votes from {voters}.", leader = id, term, voters))
