@@ -65,7 +65,7 @@ const ENTRY_WORDS: [&str; 7] = ["entry ", "entries ", "index ", "条目 ", "条�
 const RANGE_WORDS: [&str; 5] = [" to ", "–", " 到 ", "到", " 至 "];
 
 /// The words between an index and its term.
-const TERM_WORDS: [&str; 4] = [" of term ", " from term ", " 属于任期 ", " 来自任期 "];
+const TERM_WORDS: [&str; 5] = [" of term ", " from term ", " 属于任期 ", " 来自任期 ", "（任期 "];
 
 /// The words around a term that stands before its entry.
 const TERM_BEFORE: (&str, &str) = ("任期 ", " 的");

@@ -72,7 +72,8 @@ fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) 
     signs.answer |= placed.token.form == Form::Sign;
     let has_logs = sheet.moment.parts.has(RaftPart::Logs) && sheet.view.arrangement != Arrangement::Ring;
     if placed.token.form == Form::Brief && has_logs {
-        signs.bare_index = signs.bare_index.or(message.acknowledged.filter(|index| index.0 > 0));
+        let on_token = placed.queue.messages.iter().filter_map(|it| it.acknowledged).max();
+        signs.bare_index = signs.bare_index.or(on_token.filter(|index| index.0 > 0));
     }
     signs.held |= message.is_held;
     if placed.token.form < Form::Sign && placed.queue.messages.len() > 1 {
