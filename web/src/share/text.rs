@@ -69,7 +69,7 @@ pub const PREVIEW: &str = "Preview";
 /// The link to the figure itself.
 pub const TRY: &str = "Try the embed in a new tab";
 /// The use of one HTML file.
-pub const ONE_FILE_USE: &str = "For Canvas or Moodle: the file opens at this run, and needs no network.";
+pub const ONE_FILE_USE: &str = "For Canvas or Moodle: the file opens at this run, and needs no network. For an iPhone or iPad, send a hosted link instead.";
 /// The button that saves a picture.
 pub const SAVE_SVG: &str = "Save the SVG";
 /// The heading of the exports.
