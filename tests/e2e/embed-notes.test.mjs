@@ -83,13 +83,15 @@ test("ten embeds download the program once, not at all on a second visit, and to
 test("a framed course works on any site, and keeps its progress where it gets storage", async (t) => {
   const site = await serveSite({ "/": notes(iframe(openPage.server.url("#lesson=one-server"))) });
   t.after(site.close);
-  const page = await openPage(t, { url: site.url(), wait: null, reducedMotion: "reduce" });
-  const write = page.frameLocator("iframe").getByRole("button", { name: "Write x=1" });
-  await write.click();
-  await page.frames()[1].waitForFunction(() => location.hash.endsWith("&stop=2"));
-  await page.goto(onSameSite(site));
-  await write.click();
-  await page.frames()[1].waitForFunction(() => Object.values(localStorage).includes("#lesson=one-server&stop=2"));
+  const afterWrite = async (url) => {
+    const page = await openPage(t, { url, wait: null, reducedMotion: "reduce" });
+    await page.frameLocator("iframe").getByRole("button", { name: "Write x=1" }).click();
+    return page.frames()[1];
+  };
+  const foreign = await afterWrite(site.url());
+  await foreign.waitForFunction(() => location.hash.endsWith("&stop=2"));
+  const own = await afterWrite(onSameSite(site));
+  await own.waitForFunction(() => Object.values(localStorage).includes("#lesson=one-server&stop=2"));
 });
 
 test("a component on the playground's own origin gets that origin only if it asks", async (t) => {

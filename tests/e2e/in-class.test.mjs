@@ -122,11 +122,10 @@ test("in the sandbox's pasted snippet, a reader writes, crashes the leader and o
 
 test("a small embed of a trial has the answer about slow writes and its whole reason in view", async (t) => {
   const options = { query: "?embed=1&view=rows,events", hash: "#trial=batch", viewport: SMALL_EMBED };
-  const page = await openPage(t, options);
+  const page = await openPage(t, { ...options, reducedMotion: "no-preference" });
   await button(page, "Why are writes slow?").click();
   await areInView(page.locator("#why-answer p", { hasText: "because" }).first());
   await page.getByRole("slider", { name: "Entries per message" }).press("End");
-  await play(page);
   await page.locator("#trial-title").scrollIntoViewIfNeeded();
   await areInView(page.getByText("only larger ones clear a backlog"));
 });
