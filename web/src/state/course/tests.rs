@@ -395,3 +395,13 @@ fn an_exercise_is_done_when_its_goal_is_reached_within_what_it_allows() {
     assert!(play(false));
     assert!(!play(true), "no crash is allowed there");
 }
+
+#[test]
+fn a_question_that_raft_would_answer_differently_names_the_rules_so_far() {
+    for name in
+        ["the-log", "one-vote", "old-leader", "leftover-entry", "old-answer", "who-may-lead", "longer-and-older"]
+    {
+        let text = lesson_files::text(name).expect("a lesson");
+        assert!(text.contains("ask \"With your rules so far, "), "{name}");
+    }
+}
