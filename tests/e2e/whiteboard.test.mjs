@@ -240,3 +240,18 @@ test("an exercise is solved by hand under its task", async (t) => {
   await author.press(`Time out: ${other}`, "Deliver until quiet");
   await page.locator(".exercise-task .goal[data-reached=true]").waitFor();
 });
+
+test("Auto shows no filler for the entries of Figure 8", async (t) => {
+  const page = await openPage(t, { hash: "#board", reducedMotion: "reduce" });
+  await new Author(page).press("Figure 8");
+  await turn(page, false);
+  await command(page, "pause");
+  for (const time of [1_000, 600_000]) {
+    await command(page, "seek", { t: time });
+    for (const name of ["Events", "Inspect"]) {
+      await page.getByRole("tab", { name }).click();
+      await page.getByRole("tabpanel", { name }).getByText(/S\d/).first().waitFor();
+      assert.doesNotMatch(await page.locator("#app").ariaSnapshot(), /_=_/);
+    }
+  }
+});

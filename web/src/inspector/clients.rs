@@ -11,6 +11,7 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Outcome, Request};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_engine::world::{World, network};
+use raft_sim_scenario::operation::FILLER;
 
 use crate::drawing::geometry::{Point, draw};
 use crate::drawing::spacetime::Frame;
@@ -150,7 +151,8 @@ pub fn contents(server: &Server) -> Option<Contents> {
         Some(ttl) => format!("{key}={value} ttl {ttl}"),
         None => format!("{key}={value}"),
     };
-    let values: Vec<String> = store.iter().take(HELD).map(value).collect();
+    let pairs = || store.iter().filter(|(key, _)| *key != FILLER);
+    let values: Vec<String> = pairs().take(HELD).map(value).collect();
     let first = view.applied.max(log.base().index).next();
     let rest = log.last_index().0.saturating_sub(first.previous().0);
     let last = Index(log.last_index().0.min(first.0 + HELD as u64 - 1));
@@ -165,7 +167,7 @@ pub fn contents(server: &Server) -> Option<Contents> {
         let words = operation.to_string();
         (!operation.is_read()).then_some(Pending { at: Position { term: entry.term, index }, words, stage })
     });
-    let more = store.iter().count().saturating_sub(HELD) + (rest as usize).saturating_sub(HELD);
+    let more = pairs().count().saturating_sub(HELD) + (rest as usize).saturating_sub(HELD);
     Some(Contents { values, pending: pending.collect(), more })
 }
 

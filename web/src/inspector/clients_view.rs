@@ -30,7 +30,7 @@ use crate::drawing::spacetime::{ENDS, Frame};
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::state::playback::Playback;
 use crate::state::tasks::Task;
-use crate::text::language::{t, verbatim};
+use crate::text::language::t;
 
 // ---- The selected client -----------------------------------------------------------------------------
 
@@ -213,7 +213,7 @@ fn PendingWrites(writes: Vec<Pending>) -> impl IntoView {
         };
         view! {
             <li class=class data-fact=Fact::Entry(one.at).to_string()>
-                <code>{verbatim(&one.words)}</code>
+                <code>{t(Text::verbatim(&one.words))}</code>
                 <small>{t(texts::pending(one))}</small>
             </li>
         }

@@ -6,6 +6,7 @@ use raft_sim_engine::world::clock_and_disk_faults::Pace;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_explain::figure_2::pipelining_note;
 use raft_sim_explain::message::{Field, field};
+use raft_sim_scenario::operation::FILLER;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
@@ -22,7 +23,7 @@ pub fn of_server(world: &World, server: &Server, now: Time) -> Vec<Field> {
 /// Returns a key of a running server's state machine with its value: x, unless it has only other keys.
 pub fn applied_value(server: &Server) -> Option<(Text, Text)> {
     let store = server.store()?;
-    Some(match store.value("x").map(|value| ("x", value)).or_else(|| store.iter().next()) {
+    Some(match store.value("x").map(|value| ("x", value)).or_else(|| store.iter().find(|(key, _)| *key != FILLER)) {
         Some((key, value)) => (Text::verbatim(key), Text::verbatim(value)),
         None => (Text::verbatim("x"), text!("none")),
     })

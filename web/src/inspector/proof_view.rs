@@ -16,7 +16,7 @@ use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
 use crate::drawing::geometry::tenths;
 use crate::state::app_state::{Page, use_page};
-use crate::text::language::{t, verbatim};
+use crate::text::language::t;
 
 /// The running check. A new check ends the old one.
 static CHECK: Job = Job::idle();
@@ -157,7 +157,7 @@ fn ProofRow(step: Step, from: Time, to: Time) -> impl IntoView {
     };
     view! {
         <li class=class>
-            <b>{t(texts::who(step.client))} " " <code>{verbatim(&step.asked)}</code></b>
+            <b>{t(texts::who(step.client))} " " <code>{t(Text::verbatim(&step.asked))}</code></b>
             <span class="track" aria-hidden="true">
                 <span class=open style=("left", left) style=("--to", right) />
                 {moment}

@@ -7,7 +7,8 @@ use std::sync::Arc;
 
 use leptos::wasm_bindgen::JsValue;
 use raft_sim_scenario::labels::Labels;
-use raft_sim_scenario::text::Text;
+use raft_sim_scenario::text;
+use raft_sim_scenario::text::{Form, Text};
 
 use super::table::{Table, mirrored};
 use crate::dom::{browser, js};
@@ -20,6 +21,10 @@ const MIRRORED: &str = "ar-XB";
 
 /// The maximum number of stored translations. A stored translation is not looked up again.
 const KEPT: usize = 4_000;
+
+/// The write of an entry that was drawn without a value. The JSON and trace exports keep it in their sentences, so the
+/// page replaces it here.
+const FILLER: &str = "_=_";
 
 thread_local! {
     static FOREIGN: Cell<bool> = const { Cell::new(false) };
@@ -91,7 +96,10 @@ pub fn verbatim(text: impl Into<String>) -> String {
 
 /// Returns a text in the language of the page, without the names of the open run.
 pub fn in_language(text: Text) -> String {
-    if FOREIGN.get() { translated(&text) } else { text.into() }
+    // An author's own words and a quoted statement keep their spelling.
+    let has_filler = text.contains(FILLER) && !matches!(text.form(), Form::Words) && !text.contains("\"write ");
+    let said = if FOREIGN.get() { translated(&text) } else { text.into() };
+    if has_filler { said.replace(FILLER, &in_language(text!("a write"))) } else { said }
 }
 
 /// Lets all sentences from now on call the servers by these names. Only `Page::follow_run` calls it.

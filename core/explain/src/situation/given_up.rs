@@ -49,6 +49,6 @@ impl Cluster<'_> {
                 )
             })
         };
-        self.world.clients().iter().find_map(of_client)
+        self.clients().find_map(of_client)
     }
 }

@@ -3,7 +3,7 @@
 use raft_core::{Note, Payload, Position, RuleSet, ServerId, StepDown};
 use raft_sim_engine::world::client::Verdict;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_engine::world::kv_store::Request;
+use raft_sim_engine::world::kv_store::{Operation, Request};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
@@ -50,7 +50,7 @@ impl Cluster<'_> {
         let checker = self.world.checker();
         let Payload::Command(command) = checker.created_payload(removed)? else { return None };
         let request = Request::decode(command).filter(|request| !request.operation.is_read())?;
-        let client = request.client?;
+        let client = request.client.filter(|_| request.operation != Operation::filler())?;
         let is_lost = checker.committed_term(removed.index)? != removed.term
             && checker.first_applied(client, request.serial).is_none();
         (is_lost && self.is_predictable()).then(|| {

@@ -245,7 +245,13 @@ impl Cluster<'_> {
 
     /// Returns the latest call of each client.
     pub(super) fn calls(&self) -> impl Iterator<Item = (ClientId, &Call)> {
-        self.world.clients().iter().filter_map(|client| Some((client.id, client.last_call()?)))
+        self.clients().filter_map(|client| Some((client.id, client.last_call()?)))
+    }
+
+    /// Returns the clients of the picture, which hides those that only write the entries of a drawn log.
+    pub(super) fn clients(&self) -> impl Iterator<Item = &Client> {
+        let filler = Operation::filler();
+        self.world.clients().iter().filter(move |client| client.last_call().is_none_or(|call| call.operation != filler))
     }
 }
 

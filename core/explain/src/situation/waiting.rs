@@ -43,7 +43,7 @@ impl Cluster<'_> {
     }
 
     fn waiting(&self) -> impl Iterator<Item = (&Client, &Attempt)> {
-        self.world.clients().iter().filter_map(|client| Some((client, client.waits_for()?)))
+        self.clients().filter_map(|client| Some((client, client.waits_for()?)))
     }
 }
 
