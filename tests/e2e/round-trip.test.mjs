@@ -72,7 +72,7 @@ async function writeStory(page, seed) {
 /** @type {(page: Page, stops: Map<string, Seen>, form: string) => Promise<void>} */
 async function readStory(page, stops, form) {
   for (const [words, seen] of stops) {
-    await page.locator("#story-next").click();
+    if (words !== "Caption 1.") await page.locator("#story-next").click();
     await says(page, words);
     await check(page, seen, `${form}, ${words}`);
   }

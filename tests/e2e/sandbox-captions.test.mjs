@@ -69,7 +69,7 @@ test("a story ends at its last stop for the reader and on the projector, and can
   const author = new Author(page);
   await author.press(/^Write x/);
   await keepStop(page, "Not saved yet.");
-  await author.press("Present", "Next →");
+  await author.press("Present");
   await says(page, "Not saved yet.");
   await page.locator("[data-present] #story-count", { hasText: "The end" }).waitFor();
   await author.press(/^Edit the story/, "Read from the start", "Edit the story", "Link");
@@ -80,6 +80,36 @@ test("a story ends at its last stop for the reader and on the projector, and can
   assert.equal((await state(reader)).t, 1_000_000);
   await new Author(reader).press("Present", "End the presentation", /^Keep running/);
   await until(reader, "a later time", (now) => now.t > 1_000_000);
+});
+
+test("a stop keeps the followed message with its card, for its author, a reader and an embed", async (t) => {
+  const still = { reducedMotion: "reduce" };
+  const page = await openPage(t, { ...still, hash: `#text=${encodeURIComponent(RUN)}&at=4ms` });
+  const author = new Author(page);
+  const verdict = (of) => of.locator(".check-verdict:visible", { hasText: /S2 .*replies true/ }).waitFor();
+  await author.press("Make a story", /, from S1 to S2/, /^Follow it to S2/);
+  await author.keep("S2 votes.");
+  await author.press(/^Follow the reply/);
+  await author.keep("S1 counts.");
+  await page.getByRole("tab", { name: "Story" }).click();
+  await page.getByRole("textbox", { name: "Story title" }).fill("A vote");
+  await author.press("Stop 1: S2 votes.");
+  await verdict(page);
+  await author.press("Share");
+
+  const { hash } = new URL(await page.locator("#share-link").inputValue());
+  const reader = await openPage(t, { ...still, hash });
+  await says(reader, "S2 votes.");
+  await verdict(reader);
+  assert.match(await reader.title(), /^A vote/);
+
+  const embed = await openPage(t, { ...still, query: "?embed=1", hash, viewport: { width: 640, height: 480 } });
+  await says(embed, "S2 votes.");
+  await embed.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  assert.match(await embed.locator("#story-sheet ol").textContent(), /S2 votes\..*has reached S2.*S1 counts\./s);
+  await embed.evaluate(() => dispatchEvent(new Event("afterprint")));
+  await button(embed, "Show the checks").click();
+  await verdict(embed);
 });
 
 test("one story goes on through Auto and By hand, with its draft", async (t) => {

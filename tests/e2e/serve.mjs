@@ -74,7 +74,6 @@ async function readOnSlowPhone(t, file) {
   };
   const phone = { viewport: { width: 390, height: 844 }, touch: true, prepare: slowDown };
   const page = await openPage(t, { ...phone, url: pathToFileURL(file).href, context: { offline: true } });
-  await page.locator("#story-next").tap();
   await says(page, CAPTION);
 }
 

@@ -82,10 +82,14 @@ fn any_document_reads_back() {
         let (document, parsed) = (check_reads_back(&text), scenario::parse(&text).unwrap());
         assert_eq!((document.format(), document.plain()), (scenario::format(&parsed.scenario), Some(parsed)));
         let (name, first) = (any_text(chance), 2 + chance.below(20));
-        let labelled = text.replacen('\n', &format!("\nname S1 {name}\ndrawn\nends-at-stop\nfirst-index {first}\n"), 1);
+        let labelled = text.replacen(
+            '\n',
+            &format!("\nname S1 {name}\ndrawn\nstarts-at-stop\nends-at-stop\nfirst-index {first}\n"),
+            1,
+        );
         let (_, labels) = check_reads_back(&labelled).labelled().unwrap();
         assert_eq!((labels.name(raft_core::ServerId(1)), labels.first_index()), (name.into(), first as u64));
-        assert!(labels.says_drawn && labels.ends_at_stop);
+        assert!(labels.says_drawn && labels.starts_at_stop && labels.ends_at_stop);
         let choice = any_message_choice(chance);
         let story = check_reads_back(&format!("{text}after 1ms note Look.\n{choice}"));
         assert!(scenario::format(&story.plain().unwrap().scenario).ends_with(&choice), "{choice}");
@@ -159,7 +163,7 @@ fn each_mistake_is_reported_once_at_its_written_place() {
             LESSON,
             "show roles logs",
             "name S1 Alice\nshow roles",
-            "5:1: expected no \"drawn\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson",
+            "5:1: expected no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson",
         ),
         (LEVEL, "guide", "giude", "8:1: unknown statement \"giude\"; did you mean \"guide\"?"),
         (LEVEL, "timeout S1", "timeout S9", "8:15: there is no server \"S9\""),

@@ -4,19 +4,23 @@
 //! No message says which one has caused it, so [`follow`] finds that out on demand, in a bounded replay of a copy of
 //! the run. The run itself stays as it is.
 
+mod kept;
 mod next;
 mod replay;
 
 use raft_core::Time;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::{Flight, Loss};
 use raft_sim_engine::world::run::Run;
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::moment::is_repeat;
 use raft_sim_scenario::text::Text;
 
+#[doc(hidden)]
+pub use self::kept::Instant;
+pub(crate) use self::kept::KeptMessage;
 use self::replay::Replay;
 use crate::figure_2::{self, Delivery};
 use crate::narration::duration;
@@ -101,10 +105,13 @@ pub enum NextKind {
 
 /// Returns the card of a message before its delivery, with what only the past of the run shows.
 pub fn fields(timeline: &Timeline, flight: &Flight) -> MessageFacts {
-    let world = timeline.run().world();
+    fields_after(timeline.run().world(), flight, timeline.all_records())
+}
+
+fn fields_after(world: &World, flight: &Flight, records: &[Record]) -> MessageFacts {
     let trip = flight.trip();
     let mut card = figure_2::fields(world, flight);
-    if is_repeat(world, &trip, timeline.all_records())
+    if is_repeat(world, &trip, records)
         && let Some(index) = trip.gist.first()
     {
         card.notes.push(text!(
@@ -116,6 +123,16 @@ pub fn fields(timeline: &Timeline, flight: &Flight) -> MessageFacts {
     card
 }
 
+fn card_in_flight(world: &World, flight: &Flight, records: &[Record]) -> MessageFacts {
+    let mut card = fields_after(world, flight, records);
+    card.route = text!("from {from} to {to}", from = flight.from, to = flight.to);
+    card
+}
+
+fn route_after_arrival(flight: &Flight) -> Text {
+    text!("has reached {receiver}", receiver = flight.to)
+}
+
 /// Follows a message to its end. Returns `None` if the run has no such message.
 pub fn follow(timeline: &Timeline, message: Followed) -> Option<Leg> {
     let mut replay = Replay::new(start(timeline, message));
@@ -123,8 +140,7 @@ pub fn follow(timeline: &Timeline, message: Followed) -> Option<Leg> {
         replay.advance()?;
     }
     let flight = in_flight(replay.world(), message.id)?.clone();
-    let mut sent = fields(timeline, &flight);
-    sent.route = text!("from {from} to {to}", from = flight.from, to = flight.to);
+    let sent = card_in_flight(timeline.run().world(), &flight, timeline.all_records());
     let mut leg = Leg { flight, ended: sent.clone(), sent, fate: Fate::Unknown, end: None, next: None };
     if !replay.world().has_programs() {
         leg.play_to_end(&mut replay);
@@ -247,7 +263,7 @@ impl Leg {
         self.end = Some(EventTime { event: replay.world().events(), time: replay.world().now() });
         self.ended = self.sent.clone();
         if fate != Fate::Lost {
-            self.ended.route = text!("has reached {receiver}", receiver = self.flight.to);
+            self.ended.route = route_after_arrival(&self.flight);
         }
     }
 }

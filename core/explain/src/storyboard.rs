@@ -37,7 +37,7 @@ use raft_sim_scenario::labels::Labelled;
 
 pub use aftermath::has_aftermath;
 pub use cause::{point_at_flights, unmet_choices, without_stale_choices};
-pub use script::{StopText, hidden_steps, prelude_of, stops_in};
+pub use script::{StopText, followed_in, hidden_steps, prelude_of, stops_in};
 pub use walk::{Ending, Move, Reached, Walk};
 
 /// Returns true if the viewer can tell a run: it has stops, no task, and needs no program.
@@ -94,8 +94,11 @@ impl Storyboard {
         }
     }
 
-    /// Returns the position of the first picture: the first stop of a drawn story, or else the beginning.
+    /// Returns the position of the first picture: the first stop of a drawn story or of one that opens there, or else
+    /// the beginning.
     pub fn opening(&self) -> &Walk {
-        self.stops.first().filter(|_| self.beginning.story().is_drawn()).map_or(&self.beginning, |stop| &stop.at)
+        let story = self.beginning.story();
+        let skips_beginning = story.is_drawn() || story.opens_at_first_stop();
+        self.stops.first().filter(|_| skips_beginning).map_or(&self.beginning, |stop| &stop.at)
     }
 }

@@ -82,7 +82,7 @@ pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
         let link = server.link_speed.clone().map(|speed| listed(vec![drawn::SLOW_LINK.into(), speed]));
         facts.extend(clock.into_iter().chain(link).map(|fact| about(server.id, fact)));
     }
-    for message in moment.messages.iter().filter(|message| message.is_cause) {
+    for message in moment.messages.iter().filter(|message| message.is_subject()) {
         facts.push(message_in_words(message_name(moment, message), message));
     }
     facts.into_iter().map(|fact| text!("{fact}.", fact)).collect()

@@ -112,7 +112,7 @@ pub struct DocumentRun {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Extras {
-    /// `drawn`, `ends-at-stop`, `name`, `first-index` and `point`.
+    /// `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `point`.
     pub labels: Labels,
     /// The `point` lines with their steps, until the parser knows the stops and moves them into the labels.
     points: Vec<OnLine<(usize, Pointer)>>,

@@ -1,5 +1,5 @@
-//! The labels of a run: the names of its servers, the first index that its picture shows, its look and its ending. They
-//! change no event, so statements and JSON keep `S1`.
+//! The labels of a run: the names of its servers, the first index that its picture shows, its look, its start and its
+//! ending. They change no event, so statements and JSON keep `S1`.
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -16,8 +16,14 @@ use crate::{Scenario, units, whole_clean_text};
 pub const MAX_NAME: usize = 20;
 
 /// The labels of a run without any.
-pub static NO_LABELS: Labels =
-    Labels { names: Vec::new(), hidden_entries: 0, says_drawn: false, ends_at_stop: false, pointers: Pointers::NONE };
+pub static NO_LABELS: Labels = Labels {
+    names: Vec::new(),
+    hidden_entries: 0,
+    says_drawn: false,
+    starts_at_stop: false,
+    ends_at_stop: false,
+    pointers: Pointers::NONE,
+};
 
 /// A scenario with its names and its look. Whatever shows a run to a person takes this value, so it cannot forget them.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -43,6 +49,12 @@ impl Labelled {
     /// Returns true for a story of the whiteboard.
     pub fn is_drawn(&self) -> bool {
         self.labels.is_drawn(&self.scenario)
+    }
+
+    /// Returns true if a reader begins at the first stop, because the story says so or is drawn, and has no introduction.
+    #[doc(hidden)]
+    pub fn opens_at_first_stop(&self) -> bool {
+        (self.labels.starts_at_stop || self.is_drawn()) && self.scenario.about.is_empty()
     }
 
     /// Returns a variant of this run, with the same names and the same look.
@@ -83,7 +95,7 @@ impl Labelled {
     }
 }
 
-/// The statements `drawn`, `ends-at-stop`, `name`, `first-index` and `point`.
+/// The statements `drawn`, `starts-at-stop`, `ends-at-stop`, `name`, `first-index` and `point`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
@@ -91,6 +103,8 @@ pub struct Labels {
     hidden_entries: u64,
     /// True if the text has the line `drawn`.
     pub says_drawn: bool,
+    /// True if the text has the line `starts-at-stop`.
+    pub starts_at_stop: bool,
     /// True if the text has the line `ends-at-stop`.
     pub ends_at_stop: bool,
     /// The things that the stops point at.
@@ -165,7 +179,8 @@ impl Labels {
         let names = self.names.iter().map(|(server, name)| format!("name {server} {name}"));
         let first_index = (self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()));
         let drawn = self.says_drawn.then(|| "drawn".into());
+        let start = self.starts_at_stop.then(|| "starts-at-stop".into());
         let ending = self.ends_at_stop.then(|| "ends-at-stop".into());
-        drawn.into_iter().chain(ending).chain(names).chain(first_index).collect()
+        drawn.into_iter().chain(start).chain(ending).chain(names).chain(first_index).collect()
     }
 }

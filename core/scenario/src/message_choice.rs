@@ -28,6 +28,8 @@ pub struct MessageChoice {
     pub from: Vec<End>,
     /// The receivers; empty for all.
     pub to: Vec<End>,
+    /// For `followed`, which chooses a single message with its card: its number among the matching ones, from 1.
+    pub followed: Option<u32>,
 }
 
 /// The state of a message at a stop.
@@ -61,20 +63,30 @@ impl MessageChoice {
         MessageChoice { kind: Some(kind), fate: Some(Fate::InFlight), ..MessageChoice::default() }
     }
 
+    /// Returns true if a message has the kind, a sender and a receiver of this choice.
+    #[doc(hidden)]
+    pub fn matches(&self, kind: MessageKind, from: End, to: End) -> bool {
+        let has_sender = self.from.is_empty() || self.from.contains(&from);
+        let has_receiver = self.to.is_empty() || self.to.contains(&to);
+        self.kind == Some(kind) && has_sender && has_receiver
+    }
+
     /// Parses the words after `point messages`.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageChoice> {
         if line.take_if("none") {
             return Ok(MessageChoice::default());
         }
-        let is_first = line.take_if("first");
-        let fate = FATES.iter().find(|(_, word)| line.take_if(word)).map(|(fate, _)| *fate);
+        let is_followed = line.take_if("followed");
+        let is_first = !is_followed && line.take_if("first");
+        let fate = FATES.iter().find(|(_, word)| !is_followed && line.take_if(word)).map(|(fate, _)| *fate);
         let word = line.want("a kind of message such as \"point messages vote-reply to S1\", or \"none\"")?;
         let Some(kind) = keywords::find(KINDS, word.text) else {
             return Err(line.unknown(word, Problem::Unknown("kind of message"), keywords::names(KINDS)));
         };
+        let followed = if is_followed { Some(line.take_nth()?.map_or(1, |(_, nth)| nth)) } else { None };
         let from = ends_after("from", line)?;
         let to = ends_after("to", line)?;
-        Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to })
+        Ok(MessageChoice { kind: Some(kind), is_first, fate, from, to, followed })
     }
 
     /// Reads a line as it is displayed, which needs no parser and no list of servers.
@@ -82,12 +94,14 @@ impl MessageChoice {
         let text = line.strip_prefix("point messages ")?;
         let (text, to) = text.split_once(" to ").unwrap_or((text, ""));
         let (text, from) = text.split_once(" from ").unwrap_or((text, ""));
+        let nth = text.split_once(" #").and_then(|(_, digits)| digits.parse().ok());
         Some(MessageChoice {
             kind: text.split(' ').find_map(|word| keywords::find(KINDS, word)),
             is_first: text.starts_with("first "),
             fate: FATES.iter().find(|(_, word)| text.contains(word)).map(|(fate, _)| *fate),
             from: from.split(' ').filter_map(stored_end).collect(),
             to: to.split(' ').filter_map(stored_end).collect(),
+            followed: text.starts_with("followed ").then_some(nth.unwrap_or(1)),
         })
     }
 }
@@ -122,6 +136,9 @@ impl fmt::Display for MessageChoice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("point messages")?;
         let Some(kind) = self.kind else { return f.write_str(" none") };
+        if self.followed.is_some() {
+            f.write_str(" followed")?;
+        }
         if self.is_first {
             f.write_str(" first")?;
         }
@@ -129,6 +146,9 @@ impl fmt::Display for MessageChoice {
             write!(f, " {word}")?;
         }
         write!(f, " {kind}")?;
+        if let Some(nth @ 2..) = self.followed {
+            write!(f, " #{nth}")?;
+        }
         for (keyword, ends) in [(" from", &self.from), (" to", &self.to)] {
             if !ends.is_empty() {
                 f.write_str(keyword)?;

@@ -73,7 +73,7 @@ fn a_choice_in_flight_shows_routine_messages_and_no_earlier_ones() {
 }
 
 #[test]
-fn heartbeats_in_flight_have_words_only_if_nothing_else_flies() {
+fn heartbeats_in_flight_stay_dots_as_in_the_sandbox() {
     let worded = |other_choice: &str| {
         let steps = "at 100ms heartbeat S1\nwrite x=1 to S1\nat 105ms note A.\npoint messages in-flight heartbeat\n";
         let mut count = 0;
@@ -84,7 +84,24 @@ fn heartbeats_in_flight_have_words_only_if_nothing_else_flies() {
         });
         count
     };
-    assert_eq!((worded(""), worded("point messages in-flight request")), (2, 0));
+    assert_eq!((worded(""), worded("point messages in-flight request")), (0, 0));
+}
+
+#[test]
+fn a_followed_message_has_its_card_and_after_its_arrival_the_checks() {
+    let has_checks = |steps: &str, which: &str| {
+        let board = board(&format!("{steps}\nstop A.\npoint messages followed {which} from S1 to S2\n"));
+        let card = board.stops[0].at.card();
+        assert_eq!(board.end.unmet_choices().len(), usize::from(card.is_none()));
+        card.map(|card| !card.checks.is_empty())
+    };
+    assert_eq!(has_checks("at 5ms", "vote"), Some(false));
+    assert_eq!(has_checks("at 10ms", "vote"), Some(true));
+    assert_eq!(has_checks("when S2 vote = S1", "vote"), Some(true));
+    assert_eq!(has_checks("at 11ms", "vote"), None);
+    assert_eq!(has_checks("at 5ms", "vote #2"), None);
+    let twins = "at 5ms duplicate S1->S2\ndeliver S1->S2";
+    assert_eq!((has_checks(twins, "vote"), has_checks(twins, "vote #2")), (Some(true), Some(false)));
 }
 
 #[test]

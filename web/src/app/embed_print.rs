@@ -3,10 +3,7 @@
 //! It exists only while the browser prints, and leaves the open run alone.
 
 use leptos::prelude::*;
-use raft_library::recognition::name_by_title;
-use raft_library::stories::Story;
 use raft_sim_explain::storyboard::StopText;
-use raft_sim_picture::stop::Surface;
 
 use crate::dom::direction::directed;
 use crate::dom::events::on_window;
@@ -35,8 +32,7 @@ pub fn follow(page: Page) {
         mounted.set_value(None);
         let Some(printout) = printout(page) else { return };
         let Some(app) = browser::by_id("app") else { return };
-        let pictured = printout.pictured_stop();
-        let items = printout.stops().iter().zip(1..).map(|(stop, number)| item(&printout, stop, number == pictured));
+        let items = printout.stops().iter().zip(1..).map(|(stop, number)| item(&printout, stop, number));
         let items: Vec<AnyView> = items.collect();
         // The browser prints right after this event, so nothing here can wait for an effect or a frame.
         mounted.set_value(Some(leptos::mount::mount_to(app, move || {
@@ -62,9 +58,7 @@ fn printout(page: Page) -> Option<Printout> {
     if names_moment || !is_untouched || !page.embed_options.has_caption || !is_story(&story) {
         return None;
     }
-    // The snippets of Share have the text of a library story, and not its name.
-    let key_stop = name_by_title(&story.scenario).and_then(Story::find).map(|story| story.key_stop);
-    Printout::of(&story, key_stop, &mut scheduler::time(SIMULATION_BUDGET))
+    Printout::of(&story, &mut scheduler::time(SIMULATION_BUDGET))
 }
 
 /// The title, the introduction, the place of the picture, and the list of stops.
@@ -85,8 +79,18 @@ fn StorySheet(items: Vec<AnyView>) -> impl IntoView {
     }
 }
 
-/// Returns the caption of a stop, and its question with the answers to choose from.
-fn item(printout: &Printout, stop: &StopText, is_pictured: bool) -> AnyView {
+/// Returns the caption of a stop, its question with the answers to choose from, and the result of its message.
+fn item(printout: &Printout, stop: &StopText, number: usize) -> AnyView {
+    let is_pictured = number == printout.pictured_stop();
+    let card = printout.followed_card(number).map(|card| {
+        view! {
+            <p>
+                <b>{t(card.name.clone())} " " {t(card.route.clone())}</b>
+                "\u{2003}"
+                {t(card.verdict.clone())}
+            </p>
+        }
+    });
     let mut question = String::new();
     let mut answers = Vec::new();
     if let Some(quiz) = &stop.question {
@@ -103,6 +107,7 @@ fn item(printout: &Printout, stop: &StopText, is_pictured: bool) -> AnyView {
             " "
             <b>{directed(question)}</b>
             <p>{directed(answers.join("\u{2003}").trim().to_owned())}</p>
+            {card}
         </li>
     }
     .into_any()
@@ -129,10 +134,9 @@ fn draw(page: Page, printout: &Printout) {
     if !screen.is_visible() {
         return;
     }
-    let stop = printout.reader().picture(page.arrangement(), translated);
-    let moment = printout.moment();
-    let mut view = stop.view(&moment, Surface::Embed, screen.size);
-    view.has_key = page.embed_options.shows(Part::Legend);
-    screen.shrink_to_fit(&moment, &mut view);
-    screen.show(&moment, &view, Pass { real: 0, slides: false, has_logs: true, has_servers: true });
+    printout.draw(page.arrangement(), screen.size, translated, |moment, mut view| {
+        view.has_key = page.embed_options.shows(Part::Legend);
+        screen.shrink_to_fit(moment, &mut view);
+        screen.show(moment, &view, Pass { real: 0, slides: false, has_logs: true, has_servers: true });
+    });
 }

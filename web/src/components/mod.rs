@@ -18,3 +18,4 @@ mod setting_slider;
 pub(crate) mod slow_writes_link;
 pub(crate) mod stop_view;
 pub(crate) mod term_view;
+pub(crate) mod title_field;

@@ -9,9 +9,12 @@ use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::world::rng::Chance;
 use raft_sim_explain::storyboard::{stops_in, unmet_choices};
+use raft_sim_picture::card::MessageFacts;
+use raft_sim_picture::moment::MessageState;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
+use raft_sim_scenario::pointer::caption_of;
 
 use super::{Book, SavedBranch, SavedRun};
 use crate::state::activity::{END, Layout};
@@ -38,14 +41,16 @@ const SLIDERS: &[&str] = &[
 struct Seen {
     now: Time,
     digest: u64,
+    /// Each message with all that decides its look.
     messages: Vec<String>,
+    card: Option<MessageFacts>,
 }
 
 impl Seen {
     fn in_picture(playback: &Playback) -> Seen {
         let moment = playback.moment();
-        let messages = moment.messages.iter().map(|it| format!("{} {} {}->{}", it.id, it.kind, it.from, it.to));
-        Seen { now: playback.now(), digest: playback.world().digest(), messages: messages.collect() }
+        let messages = moment.messages.iter().map(look_of).collect();
+        Seen { now: playback.now(), digest: playback.world().digest(), messages, card: card_of(playback) }
     }
 
     fn in_viewer(run: &Labelled, position: usize) -> Seen {
@@ -58,10 +63,30 @@ impl Seen {
     }
 }
 
+fn look_of(message: &MessageState<'_>) -> String {
+    let MessageState { id, kind, from, to, share, cut_at, is_cause, is_aside, has_ended, .. } = *message;
+    // The viewer keeps only the latest records, so it cannot tell whether a long-held reply answers a heartbeat.
+    let is_routine = message.is_routine && !message.is_held;
+    format!(
+        "{id} {kind} {from}->{to} at {share:.2}, cut {cut_at:.2?}, {:?}",
+        [is_routine, is_cause, is_aside, has_ended]
+    )
+}
+
+/// Returns the card of the present moment without its notes, which in the sandbox also tell the future.
+fn card_of(playback: &Playback) -> Option<MessageFacts> {
+    let mut card = match playback.reader() {
+        Some(reader) => reader.walk().card()?.clone(),
+        None => playback.leg().filter(|_| playback.time_of_passed_end().is_none())?.facts(playback.world()).clone(),
+    };
+    card.notes.clear();
+    Some(card)
+}
+
 /// A person in the sandbox.
 struct Author {
     playback: Playback,
-    /// The picture under each caption, at the time of writing.
+    /// The picture under each caption, just before the author kept it.
     seen: Vec<(String, Seen)>,
 }
 
@@ -80,7 +105,7 @@ impl Author {
 
     fn work(&mut self, chance: &mut Chance) {
         let now = self.playback.now();
-        match chance.below(16) {
+        match chance.below(20) {
             0..4 => seek(&mut self.playback, now + Time(chance.below(300_000))),
             4 => seek(&mut self.playback, now.since(Time(chance.below(200_000)))),
             5 | 6 => _ = self.playback.step(chance.below(12) as i64 - 3),
@@ -89,6 +114,8 @@ impl Author {
             10 | 11 => self.act(&format!("set {}", chance.pick(SLIDERS))),
             12 => self.remove_caption(chance),
             13 => self.write_caption_by_hand(),
+            14..17 => self.follow_message(chance),
+            17 => self.partition_and_caption(),
             _ => self.write_caption(),
         }
     }
@@ -101,10 +128,42 @@ impl Author {
 
     fn write_caption(&mut self) {
         let caption = format!("Caption {}.", self.seen.len());
+        let before = Seen::in_picture(&self.playback);
+        // A step comes after all events of its time, so keeping a stop first lets those happen.
+        let has_due_events = self.playback.world().next_due().is_some_and(|due| due <= self.playback.now());
+        let keeps_picture = !has_due_events && !self.playback.is_by_hand();
         self.playback.add_stop(&caption).expect("there is room");
         // By hand, the same messages appear as cards instead.
         self.playback.adapt_to(Layout::Tools, true);
-        self.seen.push((caption, Seen::in_picture(&self.playback)));
+        self.playback.find_leg();
+        let after = Seen::in_picture(&self.playback);
+        if keeps_picture {
+            assert_eq!(after, before, "the author's picture has changed\n{}", self.playback.labelled().format());
+        }
+        self.seen.push((caption, if keeps_picture { before } else { after }));
+    }
+
+    /// Clicks a message, follows its exchange, and keeps stops on the way.
+    fn follow_message(&mut self, chance: &mut Chance) {
+        let flights: Vec<u64> = self.playback.world().flights().iter().map(|flight| flight.id).collect();
+        if flights.is_empty() {
+            return;
+        }
+        self.playback.open_card(*chance.pick(&flights));
+        self.playback.find_leg();
+        for _ in 0..3 {
+            if chance.below(2) == 0 {
+                self.write_caption();
+            }
+            self.playback.follow(false);
+        }
+        self.playback.forget_card();
+    }
+
+    fn partition_and_caption(&mut self) {
+        let others = if self.playback.scenario().servers.len() == 3 { "S3" } else { "S3 S4 S5" };
+        self.act(&format!("partition S1 S2 | {others}"));
+        self.write_caption();
     }
 
     fn write_caption_by_hand(&mut self) {
@@ -112,7 +171,8 @@ impl Author {
         self.write_caption();
     }
 
-    /// Captions a moment after all steps, and checks that the viewer and the slides end there.
+    /// Captions a moment after all steps, and checks that the viewer and the slides end there. Then it removes stops
+    /// from the end, and checks each new ending.
     fn check_ending(mut self) {
         let end = self.playback.end() + Time::millis(1);
         seek(&mut self.playback, end);
@@ -123,6 +183,20 @@ impl Author {
         let mut deck = Deck::new(String::from);
         deck.add_story(run, end, "");
         assert_eq!(deck.slides().len(), stops_in(run).len(), "slides\n{text}");
+
+        while let [.., before, last] = &self.playback.scenario().steps[..]
+            && let (Some(caption), Some(_)) = (caption_of(before), caption_of(last))
+        {
+            let expected = self.seen_at(caption).clone();
+            let (line, _) = self.playback.captions().pop().expect("a caption");
+            self.playback.edit_caption(line, "").expect("an empty text");
+            let text = self.playback.labelled().format();
+            assert_eq!(Seen::in_viewer(&read(&text), END), expected, "without the last stop\n{text}");
+        }
+    }
+
+    fn seen_at(&self, caption: &str) -> &Seen {
+        &self.seen.iter().find(|(own, _)| own == caption).expect("a caption of the author").1
     }
 
     fn remove_caption(&mut self, chance: &mut Chance) {
@@ -139,22 +213,24 @@ impl Author {
         Route { view, ..Place::of_run(&self.playback.labelled()).into() }.to_string()
     }
 
-    /// Checks each stop of the downloaded file in the viewer. Returns the number of stops that show a message.
+    /// Checks each stop of the downloaded file in the viewer. Returns the number of stops with a card.
     fn check_file(&self) -> usize {
         let text = self.playback.labelled().format();
         let run = &read(&text);
         assert_eq!(*run, self.playback.labelled(), "{text}");
         assert_eq!(unmet_choices(run), [], "{text}");
-        let mut with_messages = 0;
+        if !run.is_drawn() && !stops_in(run).is_empty() {
+            assert_eq!(Seen::in_viewer(run, 0), Seen::in_viewer(run, 1), "at the start\n{text}");
+        }
+        let mut with_cards = 0;
         for (index, stop) in stops_in(run).iter().enumerate() {
             let shown = Seen::in_viewer(run, index + 1);
             for caption in &stop.texts {
-                let (_, seen) = self.seen.iter().find(|(own, _)| own == caption).expect("a caption of the author");
-                assert_eq!(shown, *seen, "at {caption}\n{text}");
+                assert_eq!(shown, *self.seen_at(caption), "at {caption}\n{text}");
             }
-            with_messages += usize::from(!shown.messages.is_empty());
+            with_cards += usize::from(shown.card.is_some());
         }
-        with_messages
+        with_cards
     }
 
     /// Checks a run that has opened at its stored moment. With the same scenario, it has the stops of the file.
@@ -170,6 +246,7 @@ impl Author {
         seek(&mut opened, view.at.expect("a moment"));
         if let Some(event) = view.event {
             opened.seek_event(event);
+            opened.pass_time(view.at.expect("a moment"));
         }
         self.check_opened(&opened, form);
     }
@@ -210,14 +287,14 @@ fn seek(playback: &mut Playback, to: Time) {
 
 #[test]
 fn a_random_run_looks_the_same_through_a_link_a_file_and_the_saved_work() {
-    let mut stops_with_messages = 0;
+    let mut stops_with_cards = 0;
     let runs = effort::runs(300);
     for seed in 0..runs {
         let author = Author::after_random_work(seed);
-        stops_with_messages += author.check_file();
+        stops_with_cards += author.check_file();
         author.check_link(&author.link(), "a link");
         author.check_saved_work();
         author.check_ending();
     }
-    assert!(stops_with_messages as u64 > runs, "only {stops_with_messages} stops show a message");
+    assert!(stops_with_cards as u64 > runs, "only {stops_with_cards} stops have a card");
 }

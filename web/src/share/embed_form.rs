@@ -3,6 +3,7 @@
 use raft_core::Time;
 use raft_library::trials::{OPENING_TIME, Trial};
 use raft_sim_explain::export::Until;
+use raft_sim_scenario::labels::Labelled;
 
 use super::embed_snippets::{Run, Theme};
 use crate::state::embed_options::STAGED_HEIGHT;
@@ -100,9 +101,9 @@ impl EmbedForm {
     }
 
     /// Returns the moment of the preview, given the time and the exact place of the chosen one.
-    pub fn preview_until(&self, at: Time, exact: Until, is_drawn: bool) -> Until {
+    pub fn preview_until(&self, at: Time, exact: Until, story: &Labelled) -> Until {
         match self.opening() {
-            Opening::Story if is_drawn => Until::FirstStop,
+            Opening::Story if story.is_drawn() || story.opens_at_first_stop() => Until::FirstStop,
             Opening::Story => Until::Event(0),
             Opening::Present => exact,
             Opening::Trial(_) => Until::Time(OPENING_TIME),

@@ -179,7 +179,7 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
             let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
             (labels::Labelled::plain(stop.run.scenario().clone()), Until::Event(stop.event))
         }
-        None => (page.labelled(), form.preview_until(moment.at, moment.until, page.labelled().is_drawn())),
+        None => (page.labelled(), form.preview_until(moment.at, moment.until, &page.labelled())),
     };
     let linked = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
     let run = form.applied_to(Run { picture: hosted_picture(page), ..linked });

@@ -13,8 +13,6 @@ mod moments;
 #[cfg(target_arch = "wasm32")]
 mod settings_view;
 #[cfg(target_arch = "wasm32")]
-mod title_view;
-#[cfg(target_arch = "wasm32")]
 mod picture_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod preview_view;

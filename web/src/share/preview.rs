@@ -1,21 +1,43 @@
 //! The picture in the preview of an embed.
 
-use raft_sim_explain::storyboard::Walk;
+use raft_sim_engine::world::World;
+use raft_sim_explain::export::{Excerpt, Until};
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Picture, Seating};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
 /// The height that an embed has for its picture. More rows make it grow.
 const HEIGHT: f64 = 350.0;
 
-/// Draws the position at which an embed opens.
-pub fn picture(position: &Walk, arrangement: Arrangement, width: f64, translate: fn(Text) -> String) -> Picture {
-    let stop = position.stop_picture(arrangement, translate);
-    let mut moment = position.moment();
-    if stop.has_open_question {
-        moment.hide_verdicts();
+/// The position at which an embed opens.
+pub struct Preview {
+    excerpt: Excerpt,
+    arrangement: Arrangement,
+}
+
+impl Preview {
+    /// Plays a run up to that position. Returns `None` if this takes more than `max_events`.
+    pub fn of(story: &Labelled, until: Until, has_logs: bool, max_events: usize) -> Option<Preview> {
+        let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
+        Some(Preview { excerpt: Excerpt::of_story(story, None, until, max_events)?, arrangement })
     }
-    let mut view = stop.view(&moment, Surface::Embed, (width, HEIGHT));
-    view.height = Seating::of(&moment, &view).height;
-    raft_sim_picture::picture(&moment, &view)
+
+    /// Returns its world.
+    pub fn world(&self) -> &World {
+        self.excerpt.world()
+    }
+
+    /// Draws it.
+    pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
+        let position = self.excerpt.end();
+        let stop = position.stop_picture(self.arrangement, translate);
+        let mut moment = position.moment();
+        if stop.has_open_question {
+            moment.hide_verdicts();
+        }
+        let mut view = stop.view(&moment, Surface::Embed, (width, HEIGHT));
+        view.height = Seating::of(&moment, &view).height;
+        raft_sim_picture::picture(&moment, &view)
+    }
 }

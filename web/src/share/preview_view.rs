@@ -2,15 +2,15 @@
 
 use leptos::prelude::*;
 use raft_library::trials::Trial;
-use raft_sim_explain::export::{Excerpt, Until};
-use raft_sim_picture::Arrangement;
+use raft_sim_explain::export::Until;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::settings::Setting;
 use raft_sim_scenario::text;
 
 use super::embed_snippets::Run;
 use super::export::MAX_EVENTS;
-use super::{preview, text as texts};
+use super::preview::Preview;
+use super::text as texts;
 use crate::components::load_charts::StillCharts;
 use crate::dom::icons::PlayIcon;
 use crate::dom::widgets::OuterLink;
@@ -30,19 +30,17 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
     let Run { has_logs, theme, dashboard, .. } = run;
-    let arrangement = if has_logs { Arrangement::Rows } else { Arrangement::Ring };
-    let excerpt = Excerpt::of_story(&story, None, until, MAX_EVENTS);
-    let charts = match &excerpt {
-        Some(excerpt) if dashboard.has_charts => {
-            Some(view! { <StillCharts writes=excerpt.world().metrics().writes().cloned() /> })
+    let preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
+    let charts = match &preview {
+        Some(preview) if dashboard.has_charts => {
+            Some(view! { <StillCharts writes=preview.world().metrics().writes().cloned() /> })
         }
         _ => None,
     };
-    let picture = excerpt.map(|excerpt| {
-        let shown = StoredValue::new_local(excerpt);
-        let picture = Box::new(move |width: f64| {
-            shown.with_value(|excerpt| preview::picture(excerpt.end(), arrangement, width.max(min_width), in_language))
-        });
+    let picture = preview.map(|preview| {
+        let shown = StoredValue::new_local(preview);
+        let picture =
+            Box::new(move |width: f64| shown.with_value(|preview| preview.picture(width.max(min_width), in_language)));
         view! { <WidePicture picture sentences=Box::new(|| vec![texts::PREVIEW.into()]) /> }
     });
     let question = |trial: &'static Trial| {

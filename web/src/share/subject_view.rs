@@ -20,9 +20,6 @@ use crate::state::playback::{self, Playback};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
-/// The most moves that the preview of a drawn story makes on the way to its first stop.
-const MAX_MOVES: usize = 2_000;
-
 /// Returns the stops of the open run; none if its link cannot tell a story.
 pub fn stops(page: Page) -> Vec<StopText> {
     let is_told = playback::is_story(&page.labelled()) && !page.has_lesson() && !page.has_level();
@@ -135,8 +132,8 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
 fn beginning(page: Page) -> (Picture, Text) {
     let story = page.labelled();
     let mut walk = Walk::new(&story);
-    let words = if story.is_drawn() {
-        walk.advance(MAX_MOVES, &mut Vec::new());
+    let words = if story.opens_at_first_stop() {
+        walk.find(|made| made.stop.is_some());
         walk.stops().first().map(StopText::caption).unwrap_or_default()
     } else {
         Text::sentences(story.scenario.about.iter().cloned().map(Text::from))

@@ -8,10 +8,10 @@ use super::export::ExportForm;
 use super::forms_view::Forms;
 use super::qr_code;
 use super::subject_view::{self, CaptionWarning, LinkPreview, SubjectChoice};
-use super::title_view::TitleField;
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::{OneFile, OneFileButton};
+use crate::components::title_field::TitleField;
 use crate::dom::flow::{Anew, When};
 use crate::dom::take_away::CopyField;
 use crate::dom::widgets::Expander;
@@ -77,7 +77,7 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     view! {
         <Modal title="Share this run" has_fields=true notice>
             <CaptionWarning />
-            <TitleField />
+            <TitleField name="Title" />
             <SubjectChoice is_story />
             <p>{move || t(says())}</p>
             {for_students}

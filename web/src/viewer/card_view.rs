@@ -1,7 +1,7 @@
 //! The viewer's card for one message: its fields, and the checks that its receiver makes (Figure 2 of the paper).
 //!
-//! It shows the selected message, or else the one that the story has just delivered. A message that the story only
-//! points at has its fields, but no checks.
+//! It shows the selected message, or else the one that the story follows or has just delivered. A message that the
+//! story only points at has its fields, but no checks.
 
 use leptos::prelude::*;
 use raft_sim_explain::figure_2::{fields, on_arrival};
@@ -31,11 +31,14 @@ pub fn StoryMargin() -> impl IntoView {
             let reader = playback.reader()?;
             let walk = reader.walk();
             let world = walk.world();
+            let hides_checks = reader.has_open_question() || page.embed_options.exam;
+            if walk.followed_message() == Some(id) && !hides_checks {
+                return walk.card().cloned();
+            }
             if let Some(flight) = walk.cause().and_then(|cause| cause.ended_flight(id)) {
                 return Some(fields(world, flight));
             }
             let flight = world.flights().into_iter().find(|flight| flight.id == id)?;
-            let hides_checks = reader.has_open_question() || page.embed_options.exam;
             Some(if hides_checks { fields(world, flight) } else { on_arrival(world, flight) })
         })
     });
@@ -48,13 +51,17 @@ pub fn StoryMargin() -> impl IntoView {
             }
             let card = reader.walk().card()?;
             let has_only_verdict = card.checks.is_empty() && !card.verdict.is_empty();
-            if has_only_verdict { None } else { Some(card.clone()) }
+            if has_only_verdict && reader.walk().followed_message().is_none() { None } else { Some(card.clone()) }
         });
         selected.get().or(of_story)
     });
     mark_deciding(page, move || card.with(|card| card.as_ref()?.deciding));
-    // A message whose flight is over has only its fields.
-    let is_forecast = move || selected.with(|card| card.as_ref().is_some_and(|card| !card.verdict.is_empty()));
+    // A message whose flight is over has only its fields, unless the story follows it.
+    let is_forecast = move || {
+        let followed = read_story(page, |reader| reader.walk().followed_message());
+        let has_verdict = selected.with(|card| card.as_ref().is_some_and(|card| !card.verdict.is_empty()));
+        has_verdict && page.selection.get().and_then(Selection::message) != followed
+    };
     let is_open = RwSignal::new(false);
     react(move || is_open.set(card.with(Option::is_some) && selected.with(Option::is_some)));
     let close = Callback::new(move |()| {

@@ -122,9 +122,10 @@ pub(super) fn show(page: Page, stop: &ListedStop) {
         draft::close(page);
         page.is_menu_open.set_if_new(false);
         page.change(|playback| {
-            // A seek to the present event would leave the clock where it is.
-            playback.seek_event(event.saturating_sub(1));
             playback.seek_event(event);
+            if !playback.open_kept_card() {
+                playback.forget_card();
+            }
         });
     }
     if !page.read(Playback::is_by_hand) {

@@ -13,6 +13,7 @@ use super::stops::{self, ListedStop};
 use super::story::{self, steps_done};
 use super::text as texts;
 use super::view::SavedWorkButton;
+use crate::components::title_field::TitleField;
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
 use crate::state::app_state::{Dialog, Page, use_page};
@@ -53,6 +54,7 @@ pub fn StoryCaption() -> impl IntoView {
 /// The stops with their buttons, for a tab of the sandbox.
 #[component]
 pub fn StoryTab(present: fn(Page)) -> impl IntoView {
+    let page = use_page();
     view! {
         <div class="story-tab">
             <StoryNotes />
@@ -63,6 +65,9 @@ pub fn StoryTab(present: fn(Page)) -> impl IntoView {
                 <SavedWorkButton />
             </div>
             <Stops is_sandbox=true />
+            <When holds=move || !stops::listed(page).is_empty()>
+                <TitleField name="Story title" />
+            </When>
             <UsesOfStops present />
         </div>
     }

@@ -46,6 +46,11 @@ impl Replay {
         Some(())
     }
 
+    /// Returns true if another copy of the run has made more moves.
+    pub fn is_before(&self, other: &RunByMove) -> bool {
+        self.world().events() < other.run().world().events() || self.run.next_line() < other.next_line()
+    }
+
     /// Returns the world before the last move. A second replay is cheaper than a copy before each move.
     pub fn world_before_move(&self) -> World {
         let mut run = RunByMove::new(self.start.clone());

@@ -15,13 +15,20 @@ use super::{StopText, Walk};
 
 impl StopText {
     /// Returns its cause, and adds a failure for each line `point messages` that finds no message.
-    pub(super) fn cause(&self, candidates: &Candidates<'_>, at: Time, failures: &mut Vec<Failure>) -> Cause {
+    pub(super) fn cause(
+        &self,
+        candidates: &Candidates<'_>,
+        has_followed: bool,
+        at: Time,
+        failures: &mut Vec<Failure>,
+    ) -> Cause {
         if self.message_choices.is_empty() {
             return candidates.guess(&self.texts.join(" "), self.question.is_some());
         }
         let mut cause = Cause::default();
         for (line, choice) in &self.message_choices {
-            if !candidates.choose(choice, &mut cause) {
+            let is_met = if choice.followed.is_some() { has_followed } else { candidates.choose(choice, &mut cause) };
+            if !is_met {
                 let text = text!(
                     "\"{line}\" finds no message that this stop can show: choose one that was sent before, or write \"point messages none\"",
                     line = Text::verbatim(choice.to_string())
@@ -62,10 +69,13 @@ pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
     walk.unmet_choices().to_vec()
 }
 
-/// Returns an edited scenario without those lines of [`point_at_flights`] whose messages no longer fly at their stop.
+/// Returns an edited scenario without the lines `in-flight` and `followed` whose messages have left their stop.
 /// Any other line is an author's own, and stays for `raftlab check` to report.
 pub fn without_stale_choices(mut edited: Scenario) -> Scenario {
-    let is_of_flights = |action: &Action| matches!(action.remark(), Some(Remark::Messages(choice)) if choice.fate == Some(Fate::InFlight));
+    let is_of_flights = |action: &Action| match action.remark() {
+        Some(Remark::Messages(choice)) => choice.fate == Some(Fate::InFlight) || choice.followed.is_some(),
+        _ => false,
+    };
     if !edited.steps.iter().flat_map(|step| &step.actions).any(is_of_flights) {
         return edited;
     }

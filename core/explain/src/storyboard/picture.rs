@@ -39,6 +39,8 @@ impl Walk {
     pub fn subject(&self, stop: &StopText, translate: fn(Text) -> String) -> Vec<Mention> {
         let named = |text: Text| self.highlight(&translate(self.story().labels.named(text)));
         match &stop.question {
+            // The card compares whole logs, whichever entries the caption names.
+            _ if self.followed_message().is_some() => Vec::new(),
             Some(quiz) => [named(quiz.question.clone().into()), named(stop.caption())].concat(),
             None if self.world().checker().violations().is_empty() => named(stop.caption()),
             // The servers of a violation must not turn pale.

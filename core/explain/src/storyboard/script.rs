@@ -37,6 +37,11 @@ impl StopText {
         Text::sentences(self.texts.iter().cloned().map(Text::from))
     }
 
+    /// Returns its last line `point messages followed`.
+    pub(super) fn followed(&self) -> Option<&MessageChoice> {
+        self.message_choices.iter().map(|(_, choice)| choice).rfind(|choice| choice.followed.is_some())
+    }
+
     /// Returns the condition of its question, if the run decides the answer.
     pub fn condition(&self) -> Option<&Predicate> {
         if let Answers::Run(condition) = &self.question.as_ref()?.answers { Some(condition) } else { None }
@@ -62,6 +67,8 @@ pub fn stops_in(story: &Labelled) -> Vec<StopText> {
         }
         // On the whiteboard, the author has kept each caption as a stop of its own.
         stops.extend(open.take_if(|_| may_wait || is_drawn));
+        // A stop has only one card.
+        stops.extend(open.take_if(|stop| stop.followed().is_some() || followed_in(actions).is_some()));
         for (index, action) in actions.iter().enumerate() {
             let line = Line::new(step, index);
             let is_text = action.makes_stop();
@@ -93,6 +100,15 @@ pub fn stops_in(story: &Labelled) -> Vec<StopText> {
     }
     stops.extend(open);
     stops
+}
+
+/// Returns the last line `point messages followed` of a step.
+#[doc(hidden)]
+pub fn followed_in(actions: &[Action]) -> Option<MessageChoice> {
+    actions.iter().rev().find_map(|action| match action.remark()? {
+        Remark::Messages(choice) if choice.followed.is_some() => Some(choice),
+        _ => None,
+    })
 }
 
 /// Returns the number of steps before the beginning of a story: 1 if the whiteboard has written a set-up, or else 0.

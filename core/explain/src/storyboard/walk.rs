@@ -17,10 +17,11 @@ use raft_sim_picture::mechanisms::{MechanismSet, lasting_key};
 use raft_sim_picture::mentions::{Mention, stressed};
 use raft_sim_picture::moment::{EXCHANGE_RECORDS, Pointed, ShownParts};
 use raft_sim_scenario::labels::Labelled;
-use raft_sim_scenario::{Action, Predicate, Scenario};
+use raft_sim_scenario::{Action, Predicate, Scenario, Trigger};
 
 use super::aftermath;
 use super::script::{StopText, hidden_steps, stops_in};
+use crate::exchange::{Instant, KeptMessage};
 use crate::figure_2::{fields, next_delivery};
 
 /// The number of moves that a walk can make beyond its limit of events. One step can hold millions of deliveries.
@@ -52,6 +53,12 @@ pub struct Walk {
     pointed: Option<Pointed>,
     /// The card of this target, if it is a message.
     pointed_card: Option<MessageFacts>,
+    /// The message that the present stop follows.
+    followed: Option<Arc<KeptMessage>>,
+    /// The time of the last move.
+    instant: Option<Time>,
+    /// The run before the first move of that time, if a stop may need it to find its followed message.
+    before_instant: Option<Arc<Run>>,
     past_messages: PastMessages,
     /// The parts of Raft whose messages can be a cause.
     parts: ShownParts,
@@ -136,6 +143,9 @@ impl Walk {
             present_stop: None,
             pointed: None,
             pointed_card: None,
+            followed: None,
+            instant: None,
+            before_instant: None,
             past_messages: PastMessages::default(),
             parts: ShownParts::default(),
             cause: None,
@@ -187,6 +197,7 @@ impl Walk {
         if self.world().now() > before {
             self.card = None;
             self.cause = None;
+            self.followed = None;
         }
     }
 
@@ -257,6 +268,9 @@ impl Walk {
         if let Some(cause) = &self.cause {
             moment.show_cause(self.world(), cause);
         }
+        if let Some(followed) = &self.followed {
+            followed.show_in(&mut moment, self.world());
+        }
         moment
     }
 
@@ -269,9 +283,15 @@ impl Walk {
         moment
     }
 
-    /// Returns the card of the message that the stop points at, or that a step of its own has just delivered.
+    /// Returns the card of the message that the stop follows or points at, or that a step of its own has just delivered.
     pub fn card(&self) -> Option<&MessageFacts> {
-        self.pointed_card().or(self.card.as_ref())
+        self.followed.as_ref().map(|followed| &followed.card).or(self.pointed_card()).or(self.card.as_ref())
+    }
+
+    /// Returns the number of the message that the stop follows.
+    #[doc(hidden)]
+    pub fn followed_message(&self) -> Option<u64> {
+        self.followed.as_ref().map(|followed| followed.flight.id)
     }
 
     /// Returns the card of the waiting message that the stop points at. It has no checks, which would give the answer away.
@@ -320,14 +340,32 @@ impl Walk {
         self.pointed_card = self.pointed.and_then(Pointed::message).and_then(flight).map(|it| fields(world, it));
     }
 
+    /// Copies the run before the first move of a new time, if a stop with a followed message can have that time.
+    fn begin_instant(&mut self) {
+        let due = self.next_due();
+        if core::mem::replace(&mut self.instant, due) == due {
+            return;
+        }
+        let steps = &self.story.scenario.steps;
+        let is_later = |stop: &StopText| matches!(steps[stop.line.step].trigger, Trigger::At(time) if Some(time) > due);
+        let mut possible = self.stops[self.stops_reached..].iter().take_while(|stop| !is_later(stop));
+        self.before_instant = possible.any(|stop| stop.followed().is_some()).then(|| Arc::new(self.run.run().clone()));
+    }
+
+    fn find_followed(&self, stop: usize) -> Option<Arc<KeptMessage>> {
+        let choice = self.stops[stop].followed()?;
+        let instant = Instant::between(Run::clone(self.before_instant.as_ref()?), &self.run);
+        instant.kept(choice, self.world(), &self.recent).map(Arc::new)
+    }
+
     fn find_cause(&mut self, stop: usize) {
         let stop = &self.stops[stop];
         let world = self.run.run().world();
         // A drawn story keeps the waiting messages that its author saw on the whiteboard.
         if !self.story.is_drawn() || !stop.message_choices.is_empty() {
             let candidates = Candidates::new(&self.past_messages, world, self.parts);
-            let mut cause = stop.cause(&candidates, world.now(), &mut self.unmet_choices);
-            if let Some(Pointed::Message(id)) = self.pointed {
+            let mut cause = stop.cause(&candidates, self.followed.is_some(), world.now(), &mut self.unmet_choices);
+            for id in self.pointed.and_then(Pointed::message).into_iter().chain(self.followed_message()) {
                 cause.add_flight(id);
             }
             self.cause = Some(cause);
@@ -374,6 +412,7 @@ impl Iterator for Walk {
             return None;
         }
         if !self.run.is_inside_step() {
+            self.begin_instant();
             // A card costs a copy of the run, so the events of the queue get none.
             let run = self.run.run();
             self.coming_card = if run.is_script_next() { next_delivery(run) } else { None };
@@ -406,6 +445,7 @@ impl Iterator for Walk {
         self.stops_reached += usize::from(is_at_stop);
         self.present_stop = stop;
         self.point(stop);
+        self.followed = stop.and_then(|stop| self.find_followed(stop));
         self.cause = None;
         if let Some(stop) = stop {
             self.find_cause(stop);

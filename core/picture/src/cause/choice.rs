@@ -124,9 +124,7 @@ fn is_chosen(message: &MessageState<'_>, choice: &MessageChoice) -> bool {
         Some(Fate::InFlight) => !message.has_ended,
         Some(_) => false,
     };
-    let has_sender = choice.from.is_empty() || choice.from.contains(&message.from.end());
-    let has_receiver = choice.to.is_empty() || choice.to.contains(&message.to.end());
-    choice.kind == Some(message.kind) && has_fate && has_sender && has_receiver
+    has_fate && choice.matches(message.kind, message.from.end(), message.to.end())
 }
 
 /// Keeps only the better items, if there are any.

@@ -29,7 +29,7 @@ pub struct Cause {
     in_flight: Vec<u64>,
     /// The last entries of the candidates. A vote does not repeat them.
     last_entries: Vec<(Place, Position)>,
-    /// True if the author has chosen whatever was in flight, including heartbeats that were there by chance.
+    /// True if the author has chosen whatever was in flight. These messages keep the look that they had in the sandbox.
     has_all_flights: bool,
 }
 
@@ -84,13 +84,21 @@ impl<'a> Moment<'a> {
         for message in &cause.ended {
             self.insert_message(message.state(world));
         }
-        let keeps_dots = cause.has_all_flights && self.messages.iter().any(|message| !message.is_routine);
+        let has_news = self.messages.iter().any(|message| !message.is_routine);
         for message in &mut self.messages {
-            message.is_cause = !(keeps_dots && message.is_routine && !message.has_ended);
+            if cause.has_all_flights && !message.has_ended {
+                message.is_named = !(has_news && message.is_routine);
+                continue;
+            }
+            message.is_cause = true;
             if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply) {
                 let last = cause.last_entries.iter().rfind(|(candidate, _)| *candidate == message.to);
                 message.position = last.map(|(_, position)| *position);
             }
+        }
+        let is_as_in_sandbox = cause.has_all_flights && cause.ended.is_empty() && self.tucked_away.is_empty();
+        if is_as_in_sandbox {
+            return;
         }
         self.latest_request = None;
         self.checks.retain(|check| self.messages.iter().any(|it| checker_of(it) == Some(Place::Server(check.server))));
@@ -114,6 +122,7 @@ impl<'a> Moment<'a> {
         for message in &mut self.messages {
             message.is_followed = message.id == id;
             message.is_cause = message.is_followed;
+            message.is_named = false;
             message.is_aside = !message.is_followed;
             message.is_muted = !message.is_followed;
         }
@@ -144,7 +153,7 @@ impl<'a> Moment<'a> {
             arrows.retain(|it| it.id == id);
             return arrows;
         }
-        arrows.retain(|it| it.is_cause && !it.is_lost && request_of(it.kind) != MessageKind::Request);
+        arrows.retain(|it| it.is_subject() && !it.is_lost && request_of(it.kind) != MessageKind::Request);
         let sort = |it: &MessageState<'_>| (it.kind, it.agrees, it.asker());
         let count = |of: &&MessageState<'_>| arrows.iter().filter(|it| sort(it) == sort(of)).count();
         let commonest = arrows.iter().copied().max_by_key(count).map(sort);

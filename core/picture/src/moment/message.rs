@@ -54,6 +54,8 @@ pub struct MessageState<'a> {
     /// True if the stop is about it, so that it has words even if it is routine.
     #[doc(hidden)]
     pub is_cause: bool,
+    /// True if the stop is about it, although it looks like any message in flight.
+    pub(crate) is_named: bool,
     /// True if its flight is over, and it comes from the records.
     #[doc(hidden)]
     pub has_ended: bool,
@@ -91,6 +93,7 @@ impl MessageState<'_> {
             is_followed: false,
             is_muted: false,
             is_cause: false,
+            is_named: false,
             has_ended: false,
             position: None,
             acknowledged: None,
@@ -124,6 +127,11 @@ impl MessageState<'_> {
     /// does not, because a link that the user has just cut must show at once, with its direction.
     pub(crate) fn replaces_cut(&self) -> bool {
         self.is_lost || self.is_cause && self.never_arrives()
+    }
+
+    /// Returns true if the description and the figure of a stop name it.
+    pub(crate) fn is_subject(&self) -> bool {
+        self.is_cause || self.is_named
     }
 
     /// Returns false for a message that is only a dot.

@@ -171,9 +171,9 @@ fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<Doc
             _ if row.word == "point" => {
                 Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
             }
-            [DocumentKind::Scenario] => {
-                Problem::Expected("no \"drawn\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level")
-            }
+            [DocumentKind::Scenario] => Problem::Expected(
+                "no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level",
+            ),
             _ => return None,
         };
         Some(Err(line.error_here(problem)))

@@ -55,6 +55,13 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.says_drawn, true))),
     },
     Statement {
+        word: "starts-at-stop",
+        takes: "",
+        does: "The story opens at its first stop, unless it has an `about` line.",
+        example: "starts-at-stop",
+        parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.starts_at_stop, true))),
+    },
+    Statement {
         word: "ends-at-stop",
         takes: "",
         does: "If the last step ends with a caption and no question, the story ends there, without waiting for pending work such as a client's retry.",

@@ -226,8 +226,10 @@ fn go_to_event(page: Page, view: &View, is_drawn: bool) {
         }
     }
     let Some(event) = view.event else { return };
+    // The link's time can lie between its event and the next one.
+    let is_at_event = event > 0 && page.world(|world| world.events()) == event;
     page.seek_event(event.min(MAX_LINKED_EVENT));
-    if is_by_hand {
+    if is_by_hand || is_at_event {
         page.change(|playback| playback.pass_time(view.at.unwrap_or_default()));
     }
     if view.at == Some(page.now()) {

@@ -69,6 +69,7 @@ impl Page {
     pub fn labels_without_look(&self) -> Labels {
         let mut labels = Arc::unwrap_or_clone(self.labels());
         labels.says_drawn = false;
+        labels.starts_at_stop = false;
         labels.ends_at_stop = false;
         labels
     }

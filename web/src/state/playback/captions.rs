@@ -1,8 +1,10 @@
 //! The captions of a whole run, which the sandbox lists. A change keeps all other steps and the present moment.
 
+use std::sync::Arc;
+
 use raft_core::Time;
 use raft_sim_engine::share_link::route::MAX_LINKED_EVENT;
-use raft_sim_explain::storyboard::Line;
+use raft_sim_explain::storyboard::{Line, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_TEXT, Scenario, Step, whole_clean_text};
 
@@ -28,8 +30,17 @@ impl Playback {
         // Each step is an event, so removing a past step lowers the number of the current event.
         let loses_event = edited.steps.len() < self.scenario().steps.len() && line.step < self.run().steps_done();
         let event = self.timeline.events() - u64::from(loses_event);
+        let loses_last_step = line.step == edited.steps.len();
         self.labels = self.labelled().reworded(edited.clone()).labels;
         self.show_version(edited, self.now(), event);
+        if stops_in(&self.labelled()).is_empty() {
+            let labels = Arc::make_mut(&mut self.labels);
+            labels.starts_at_stop = false;
+            labels.ends_at_stop = false;
+        } else if loses_last_step && !self.labelled().is_drawn() {
+            // The viewer would play on after the stop that is now the last, and could contradict its caption.
+            Arc::make_mut(&mut self.labels).ends_at_stop = true;
+        }
         Ok(())
     }
 
@@ -52,6 +63,7 @@ impl Playback {
 #[cfg(test)]
 mod tests {
     use raft_sim_classroom::whiteboard::{Cursor, Editor};
+    use raft_sim_explain::storyboard::Storyboard;
     use raft_sim_scenario::{format, parse};
 
     use super::*;
@@ -105,6 +117,36 @@ mod tests {
         let mut editor = Editor::new(playback.labelled(), Cursor::of(playback.run()), String::from);
         editor.remove_move(0).expect("the timeout is a move");
         assert!(editor.story().format().ends_with("\nat 5ms stop S1 asks.\n"), "{}", editor.story().format());
+    }
+
+    #[test]
+    fn a_story_ends_at_the_stop_before_a_removed_one_unless_an_action_follows() {
+        for (action, plays_on) in [("", false), ("at 2s crash S3", true)] {
+            let start = "raft 1\nat 0ms timeout S1\nat 100ms write x=1\nat 105ms stop Not saved.";
+            let mut playback = rewound(&format!("{start}\n{action}\nat 3s stop Saved.\n"));
+            playback.edit_caption(playback.captions()[1].0, "").expect("an empty text");
+            assert_eq!(Storyboard::of(&playback.labelled()).end.world().now() > Time::millis(105), plays_on);
+            playback.edit_caption(playback.captions()[0].0, "").expect("an empty text");
+            assert!(playback.labels.is_empty(), "a run without stops is no story");
+        }
+    }
+
+    #[test]
+    fn a_new_story_opens_at_its_first_stop_unless_it_has_an_introduction() {
+        for (header, position) in [("", 1), ("about An election.", 0)] {
+            let mut playback = rewound(&format!("raft 1\n{header}\n"));
+            playback.add_stop("Look.").expect("a short text");
+            playback.open_in_viewer(0, false);
+            let bookmark = playback.reader().expect("a story").bookmark();
+            assert_eq!((bookmark.position, bookmark.is_first), (position, true));
+        }
+    }
+
+    #[test]
+    fn a_seek_to_the_event_of_a_stop_returns_to_its_time() {
+        let mut playback = rewound("raft 1\nset election-timeout 5s..6s\nat 10ms stop Quiet.\n");
+        playback.seek_event(playback.world().events());
+        assert_eq!((playback.now(), playback.caption_here()), (Time::millis(10), Some((0, "Quiet."))));
     }
 
     #[test]

@@ -7,9 +7,10 @@ use raft_core::Time;
 use raft_sim_engine::timeline::{Timeline, is_routine};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::Flight;
-use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Leg};
+use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Instant, Leg};
 use raft_sim_explain::narration::line;
 use raft_sim_explain::situation::{Caption, Situation};
+use raft_sim_explain::storyboard::followed_in;
 use raft_sim_picture::Moment;
 use raft_sim_scenario::MessageKind;
 
@@ -28,6 +29,8 @@ pub(super) struct Following {
     earlier: Vec<(Followed, EventTime)>,
     /// The moment to which the last step back leads: that of the click, or just before a clicked reply was caused.
     start: EventTime,
+    /// The step of a stop that keeps a message, and the number of that message.
+    kept: Option<(usize, u64)>,
     /// True if opening the card paused the run, and the user has not played it since.
     pub resumes: bool,
 }
@@ -49,9 +52,40 @@ impl Playback {
             _ => {
                 let message = Followed::new(id, since);
                 let start = EventTime { event: self.timeline.events(), time: self.now() };
-                self.following = Some(Following { message, leg: None, earlier: Vec::new(), start, resumes });
+                self.following =
+                    Some(Following { message, leg: None, earlier: Vec::new(), start, kept: None, resumes });
             }
         }
+    }
+
+    /// Opens the card of the message that the present stop follows. Returns false if it follows none.
+    pub fn open_kept_card(&mut self) -> bool {
+        let Some((step, Followed { id, since, .. })) = self.kept_message() else { return false };
+        let is_open = self.followed_message() == Some(id);
+        self.open_card(id);
+        if let Some(following) = &mut self.following {
+            if !is_open {
+                // The message may have arrived, so its replay and the way back begin before this time.
+                following.message.since = since;
+                following.start.event = since;
+            }
+            following.kept = Some((step, id));
+            // The run stays at the stop when its card closes.
+            following.resumes = false;
+        }
+        true
+    }
+
+    /// Returns the step of the present stop, and the message that it follows.
+    fn kept_message(&self) -> Option<(usize, Followed)> {
+        let step = self.step_with_text_here().filter(|_| self.can_follow())?;
+        let choice = followed_in(&self.scenario().steps[step].actions)?;
+        Some((step, Instant::of(&self.timeline)?.followed(&choice)?))
+    }
+
+    /// Returns the followed message, unless the run has moved on since its end.
+    pub(super) fn followed_flight(&self) -> Option<&Flight> {
+        self.leg().filter(|_| self.can_follow() && self.passed_end().is_none()).map(|leg| &leg.flight)
     }
 
     /// Closes the card, and resumes the run if opening the card paused it.
@@ -187,13 +221,19 @@ impl Playback {
     }
 
     fn passed_end(&self) -> Option<EventTime> {
-        self.leg()?.end.filter(|end| end.event < self.timeline.events() || end.time < self.now())
+        let leg = self.leg()?;
+        // A stop is an event of its own, but it still shows the end of the message that it keeps.
+        if let Some((step, id)) = self.following.as_ref()?.kept
+            && id == leg.flight.id
+            && self.step_with_text_here() == Some(step)
+        {
+            return None;
+        }
+        leg.end.filter(|end| end.event < self.timeline.events() || end.time < self.now())
     }
 
     /// Pauses at a moment.
     pub fn go_to_event(&mut self, target: EventTime) {
-        // A seek to the present event would leave the clock where it is.
-        self.timeline.seek_event(target.event.saturating_sub(1));
         self.seek_event(target.event);
         self.timeline.pass_time(target.time);
     }

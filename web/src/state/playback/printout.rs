@@ -1,8 +1,13 @@
 //! A story on paper, where nobody can press *Next*: one stop (a captioned moment) as a picture, and the captions.
 
+use raft_library::recognition::name_by_title;
+use raft_library::stories::Story;
 use raft_sim_explain::storyboard::StopText;
-use raft_sim_picture::Moment;
+use raft_sim_picture::card::MessageFacts;
+use raft_sim_picture::stop::Surface;
+use raft_sim_picture::{Arrangement, Moment, View};
 use raft_sim_scenario::labels::Labelled;
+use raft_sim_scenario::text::Text;
 
 use super::reader::Reader;
 
@@ -15,9 +20,19 @@ pub struct Printout {
 }
 
 impl Printout {
-    /// Simulates a story, and pictures its key stop (from 1) or else its last. Returns `None` if the run reaches no
-    /// stop, or takes too long.
-    pub fn of(story: &Labelled, key_stop: Option<usize>, has_time: &mut dyn FnMut() -> bool) -> Option<Printout> {
+    /// Simulates a story, and pictures its key stop in the library, or else its last. Returns `None` if the run reaches
+    /// no stop, or takes too long.
+    pub fn of(story: &Labelled, has_time: &mut dyn FnMut() -> bool) -> Option<Printout> {
+        // The snippets of Share have the text of a library story, and not its name.
+        let key_stop = name_by_title(&story.scenario).and_then(Story::find).map(|story| story.key_stop);
+        Printout::with_key_stop(story, key_stop, has_time)
+    }
+
+    fn with_key_stop(
+        story: &Labelled,
+        key_stop: Option<usize>,
+        has_time: &mut dyn FnMut() -> bool,
+    ) -> Option<Printout> {
         let mut reader = Reader::new(story, 0);
         reader.prepare(has_time);
         let (_, reached) = reader.ending()?;
@@ -42,13 +57,27 @@ impl Printout {
         self.reader.position()
     }
 
-    /// Returns the content of the picture.
-    pub fn moment(&self) -> Moment<'_> {
+    /// Returns the card of the message that a stop, from 1, follows. A question has none, as in the viewer.
+    pub fn followed_card(&self, stop: usize) -> Option<&MessageFacts> {
+        let position = self.reader.positions().nth(stop)?;
+        let has_question = self.stops().get(stop.checked_sub(1)?)?.question.is_some();
+        position.card().filter(|_| position.followed_message().is_some() && !has_question)
+    }
+
+    /// Passes the content and the view of the picture to the function that draws them.
+    pub fn draw<T>(
+        &self,
+        arrangement: Arrangement,
+        size: (f64, f64),
+        translate: fn(Text) -> String,
+        draw: impl FnOnce(&Moment<'_>, View<'_>) -> T,
+    ) -> T {
         let mut moment = self.reader.moment();
         if self.reader.has_open_question() {
             moment.hide_verdicts();
         }
-        moment
+        let stop = self.reader.picture(arrangement, translate);
+        draw(&moment, stop.view(&moment, Surface::Embed, size))
     }
 }
 
@@ -63,7 +92,7 @@ mod tests {
     fn check(steps: &[&str], key_stop: Option<usize>, expected: Option<(usize, usize)>) {
         let text = format!("raft 1\nservers 3\n{}\n", steps.join("\n"));
         let story = Labelled::plain(parse(&text).expect("a scenario").scenario);
-        let printout = Printout::of(&story, key_stop, &mut || true);
+        let printout = Printout::with_key_stop(&story, key_stop, &mut || true);
         assert_eq!(printout.map(|it| (it.pictured_stop(), it.stops().len())), expected);
     }
 

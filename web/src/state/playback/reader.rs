@@ -365,10 +365,9 @@ impl Reader {
         }
     }
 
-    /// Returns the first position. A whiteboard story begins at its first stop, unless it has an introduction.
+    /// Returns the first position.
     fn first(&self) -> usize {
-        let story = self.walk.story();
-        if story.is_drawn() && story.scenario.about.is_empty() { 1 } else { 0 }
+        usize::from(self.walk.story().opens_at_first_stop())
     }
 
     /// Returns a question of the story before its answer.

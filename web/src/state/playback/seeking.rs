@@ -38,10 +38,14 @@ impl Playback {
         (self.is_within_instant() && events <= MAX_LINKED_EVENT).then_some(events)
     }
 
-    /// Goes to the moment after an event.
+    /// Goes to the moment after an event, and to its time.
     pub fn seek_event(&mut self, event: u64) {
         self.stand_still();
         self.halts.clear();
+        // The timeline keeps its clock if it is at this event already.
+        if event == self.timeline.events() {
+            self.timeline.back();
+        }
         self.timeline.seek_event(event);
         self.sync_history();
     }

@@ -7,7 +7,9 @@ use raft_core::Time;
 use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::event_log::{Record, What};
-use raft_sim_explain::storyboard::{has_aftermath, point_at_flights};
+use raft_sim_engine::world::network::Flight;
+use raft_sim_explain::exchange::Instant;
+use raft_sim_explain::storyboard::{has_aftermath, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, clean_text, whole_clean_text};
 
@@ -53,6 +55,8 @@ impl Playback {
     pub fn add_stop(&mut self, typed: &str) -> Result<(), Text> {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
         self.stand_still();
+        let followed = self.followed_flight().cloned();
+        let is_new_story = stops_in(&self.labelled()).is_empty();
         let had_failed_step = self.run().is_halted();
         // The steps of an exercise come before those of its solution.
         let annotate = if self.scenario().goals.is_empty() { Timeline::annotate_here } else { Timeline::annotate };
@@ -62,22 +66,35 @@ impl Playback {
         }
         // Nobody reads a solution as a story.
         if self.scenario().goals.is_empty() {
-            self.keep_shown_messages();
+            self.keep_shown_messages(followed.as_ref());
             self.keep_shown_ending();
+            if is_new_story && !self.labelled().is_drawn() {
+                // Its reader sees nothing before or after the part that the author has chosen.
+                let labels = Arc::make_mut(&mut self.labels);
+                labels.starts_at_stop = true;
+                labels.ends_at_stop = true;
+            }
         }
         self.simulate_again(end);
+        self.open_kept_card();
         Ok(())
     }
 
     /// Lets the stop that was just added show the messages that its author sees. The viewer would guess its cause.
-    fn keep_shown_messages(&mut self) {
+    fn keep_shown_messages(&mut self, followed: Option<&Flight>) {
+        let followed = followed.and_then(|flight| Instant::of(&self.timeline)?.choice_of(flight));
         // A drawn story keeps all of them.
-        if self.labelled().is_drawn() {
+        if self.labelled().is_drawn() && followed.is_none() {
             return;
         }
         let Some((step, _)) = self.caption_here() else { return };
         let mut scenario = Scenario::clone(self.scenario());
-        scenario.steps[step].actions.extend(point_at_flights(self.world()));
+        let actions = &mut scenario.steps[step].actions;
+        actions.extend(followed.as_ref().map(Action::point_messages));
+        // `point messages none` would seem to contradict that line.
+        if followed.is_none() || !self.world().flights().is_empty() {
+            actions.extend(point_at_flights(self.world()));
+        }
         self.timeline.revise(scenario, self.timeline.events());
     }
 
@@ -163,14 +180,15 @@ mod tests {
     }
 
     #[test]
-    fn only_a_new_last_stop_with_pending_work_marks_the_ending() {
+    fn an_older_story_keeps_its_start_and_only_a_last_stop_with_pending_work_changes_its_ending() {
         let is_marked = |later_steps: &str, millis| {
-            let text = format!("raft 1\nservers 3\nat 0ms timeout S1\nat 100ms write x=1\n{later_steps}");
+            let text = format!("raft 1\nservers 3\nat 0ms timeout S1\nstop Old.\nat 100ms write x=1\n{later_steps}");
             let mut playback = Playback::plain(parse(&text).expect("a scenario").scenario);
             playback.seek(Time::millis(millis));
             let digest = playback.world().digest();
             playback.keep_stop("Look.").expect("there is room");
             assert_eq!(playback.world().digest(), digest);
+            assert!(!playback.labels.starts_at_stop);
             playback.labels.ends_at_stop
         };
         assert!(is_marked("", 105));

@@ -7,14 +7,16 @@ use raft_library::recognition::has_library_captions;
 use raft_library::{scenarios, stories};
 use raft_sim_classroom::slides::Deck;
 use raft_sim_engine::share_link::{self, Source};
+use raft_sim_explain::export::Until;
 use raft_sim_picture::marks::{Colour, Mark};
 use raft_sim_picture::stop::Surface;
 use raft_sim_picture::{Arrangement, Picture, picture};
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::parse;
 
-use crate::share::preview;
-use crate::state::playback::{Printout, Reader};
+use crate::share::embed_form::EmbedForm;
+use crate::share::preview::Preview;
+use crate::state::playback::{Playback, Printout, Reader};
 
 /// A size at which few columns fold, so that each surface can show the whole subject.
 const SIZE: (f64, f64) = (1_400.0, 600.0);
@@ -43,6 +45,14 @@ fn draw(reader: &Reader, surface: Surface, arrangement: Arrangement) -> Picture 
         moment.hide_verdicts();
     }
     picture(&moment, &reader.picture(arrangement, String::from).view(&moment, surface, SIZE))
+}
+
+fn print(printout: &Printout, arrangement: Arrangement) -> Picture {
+    printout.draw(arrangement, SIZE, String::from, |moment, view| picture(moment, &view))
+}
+
+fn preview(story: &Labelled, until: Until, arrangement: Arrangement) -> Preview {
+    Preview::of(story, until, arrangement == Arrangement::Rows, 300_000).expect("a short run")
 }
 
 /// Returns the servers, clients and entries that have a strong colour or a strong outline.
@@ -97,17 +107,42 @@ fn each_key_stop_has_the_same_subject_on_each_surface() {
         let subject = |reader: &Reader, surface| loud_things(&draw(reader, surface, in_embed));
         let expected = subject(&reader, Surface::Viewer);
         assert_eq!(subject(&linked_reader, Surface::Embed), expected, "{name}: embed");
-        assert_eq!(
-            loud_things(&preview::picture(reader.walk(), in_embed, SIZE.0, String::from)),
-            expected,
-            "{name}: preview"
-        );
+        // A preview cannot show a stop inside a step.
+        if let Some(event) = reader.walk().event() {
+            let drawn = preview(&linked, Until::Event(event), in_embed).picture(SIZE.0, String::from);
+            assert_eq!(loud_things(&drawn), expected, "{name}: preview");
+        }
 
         // Print ends at the first question, which can come before the key stop.
-        let printout = Printout::of(&linked, Some(key_stop), &mut || true).expect("a stop");
+        let printout = Printout::of(&linked, &mut || true).expect("a stop");
         let expected = subject(&reader_at(&story, printout.pictured_stop()), Surface::Viewer);
-        assert_eq!(subject(printout.reader(), Surface::Embed), expected, "{name}: print");
+        assert_eq!(loud_things(&print(&printout, in_embed)), expected, "{name}: print");
+        assert_eq!(printout.pictured_stop(), key_stop.min(printout.stops().len()), "{name}");
     }
+}
+
+#[test]
+fn a_story_of_the_sandbox_previews_its_first_stop_and_prints_all() {
+    let mut author = Playback::new(parsed("raft 1\nservers 3\nat 0ms timeout S1\n"));
+    author.seek(Time::millis(5));
+    author.add_stop("S1 asks.").expect("a short text");
+    author.open_card(author.world().flights()[0].id);
+    author.find_leg();
+    author.follow(false);
+    author.add_stop("S2 votes.").expect("a short text");
+    let story = author.labelled();
+    let in_embed = |position| draw(&reader_at(&story, position), Surface::Embed, Arrangement::Rows);
+
+    let form = EmbedForm { is_story: true, ..EmbedForm::default() };
+    let preview = preview(&story, form.preview_until(author.now(), Until::End, &story), Arrangement::Rows);
+    assert_eq!(preview.world().now(), Time::millis(5));
+    assert_eq!(loud_things(&preview.picture(SIZE.0, String::from)), loud_things(&in_embed(0)));
+
+    let printout = Printout::of(&story, &mut || true).expect("a stop");
+    assert_eq!(printout.stops().len(), 2);
+    assert!(print(&printout, Arrangement::Rows) == in_embed(2));
+    let routes = [1, 2].map(|stop| printout.followed_card(stop).map(|card| card.route.as_str()));
+    assert_eq!(routes, [None, Some("has reached S2")]);
 }
 
 #[test]

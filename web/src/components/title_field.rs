@@ -6,25 +6,32 @@ use raft_sim_scenario::text::Text;
 use crate::dom::flow::When;
 use crate::state::activity::Layout;
 use crate::state::app_state::{Page, use_page};
+use crate::state::scenarios::is_default_title;
 use crate::text::common;
 use crate::text::language::{authored, t};
 
 /// The field, if the user can edit the open run.
 #[component]
-pub fn TitleField() -> impl IntoView {
+pub fn TitleField(name: &'static str) -> impl IntoView {
     let page = use_page();
     let error = RwSignal::new(None::<Text>);
     // Closing the dialog also commits the field.
     let rename = move |event| _ = error.try_set(page.set_title(&event_target_value(&event)).err());
+    // Every new sandbox has the same title, so the field asks for a better one.
+    let own_title = move || {
+        let title = page.title_or("");
+        if is_default_title(&title) { String::new() } else { authored(title) }
+    };
     can_set_title(page).then(|| {
         view! {
-            <label class="share-title">
-                {t("Title")}
+            <label class="title-field">
+                {t(name)}
                 <input
                     type="text"
                     dir="auto"
                     aria-invalid=move || error.with(Option::is_some).to_string()
-                    prop:value=move || authored(page.title_or(""))
+                    placeholder=t("Type a title for your readers")
+                    prop:value=own_title
                     on:change=rename
                 />
             </label>
