@@ -87,6 +87,7 @@ impl<'a> Moment<'a> {
         let has_news = self.messages.iter().any(|message| !message.is_routine);
         for message in &mut self.messages {
             if cause.has_all_flights && !message.has_ended {
+                message.is_as_in_sandbox = true;
                 message.is_named = !(has_news && message.is_routine);
                 continue;
             }

@@ -54,7 +54,9 @@ pub struct MessageState<'a> {
     /// True if the stop is about it, so that it has words even if it is routine.
     #[doc(hidden)]
     pub is_cause: bool,
-    /// True if the stop is about it, although it looks like any message in flight.
+    /// True if a stop shows it as its author saw it in the sandbox.
+    pub(crate) is_as_in_sandbox: bool,
+    /// True if the stop is about it, although it has that look.
     pub(crate) is_named: bool,
     /// True if its flight is over, and it comes from the records.
     #[doc(hidden)]
@@ -93,6 +95,7 @@ impl MessageState<'_> {
             is_followed: false,
             is_muted: false,
             is_cause: false,
+            is_as_in_sandbox: false,
             is_named: false,
             has_ended: false,
             position: None,

@@ -74,7 +74,8 @@ impl Way {
         let at_cut = message.cut_at.map(|cut_at| Spot { flown: cut_at, share: cut_at, ..Spot::START });
         // A message that is past the place of its loss does not go back there, unless the user has just put a wall in
         // its way: it would then seem to have crossed this wall.
-        let meets_new_wall = sheet.view.is_sandbox && wall_ahead(sheet, message).is_some();
+        let meets_new_wall =
+            (sheet.view.is_sandbox || message.is_as_in_sandbox) && wall_ahead(sheet, message).is_some();
         if !meets_new_wall && let Some(spot) = earlier.or(at_cut).filter(|spot| spot.share > reach + 0.001) {
             let opacity = spot.opacity - (message.share - spot.flown) / FADING;
             return Way { fades: true, opacity, last_time: spot.flown, ..whole };

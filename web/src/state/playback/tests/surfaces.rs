@@ -156,3 +156,20 @@ fn only_a_story_of_the_library_loses_its_logs_because_of_its_captions() {
         }
     }
 }
+
+#[test]
+fn a_reply_that_a_new_wall_has_stopped_is_lost_at_that_wall_for_the_reader_too() {
+    let mut author = Playback::new(parsed("raft 1\nseed 3\nat 270ms partition S1 S3 | S2 S4 S5\n"));
+    author.seek(Time::millis(270));
+    author.add_stop("A wall.").expect("a short text");
+    let reader = reader_at(&author.labelled(), 1);
+    let moment = author.moment();
+    assert!(moment.messages.iter().any(|message| message.is_routine && message.cut_at.is_some()));
+    let stop = reader.picture(Arrangement::Rows, String::from);
+    let mut in_sandbox = stop.view(&moment, Surface::Viewer, SIZE);
+    in_sandbox.is_sandbox = true;
+    for drawn in [picture(&moment, &in_sandbox), draw(&reader, Surface::Viewer, Arrangement::Rows)] {
+        let words: Vec<&str> = drawn.labels().into_iter().map(|(label, _)| &*label.words).collect();
+        assert!(words.contains(&"lost") && !words.contains(&"has 1"), "{words:?}");
+    }
+}
