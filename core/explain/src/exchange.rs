@@ -18,9 +18,9 @@ use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::moment::is_repeat;
 use raft_sim_scenario::text::Text;
 
-#[doc(hidden)]
-pub use self::kept::Instant;
 pub(crate) use self::kept::KeptMessage;
+#[doc(hidden)]
+pub use self::kept::PresentMessages;
 use self::replay::Replay;
 use crate::figure_2::{self, Delivery};
 use crate::narration::duration;

@@ -298,3 +298,14 @@ fn a_random_run_looks_the_same_through_a_link_a_file_and_the_saved_work() {
     }
     assert!(stops_with_cards as u64 > runs, "only {stops_with_cards} stops have a card");
 }
+
+#[test]
+fn a_stop_that_was_kept_before_a_quiet_one_is_the_end_once_that_is_removed() {
+    let run = read("raft 1\nat 0ms timeout S1\nat 100ms write x=1\n");
+    let mut author = Author { playback: Playback::new(run), seen: Vec::new() };
+    for time in [Time::seconds(3), Time::millis(105)] {
+        seek(&mut author.playback, time);
+        author.write_caption();
+    }
+    author.check_ending();
+}

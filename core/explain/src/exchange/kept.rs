@@ -21,13 +21,13 @@ use super::{Followed, card_in_flight, route_after_arrival};
 use crate::figure_2::Delivery;
 
 /// The messages of one moment of a run, oldest first.
-pub struct Instant {
+pub struct PresentMessages {
     /// The run before the first event of this time.
     start: Run,
-    messages: Vec<InstantMessage>,
+    messages: Vec<PresentMessage>,
 }
 
-struct InstantMessage {
+struct PresentMessage {
     flight: Flight,
     /// The number of moves from the start to the end of its flight; `None` while it is in flight.
     moves_to_end: Option<usize>,
@@ -41,19 +41,19 @@ pub(crate) struct KeptMessage {
     has_arrived: bool,
 }
 
-impl Instant {
+impl PresentMessages {
     /// Returns the present moment of a timeline; `None` if the replay would need a user's program.
-    pub fn of(timeline: &Timeline) -> Option<Instant> {
+    pub fn of(timeline: &Timeline) -> Option<PresentMessages> {
         let start = match timeline.now().0.checked_sub(1) {
             Some(just_before) => timeline.glance(Time(just_before), usize::MAX)?,
             None => timeline.run_at(0),
         };
-        Some(Instant::between(start, &RunByMove::new(timeline.run().clone())))
+        Some(PresentMessages::between(start, &RunByMove::new(timeline.run().clone())))
     }
 
     /// Returns the moment of `present`. `start` is the same run before the first event of that time.
-    pub(crate) fn between(start: Run, present: &RunByMove) -> Instant {
-        let mut instant = Instant { start: start.clone(), messages: Vec::new() };
+    pub(crate) fn between(start: Run, present: &RunByMove) -> PresentMessages {
+        let mut instant = PresentMessages { start: start.clone(), messages: Vec::new() };
         let mut replay = Replay::new(start);
         let mut moves = 0;
         while replay.is_before(present) && replay.advance().is_some() {
@@ -70,7 +70,7 @@ impl Instant {
 
     /// Keeps the latest state of a message, because one that waits at its receiver ends more than once.
     fn insert(&mut self, flight: &Flight, moves_to_end: Option<usize>) {
-        let message = InstantMessage { flight: flight.clone(), moves_to_end };
+        let message = PresentMessage { flight: flight.clone(), moves_to_end };
         match self.messages.binary_search_by_key(&flight.id, |known| known.flight.id) {
             Ok(index) => self.messages[index] = message,
             Err(index) => self.messages.insert(index, message),
@@ -95,7 +95,7 @@ impl Instant {
 
     /// Returns the message that a line follows, with its card. `world` and `records` are those of this moment.
     pub(crate) fn kept(&self, choice: &MessageChoice, world: &World, records: &[Record]) -> Option<KeptMessage> {
-        let InstantMessage { flight, moves_to_end } = self.find(choice)?;
+        let PresentMessage { flight, moves_to_end } = self.find(choice)?;
         let mut card = card_in_flight(world, flight, records);
         let mut has_arrived = false;
         if let Some(moves) = *moves_to_end {
@@ -114,11 +114,11 @@ impl Instant {
         Some(KeptMessage { flight: flight.clone(), card, has_arrived })
     }
 
-    fn find(&self, choice: &MessageChoice) -> Option<&InstantMessage> {
+    fn find(&self, choice: &MessageChoice) -> Option<&PresentMessage> {
         self.matching(choice).nth(choice.followed?.checked_sub(1)? as usize)
     }
 
-    fn matching<'a>(&'a self, choice: &MessageChoice) -> impl Iterator<Item = &'a InstantMessage> {
+    fn matching<'a>(&'a self, choice: &MessageChoice) -> impl Iterator<Item = &'a PresentMessage> {
         self.messages.iter().filter(|it| choice.matches(it.flight.kind(), it.flight.from.end(), it.flight.to.end()))
     }
 }

@@ -21,7 +21,7 @@ use raft_sim_scenario::{Action, Predicate, Scenario, Trigger};
 
 use super::aftermath;
 use super::script::{StopText, hidden_steps, stops_in};
-use crate::exchange::{Instant, KeptMessage};
+use crate::exchange::{KeptMessage, PresentMessages};
 use crate::figure_2::{fields, next_delivery};
 
 /// The number of moves that a walk can make beyond its limit of events. One step can hold millions of deliveries.
@@ -354,7 +354,7 @@ impl Walk {
 
     fn find_followed(&self, stop: usize) -> Option<Arc<KeptMessage>> {
         let choice = self.stops[stop].followed()?;
-        let instant = Instant::between(Run::clone(self.before_instant.as_ref()?), &self.run);
+        let instant = PresentMessages::between(Run::clone(self.before_instant.as_ref()?), &self.run);
         instant.kept(choice, self.world(), &self.recent).map(Arc::new)
     }
 

@@ -7,7 +7,7 @@ use raft_core::Time;
 use raft_sim_engine::timeline::{Timeline, is_routine};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::network::Flight;
-use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Instant, Leg};
+use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Leg, PresentMessages};
 use raft_sim_explain::narration::line;
 use raft_sim_explain::situation::{Caption, Situation};
 use raft_sim_explain::storyboard::followed_in;
@@ -80,7 +80,7 @@ impl Playback {
     fn kept_message(&self) -> Option<(usize, Followed)> {
         let step = self.step_with_text_here().filter(|_| self.can_follow())?;
         let choice = followed_in(&self.scenario().steps[step].actions)?;
-        Some((step, Instant::of(&self.timeline)?.followed(&choice)?))
+        Some((step, PresentMessages::of(&self.timeline)?.followed(&choice)?))
     }
 
     /// Returns the followed message, unless the run has moved on since its end.

@@ -8,7 +8,7 @@ use raft_sim_classroom::whiteboard::with_caption;
 use raft_sim_engine::timeline::Timeline;
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
-use raft_sim_explain::exchange::Instant;
+use raft_sim_explain::exchange::PresentMessages;
 use raft_sim_explain::storyboard::{has_aftermath, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, clean_text, whole_clean_text};
@@ -82,7 +82,7 @@ impl Playback {
 
     /// Lets the stop that was just added show the messages that its author sees. The viewer would guess its cause.
     fn keep_shown_messages(&mut self, followed: Option<&Flight>) {
-        let followed = followed.and_then(|flight| Instant::of(&self.timeline)?.choice_of(flight));
+        let followed = followed.and_then(|flight| PresentMessages::of(&self.timeline)?.choice_of(flight));
         // A drawn story keeps all of them.
         if self.labelled().is_drawn() && followed.is_none() {
             return;
