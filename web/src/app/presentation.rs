@@ -19,6 +19,7 @@ use crate::dom::{browser, js, scheduler};
 use crate::state::activity::{Activity, Layout};
 use crate::state::app_state::{Page, use_page};
 use crate::state::fixed_times::sections_ahead;
+use crate::state::quiz::Halt;
 use crate::text::language::t;
 use crate::timeline::go_to::{Find, start_search};
 use crate::timeline::text as timeline_text;
@@ -79,7 +80,9 @@ pub fn toggle(page: Page) {
     let is_plain_sandbox = activity
         .sandbox()
         .is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.as_deref().is_none_or(is_own_version));
-    if starts && is_plain_sandbox && page.can_open_in_viewer() {
+    // The viewer would go back to the previous stop.
+    let waits_at_violation = page.halt.get_untracked() == Some(Halt::Violated);
+    if starts && is_plain_sandbox && !waits_at_violation && page.can_open_in_viewer() {
         open_viewer(page, page.read(|playback| playback.stops_passed()));
     } else if let Some((sandbox, visit)) = afterwards.take()
         && visit == page.visit.get_untracked()
