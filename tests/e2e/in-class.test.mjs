@@ -82,6 +82,18 @@ test("a fault in a presented story leaves all servers in view", async (t) => {
   await areInView(page.locator(".server"));
 });
 
+test("a presentation begins at the violation at which the sandbox waits", async (t) => {
+  const steps = ["at 0ms stop Two candidates.", "at 1ms timeout S1", "at 1ms timeout S2", "at 1s stop The end."];
+  const text = encodeURIComponent(["raft 1", "servers 3", "bug double-vote", ...steps].join("\n"));
+  const page = await openPage(t, { hash: `#text=${text}&at=2ms&in=tools`, prepare: inWindow });
+  await play(page);
+  await page.locator("#open-violation").waitFor();
+  const { t: time } = await until(page, "the run waits", (now) => !now.playing);
+  await button(page, "Present").click();
+  await page.getByRole("region", { name: "What happens" }).getByText("Election Safety").waitFor();
+  assert.equal((await state(page)).t, time);
+});
+
 test("in the sandbox's pasted snippet, a reader writes, crashes the leader and opens cards", async (t) => {
   const author = await openPage(t, { hash: "#sandbox", reducedMotion: "reduce" });
   await command(author, "pause");
@@ -104,6 +116,11 @@ test("in the sandbox's pasted snippet, a reader writes, crashes the leader and o
     await areInView(button(embed, /^Follow it/));
   };
   await openMessage();
+  await page.reload();
+  await embed.locator("#server-1").click();
+  await areInView(actionsOf(embed, "S1"));
+  await button(embed, "Partition …").click();
+  await areInView(button(embed, /^Partition$/));
 
   // A write alone starts the run.
   await page.reload();

@@ -23,7 +23,7 @@ use crate::drawing::painter::{fact_of, point_in};
 use crate::drawing::screen::Screen;
 use crate::state::activity::Layout;
 use crate::state::app_state::{PICTURE_SUMMARY, Page, Selection, use_page};
-use crate::state::embed_options::Part;
+use crate::state::embed_options::{Control, Part};
 use crate::state::playback::Playback;
 use crate::state::tasks::Task;
 use crate::text::common;
@@ -119,15 +119,23 @@ fn server_of(event: &Event) -> Option<Selection> {
 /// Opens the menu or the card of what is under the pointer. A click beside everything clears the selection.
 fn press(page: Page, event: &MouseEvent) {
     let Some(svg) = event.current_target().map(JsCast::unchecked_into::<Element>) else { return };
-    let message = message_under(page, &svg, event);
-    let is_on_entry = browser::target(event).is_some_and(|target| browser::closest(&target, ".cell").is_some());
-    let has_card = (message.is_some() || is_on_entry) && !page.embed_options.exam;
-    match message.map(Selection::Message).or_else(|| server_of(event)) {
+    let pressed = message_under(page, &svg, event).map(Selection::Message).or_else(|| server_of(event));
+    match pressed {
         _ if wall_gesture::drawn(page) => {}
-        _ if page.poster.get_untracked() && !has_card => start_embed(page, event),
+        _ if page.poster.get_untracked() && !opens_before_start(page, pressed, event) => start_embed(page, event),
         Some(chosen) => activate(page, chosen, event),
         None if event.type_() == "click" => click_beside_servers(page, &svg, event),
         None => {}
+    }
+}
+
+/// Returns true if a press opens a card or a menu in an embed that has not started. Any other press starts it.
+fn opens_before_start(page: Page, pressed: Option<Selection>, event: &MouseEvent) -> bool {
+    match pressed {
+        _ if page.embed_options.exam => false,
+        Some(Selection::Server(_)) => page.embed_options.has(Control::Faults),
+        Some(_) => true,
+        None => browser::target(event).is_some_and(|target| browser::closest(&target, ".cell").is_some()),
     }
 }
 
@@ -271,8 +279,7 @@ fn MessageTarget(id: u64, reached: Memo<Option<u64>>) -> impl IntoView {
     }
 }
 
-/// The title above an embed that has not started yet. A click on it plays, and so does one on the picture, except on a
-/// message or an entry.
+/// The title above an embed that has not started yet. A click on it plays.
 #[component]
 pub fn Poster() -> impl IntoView {
     let page = use_page();

@@ -159,10 +159,6 @@ pub fn PartitionCard() -> impl IntoView {
             </div>
             <p>{move || t(words())}</p>
             <div class="row">
-                <button on:click=line>{t(texts::DRAW)}</button>
-            </div>
-            <p>{t(texts::HOW_TO_DRAW)}</p>
-            <div class="row">
                 <button class="primary" disabled=move || !ready() on:click=apply>
                     {t("Partition")}
                 </button>
@@ -170,6 +166,10 @@ pub fn PartitionCard() -> impl IntoView {
                     <button on:click=mend>{t("Heal all links")}</button>
                 </When>
             </div>
+            <div class="row">
+                <button on:click=line>{t(texts::DRAW)}</button>
+            </div>
+            <p>{t(texts::HOW_TO_DRAW)}</p>
         </PopoverCard>
     }
 }

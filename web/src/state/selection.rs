@@ -200,7 +200,7 @@ impl Page {
     }
 
     fn has_menu(&self, selection: Selection) -> bool {
-        if self.poster.get_untracked() || self.embed_options.readonly {
+        if self.embed_options.readonly {
             return false;
         }
         selection.server().is_some() && self.area_of(selection).is_some()
