@@ -64,6 +64,9 @@ const ENTRY_WORDS: [&str; 7] = ["entry ", "entries ", "index ", "条目 ", "条�
 /// The words between the first and the last index of a range.
 const RANGE_WORDS: [&str; 5] = [" to ", "–", " 到 ", "到", " 至 "];
 
+/// The number of latest entries among which a value is looked for.
+const SEARCHED: u64 = 16;
+
 /// The words between an index and its term.
 const TERM_WORDS: [&str; 5] = [" of term ", " from term ", " 属于任期 ", " 来自任期 ", "（任期 "];
 
@@ -211,10 +214,20 @@ impl Mention {
         }
     }
 
+    /// Returns that look, unless a value names both a lost write and its retry. A sentence can mean either.
+    #[doc(hidden)]
+    pub fn certain_look(&self, moment: &Moment<'_>) -> Option<Look> {
+        let look = self.look(moment)?;
+        if let (Mention::Value(_), Look::Entry(at, _)) = (self, look)
+            && self.names_lost_entry(moment, at.index.0.saturating_sub(SEARCHED)..at.index.0)
+        {
+            return None;
+        }
+        Some(look)
+    }
+
     /// Returns the look of the latest entry that it names, unless the logs have several at this index.
     fn entry_look(&self, moment: &Moment<'_>) -> Option<Look> {
-        /// The number of latest entries among which a value is looked for.
-        const SEARCHED: u64 = 16;
         let last = moment.last_index();
         let indexes = match self {
             Mention::Entries(index, ..) => *index..index.saturating_add(1),
@@ -232,6 +245,23 @@ impl Mention {
             }
         }
         None
+    }
+
+    /// Returns true if it names an entry at these indexes that is still visible, but has lost its place to another.
+    fn names_lost_entry(&self, moment: &Moment<'_>, indexes: Range<u64>) -> bool {
+        let mut visible = Vec::new();
+        for server in &moment.servers {
+            for index in indexes.clone() {
+                let entry = server.entry(index);
+                visible.extend(entry.map(|it| (Position { term: it.term, index: Index(index) }, &it.payload)));
+            }
+            visible.extend(server.replaced.and_then(|it| Some((it.at, it.payload?))));
+        }
+        visible.into_iter().any(|(at, payload)| {
+            indexes.contains(&at.index.0)
+                && moment.conflicts_with_commit(at)
+                && self.names_entry(at, &crate::basic_text::payload(payload))
+        })
     }
 }
 

@@ -136,7 +136,8 @@ fn pieces(page: Page, said: &str) -> Vec<Piece> {
         page.watch(|playback| {
             let moment = playback.moment();
             for (words, mention) in named {
-                let Some((class, fact)) = mention.look(&moment).and_then(|look| appearance(look, moment.parts)) else {
+                let Some((class, fact)) = mention.certain_look(&moment).and_then(|look| appearance(look, moment.parts))
+                else {
                     continue;
                 };
                 pieces.push(plain(&said[end..words.start]));

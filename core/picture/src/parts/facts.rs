@@ -164,8 +164,9 @@ fn draw_count(sheet: &mut Sheet<'_>, grid: &Grid, island: &Island, Held { holder
     }
     add_copies(&mut line, sheet, copies.old.map_or("", |_| text::NEW), copies.voters, colour);
     let middle_of_copies = (before_copies + line.width) / 2.0 + 2.0;
+    let is_made_in_sandbox = view.is_sandbox || view.labels.starts_at_stop;
     // More copies would not help an entry whose index is taken.
-    let is_beaten = view.is_sandbox && standing == Standing::Few && moment.conflicts_with_commit(at);
+    let is_beaten = is_made_in_sandbox && standing == Standing::Few && moment.conflicts_with_commit(at);
     let words = view.say(if is_beaten { text!("in conflict") } else { text::standing(standing, copies, moment.parts) });
     line.add_text(7.0, Label::new("standing", Point::default(), words, font, Colour::Ink));
 
