@@ -72,6 +72,22 @@ test("a presentation has the same layout on each projector, with its four action
   await page.locator("[data-layout=present] .heal[aria-disabled=false]").waitFor();
 });
 
+test("after a heal, a step and one click reach the message that overwrites", async (t) => {
+  const page = await openPage(t, { hash: WALL, prepare: inWindow, reducedMotion: "reduce" });
+  await button(page, "Present").click();
+  const speech = page.getByRole("region", { name: "What happens" });
+  await speech.getByText("could not commit").waitFor();
+  assert.equal(await speech.locator(".word-entry.is-known").count(), 0, "the lost x=1 does not look committed");
+  await button(page, "Heal links").click();
+  const step = async () => {
+    await button(page, "Step forward").click();
+    return state(page);
+  };
+  await poll("a log is repaired", step, ({ servers }) => servers[0].commit > 1 || servers[2].commit > 1);
+  await button(page, "Show the message").click();
+  await page.locator(".message-card", { hasText: "Deleted: entry 2" }).waitFor();
+});
+
 test("a fault in a presented story leaves all servers in view", async (t) => {
   const page = await openPage(t, { hash: "#demo=figure-8&stop=2", prepare: inWindow, reducedMotion: "reduce" });
   await button(page, "Present").click();

@@ -22,6 +22,15 @@ impl Playback {
         self.step(self.events_until_change().unwrap_or(1));
     }
 
+    /// Returns the message that has arrived with the present event. A step ends there, and so skips its flight.
+    pub fn arrived_message(&self) -> Option<u64> {
+        let is_present = |record: &&Record| record.event == self.world().events() && record.at == self.now();
+        self.records().iter().rev().take_while(is_present).find_map(|record| match &record.what {
+            What::Arrived(trip) => Some(trip.id),
+            _ => None,
+        })
+    }
+
     fn events_until_change(&self) -> Option<i64> {
         // The search runs on a copy, so that the event list does not show a future that the user has not reached.
         let mut run = self.run().clone();
