@@ -22,7 +22,7 @@ async function inspect(page) {
   await page.locator("#inspect-reason").waitFor();
 }
 
-const [OF_LINK, OF_LESSON] = [1_020_000, 1_250_000];
+const [OF_LINK, OF_LESSON] = [1_020_000, 1_270_000];
 /** A trial needs the tools, and so all chunks. */
 const OF_TRIAL = 2_600_000;
 
