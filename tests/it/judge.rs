@@ -81,7 +81,15 @@ const NOT_IN_RUNS: &[(&str, &[&str])] = &[
         "steps of a scenario; these runs have no script",
         &["The answer is", "The condition", "The next step", "The scenario fails", "This moment"],
     ),
-    ("only programs cause them", &["{server}: {note}", "{leader} steps down, without", "Leader {leader} changes"]),
+    (
+        "only programs cause them",
+        &[
+            "{server}: {note}",
+            "{leader} steps down, without",
+            "Leader {leader} changes",
+            "{server} becomes the leader of term {term}.",
+        ],
+    ),
     (
         "they need a million entries, or a flood of messages",
         &["{leader} rejects further", "More entries", "The network drops"],
