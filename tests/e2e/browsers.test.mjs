@@ -83,7 +83,7 @@ test("panels: each one opens and has content", async () => {
   if (await page.evaluate(() => innerWidth < 1200)) await click("Tools");
   await found("the tabs", () => document.querySelector("#pane") !== null);
   const names = await page.evaluate(() => {
-    const tabs = document.querySelectorAll("[role=tablist][aria-label^=Events] [role=tab]:not([hidden])");
+    const tabs = document.querySelectorAll(".side-panel > .panel-head [role=tab]:not([hidden])");
     return [...tabs].map((tab) => tab.textContent.trim());
   });
   assert.ok(names.length >= 5, names.join());
