@@ -395,7 +395,10 @@ fn a_heavy_load_is_a_flow_to_each_running_follower_and_an_election_is_still_draw
     played.advance(Time::millis(190));
     let drawn = picture(&played.moment(), &view);
     let ends = |line: Vec<Point>| format!("{}>{}", nearest(&drawn.seating, line[0]), nearest(&drawn.seating, line[1]));
-    assert_eq!(lines(&drawn, "entry-flow").into_iter().map(ends).collect::<Vec<_>>(), ["S1>S2", "S1>S3", "S1>S5"]);
+    assert_eq!(
+        lines(&drawn, "entry-flow moving").into_iter().map(ends).collect::<Vec<_>>(),
+        ["S1>S2", "S1>S3", "S1>S5"]
+    );
     assert_eq!(drawn.messages, []);
     played.advance(Time::millis(205));
     assert_eq!(picture(&played.moment(), &view).messages.len(), 4);
@@ -418,9 +421,9 @@ fn a_paused_or_slow_load_has_single_messages_if_they_are_few_and_keeps_its_look(
         for millis in (200..500).step_by(7) {
             played.advance(Time::millis(millis));
             let moment = played.moment();
-            for view in [&paused, &slow] {
+            for (view, flow) in [(&paused, "entry-flow"), (&slow, "entry-flow moving")] {
                 let drawn = picture(&moment, view);
-                let look = (drawn.messages.len(), lines(&drawn, "entry-flow").len());
+                let look = (drawn.messages.len(), lines(&drawn, flow).len());
                 let expected = if are_few { (moment.messages.len(), 0) } else { (0, 4) };
                 assert_eq!(look, expected, "{mode}, {load}/s, {millis} ms");
                 assert!(drawn.messages.len() <= 48, "{mode} turns into specks at {millis} ms");
