@@ -99,6 +99,9 @@ impl Storyboard {
     pub fn opening(&self) -> &Walk {
         let story = self.beginning.story();
         let skips_beginning = story.is_drawn() || story.opens_at_first_stop();
-        self.stops.first().filter(|_| skips_beginning).map_or(&self.beginning, |stop| &stop.at)
+        match self.stops.first() {
+            Some(stop) if skips_beginning => &stop.at,
+            _ => &self.beginning,
+        }
     }
 }

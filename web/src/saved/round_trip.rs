@@ -77,7 +77,8 @@ fn look_of(message: &MessageState<'_>) -> String {
 fn card_of(playback: &Playback) -> Option<MessageFacts> {
     let mut card = match playback.reader() {
         Some(reader) => reader.walk().card()?.clone(),
-        None => playback.leg().filter(|_| playback.time_of_passed_end().is_none())?.facts(playback.world()).clone(),
+        None if playback.time_of_passed_end().is_some() => return None,
+        None => playback.leg()?.facts(playback.world()).clone(),
     };
     card.notes.clear();
     Some(card)

@@ -50,7 +50,10 @@ impl Cluster<'_> {
         let checker = self.world.checker();
         let Payload::Command(command) = checker.created_payload(removed)? else { return None };
         let request = Request::decode(command).filter(|request| !request.operation.is_read())?;
-        let client = request.client.filter(|_| request.operation != Operation::filler())?;
+        if request.operation == Operation::filler() {
+            return None;
+        }
+        let client = request.client?;
         let is_lost = checker.committed_term(removed.index)? != removed.term
             && checker.first_applied(client, request.serial).is_none();
         (is_lost && self.is_predictable()).then(|| {

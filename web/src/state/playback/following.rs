@@ -78,14 +78,20 @@ impl Playback {
 
     /// Returns the step of the present stop, and the message that it follows.
     fn kept_message(&self) -> Option<(usize, Followed)> {
-        let step = self.step_with_text_here().filter(|_| self.can_follow())?;
+        if !self.can_follow() {
+            return None;
+        }
+        let step = self.step_with_text_here()?;
         let choice = followed_in(&self.scenario().steps[step].actions)?;
         Some((step, PresentMessages::of(&self.timeline)?.followed(&choice)?))
     }
 
     /// Returns the followed message, unless the run has moved on since its end.
     pub(super) fn followed_flight(&self) -> Option<&Flight> {
-        self.leg().filter(|_| self.can_follow() && self.passed_end().is_none()).map(|leg| &leg.flight)
+        if !self.can_follow() || self.passed_end().is_some() {
+            return None;
+        }
+        self.leg().map(|leg| &leg.flight)
     }
 
     /// Closes the card, and resumes the run if opening the card paused it.

@@ -61,7 +61,7 @@ impl Printout {
     pub fn followed_card(&self, stop: usize) -> Option<&MessageFacts> {
         let position = self.reader.positions().nth(stop)?;
         let has_question = self.stops().get(stop.checked_sub(1)?)?.question.is_some();
-        position.card().filter(|_| position.followed_message().is_some() && !has_question)
+        if position.followed_message().is_some() && !has_question { position.card() } else { None }
     }
 
     /// Passes the content and the view of the picture to the function that draws them.
