@@ -145,8 +145,12 @@ test("in the sandbox's pasted snippet, a reader writes, crashes the leader and o
   await entry.nth(4).waitFor();
   await button(embed, "Crash leader").click();
   await button(embed, new RegExp(`${id}.*(crashed|down)`)).waitFor();
-  await embed.getByText("candidate", { exact: true }).first().waitFor();
   await button(embed, "Pause").click();
+  const stepForward = async () => {
+    await button(embed, "Step forward").click();
+    return button(embed, /^RequestVote/).count();
+  };
+  await poll("an election is under way", stepForward, Boolean);
   await openMessage();
   await entry.first().click();
   await areInView(cardOf(embed, "Entry 3").locator(".inspect-reason"));
