@@ -38,8 +38,11 @@ struct Replicated {
     snapshot_bytes: usize,
 }
 
-/// The maximum number of rounds, and of election timeouts without progress, for a new server (thesis §4.2.1).
+/// The maximum number of rounds for a new server (thesis §4.2.1).
 const MAX_CATCH_UP_ROUNDS: u32 = 10;
+
+/// The number of election timeouts without progress after which the leader gives up.
+const MAX_SILENT_TIMEOUTS: u32 = 10;
 
 impl Node {
     /// Checks that no other server is being added. The next one can follow when the current one has caught up.
@@ -50,6 +53,7 @@ impl Node {
         }
     }
 
+    /// Starts the first round for a learner that is to become a voter.
     pub(crate) fn begin_join(
         &mut self,
         server: ServerId,
@@ -57,11 +61,13 @@ impl Node {
         out: &mut impl Sink,
     ) -> Result<(), NoChange> {
         self.may_join()?;
+
         let to = self.log().last_index();
         let seen = self.replicated_to(server);
         let Role::Leader { joining, .. } = &mut self.role else { return Ok(()) };
         *joining = Some(JoiningServer { server, round: 1, to, slow: false, seen, silent_timeouts: 0, ready: false });
         self.begin_catch_up(out);
+
         // A learner may already have the whole log.
         self.check_catch_up(server, rules, out);
         Ok(())
@@ -94,15 +100,16 @@ impl Node {
     pub(crate) fn catch_up_timeout(&mut self, out: &mut impl Sink) {
         let Role::Leader { joining: Some(JoiningServer { server, .. }), .. } = self.role else { return };
         let arrived = self.replicated_to(server);
-        let Role::Leader { joining, .. } = &mut self.role else { return };
-        let Some(current) = joining else { return };
-        if current.ready {
+        let Role::Leader { joining: Some(joining), .. } = &mut self.role else { return };
+        if joining.ready {
             return;
         }
-        current.slow = true;
-        current.silent_timeouts = if arrived == current.seen { current.silent_timeouts + 1 } else { 0 };
-        current.seen = arrived;
-        if current.silent_timeouts == MAX_CATCH_UP_ROUNDS {
+
+        joining.slow = true;
+        joining.silent_timeouts = if arrived == joining.seen { joining.silent_timeouts + 1 } else { 0 };
+        joining.seen = arrived;
+
+        if joining.silent_timeouts == MAX_SILENT_TIMEOUTS {
             return self.give_up_catch_up(out);
         }
         self.arm_catch_up(out);
@@ -122,21 +129,22 @@ impl Node {
         let Role::Leader { joining: Some(_), .. } = self.role else { return };
         let last = self.log().last_index();
         let Some(matched) = self.progress_of(server).map(|progress| progress.matched) else { return };
-        let Role::Leader { joining, .. } = &mut self.role else { return };
-        let Some(current) = joining else { return };
-        let finished_round = current.server == server && matched >= current.to;
-        if !finished_round || current.ready {
+        let Role::Leader { joining: Some(joining), .. } = &mut self.role else { return };
+        let finished_round = joining.server == server && matched >= joining.to;
+        if !finished_round || joining.ready {
             return;
         }
-        if !current.slow {
-            current.ready = true;
+
+        if !joining.slow {
+            joining.ready = true;
             out.push(Effect::Disarm(Timer::CatchUp));
             return self.promote_if_ready(rules, out);
         }
-        if current.round == MAX_CATCH_UP_ROUNDS {
+        if joining.round == MAX_CATCH_UP_ROUNDS {
             return self.give_up_catch_up(out);
         }
-        *current = JoiningServer { round: current.round + 1, to: last, slow: false, ..*current };
+
+        *joining = JoiningServer { round: joining.round + 1, to: last, slow: false, ..*joining };
         self.begin_catch_up(out);
         // If no entries were added, the next round ends at once.
         self.check_catch_up(server, rules, out);
@@ -150,6 +158,7 @@ impl Node {
         if self.members().is_joint() || self.may_change(rules).is_err() || self.awaits_successor() {
             return;
         }
+
         let current = self.members();
         let next = Membership::with_learners(
             current.voters.iter().copied().chain([server]),

@@ -88,12 +88,15 @@ impl Node {
         if !self.config.check_quorum {
             return;
         }
+
         let active = |id| id == self.id || self.progress_of(id).is_some_and(|progress| progress.active);
         let Tally { have, need, agreed, .. } = self.tally(rules, active);
+
         let Role::Leader { followers, .. } = &mut self.role else { return };
         for progress in followers {
             progress.active = false;
         }
+
         if agreed {
             return self.arm_quorum(out);
         }

@@ -3,6 +3,12 @@
 //! New items collect in a short *tail*. A full tail is *closed*: it becomes a *chunk*, whose items (a *run*) are one
 //! allocation that clones share. An item's *offset* counts from the original start of the list, so it stays the same
 //! when earlier items are dropped (*forgotten*).
+//!
+//! ```text
+//! offset  0      start       64               128 = tail_at   end()
+//!         |- - - -|-----------|----------------|---------------|
+//!         |      chunk 0      |    chunk 1     |     tail      |
+//! ```
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -56,6 +62,7 @@ impl<T: Clone> Clone for Chunked<T> {
         self.chunks.clone_from(&other.chunks);
         self.tail_at = other.tail_at;
         self.start = other.start;
+
         // If this list owns its tail, reusing that memory saves an allocation at the next change.
         match Arc::get_mut(&mut self.tail) {
             Some(tail) => tail.clone_from(&other.tail),
@@ -101,9 +108,10 @@ impl<T> Chunked<T> {
         if offset < self.start {
             return None;
         }
-        if let Some(inside) = offset.checked_sub(self.tail_at) {
-            return self.tail.get(inside);
+        if let Some(index_in_tail) = offset.checked_sub(self.tail_at) {
+            return self.tail.get(index_in_tail);
         }
+
         let chunk = self.chunks.get(self.chunk_of(offset))?;
         chunk.items.get(offset - chunk.at)
     }
@@ -128,7 +136,7 @@ impl<T> Chunked<T> {
         let offset = offset.max(self.start);
         let first = if offset < self.tail_at { self.chunk_of(offset) } else { self.chunks.len() };
         let head = self.chunk_from(first, offset).unwrap_or_default();
-        let middle = (first + 1..self.chunks.len()).flat_map(|number| self.chunk(number).unwrap_or_default());
+        let middle = (first + 1..self.chunks.len()).flat_map(|chunk_index| self.chunk(chunk_index).unwrap_or_default());
         let tail = self.tail.get(offset.saturating_sub(self.tail_at)..).unwrap_or_default();
         head.iter().chain(middle).chain(tail)
     }
@@ -138,7 +146,7 @@ impl<T> Chunked<T> {
         let mut next = offsets.start.max(self.start);
         core::iter::from_fn(move || {
             let contiguous = match next.checked_sub(self.tail_at) {
-                Some(inside) => self.tail.get(inside..)?,
+                Some(index_in_tail) => self.tail.get(index_in_tail..)?,
                 None => self.chunk_from(self.chunk_of(next), next)?,
             };
             let wanted = contiguous.len().min(offsets.end.saturating_sub(next));
@@ -157,9 +165,15 @@ impl<T> Chunked<T> {
         if offset >= self.tail_at || offset < self.start {
             return None;
         }
-        let number = self.chunk_of(offset);
-        let chunk = self.chunks.get(number)?;
-        (chunk.at == offset && self.chunk(number)?.len() == chunk.items.len()).then_some(&chunk.items)
+
+        let chunk_index = self.chunk_of(offset);
+        let chunk = self.chunks.get(chunk_index)?;
+        if chunk.at != offset {
+            return None;
+        }
+
+        let is_complete = self.chunk(chunk_index)?.len() == chunk.items.len();
+        is_complete.then_some(&chunk.items)
     }
 
     /// Returns the offset at which the chunks end and the tail begins.
@@ -170,12 +184,16 @@ impl<T> Chunked<T> {
     /// The runs that share an allocation and end at one of these offsets, each with the offset of its
     /// first item.
     pub fn runs_ending_in(&self, ends: RangeInclusive<usize>) -> impl Iterator<Item = (usize, &Arc<[T]>)> {
-        let first = self.chunk_of(ends.start().saturating_sub(1));
-        let chunks = (first..self.chunks.len()).filter_map(|number| self.chunks.get(number));
-        let runs = chunks.filter_map(|chunk| Some((chunk.at, self.run_at(chunk.at)?)));
-        let (start, last) = ends.into_inner();
-        let end = |(at, run): &(usize, &Arc<[T]>)| at + run.len();
-        runs.skip_while(move |run| end(run) < start).take_while(move |run| end(run) <= last)
+        let (min_end, max_end) = ends.into_inner();
+
+        // An end is exclusive, so the last item of a run is at `end - 1`.
+        let first_chunk = self.chunk_of(min_end.saturating_sub(1));
+        let chunks = (first_chunk..self.chunks.len()).filter_map(|chunk_index| self.chunks.get(chunk_index));
+        let complete_runs = chunks.filter_map(|chunk| Some((chunk.at, self.run_at(chunk.at)?)));
+
+        complete_runs
+            .skip_while(move |(start, run)| start + run.len() < min_end)
+            .take_while(move |(start, run)| start + run.len() <= max_end)
     }
 
     /// Forgets the items before an offset.
@@ -186,30 +204,31 @@ impl<T> Chunked<T> {
             *self = Chunked::starting_at(end);
             return;
         }
-        let whole = if self.start < self.tail_at { self.chunk_of(self.start) } else { self.chunks.len() };
-        self.chunks.forget(whole);
+
+        let unused_chunks = if self.start < self.tail_at { self.chunk_of(self.start) } else { self.chunks.len() };
+        self.chunks.forget(unused_chunks);
     }
 
-    /// The number of the chunk in which an offset lies that is neither forgotten nor in the tail.
+    /// Returns the index of the chunk that contains an offset, which must be neither forgotten nor in the tail.
     fn chunk_of(&self, offset: usize) -> usize {
-        let number = match self.chunks.last() {
+        let next_chunk = match self.chunks.last() {
             // Most lookups are for recent items.
             Some(last) if last.at <= offset => self.chunks.len(),
             _ => self.chunks.partition_point(|chunk| chunk.at <= offset),
         };
-        number.saturating_sub(1)
+        next_chunk.saturating_sub(1)
     }
 
     /// Returns the items of a chunk up to the start of the next chunk.
-    fn chunk(&self, number: usize) -> Option<&[T]> {
-        let chunk = self.chunks.get(number)?;
-        let end = self.chunks.get(number + 1).map_or(self.tail_at, |next| next.at);
+    fn chunk(&self, chunk_index: usize) -> Option<&[T]> {
+        let chunk = self.chunks.get(chunk_index)?;
+        let end = self.chunks.get(chunk_index + 1).map_or(self.tail_at, |next| next.at);
         chunk.items.get(..end - chunk.at)
     }
 
     /// Returns the items of a chunk from an offset in it on.
-    fn chunk_from(&self, number: usize, offset: usize) -> Option<&[T]> {
-        self.chunk(number)?.get(offset - self.chunks.get(number)?.at..)
+    fn chunk_from(&self, chunk_index: usize, offset: usize) -> Option<&[T]> {
+        self.chunk(chunk_index)?.get(offset - self.chunks.get(chunk_index)?.at..)
     }
 }
 
@@ -219,11 +238,12 @@ impl<T: Clone> Chunked<T> {
         if offset < self.start {
             return None;
         }
-        if let Some(inside) = offset.checked_sub(self.tail_at) {
-            return Arc::make_mut(&mut self.tail).get_mut(inside);
+        if let Some(index_in_tail) = offset.checked_sub(self.tail_at) {
+            return Arc::make_mut(&mut self.tail).get_mut(index_in_tail);
         }
-        let number = self.chunk_of(offset);
-        let chunk = self.chunks.get_mut(number)?;
+
+        let chunk_index = self.chunk_of(offset);
+        let chunk = self.chunks.get_mut(chunk_index)?;
         Arc::make_mut(&mut chunk.items).get_mut(offset - chunk.at)
     }
 
@@ -241,7 +261,9 @@ impl<T: Clone> Chunked<T> {
         while !items.is_empty() {
             let tail = Arc::make_mut(&mut self.tail);
             let end = self.tail_at + tail.len();
-            let (fit, rest) = items.split_at(items.len().min(CHUNK_LEN - end % CHUNK_LEN));
+            let room = CHUNK_LEN - end % CHUNK_LEN;
+            let (fit, rest) = items.split_at(items.len().min(room));
+
             tail.extend_from_slice(fit);
             if (end + fit.len()).is_multiple_of(CHUNK_LEN) {
                 self.close_tail();
@@ -255,6 +277,7 @@ impl<T: Clone> Chunked<T> {
         if run.len() < MIN_SHARED_RUN {
             return self.push_all(run);
         }
+
         self.close_tail();
         self.chunks.push(Chunk { at: self.tail_at, items: run.clone() });
         self.tail_at += run.len();
@@ -287,10 +310,13 @@ impl<T: Clone> Chunked<T> {
         if end >= self.end() {
             return;
         }
+
         let end = end.max(self.start);
         if let Some(keep) = end.checked_sub(self.tail_at) {
             return Arc::make_mut(&mut self.tail).truncate(keep);
         }
+
+        // The last remaining chunk keeps its allocation, and `tail_at` hides its items from `end` on.
         self.tail = Arc::default();
         self.tail_at = end;
         let keep = self.chunks.partition_point(|chunk| chunk.at < end);

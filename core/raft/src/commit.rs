@@ -23,28 +23,34 @@ impl Node {
         if !self.is_leader() {
             return false;
         }
+
         let index = self.members().agreed_index(self.commit, rules, |id| self.stored_by(id));
         if index == self.commit {
             return false;
         }
+
         // An entry of an older term is not safe even on a majority: a server whose last entry has a newer term can
         // still win an election and overwrite it (§5.4.2, Figure 8).
         if !self.log().term(index).is_some_and(|term| rules.counts_for_commit(term, self.term())) {
             return false;
         }
+
         if self.members().is_joint()
             && !out.is_deaf()
             && let Some((old, new)) = self.members().joint_tally(rules, |id| self.stored_by(id) >= index)
         {
             out.note(|| Note::CountsJointCopies { index, old, new });
         }
-        let note = |node: &Node, index| {
-            let voters = node.members().all_voters();
-            let copies = voters.iter().filter(|id| node.stored_by(**id) >= index).count();
-            Note::Commits { index, copies, of: voters.len() }
-        };
-        self.commit_to(index, note, out);
+
+        self.commit_to(index, Node::commit_note, out);
         true
+    }
+
+    /// Returns the note for a leader's commit, with the number of voters that store the entry.
+    fn commit_note(&self, index: Index) -> Note {
+        let voters = self.members().all_voters();
+        let copies = voters.iter().filter(|id| self.stored_by(**id) >= index).count();
+        Note::Commits { index, copies, of: voters.len() }
     }
 
     /// Returns the last index that a server has on disk, as far as this leader knows.
@@ -63,6 +69,7 @@ impl Node {
         if index <= self.commit {
             return;
         }
+
         let first = self.commit.next();
         self.commit = index;
         out.note(|| note(self, index));
@@ -105,6 +112,7 @@ impl Node {
         if index <= self.commit {
             return;
         }
+
         let stores = |id| self.stored_by(id) >= index;
         let Tally { have, need, .. } = self.tally(rules, stores);
         let why = match have.cmp(&need) {

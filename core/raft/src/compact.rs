@@ -213,7 +213,8 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
 
 /// Sorts a list by a comparison. Equal items keep their order.
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
-    for (position, other) in swaps(items.len(), &|one, other| compare(&items[one], &items[other])).iter().enumerate() {
+    let compare_at = |one: usize, other: usize| compare(&items[one], &items[other]);
+    for (position, other) in swaps(items.len(), &compare_at).iter().enumerate() {
         items.swap(position, *other);
     }
 }
@@ -221,13 +222,18 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
 /// Returns the swaps that sort a list: for each position in turn, the one to swap it with. The function is not generic,
 /// so all sorts share its code.
 fn swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
-    if (1..count).all(|position| compare(position - 1, position).is_le()) {
+    let is_sorted = (1..count).all(|position| compare(position - 1, position).is_le());
+    if is_sorted {
         return Vec::new();
     }
+
+    // `sources[i]` is the position of the item that belongs at `i`. Breaking ties by position makes the sort stable.
     let mut sources: Vec<usize> = (0..count).collect();
     sources.sort_unstable_by(|one, other| compare(*one, *other).then(one.cmp(other)));
+
+    // The swap at an earlier position `p` has moved its item to `sources[p]`, so follow the item there.
+    // For [c, a, b], the sources [1, 2, 0] become the swaps [1, 2, 2].
     for position in 0..count {
-        // An earlier swap has moved the item of an earlier position.
         while sources[position] < position {
             sources[position] = sources[sources[position]];
         }

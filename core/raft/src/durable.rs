@@ -265,10 +265,12 @@ impl Storage {
     pub fn replace_from(&mut self, first: Index, entries: Entries, out: &mut impl Sink) {
         self.log.truncate(first);
         self.memberships.truncated(first);
+
         for (entry, index) in entries.iter().zip(first.0..) {
             self.memberships.appended(Index(index), &entry.payload);
         }
         self.log.append_all(&entries);
+
         // From `first` on, the disk still has the old entries.
         self.durable = self.durable.min(first.previous());
         self.persist_entries(first, &entries, out);
@@ -291,6 +293,7 @@ impl Storage {
             self.log_writes.clear();
             self.durable = Index(0);
         }
+
         self.snapshot = snapshot.clone();
         self.flush(out);
         let token = self.persist(|| Write::Snapshot { snapshot, base }, out);
@@ -326,16 +329,20 @@ impl Storage {
     /// Records that a write and all earlier ones are on disk, and sends the messages that waited for them.
     pub fn persisted(&mut self, token: Token, out: &mut impl Sink) {
         self.persisted = self.persisted.max(token.min(self.last_issued));
+
         while let Some(write) = self.log_writes.front()
             && write.token <= self.persisted
         {
-            // A later write may already have replaced the end of this one in memory.
             let last = write.last;
             self.log_writes.pop_front();
+
+            // A later write of entries may already have replaced the end of this one in memory. Writes of snapshots
+            // have an empty range and replace nothing.
             let later_entry_writes = self.log_writes.iter().filter(|later| later.last >= later.first);
             let unchanged_up_to = later_entry_writes.map(|later| later.first.previous()).fold(last, Index::min);
             self.durable = self.durable.max(unchanged_up_to);
         }
+
         while let Some((token, _)) = self.withheld.front()
             && *token <= self.persisted
         {

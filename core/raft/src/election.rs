@@ -34,6 +34,7 @@ impl Node {
             // This server cannot replace the silent leader, but it stops redirecting clients to it.
             return self.follow(None, rules, out);
         }
+
         match self.config.election {
             Election::Plain => self.campaign(Cause::Timeout, rules, out),
             Election::PreVote => self.pre_campaign(rules, out),
@@ -47,15 +48,18 @@ impl Node {
         if self.is_leader() || !self.may_campaign(out) {
             return;
         }
+
         self.fail_reads(None, out);
         let last = rules.last_told(self.log().last(), self.term());
         let term = self.term().next();
         self.storage.set_state(HardState { term, voted_for: Some(self.id) });
         let own_vote = self.storage.flush(out);
+
         // The list starts empty: `count_own_vote` adds this server when its vote is on disk.
         self.role = Role::Candidate { votes: vec![], own_vote };
         out.note(|| Note::Campaigns { term, cause });
         self.arm_election(out);
+
         // The requests wait until the term and the log are on disk. Otherwise the candidate could crash, campaign in
         // the same term with a shorter log, and win with votes that were granted for the longer one.
         for to in self.other_voters(rules) {
@@ -81,6 +85,7 @@ impl Node {
         if self.storage.voted_for().is_none() && !rules.vote_is_free(None, from) {
             return;
         }
+
         let ours = self.log().last();
         match self.vote_refusal(from, term, theirs, rules) {
             Some(reason) => {
@@ -107,12 +112,14 @@ impl Node {
         if term < self.term() {
             return Some(VoteRefusal::StaleTerm { theirs: term, ours: self.term() });
         }
+
         // RequestVote 2: one vote per term (§5.2). The same candidate gets it again if its request is repeated.
         if let Some(to) = self.storage.voted_for()
             && !rules.vote_is_free(Some(to), from)
         {
             return Some(VoteRefusal::AlreadyVoted { to });
         }
+
         // RequestVote 2: a candidate whose log is behind this one may lack a committed entry (§5.4.1).
         if !rules.up_to_date(theirs, ours) {
             return Some(VoteRefusal::LogBehind { theirs, ours });
@@ -155,6 +162,7 @@ impl Node {
         if !is_voter || !rules.counts_vote(repeated) {
             return;
         }
+
         votes.push(from);
         let granted = votes.len();
         let tally = self.electorate(rules).tally(rules, |id| self.has_vote_of(id));
@@ -164,7 +172,9 @@ impl Node {
             Some((old, new)) if !repeated => Note::CountsJointVote { from, pre: false, old, new },
             _ => Note::CountsVote { from, have, need: tally.need },
         });
-        if tally.agreed || (repeated && have >= tally.need) {
+
+        let wins_by_repeated_votes = repeated && have >= tally.need;
+        if tally.agreed || wins_by_repeated_votes {
             self.lead(rules, out);
         }
     }
@@ -182,19 +192,22 @@ impl Node {
         let term = self.term();
         let last = self.log().last_index();
         let mut followers: Vec<_> = self.recipients().into_iter().map(|server| Progress::new(server, last)).collect();
+
         // With the paper's rules, a new leader knows of no match (Figure 2, "reinitialized after election").
-        for known in core::mem::take(&mut self.former_followers) {
-            if let Some(follower) = followers.iter_mut().find(|follower| follower.server == known.server) {
-                follower.matched = rules.match_outlives(known.matched);
+        for former in core::mem::take(&mut self.former_followers) {
+            if let Some(follower) = followers.iter_mut().find(|follower| follower.server == former.server) {
+                follower.matched = rules.match_outlives(former.matched);
             }
         }
+
         let leader = Role::Leader { followers, transfer: None, joining: None, reads: LeaderReads::default() };
-        let before = core::mem::replace(&mut self.role, leader);
-        if let Role::Candidate { votes, .. } = before {
+        let previous_role = core::mem::replace(&mut self.role, leader);
+        if let Role::Candidate { votes, .. } = previous_role {
             out.note(|| Note::Leads { term, votes });
         }
         out.push(Effect::Disarm(Timer::Election));
         self.arm_quorum(out);
+
         // Entries of older terms are committed only together with one of this term (§5.4.2, §8).
         if self.config.no_op {
             let at = self.storage.append(Payload::Noop, out);

@@ -52,6 +52,7 @@ impl Node {
         let base = self.log().base();
         // The entries in a snapshot are committed, and therefore equal in every leader's log (§7).
         let own_term = if previous.index < base.index { Some(previous.term) } else { self.log().term(previous.index) };
+
         // Figure 2, AppendEntries 2: the consistency check.
         if !rules.previous_matches(previous, own_term) {
             return Err(match own_term {
@@ -59,9 +60,11 @@ impl Node {
                 None => AppendRefusal::Missing { previous, last: self.log().last_index() },
             });
         }
+
         // The log can be longer, but this message proves nothing about the later entries.
         let matched = Index(previous.index.0 + entries.len() as u64);
         self.store_entries(previous.index, entries, rules, out);
+
         // AppendEntries 5: commit no further than `matched`, because later entries may differ from the leader's.
         let commit = rules.follower_commit(commit, matched, self.log().last_index());
         self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
@@ -79,21 +82,24 @@ impl Node {
             Index(index) > base && own.is_none_or(|own| rules.conflicts(own, entry.term))
         };
         // A heartbeat or a duplicate has no new entry, and leaves the log as it is.
-        let Some(skip) = entries.iter().zip(previous.0 + 1..).position(is_new) else { return };
-        let first = Index(previous.0 + 1 + skip as u64);
+        let Some(known_count) = entries.iter().zip(previous.0 + 1..).position(is_new) else { return };
+        let first_new = Index(previous.0 + 1 + known_count as u64);
+
         let last = self.log().last_index();
-        if first <= last
-            && let Some(removed) = self.log().position(first)
+        if first_new <= last
+            && let Some(removed) = self.log().position(first_new)
         {
-            let theirs = entries[skip].term;
+            let theirs = entries[known_count].term;
             out.note(|| Note::Truncates { from: removed, last, theirs });
         }
-        let new = if skip == 0 { entries } else { entries[skip..].iter().cloned().collect() };
+
+        let new_entries = if known_count == 0 { entries } else { entries[known_count..].iter().cloned().collect() };
         // Adding or deleting entries can change the configuration. The old one is needed only for a note.
         let old_members = if out.is_deaf() { None } else { Some(self.storage.memberships().latest().clone()) };
-        self.storage.replace_from(first, new, out);
+        self.storage.replace_from(first_new, new_entries, out);
+
         // A broken rule can accept entries after a gap. They then get the next indexes.
-        out.note(|| Note::Stores { first: first.min(last.next()), last: self.log().last_index() });
+        out.note(|| Note::Stores { first: first_new.min(last.next()), last: self.log().last_index() });
         if let Some(old_members) = old_members {
             self.note_members(&old_members, out);
         }
@@ -108,7 +114,7 @@ impl Node {
         out: &mut impl Sink,
     ) {
         let term = self.term();
-        let known = match self.role {
+        let known_leader = match self.role {
             Role::Follower { leader, .. } => leader,
             // Only a broken rule accepts a leader of another term.
             _ if leader_term != term => None,
@@ -118,13 +124,15 @@ impl Node {
                 None
             }
         };
-        if known != Some(leader) {
+
+        if known_leader != Some(leader) {
             out.note(|| Note::Follows { leader, term: leader_term });
             // Only a broken rule lets a vote end within its term.
             if rules.vote_lapses(term, term) {
                 self.storage.set_state(HardState { term, voted_for: None });
             }
         }
+
         self.follow(Some(leader), rules, out);
         self.reset_timer(Contact::Leader, rules, out);
     }

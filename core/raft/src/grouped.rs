@@ -2,6 +2,9 @@
 //!
 //! A long log has many chunks, and cloning a `Vec` would touch each of them. This list stores them in groups that
 //! clones share. Like the log, it can be truncated (§5.3) and drop its start (§7).
+//!
+//! An item's *index* counts from the first item of the list. Its *offset* also counts the removed items that the first
+//! group still holds.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -27,15 +30,20 @@ impl<T> Default for GroupedList<T> {
 }
 
 impl<T> GroupedList<T> {
-    pub(crate) fn len(&self) -> usize {
-        self.sealed.len() * GROUP_LEN + self.open.len() - self.forgotten
+    /// Returns the offset of the first item in `open`.
+    fn open_start(&self) -> usize {
+        self.sealed.len() * GROUP_LEN
     }
 
-    pub(crate) fn get(&self, number: usize) -> Option<&T> {
-        let offset = number + self.forgotten;
+    pub(crate) fn len(&self) -> usize {
+        self.open_start() + self.open.len() - self.forgotten
+    }
+
+    pub(crate) fn get(&self, index: usize) -> Option<&T> {
+        let offset = index + self.forgotten;
         match self.sealed.get(offset / GROUP_LEN) {
             Some(group) => group.get(offset % GROUP_LEN),
-            None => self.open.get(offset - self.sealed.len() * GROUP_LEN),
+            None => self.open.get(offset - self.open_start()),
         }
     }
 
@@ -44,27 +52,26 @@ impl<T> GroupedList<T> {
     }
 
     /// Returns the number of leading items for which a condition is true.
-    pub(crate) fn partition_point(&self, before: impl Fn(&T) -> bool) -> usize {
-        let inside = |items: &[T]| items.partition_point(&before);
-        let offset = match self.open.first() {
-            Some(first) if before(first) => self.sealed.len() * GROUP_LEN + inside(&self.open),
-            _ => {
-                let next = self.sealed.partition_point(|group| group.first().is_some_and(&before));
-                let Some(last) = next.checked_sub(1) else { return 0 };
-                last * GROUP_LEN + inside(&self.sealed[last])
-            }
+    pub(crate) fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
+        // The point is in the last group whose first item meets the condition.
+        let offset = if self.open.first().is_some_and(&is_before) {
+            self.open_start() + self.open.partition_point(&is_before)
+        } else {
+            let next_group = self.sealed.partition_point(|group| group.first().is_some_and(&is_before));
+            let Some(group) = next_group.checked_sub(1) else { return 0 };
+            group * GROUP_LEN + self.sealed[group].partition_point(&is_before)
         };
         offset.saturating_sub(self.forgotten)
     }
 }
 
 impl<T: Clone> GroupedList<T> {
-    pub(crate) fn get_mut(&mut self, number: usize) -> Option<&mut T> {
-        let offset = number + self.forgotten;
-        let sealed = self.sealed.len() * GROUP_LEN;
+    pub(crate) fn get_mut(&mut self, index: usize) -> Option<&mut T> {
+        let offset = index + self.forgotten;
+        let open_start = self.open_start();
         match self.sealed.get_mut(offset / GROUP_LEN) {
             Some(group) => Arc::make_mut(group).get_mut(offset % GROUP_LEN),
-            None => self.open.get_mut(offset - sealed),
+            None => self.open.get_mut(offset - open_start),
         }
     }
 
@@ -76,9 +83,10 @@ impl<T: Clone> GroupedList<T> {
     }
 
     pub(crate) fn truncate(&mut self, len: usize) {
-        let end = (len + self.forgotten).min(self.sealed.len() * GROUP_LEN + self.open.len());
-        match end.checked_sub(self.sealed.len() * GROUP_LEN) {
-            Some(open) => self.open.truncate(open),
+        let end = (len + self.forgotten).min(self.open_start() + self.open.len());
+        match end.checked_sub(self.open_start()) {
+            Some(open_len) => self.open.truncate(open_len),
+            // The list now ends in a sealed group, whose remaining items become the open ones.
             None => {
                 self.open = self.sealed[end / GROUP_LEN][..end % GROUP_LEN].to_vec();
                 self.sealed.truncate(end / GROUP_LEN);
@@ -87,11 +95,13 @@ impl<T: Clone> GroupedList<T> {
     }
 
     /// Removes a number of items from the front.
-    pub(crate) fn forget(&mut self, items: usize) {
-        self.forgotten += items.min(self.len());
-        let whole = (self.forgotten / GROUP_LEN).min(self.sealed.len());
-        self.sealed.drain(..whole);
-        self.forgotten -= whole * GROUP_LEN;
+    pub(crate) fn forget(&mut self, count: usize) {
+        self.forgotten += count.min(self.len());
+
+        let unused_groups = (self.forgotten / GROUP_LEN).min(self.sealed.len());
+        self.sealed.drain(..unused_groups);
+        self.forgotten -= unused_groups * GROUP_LEN;
+
         if self.sealed.is_empty() {
             self.open.drain(..self.forgotten);
             self.forgotten = 0;

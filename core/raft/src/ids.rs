@@ -171,10 +171,14 @@ impl fmt::Display for Time {
         if us < 1_000 {
             return write!(f, "{us}us");
         }
-        let (unit, name) = if us >= 1_000_000 && us.is_multiple_of(1_000) { (1_000_000, "s") } else { (1_000, "ms") };
+
+        let in_seconds = us >= 1_000_000 && us.is_multiple_of(1_000);
+        let (unit, name) = if in_seconds { (1_000_000, "s") } else { (1_000, "ms") };
         write!(f, "{}", us / unit)?;
+
+        // The decimals, without trailing zeros.
         let mut rest = us % unit;
-        let mut digits = if unit == 1_000_000 { 6 } else { 3 };
+        let mut digits = if in_seconds { 6 } else { 3 };
         if rest > 0 {
             while rest.is_multiple_of(10) {
                 rest /= 10;
@@ -182,6 +186,7 @@ impl fmt::Display for Time {
             }
             write!(f, ".{rest:0digits$}")?;
         }
+
         f.write_str(name)
     }
 }

@@ -46,8 +46,8 @@
 //!
 //! Nearly all of these functions take two arguments:
 //!
-//! - `rules` holds the conditions, such as "at least as up-to-date": see [`RuleSet`]. A host can replace one to show the
-//!   resulting bug. Comments call that a *broken rule*; skip those branches on a first reading.
+//! - `rules` holds the conditions, such as "at least as up-to-date": see [`RuleSet`]. A host can replace one to show
+//!   the resulting bug. Comments call that a *broken rule*; skip those branches on a first reading.
 //! - `out` takes the effects. `out.note(…)` reports a decision as a [`Note`], and has no influence on the protocol.
 //!
 //! # The other modules

@@ -78,6 +78,7 @@ impl From<&[u8]> for Command {
         if from.len() > MAX_INLINE_BYTES {
             return Command(CommandBytes::Long(from.into()));
         }
+
         let mut bytes = [0; MAX_INLINE_BYTES];
         bytes[..from.len()].copy_from_slice(from);
         Command(CommandBytes::Short { len: from.len() as u8, bytes: InlineBytes(bytes) })
@@ -275,7 +276,7 @@ impl Log {
 
     /// The term of the entry at an index; 0 at index 0, nothing beyond the end or before the base.
     pub fn term(&self, index: Index) -> Option<Term> {
-        if index == self.base.index { Some(self.base.term) } else { self.entry(index).map(|e| e.term) }
+        if index == self.base.index { Some(self.base.term) } else { self.entry(index).map(|entry| entry.term) }
     }
 
     /// The position at an index, if the log knows its term.
@@ -354,6 +355,7 @@ impl Log {
     /// The entries from an index on that go into one message, shared.
     pub fn entries_from(&self, from: Index, batch: Batch) -> Entries {
         let offset = from.previous().0 as usize;
+
         // A single entry needs no allocation.
         if from >= self.last_index() {
             return match self.entry(from) {
@@ -361,9 +363,11 @@ impl Log {
                 None => Entries::default(),
             };
         }
+
         if let Some(run) = self.whole_run(offset, batch) {
             return run.clone().into();
         }
+
         let mut bytes = 0;
         let entries = self.entries.iter_from(offset).take(batch.entries.max(1));
         let fits = entries.enumerate().take_while(|(taken, entry)| {
@@ -378,10 +382,15 @@ impl Log {
     /// and either has the maximum number of entries or ends the log.
     fn whole_run(&self, offset: usize, batch: Batch) -> Option<&Arc<[Entry]>> {
         let run = self.entries.run_at(offset)?;
-        let is_whole_batch =
-            run.len() == batch.entries || (run.len() < batch.entries && offset + run.len() == self.entries.end());
-        let fits = || batch.bytes == usize::MAX || run.iter().map(|e| e.payload.len()).sum::<usize>() <= batch.bytes;
-        if is_whole_batch && fits() { Some(run) } else { None }
+        let is_full = run.len() == batch.entries;
+        let is_rest_of_log = run.len() < batch.entries && offset + run.len() == self.entries.end();
+        if !is_full && !is_rest_of_log {
+            return None;
+        }
+
+        let is_unlimited = batch.bytes == usize::MAX;
+        let fits = is_unlimited || run.iter().map(|entry| entry.payload.len()).sum::<usize>() <= batch.bytes;
+        fits.then_some(run)
     }
 
     /// Returns the entries in a range of indexes as contiguous slices, in order.

@@ -129,15 +129,18 @@ impl MembershipHistory {
 
     /// The configuration at an index.
     pub(crate) fn at(&self, index: Index) -> &Arc<Membership> {
-        let position = self.known.iter().rposition(|(at, _)| *at <= index).unwrap_or(0);
-        &self.known[position].1
+        &self.known[self.active_at(index)].1
+    }
+
+    /// Returns the position in `known` of the configuration that is active at a log index.
+    fn active_at(&self, index: Index) -> usize {
+        self.known.iter().rposition(|(at, _)| *at <= index).unwrap_or(0)
     }
 
     /// The configurations that may be the one in force: after a restart a server does not know how
     /// far its log is committed, so that is the one at its commit index or any later one.
     pub(crate) fn possible(&self, commit: Index) -> impl Iterator<Item = &Membership> {
-        let first = self.known.iter().rposition(|(at, _)| *at <= commit).unwrap_or(0);
-        self.known[first..].iter().map(|(_, membership)| &**membership)
+        self.known[self.active_at(commit)..].iter().map(|(_, membership)| &**membership)
     }
 
     pub(crate) fn appended(&mut self, index: Index, payload: &Payload) {
@@ -160,8 +163,7 @@ impl MembershipHistory {
 
     /// Drops the configurations that are older than the one active at `base`.
     pub(crate) fn compacted(&mut self, base: Index) {
-        let keep = self.known.iter().rposition(|(at, _)| *at <= base).unwrap_or(0);
-        self.known.drain(..keep);
+        self.known.drain(..self.active_at(base));
     }
 }
 

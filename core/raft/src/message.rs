@@ -220,20 +220,23 @@ pub enum Kind {
 /// The size of a header: kind, sender, receiver and term.
 const HEADER_BYTES: usize = 24;
 
-/// The size of a number in a message.
-const NUMBER_BYTES: usize = 8;
+/// The size of the fixed fields of any message, estimated as four 64-bit numbers.
+const FIELD_BYTES: usize = 4 * 8;
+
+/// The size of an entry without its command, estimated as two 64-bit numbers.
+const ENTRY_HEADER_BYTES: usize = 2 * 8;
 
 impl Message {
     /// Returns the approximate size on the wire in bytes: a header, its numbers and its content.
     pub fn size(&self) -> usize {
         let carried = match self {
             Message::AppendEntries { entries, .. } | Message::StreamEntries { entries, .. } => {
-                entries.iter().map(|entry| 2 * NUMBER_BYTES + entry.payload.len()).sum()
+                entries.iter().map(|entry| ENTRY_HEADER_BYTES + entry.payload.len()).sum()
             }
             Message::InstallSnapshot { piece, .. } => piece.len(),
             _ => 0,
         };
-        HEADER_BYTES + 4 * NUMBER_BYTES + carried
+        HEADER_BYTES + FIELD_BYTES + carried
     }
 
     /// Returns true if the sender is a candidate or asks for pre-votes.

@@ -143,6 +143,7 @@ impl Node {
             removed_at: Position::default(),
             skipped_election: false,
         };
+
         if included > Index(0) {
             out.push(Effect::Restore(node.storage.snapshot().clone()));
         }
@@ -167,6 +168,7 @@ impl Node {
             Input::Compact(index, image) => self.compact(index, image, out),
             Input::Applied(index) => self.applied = self.applied.max(index),
         }
+
         // Term and vote can change twice in one step, and need only one disk write.
         self.storage.flush(out);
     }
@@ -191,8 +193,10 @@ impl Node {
         if config.streams() && !self.config.streams() {
             self.close_stream(out);
         }
+
         self.config = config;
         self.end_read_leases();
+
         // Without a leader, no message would start the timer again.
         if self.skipped_election && self.config.election != Election::Never && !self.is_leader() {
             self.arm_election(out);
@@ -233,9 +237,10 @@ impl Node {
         if !same_leader {
             self.fail_reads(leader, out);
         }
+
         if let Role::Leader { followers, .. } = &mut self.role {
             // With the paper's rules this keeps nothing: another leader can replace the entries that matched.
-            followers.retain(|known| rules.match_outlives(known.matched) > Index(0));
+            followers.retain(|progress| rules.match_outlives(progress.matched) > Index(0));
             self.former_followers = core::mem::take(followers);
             for timer in Timer::LEADER_ONLY {
                 out.push(Effect::Disarm(timer));
@@ -243,12 +248,14 @@ impl Node {
             // A leader has no election timer. For other roles it keeps running: a newer term alone does not reset it.
             self.arm_election(out);
         }
+
         let in_touch = leader.is_some() && self.config.tracks_leader_contact();
         if in_touch {
             let min_timeout = self.config.election_timeout.start;
             out.push_with(|| Effect::Arm(Timer::Lease, min_timeout..min_timeout));
             self.respect_lease();
         }
+
         match &mut self.role {
             // The stream stays open as long as the leader is the same.
             Role::Follower { in_touch: current, .. } if same_leader => *current = in_touch,

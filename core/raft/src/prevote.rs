@@ -23,14 +23,17 @@ impl Node {
         if self.is_leader() || !self.may_campaign(out) {
             return;
         }
+
         self.fail_reads(None, out);
         self.role = Role::PreCandidate { votes: vec![] };
+
         let term = self.term();
         let asks_in = rules.asks_in(self.term());
         // Only a broken rule changes the term for a pre-vote.
         if asks_in != term {
             self.storage.set_state(HardState { term: asks_in, voted_for: None });
         }
+
         let next = asks_in.next();
         let last = rules.last_told(self.log().last(), term);
         out.note(|| Note::AsksFirst { next });
@@ -64,6 +67,7 @@ impl Node {
         if next <= self.term() {
             return Some(VoteRefusal::StaleTerm { theirs: next, ours: self.term() });
         }
+
         // A server that still hears from a leader sees no need for an election.
         let leader = self.leader_in_touch();
         if !rules.pre_vote_despite_leader(leader.is_some())
@@ -71,6 +75,7 @@ impl Node {
         {
             return Some(VoteRefusal::HearsLeader { leader });
         }
+
         if !rules.up_to_date(theirs, ours) {
             return Some(VoteRefusal::LogBehind { theirs, ours });
         }
@@ -90,6 +95,7 @@ impl Node {
         if !is_awaited {
             return out.note(|| Note::IgnoresLate { from });
         }
+
         match refused {
             None => self.count_pre_vote(from, rules, out),
             Some(reason) => out.note(|| Note::HearsRefusal { from, reason }),
@@ -103,12 +109,14 @@ impl Node {
         if votes.contains(&from) || !is_voter {
             return;
         }
+
         votes.push(from);
         let tally = self.electorate(rules).tally(rules, |id| self.has_vote_of(id));
         out.note(|| match self.electorate(rules).joint_tally(rules, |id| self.has_vote_of(id)) {
             Some((old, new)) => Note::CountsJointVote { from, pre: true, old, new },
             None => Note::CountsPreVote { from, have: tally.have, need: tally.need },
         });
+
         if tally.agreed {
             self.campaign(Cause::WouldWin, rules, out);
         }

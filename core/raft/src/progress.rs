@@ -132,8 +132,8 @@ impl Window {
 
     /// Returns true if the oldest message is lost: a heartbeat that was sent well after it has a reply, and the message
     /// has none.
-    fn is_lost(&self, answered: u64) -> bool {
-        self.sent.front().is_some_and(|first| first.heartbeats + 1 < answered)
+    fn is_lost(&self, answered_heartbeats: u64) -> bool {
+        self.sent.front().is_some_and(|first| first.heartbeats + 1 < answered_heartbeats)
     }
 }
 
@@ -160,7 +160,10 @@ impl Progress {
     pub fn acknowledge(&mut self, matched: Index) -> bool {
         match &mut self.state {
             State::Probe { in_flight } => match in_flight {
-                Some(sent) if matched < sent.last => sent.is_partly_acknowledged |= matched >= self.next,
+                Some(probe) if matched < probe.last => {
+                    let includes_first_entry = matched >= self.next;
+                    probe.is_partly_acknowledged |= includes_first_entry;
+                }
                 _ => *in_flight = None,
             },
             State::Replicate { window } | State::Stream { window, .. } => window.remove_acknowledged(matched),
@@ -168,6 +171,7 @@ impl Progress {
             State::Snapshot { snapshot, .. } if matched >= snapshot.last.index => self.probe(),
             State::Snapshot { .. } => {}
         }
+
         let is_new = matched > self.matched;
         self.matched = self.matched.max(matched);
         self.next = self.next.max(self.matched.next());
@@ -179,6 +183,7 @@ impl Progress {
         if self.next > last {
             return false;
         }
+
         let flow = config.flow();
         match &self.state {
             State::Probe { in_flight } => !config.streams() && in_flight.is_none(),
@@ -197,8 +202,9 @@ impl Progress {
     #[inline]
     pub fn next_entries(&self, log: &Log, batch: Batch) -> Entries {
         let entries = log.entries_from(self.next, batch);
+
         // If a probe grows with each heartbeat, no reply ever completes it, and only heartbeats send entries. That is
-        // too slow once more than a batch waits.
+        // too slow once the batch does not reach the end of the log, so only the rest of the probe is repeated then.
         if let State::Probe { in_flight: Some(probe) } = self.state
             && probe.is_partly_acknowledged
             && self.next.0 + entries.len() as u64 <= log.last_index().0
@@ -214,9 +220,11 @@ impl Progress {
         if entries.is_empty() {
             return;
         }
+
         let last = Index(self.next.0 + (entries.len() - 1) as u64);
         let bytes = entries.iter().map(|entry| entry.payload.len()).sum();
         let sent = Sent { last, bytes, heartbeats, is_partly_acknowledged: false };
+
         match &mut self.state {
             State::Probe { in_flight: Some(probe) } => {
                 *probe = Sent { is_partly_acknowledged: probe.is_partly_acknowledged, ..sent };
@@ -271,6 +279,7 @@ impl Progress {
             State::Replicate { .. } => previous > self.matched && previous < self.next,
             State::Snapshot { .. } | State::Stream { .. } => false,
         };
+
         if is_new {
             self.probe();
             // Go back by at least one entry, but never to one that is known to match.
@@ -293,6 +302,7 @@ impl Progress {
         self.first_valid_round = round;
         self.last_index_at_reset = last;
         self.suspects_loss = false;
+
         match &mut self.state {
             State::Stream { window, .. } => *window = Window::default(),
             State::Snapshot { .. } => {}

@@ -30,8 +30,10 @@ impl Membership {
         if !self.is_joint() {
             return new;
         }
+
         let old = tally_set(&self.outgoing, rules, &agrees);
         let agreed = rules.joint_agreement(new.agreed, old.agreed);
+
         // This compares the missing votes, `need - have`, without a subtraction that could go below 0. The sums
         // saturate because a broken rule can need any number of voters.
         let is_old_worse = old.have.saturating_add(new.need) < new.have.saturating_add(old.need);
@@ -50,6 +52,7 @@ impl Membership {
         if !self.is_joint() && self.voters.len() <= FEW_VOTERS {
             return self.agreed_by_few(beyond, rules, matched);
         }
+
         let mut agreed = beyond;
         for id in self.voters.iter().chain(&self.outgoing) {
             let index = matched(*id);
@@ -63,14 +66,15 @@ impl Membership {
     /// The fast path of `agreed_index` for one small set of voters: it calls `matched` only once for each.
     fn agreed_by_few(&self, beyond: Index, rules: &impl RuleSet, matched: impl Fn(ServerId) -> Index) -> Index {
         let need = rules.majority(self.voters.len());
-        let mut all = [beyond; FEW_VOTERS];
-        let all = &mut all[..self.voters.len().min(FEW_VOTERS)];
-        for (index, id) in all.iter_mut().zip(&self.voters) {
+        let mut indexes = [beyond; FEW_VOTERS];
+        let indexes = &mut indexes[..self.voters.len().min(FEW_VOTERS)];
+        for (index, id) in indexes.iter_mut().zip(&self.voters) {
             *index = matched(*id);
         }
-        let is_on_majority = |index: Index| all.iter().filter(|other| **other >= index).count() >= need;
+
+        let is_on_majority = |index: Index| indexes.iter().filter(|other| **other >= index).count() >= need;
         let mut agreed = beyond;
-        for &index in all.iter() {
+        for &index in indexes.iter() {
             if index > agreed && is_on_majority(index) {
                 agreed = index;
             }

@@ -18,7 +18,7 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::ids::{Index, ServerId, Term};
-use crate::message::Message;
+use crate::message::{Message, NO_ROUND};
 use crate::node::{Node, ReadMode, Role};
 use crate::note::{Confirmed, Note};
 use crate::read_lease::{LEASE_TIMERS, ReadLease};
@@ -95,9 +95,12 @@ impl LeaderReads {
     /// Returns the number of heartbeats that were sent up to a round, or a lower bound if that is long ago.
     pub(crate) fn heartbeats_at(&self, round: u64) -> u64 {
         match self.heartbeat_rounds.iter().rev().position(|begun| *begun <= round) {
-            Some(later) => self.heartbeats - later as u64,
+            Some(later_heartbeats) => self.heartbeats - later_heartbeats as u64,
             // Too high a count would declare messages lost, so assume that all rounds for reads came before this one.
-            None => round.saturating_sub(self.round - self.heartbeats),
+            None => {
+                let read_rounds = self.round - self.heartbeats;
+                round.saturating_sub(read_rounds)
+            }
         }
     }
 
@@ -178,32 +181,35 @@ impl Node {
     /// Answers a read at the leader if that is safe at once, and queues it otherwise.
     fn admit_read(&mut self, origin: ReadOrigin, rules: &impl RuleSet, out: &mut impl Sink) {
         let term = self.term();
-        let committed = self.committed_term();
-        let knows_commit = rules.may_read(committed, term);
-        let alone = self.tally(rules, |id| id == self.id).agreed;
+        let committed_term = self.committed_term();
+        let knows_commit = rules.may_read(committed_term, term);
+        let is_majority_alone = self.tally(rules, |id| id == self.id).agreed;
         let uses_leases = self.config.reads == ReadMode::Lease;
         let index = self.commit;
         let Role::Leader { reads, transfer, .. } = &mut self.role else { return };
+
         // A new leader does not know the commit index until it commits an entry of its own term (§8).
         if !knows_commit {
             reads.too_early.push(origin);
             // Term 0 in the note means that only a broken rule delays the read.
-            return out.note(|| Note::ReadTooEarly { term: if committed == term { Term(0) } else { term } });
+            return out.note(|| Note::ReadTooEarly { term: if committed_term == term { Term(0) } else { term } });
         }
+
         // The target of a transfer can win an election during the lease.
         let has_lease = uses_leases && reads.lease().is_some() && transfer.is_none();
-        if alone || !rules.read_needs_round(has_lease) {
-            let by = if alone {
+        if is_majority_alone || !rules.read_needs_round(has_lease) {
+            let by = if is_majority_alone {
                 Confirmed::Alone
             } else if has_lease {
                 Confirmed::Lease
             } else {
                 // Only a broken rule answers without any confirmation.
-                Confirmed::Round(0)
+                Confirmed::Round(NO_ROUND)
             };
             out.note(|| Note::AnswersRead { index, by });
             return self.answer_read(origin, index, out);
         }
+
         // A round that started before the read proves nothing about the time of the read. Reads that arrive during a
         // round therefore share the next one.
         let round = reads.round + 1;
@@ -222,24 +228,31 @@ impl Node {
         {
             return;
         }
+
         self.extend_lease(rules, out);
-        while let Role::Leader { reads, .. } = &self.role
-            && let Some(PendingRead { origin, index, round }) = reads.waiting.front().copied()
-            && round <= reads.round
-            && self.is_confirmed(round, rules)
-        {
-            if let Role::Leader { reads, .. } = &mut self.role {
-                reads.waiting.pop_front();
-            }
+        while let Some(PendingRead { origin, index, round }) = self.take_confirmed_read(rules) {
             out.note(|| Note::AnswersRead { index, by: Confirmed::Round(round) });
             self.answer_read(origin, index, out);
         }
+
         // The remaining reads arrived during the last round, and need a new one.
         if let Role::Leader { reads, .. } = &self.role
             && reads.waiting.front().is_some_and(|waiting| waiting.round > reads.round)
         {
             self.begin_round(RoundCause::Confirmation, rules, out);
         }
+    }
+
+    /// Removes the oldest waiting read if its round has started and is confirmed.
+    fn take_confirmed_read(&mut self, rules: &impl RuleSet) -> Option<PendingRead> {
+        let Role::Leader { reads, .. } = &self.role else { return None };
+        let round = reads.waiting.front()?.round;
+        if round > reads.round || !self.is_confirmed(round, rules) {
+            return None;
+        }
+
+        let Role::Leader { reads, .. } = &mut self.role else { return None };
+        reads.waiting.pop_front()
     }
 
     /// Returns true if a majority has answered this round or a later one.
@@ -254,6 +267,7 @@ impl Node {
         if reads.too_early.is_empty() || !rules.may_read(self.committed_term(), self.term()) {
             return;
         }
+
         let Role::Leader { reads, .. } = &mut self.role else { return };
         for origin in core::mem::take(&mut reads.too_early) {
             self.admit_read(origin, rules, out);
@@ -287,6 +301,7 @@ impl Node {
                 self.fail_read(origin, leader, out);
             }
         }
+
         for id in core::mem::take(&mut self.forwarded_reads) {
             self.fail_read(ReadOrigin::Local(id), leader, out);
         }

@@ -35,7 +35,8 @@ impl Config {
     /// Returns the length of a lease on the leader's clock. It is shorter than the shortest election timeout on the
     /// fastest clock.
     fn read_lease(&self) -> Time {
-        Time(self.election_timeout.start.0 * 100u64.saturating_sub(self.clock_drift_percent) / 100)
+        let safe_percent = 100u64.saturating_sub(self.clock_drift_percent);
+        Time(self.election_timeout.start.0 * safe_percent / 100)
     }
 }
 
@@ -49,6 +50,7 @@ impl Node {
         if !leases || reads.sent_timeout_now || length == Time::ZERO {
             return;
         }
+
         // If both slots are taken, this round gets no lease. That is safe: a read without a lease waits for a round.
         if let Some(slot) = reads.leases.iter().position(Option::is_none) {
             reads.leases[slot] = Some(ReadLease { round, confirmed: false });
@@ -65,12 +67,14 @@ impl Node {
             if !self.is_confirmed(round, rules) {
                 continue;
             }
+
             let Role::Leader { reads, .. } = &mut self.role else { return };
             reads.leases[slot] = Some(ReadLease { round, confirmed: true });
-            let other = 1 - slot;
-            if reads.leases[other].is_some_and(|lease| lease.round < round) {
-                reads.leases[other] = None;
-                out.push(Effect::Disarm(LEASE_TIMERS[other]));
+
+            let other_slot = 1 - slot;
+            if reads.leases[other_slot].is_some_and(|lease| lease.round < round) {
+                reads.leases[other_slot] = None;
+                out.push(Effect::Disarm(LEASE_TIMERS[other_slot]));
             }
         }
     }

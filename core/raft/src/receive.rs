@@ -17,46 +17,35 @@ use crate::step::Sink;
 impl Node {
     pub(crate) fn receive(&mut self, envelope: Envelope, rules: &impl RuleSet, out: &mut impl Sink) {
         let Envelope { from, term, message, .. } = envelope;
-        // These three checks come before the term is adopted: the newer term of an unwanted candidate would make a
-        // healthy leader step down (thesis §4.2.3).
-        if let Some(reason) = self.removal_refusal(from, &message) {
-            return self.refuse_removed(from, &message, reason, out);
-        }
-        if let Message::RequestVote { transfer, .. } = message
-            && let Some(leader) = self.protected_leader(rules, transfer)
-        {
-            return out.note(|| Note::IgnoresCandidate { from, leader });
-        }
-        if self.lease_forbids_vote(term, &message, rules) {
-            if self.respects_lease {
-                return out.note(|| Note::KeepsPromise { from });
-            }
-            // Only a broken rule gets here. There is no leader to name.
-            return out.note(|| Note::IgnoresCandidate { from, leader: ServerId(0) });
+        if self.turn_away_candidate(from, term, &message, rules, out) {
+            return;
         }
 
         // Figure 2, All Servers: a newer term in any request or reply makes this server a follower.
-        let newer = term > self.term();
-        if newer && rules.adopts_term(&message) {
+        let brings_newer_term = term > self.term();
+        if brings_newer_term && rules.adopts_term(&message) {
             self.adopt_term(term, from, rules, out);
         }
-        let stale = term < self.term();
+
+        let has_old_term = term < self.term();
         // A server that asks for votes does not hear this leader, so it does not count for CheckQuorum.
-        if !stale && !message.asks_for_votes() {
+        if !has_old_term && !message.asks_for_votes() {
             self.mark_active(from);
         }
-        // With the paper's rules, `outdated` equals `stale`.
-        let outdated = match message {
+
+        // With the paper's rules, `is_outdated` equals `has_old_term`.
+        let is_outdated = match message {
             Message::AppendEntries { .. } => !rules.accepts_leader(term, self.term()),
-            _ => stale,
+            _ => has_old_term,
         };
-        if !outdated && message.is_from_leader() {
+        if !is_outdated && message.is_from_leader() {
             if self.is_leader() {
                 // Two leaders of one term are impossible, except with a broken rule. They then continue.
                 return;
             }
             self.recognise_leader(from, term, rules, out);
         }
+
         match message {
             // Requests for votes get a reply also if their term is old: it tells the candidate the current term.
             Message::RequestPreVote { next, last } => self.receive_pre_vote_request(from, next, last, rules, out),
@@ -66,7 +55,8 @@ impl Node {
             | Message::PreVoteReply { refused: Some(VoteRefusal::Removed { committed }), .. } => {
                 self.receive_removal(from, committed, rules, out);
             }
-            message if outdated => self.receive_stale(from, term, &message, rules, out),
+
+            message if is_outdated => self.receive_stale(from, term, &message, rules, out),
             Message::AppendEntries { previous, entries, commit, round } => {
                 self.receive_append_entries(from, previous, entries, commit, round, rules, out);
             }
@@ -77,9 +67,10 @@ impl Node {
             Message::TimeoutNow => self.receive_timeout_now(from, rules, out),
             Message::ReadIndex { id } => self.receive_read_index(from, id, rules, out),
             Message::StreamOpen { epoch, last } => self.receive_stream_open(from, epoch, last, rules, out),
+
             // The remaining messages answer a request of this server. If one brought a newer term, the server has just
             // started over as a follower and no longer waits for it.
-            _ if newer => {}
+            _ if brings_newer_term => {}
             Message::PreVoteReply { next, refused } => self.receive_pre_vote(from, next, refused, rules, out),
             Message::RequestVoteReply { refused } => self.receive_vote(from, refused, rules, out),
             Message::AppendAccepted { matched, round } => {
@@ -103,6 +94,41 @@ impl Node {
         }
     }
 
+    /// Refuses or ignores the request of an unwanted candidate, and returns true if it did. This comes before terms are
+    /// compared, because the candidate's newer term would make a healthy leader step down (thesis §4.2.3).
+    #[inline(always)]
+    fn turn_away_candidate(
+        &self,
+        from: ServerId,
+        term: Term,
+        message: &Message,
+        rules: &impl RuleSet,
+        out: &mut impl Sink,
+    ) -> bool {
+        if let Some(reason) = self.removal_refusal(from, message) {
+            self.refuse_removed(from, message, reason, out);
+            return true;
+        }
+
+        if let Message::RequestVote { transfer, .. } = *message
+            && let Some(leader) = self.protected_leader(rules, transfer)
+        {
+            out.note(|| Note::IgnoresCandidate { from, leader });
+            return true;
+        }
+
+        if self.lease_forbids_vote(term, message, rules) {
+            if self.respects_lease {
+                out.note(|| Note::KeepsPromise { from });
+            } else {
+                // Only a broken rule gets here. There is no leader to name.
+                out.note(|| Note::IgnoresCandidate { from, leader: ServerId(0) });
+            }
+            return true;
+        }
+        false
+    }
+
     /// Handles a message of an older term: informs an old leader of the newer term, and ignores everything else (§5.1).
     fn receive_stale(
         &mut self,
@@ -118,6 +144,7 @@ impl Node {
             Message::Heartbeat { .. } => Position::default(),
             _ => return out.note(|| Note::IgnoresStale { from, term }),
         };
+
         self.reset_timer(Contact::Rejected, rules, out);
         let ours = self.term();
         if rules.answers_old_leader(term, ours) {
@@ -136,6 +163,7 @@ impl Node {
         // A vote belongs to one term, so the server can vote again.
         let voted_for = if rules.vote_lapses(self.term(), term) { None } else { self.storage.voted_for() };
         self.storage.set_state(HardState { term, voted_for });
+
         match self.role {
             Role::Follower { .. } => out.note(|| Note::AdoptsTerm { term, from }),
             _ => self.note_step_down(StepDown::HigherTerm { term, from }, out),

@@ -59,27 +59,26 @@ pub enum Way {
 impl Node {
     /// Handles a request to change the cluster.
     pub(crate) fn reconfigure(&mut self, id: ProposalId, change: Change, rules: &impl RuleSet, out: &mut impl Sink) {
-        let leader = match &self.role {
-            &Role::Leader { transfer: Some(to), .. } => {
-                out.note(|| Note::RefusesCommand { to });
-                return out.push(Effect::Answer(id, Answer::HandingOver(to)));
+        if let Role::Leader { transfer: Some(to), .. } = self.role {
+            out.note(|| Note::RefusesCommand { to });
+            return out.push(Effect::Answer(id, Answer::HandingOver(to)));
+        }
+
+        // Only a broken rule lets other servers change their configuration.
+        if !self.is_leader() && rules.changes_by_log() {
+            let leader = self.known_leader();
+            out.note(|| Note::Redirects { leader });
+            return out.push(Effect::Answer(id, Answer::NotLeader(leader)));
+        }
+
+        let answer = match self.begin_change(change, rules, out) {
+            Ok(()) => Answer::Appended(self.log().last()),
+            Err(why) => {
+                out.note(|| Note::RefusesChange { why });
+                Answer::Refused(why)
             }
-            // Only a broken rule lets other servers change their configuration.
-            role if matches!(role, Role::Leader { .. }) || !rules.changes_by_log() => {
-                let answer = match self.begin_change(change, rules, out) {
-                    Ok(()) => Answer::Appended(self.log().last()),
-                    Err(why) => {
-                        out.note(|| Note::RefusesChange { why });
-                        Answer::Refused(why)
-                    }
-                };
-                return out.push(Effect::Answer(id, answer));
-            }
-            Role::Follower { leader, .. } => *leader,
-            _ => None,
         };
-        out.note(|| Note::Redirects { leader });
-        out.push(Effect::Answer(id, Answer::NotLeader(leader)));
+        out.push(Effect::Answer(id, answer));
     }
 
     /// Appends the configuration that a change leads to, or returns why that is not possible.
@@ -114,12 +113,14 @@ impl Node {
                 if joint { Membership { outgoing: current.voters.clone(), auto_leave, ..next } } else { next }
             }
         };
+
         if next.voters.is_empty() {
             return Err(NoChange::NobodyVotes);
         }
         if next == current {
             return Err(NoChange::Same);
         }
+
         self.may_change(rules)?;
         self.append_members(next, rules, out);
         Ok(())
@@ -133,6 +134,7 @@ impl Node {
         if !rules.may_change_again(index, self.commit) {
             return Err(NoChange::Pending { index: if index <= self.commit { Index(0) } else { index } });
         }
+
         // An earlier leader may have started another change that this log lacks. A commit in this term ensures that
         // such a change can never be committed.
         let committed = self.committed_term();
@@ -157,6 +159,7 @@ impl Node {
             out.note(|| Note::HasMembers { index: Index(0), membership });
             return self.update_followers(rules, out);
         }
+
         let at = self.storage.append(Payload::Membership(membership.clone()), out);
         out.note(|| Note::ChangesMembers { at, membership });
         self.update_followers(rules, out);
@@ -165,40 +168,51 @@ impl Node {
 
     /// Updates the list of followers: the servers in the configuration, and those that must learn of their removal.
     fn update_followers(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        let others = self.recipients();
+        let recipients = self.recipients();
         let last = self.log().last_index();
-        let members = self.storage.memberships().latest();
-        let Role::Leader { followers, transfer, joining, reads, .. } = &mut self.role else { return };
-        followers.retain(|progress| others.contains(&progress.server));
+        let Role::Leader { followers, reads, .. } = &mut self.role else { return };
+        followers.retain(|progress| recipients.contains(&progress.server));
+
         let mut needs_new_round = false;
-        for server in others.iter().copied() {
-            if !followers.iter().any(|progress| progress.server == server) {
-                // The first message then has an entry, so replication starts without waiting for a heartbeat.
-                let mut progress = Progress::new(server, last.previous());
-                // A server that joins again may have a new disk, so its replies from before must not count.
-                if let Some(position) = self.former_followers.iter().position(|known| known.server == server) {
-                    let former = self.former_followers.swap_remove(position);
-                    progress.first_valid_round = former.first_valid_round;
-                    progress.last_index_at_reset = former.last_index_at_reset;
-                    needs_new_round |= former.first_valid_round > reads.round();
-                }
-                followers.push(progress);
+        for &server in &recipients {
+            if followers.iter().any(|progress| progress.server == server) {
+                continue;
             }
+
+            // The first message then has an entry, so replication starts without waiting for a heartbeat.
+            let mut progress = Progress::new(server, last.previous());
+            // A server that joins again may have a new disk, so its replies from before must not count.
+            if let Some(position) = self.former_followers.iter().position(|former| former.server == server) {
+                let former = self.former_followers.swap_remove(position);
+                progress.first_valid_round = former.first_valid_round;
+                progress.last_index_at_reset = former.last_index_at_reset;
+                needs_new_round |= former.first_valid_round > reads.round();
+            }
+            followers.push(progress);
         }
         compact::sort_by_key(followers, |progress| progress.server);
-        // Only a voter can become leader. The leader waits only for servers in the configuration.
+
+        // The leader no longer waits for removed servers.
+        self.cancel_obsolete_waits(out);
+        self.confirm_reads(rules, out);
+
+        // A server left and joined within one round. Its replies count only from the next one on.
+        if needs_new_round {
+            self.begin_round(RoundCause::Confirmation, rules, out);
+        }
+    }
+
+    /// Cancels a transfer whose target is no longer a voter, and the catch-up of a server that is no longer a learner.
+    fn cancel_obsolete_waits(&mut self, out: &mut impl Sink) {
+        let members = self.storage.memberships().latest();
+        let Role::Leader { transfer, joining, .. } = &mut self.role else { return };
+
         if let Some(to) = transfer.take_if(|to| !members.votes(*to)) {
             out.push(Effect::Disarm(Timer::Transfer));
             out.note(|| Note::GivesUpTransfer { to });
         }
         if joining.take_if(|joining| !members.listens(joining.server)).is_some() {
             out.push(Effect::Disarm(Timer::CatchUp));
-        }
-        // The leader no longer waits for removed servers.
-        self.confirm_reads(rules, out);
-        // A server left and joined within one round. Its replies count only from the next one on.
-        if needs_new_round {
-            self.begin_round(RoundCause::Confirmation, rules, out);
         }
     }
 
@@ -209,6 +223,7 @@ impl Node {
             && let Some(slot) = followers.iter().position(|progress| !self.members().contains(progress.server))
         {
             self.announce_commit_to(slot, out);
+
             let last_index_at_reset = self.log().last_index();
             if let Role::Leader { followers, reads, .. } = &mut self.role {
                 // If it joins again, its disk can be a new one. Replies to earlier requests then prove nothing.
@@ -222,27 +237,30 @@ impl Node {
     /// Continues changes after a commit: joint consensus ends, a new server becomes a voter, or a removed leader steps
     /// down.
     pub(crate) fn continue_reconfiguration(&mut self, rules: &impl RuleSet, out: &mut impl Sink) {
-        let committed = self.storage.memberships().latest_index() <= self.commit;
-        if committed {
+        let is_committed = self.storage.memberships().latest_index() <= self.commit;
+        if is_committed {
             self.release_removed_followers(out);
         }
+
         let current = self.members();
         if current.is_joint() {
-            let entered = self.log().term(self.storage.memberships().latest_index()).unwrap_or_default();
-            let leaves = current.auto_leave && rules.leaves_joint(entered, self.term()) && !self.awaits_successor();
-            if leaves && committed && self.may_change(rules).is_ok() {
-                let left = current.left();
-                self.append_members(left, rules, out);
+            let joint_term = self.log().term(self.storage.memberships().latest_index()).unwrap_or_default();
+            let wants_to_leave =
+                current.auto_leave && rules.leaves_joint(joint_term, self.term()) && !self.awaits_successor();
+            if wants_to_leave && is_committed && self.may_change(rules).is_ok() {
+                self.append_members(current.left(), rules, out);
             }
             return;
         }
+
         // A leader that removes itself leads until the change is committed, and then steps down (§6).
-        if committed && !current.votes(self.id) && !rules.leads_unelectable(committed) {
+        if is_committed && !current.votes(self.id) && !rules.leads_unelectable(is_committed) {
             // The other servers learn the commit index with its last heartbeats.
             self.heartbeat(rules, out);
             self.note_step_down(StepDown::Removed, out);
             return self.follow(None, rules, out);
         }
+
         self.promote_if_ready(rules, out);
     }
 
@@ -255,6 +273,7 @@ impl Node {
         if membership == before {
             return;
         }
+
         let membership = membership.clone();
         let in_log = matches!(self.log().entry(index), Some(Entry { payload: Payload::Membership(_), .. }));
         if in_log || index == Index(0) {

@@ -31,9 +31,13 @@ impl Node {
 
     /// Returns true if a configuration that may be in force gives this server a vote.
     pub(crate) fn may_be_voter(&self) -> bool {
+        // A log that ends before a reported removal has only configurations from before it.
+        if self.log().last() < self.removed_at {
+            return false;
+        }
+
         let committed = self.commit.max(self.removed_at.index);
-        let mut possible = self.storage.memberships().possible(committed);
-        self.log().last() >= self.removed_at && possible.any(|membership| membership.votes(self.id))
+        self.storage.memberships().possible(committed).any(|membership| membership.votes(self.id))
     }
 
     /// Returns a refusal if the message is from a candidate that is not a voter of the committed configuration.
@@ -46,6 +50,7 @@ impl Node {
         if latest.votes(from) || latest.voters.is_empty() || memberships.latest_index() > self.commit {
             return None;
         }
+
         let committed = self.log().position(self.commit)?;
         // The candidate may have a later configuration that makes it a voter.
         if *last > committed {
@@ -73,9 +78,11 @@ impl Node {
         rules: &impl RuleSet,
         out: &mut impl Sink,
     ) {
-        if self.is_leader() || committed.index <= self.commit || committed <= self.removed_at {
+        let is_known = committed.index <= self.commit || committed <= self.removed_at;
+        if self.is_leader() || is_known {
             return out.note(|| Note::IgnoresLate { from });
         }
+
         out.note(|| Note::HearsRefusal { from, reason: VoteRefusal::Removed { committed } });
         // A log with this entry also has the configuration before it (Log Matching), so committing it is enough.
         if self.log().holds(committed) {
@@ -83,6 +90,7 @@ impl Node {
         } else {
             self.removed_at = committed;
         }
+
         if !matches!(self.role, Role::Follower { .. }) && !self.may_be_voter() {
             self.follow(None, rules, out);
         }

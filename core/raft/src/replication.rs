@@ -77,6 +77,7 @@ impl Node {
             Role::Follower { leader, .. } => leader,
             Role::PreCandidate { .. } | Role::Candidate { .. } => None,
         };
+
         out.note(|| Note::Redirects { leader });
         out.push(Effect::Answer(id, Answer::NotLeader(leader)));
     }
@@ -87,6 +88,7 @@ impl Node {
         if !self.is_leader() {
             return;
         }
+
         let interval = self.config.heartbeat;
         // An empty range means exactly this duration.
         out.push(Effect::Arm(Timer::Heartbeat, interval..interval));
@@ -98,9 +100,10 @@ impl Node {
     pub(crate) fn begin_round(&mut self, cause: RoundCause, rules: &impl RuleSet, out: &mut impl Sink) {
         let Role::Leader { reads, followers, .. } = &mut self.role else { return };
         let round = reads.begin_round(cause);
-        let count = followers.len();
+        let follower_count = followers.len();
         self.begin_lease(round, out);
-        for slot in 0..count {
+
+        for slot in 0..follower_count {
             match cause {
                 RoundCause::Heartbeat => self.send_heartbeat(slot, round, rules, out),
                 RoundCause::Confirmation if self.config.streams() => self.send_bare_heartbeat(slot, round, rules, out),
@@ -116,9 +119,11 @@ impl Node {
         if progress.chunk_is_lost(heartbeats) {
             self.send_snapshot(slot, out);
         }
+
         if streaming {
             return self.send_bare_heartbeat(slot, round, rules, out);
         }
+
         let Some(progress) = self.follower_mut(slot) else { return };
         match progress.state {
             // The settings have changed, and streams are now off.
@@ -142,6 +147,7 @@ impl Node {
         let server = progress.server;
         let matched = progress.matched;
         progress.told = commit.min(matched);
+
         // If a snapshot has replaced that entry, position 0 is used, which matches every log and proves nothing.
         let previous = self.log().position(matched).unwrap_or_default();
         let message = Message::AppendEntries { previous, entries: Entries::default(), commit, round };
@@ -196,11 +202,13 @@ impl Node {
         let progress = &mut followers[slot];
         let server = progress.server;
         let next = progress.next;
+
         let log = self.storage.log();
         let Some(previous) = log.position(next.previous()) else { return self.send_snapshot(slot, out) };
         let entries = progress.next_entries(log, self.config.batch);
         progress.sent(&entries, heartbeats);
         progress.told = commit.min(progress.next.previous());
+
         let message = match progress.state {
             State::Stream { epoch, .. } => Message::StreamEntries { epoch, previous, entries, commit },
             _ => Message::AppendEntries { previous, entries, commit, round },
@@ -222,19 +230,23 @@ impl Node {
         if !self.is_current_ack(slot, matched, round) {
             return self.discard_ack(slot, matched, round, out);
         }
+
         // Whatever the reply claims, `matchIndex` must stay within the leader's log.
         self.record_match(slot, matched.min(last), rules, out);
+
         // The commit can have changed the cluster or the role, and with it the slots (§6).
         let Some(slot) = self.follower_slot(from) else { return };
         let Role::Leader { followers, reads, .. } = &self.role else { return };
         let heartbeats = reads.heartbeats_at(round);
-        // Entries are overdue if a later heartbeat is answered before them.
-        // This check comes first, because recording the reply marks its round as answered.
+
+        // Entries are overdue if a later heartbeat is answered before them. This check comes first, because recording
+        // the reply marks its round as answered.
         let overdue = followers.get(slot).is_some_and(|progress| progress.is_overdue(round, heartbeats));
         self.record_reply_at(slot, round, heartbeats, rules, out);
         if overdue {
             self.probe_last_sent(slot, out);
         }
+
         // Once the search for the last matching entry is over, the leader need not wait for each reply.
         let pipelined = matches!(self.config.replication, Replication::Pipelined(_));
         if let Some(progress) = self.follower_mut(slot)
@@ -254,9 +266,9 @@ impl Node {
         if round >= progress.first_valid_round {
             return true;
         }
-        // Acknowledgements of snapshots and streams carry `NO_ROUND`.
-        // Without a round, the index decides. An entry that was appended after the reset proves that the reply is new,
-        // and an entry that is already committed cannot cause a wrong commit.
+
+        // Acknowledgements of snapshots and streams have no round, so the index decides. An entry that was appended
+        // after the reset proves that the reply is new, and one that is already committed cannot cause a wrong commit.
         round == NO_ROUND && (matched > progress.last_index_at_reset || matched <= self.commit)
     }
 
@@ -284,12 +296,14 @@ impl Node {
         let Role::Leader { followers, reads, .. } = &mut self.role else { return };
         let Some(progress) = followers.get_mut(slot) else { return };
         let follower = progress.server;
+
         // Replies can be duplicated or reordered. Only a higher `matchIndex` changes anything below.
         if !progress.acknowledge(matched) {
             return;
         }
         progress.matched_in_round = reads.round();
         out.note(|| Note::Matches { follower, matched });
+
         let advanced = matched > self.commit && self.advance_commit(rules, out);
         if !advanced {
             self.note_not_committed(matched, rules, out);
@@ -338,10 +352,12 @@ impl Node {
             Backtrack::Entry => last,
             Backtrack::Term => self.log().last_not_newer(hint.index, hint.term).index,
         };
+
         let Some(progress) = self.follower_mut(slot) else { return };
         if round < progress.first_valid_round {
             return out.note(|| Note::IgnoresLate { from });
         }
+
         // Raft assumes that disks keep their data. Without this case, the leader would never send these entries again.
         if progress.has_lost(previous, last, round) {
             self.resend_lost(slot, possible_match, rules, out);
@@ -352,6 +368,7 @@ impl Node {
         } else {
             out.note(|| Note::IgnoresLate { from });
         }
+
         // With the paper's rules, a rejection proves no match. It does show that the follower accepts this leader, so
         // it counts as a reply to its round.
         self.record_match(slot, rules.refusal_proves(previous), rules, out);
@@ -370,6 +387,7 @@ impl Node {
         let matched = progress.matched;
         progress.reset_after_loss(possible_match, round, last);
         out.note(|| Note::FindsLoss { follower, matched });
+
         self.begin_round(RoundCause::Confirmation, rules, out);
         self.replicate_to(slot, out);
     }
@@ -399,7 +417,7 @@ impl Node {
 
     pub(crate) fn follower_slot(&self, server: ServerId) -> Option<usize> {
         match &self.role {
-            Role::Leader { followers, .. } => followers.iter().position(|p| p.server == server),
+            Role::Leader { followers, .. } => followers.iter().position(|progress| progress.server == server),
             _ => None,
         }
     }
@@ -407,7 +425,7 @@ impl Node {
     /// Returns this leader's knowledge of a follower.
     pub(crate) fn progress_of(&self, server: ServerId) -> Option<&Progress> {
         match &self.role {
-            Role::Leader { followers, .. } => followers.iter().find(|p| p.server == server),
+            Role::Leader { followers, .. } => followers.iter().find(|progress| progress.server == server),
             _ => None,
         }
     }

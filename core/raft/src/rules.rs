@@ -75,8 +75,8 @@ rules! {
     votes_when_asked(voter: bool) -> bool;
     /// True if a vote counts, given whether this voter has already been counted (§5.2).
     counts_vote(repeated: bool) -> bool;
-    /// True if a server resets its election timer after a message, given whether the leader of its term has sent it, and
-    /// whether the server grants its vote (§5.2, Figure 2).
+    /// True if a server resets its election timer after a message, given whether the leader of its term has sent it,
+    /// and whether the server grants its vote (§5.2, Figure 2).
     resets_timer(from_leader: bool, grants_vote: bool) -> bool;
     /// The end of the log that a candidate reports, given its previous term (§5.4.1).
     last_told(last: Position, current: Term) -> Position;

@@ -112,11 +112,13 @@ struct UncheckedMembership {
 
 impl<'de> Deserialize<'de> for Membership {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Membership, D::Error> {
-        let all = UncheckedMembership::deserialize(from)?;
+        let membership = UncheckedMembership::deserialize(from)?;
+        let Membership { voters, outgoing, learners, .. } = &membership;
+
         // A voter that is listed twice would count twice.
-        let is_valid = [&all.voters, &all.outgoing, &all.learners].iter().all(|ids| ids.is_sorted_by(|a, b| a < b))
-            && all.learners.iter().all(|id| all.voters.binary_search(id).is_err());
-        require(is_valid, all, "the configuration lists a server twice, or not in ascending order")
+        let is_ascending = [voters, outgoing, learners].iter().all(|ids| ids.is_sorted_by(|a, b| a < b));
+        let is_valid = is_ascending && learners.iter().all(|id| voters.binary_search(id).is_err());
+        require(is_valid, membership, "the configuration lists a server twice, or not in ascending order")
     }
 }
 

@@ -99,10 +99,11 @@ impl Node {
         if last.index <= self.storage.snapshot().last.index || last.index != index {
             return;
         }
+
         let membership = self.storage.memberships().at(index).clone();
         // A follower that is only slightly behind can then get entries instead of the whole snapshot.
-        let margin = Index(index.0.saturating_sub(self.config.keep_entries));
-        let base = self.log().position(margin.max(self.log().base().index)).unwrap_or(last);
+        let last_to_remove = Index(index.0.saturating_sub(self.config.keep_entries));
+        let base = self.log().position(last_to_remove.max(self.log().base().index)).unwrap_or(last);
         out.note(|| Note::TakesSnapshot { last, base: base.index });
         self.storage.compact(Snapshot { last, membership, image }, base, out);
     }
@@ -116,6 +117,7 @@ impl Node {
         let Role::Leader { followers, .. } = &mut self.role else { return };
         let progress = &mut followers[slot];
         let server = progress.server;
+
         // A transfer in progress continues with its snapshot, even if there is a newer one. Otherwise a slow follower
         // might never receive a complete snapshot.
         let (snapshot, offset) = match &progress.state {
@@ -127,6 +129,7 @@ impl Node {
             }
         };
         progress.state = State::Snapshot { snapshot: snapshot.clone(), offset, sent_in: heartbeats };
+
         let piece = snapshot.image.piece(offset, self.config.snapshot_piece.max(1));
         let message = Message::InstallSnapshot {
             last: snapshot.last,
@@ -191,11 +194,13 @@ impl Node {
             let reply = self.envelope(from, Message::AppendAccepted { matched: self.commit, round: NO_ROUND });
             return self.storage.send_when_durable(reply, out);
         }
+
         let incoming = match self.partial_snapshot.take() {
             Some(incoming) if incoming.last == last => incoming,
             _ => PartialSnapshot { last, bytes: alloc::vec::Vec::new() },
         };
         let incoming = self.partial_snapshot.insert(incoming);
+
         // Any other chunk is repeated or follows a lost one. The reply tells the leader where to continue.
         if offset == incoming.bytes.len() {
             incoming.bytes.extend_from_slice(piece);
@@ -204,6 +209,7 @@ impl Node {
         if received < total_bytes {
             return self.send(from, Message::PieceAccepted { last, offset, received }, out);
         }
+
         let image = Image::from(&incoming.bytes[..]);
         self.partial_snapshot = None;
         self.install_snapshot(Snapshot { last, membership, image }, rules, out);
@@ -218,13 +224,15 @@ impl Node {
         let base = possible_base(rules.snapshot_base(last, self.log().term(last.index)), last);
         let kept = self.log().holds(base);
         out.note(|| Note::InstallsSnapshot { last, kept });
-        let before = self.storage.memberships().latest().clone();
+
+        let old_members = self.storage.memberships().latest().clone();
         self.storage.compact(snapshot.clone(), base, out);
         self.commit = self.commit.max(last.index);
         self.applied = self.applied.max(last.index);
+
         out.push(Effect::Restore(snapshot));
         self.close_stream(out);
-        self.note_members(&before, out);
+        self.note_members(&old_members, out);
     }
 }
 

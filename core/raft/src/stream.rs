@@ -39,6 +39,12 @@ impl FollowerStream {
 /// The maximum number of doublings of a minimum election timeout for which a follower waits: some seconds.
 const MAX_DOUBLINGS: u32 = 5;
 
+/// The minimum election timeouts for which a follower first waits on an open stream. A request for a stream is short
+/// and gets only one, but a batch can be long, and it arrives after earlier ones.
+const BATCH_TIMEOUT_FACTOR: u64 = 4;
+
+const FIRST_EPOCH: u64 = 1;
+
 /// The progress of a stream.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum StreamStage {
@@ -67,6 +73,7 @@ impl Node {
             State::Stream { .. } => (Some(progress.next.previous()), progress.matched),
             _ => (None, Index(0)),
         };
+
         let server = progress.server;
         let commit = rules.heartbeat_commit(commit, verified, last);
         self.send(server, Message::Heartbeat { commit, sent, round }, out);
@@ -84,8 +91,9 @@ impl Node {
         if !self.is_current_ack(slot, verified, round) {
             return self.discard_ack(slot, verified, round, out);
         }
+
         self.probe_suspected_loss(slot, verified, round, out);
-        self.stream_verified(slot, verified, rules, out);
+        self.record_verified(slot, verified, rules, out);
         if let Some(slot) = self.follower_slot(from) {
             self.record_reply(slot, round, rules, out);
         }
@@ -106,7 +114,7 @@ impl Node {
         }
     }
 
-    /// Handles a follower's request for a stream.
+    /// Handles a follower's request for a stream that starts after `last`.
     pub(crate) fn receive_stream_open(
         &mut self,
         from: ServerId,
@@ -118,14 +126,9 @@ impl Node {
         let Some(slot) = self.follower_slot(from) else { return out.note(|| Note::IgnoresLate { from }) };
         let own_term = self.log().term(last.index);
         if !rules.stream_begins(last, own_term) {
-            let at = self.log().last_not_newer(last.index, last.term);
-            // The last possible match is before the start of the log (§7).
-            if last.index < at.index || at.term > last.term {
-                return self.resume_snapshot(slot, out);
-            }
-            out.note(|| Note::ResetsStream { to: from, at });
-            return self.send(from, Message::StreamReset { epoch, at }, out);
+            return self.refuse_stream(slot, from, epoch, last, out);
         }
+
         // A follower opens its stream at the end of its log. This end is before an entry that it had, so it has lost
         // entries, or the request is late. Its reply to the next heartbeat decides.
         if let Some(progress) = self.follower_mut(slot)
@@ -136,18 +139,34 @@ impl Node {
             }
             progress.suspects_loss = true;
         }
+
         out.note(|| Note::OpensStream { with: from, after: last });
         if let Some(progress) = self.follower_mut(slot) {
             progress.state = State::Stream { epoch, window: Window::default() };
             progress.next = last.index.next();
         }
+
         // The first message only confirms the position, because entries can take a long time.
         let entries = Entries::default();
         self.send(from, Message::StreamEntries { epoch, previous: last, entries, commit: self.commit }, out);
+
+        // The request itself acknowledges the log up to `last`.
         if !self.is_current_ack(slot, last.index, NO_ROUND) {
             return self.discard_ack(slot, last.index, NO_ROUND, out);
         }
-        self.stream_verified(slot, last.index, rules, out);
+        self.record_verified(slot, last.index, rules, out);
+    }
+
+    /// Refuses a stream after `last`, which this log lacks, and tells the follower where the logs can match.
+    fn refuse_stream(&mut self, slot: usize, to: ServerId, epoch: u64, last: Position, out: &mut impl Sink) {
+        let at = self.log().last_not_newer(last.index, last.term);
+        // The search has stopped at the start of the log, so any match is inside the snapshot (§7).
+        if last.index < at.index || at.term > last.term {
+            return self.resume_snapshot(slot, out);
+        }
+
+        out.note(|| Note::ResetsStream { to, at });
+        self.send(to, Message::StreamReset { epoch, at }, out);
     }
 
     /// Continues or starts a snapshot, because the follower needs removed entries (§7).
@@ -174,11 +193,11 @@ impl Node {
         if !self.is_current_ack(slot, matched, NO_ROUND) {
             return self.discard_ack(slot, matched, NO_ROUND, out);
         }
-        self.stream_verified(slot, matched, rules, out);
+        self.record_verified(slot, matched, rules, out);
     }
 
     /// Records that a follower's log matches this leader's up to an index, on disk.
-    fn stream_verified(&mut self, slot: usize, verified: Index, rules: &impl RuleSet, out: &mut impl Sink) {
+    fn record_verified(&mut self, slot: usize, verified: Index, rules: &impl RuleSet, out: &mut impl Sink) {
         let Some(from) = self.follower_mut(slot).map(|progress| progress.server) else { return };
         self.record_match(slot, verified.min(self.log().last_index()), rules, out);
         if let Some(slot) = self.follower_slot(from) {
@@ -207,8 +226,9 @@ impl Node {
         };
         let commit = rules.heartbeat_commit(commit, verified, self.log().last_index());
         self.commit_to(commit, |_, index| Note::LearnsCommit { index }, out);
+
         match self.stream_stage() {
-            StreamStage::Closed => self.open_stream(1, self.log().last(), out),
+            StreamStage::Closed => self.open_stream(FIRST_EPOCH, self.log().last(), out),
             // The timer of the stream repeats a lost request.
             StreamStage::Opening { .. } => {}
             StreamStage::Open { verified: known, expects_more, .. } => {
@@ -219,6 +239,7 @@ impl Node {
                 }
             }
         }
+
         let verified = rules.heartbeat_proves(verified, self.log().last_index());
         let reply = self.envelope(from, Message::HeartbeatReply { verified, round });
         self.storage.send_when_durable(reply, out);
@@ -257,10 +278,9 @@ impl Node {
 
     fn arm_stream(&self, out: &mut impl Sink) {
         let Role::Follower { stream, .. } = self.role else { return };
-        // The request is short. A batch can be long, and it arrives after earlier ones.
         let election_timeout = self.config.election_timeout.start.0;
         let is_open = matches!(stream.stage, StreamStage::Open { .. });
-        let initial = if is_open { 4 * election_timeout } else { election_timeout };
+        let initial = if is_open { BATCH_TIMEOUT_FACTOR * election_timeout } else { election_timeout };
         let timeout = Time((initial << stream.doublings).min(election_timeout << MAX_DOUBLINGS));
         out.push(Effect::Arm(Timer::Stream, timeout..timeout));
     }
@@ -303,6 +323,7 @@ impl Node {
         self.open_stream(epoch + 1, own, out);
     }
 
+    /// Stores and acknowledges a batch. The first one confirms a requested stream, and a gap leads to a new stream.
     #[expect(clippy::too_many_arguments, reason = "the fields of one message")]
     pub(crate) fn receive_stream_entries(
         &mut self,
@@ -319,24 +340,27 @@ impl Node {
             StreamStage::Open { epoch: own_epoch, verified, .. } => (own_epoch, verified),
             StreamStage::Closed => return out.note(|| Note::IgnoresLate { from }),
         };
+
         // A batch of an older stream is accepted if it continues the verified entries. If it does not, it is merely
         // late, whereas a gap in the current stream means that a batch was lost.
-        let follows = rules.stream_follows(previous, verified_before, self.log().term(previous.index));
-        if !follows && own_epoch != epoch {
-            return out.note(|| Note::IgnoresLate { from });
-        }
-        if !follows {
+        let is_old_stream = own_epoch != epoch;
+        if !rules.stream_follows(previous, verified_before, self.log().term(previous.index)) {
+            if is_old_stream {
+                return out.note(|| Note::IgnoresLate { from });
+            }
             out.note(|| Note::StreamBreaks { missing: verified_before.next().min(previous.index) });
             return self.reopen_stream(out);
         }
+
         let Ok(matched) = self.accept_entries(previous, entries, commit, rules, out) else {
             // After one loss, the whole window of the old stream fails here, and its successor is already requested.
-            if own_epoch != epoch {
+            if is_old_stream {
                 return out.note(|| Note::IgnoresLate { from });
             }
             out.note(|| Note::StreamBreaks { missing: previous.index });
             return self.reopen_stream(out);
         };
+
         let verified = verified_before.max(matched);
         if let Some(stream) = self.stream_mut() {
             // Each batch with new entries halves the timeout again.
@@ -345,6 +369,7 @@ impl Node {
             }
             stream.stage = StreamStage::Open { epoch: own_epoch, verified, expects_more: false };
         }
+
         out.push(Effect::Disarm(Timer::Stream));
         let reply = self.envelope(from, Message::StreamAck { epoch: own_epoch, matched: verified });
         self.storage.send_when_durable(reply, out);

@@ -25,6 +25,7 @@ impl Node {
         if *transfer == Some(to) {
             return;
         }
+
         *transfer = Some(to);
         out.note(|| Note::HandsOver { to });
         let timeout = self.config.election_timeout.start;

@@ -98,18 +98,23 @@ impl Node {
     /// This server at this moment, in brief.
     #[inline]
     pub fn brief(&self) -> Brief {
-        let leader = match &self.role {
-            Role::Follower { leader, .. } => *leader,
-            Role::Leader { .. } => Some(self.id),
-            _ => None,
-        };
         Brief {
             role: self.role(),
             term: self.term(),
-            leader,
+            leader: self.known_leader(),
             last: self.log().last(),
             commit: self.commit,
             members_index: self.storage.memberships().latest_index(),
+        }
+    }
+
+    /// Returns the leader of this term, if the server knows it or is it.
+    #[inline]
+    pub(crate) fn known_leader(&self) -> Option<ServerId> {
+        match self.role {
+            Role::Follower { leader, .. } => leader,
+            Role::Leader { .. } => Some(self.id),
+            _ => None,
         }
     }
 
@@ -132,18 +137,12 @@ impl Node {
     /// Returns the same state for callers that often read only a few fields. Unused fields then cost nothing.
     #[inline(always)]
     pub fn view_in_place(&self) -> View<'_> {
-        let (role, leader, votes, followers) = match &self.role {
-            Role::Follower { leader, .. } => (RoleName::Follower, *leader, &[][..], &[][..]),
-            Role::PreCandidate { votes } => (RoleName::PreCandidate, None, &votes[..], &[][..]),
-            Role::Candidate { votes, .. } => (RoleName::Candidate, None, &votes[..], &[][..]),
-            Role::Leader { followers, .. } => (RoleName::Leader, Some(self.id), &[][..], &followers[..]),
-        };
         View {
             id: self.id,
-            role,
+            role: self.role(),
             term: self.term(),
             voted_for: self.storage.voted_for(),
-            leader,
+            leader: self.known_leader(),
             last: self.log().last(),
             durable: self.storage.durable(),
             commit: self.commit,
@@ -153,8 +152,14 @@ impl Node {
                 Role::Leader { transfer, .. } => transfer,
                 _ => None,
             },
-            votes,
-            followers,
+            votes: match &self.role {
+                Role::PreCandidate { votes } | Role::Candidate { votes, .. } => votes,
+                _ => &[],
+            },
+            followers: match &self.role {
+                Role::Leader { followers, .. } => followers,
+                _ => &[],
+            },
             members: self.members(),
             members_index: self.storage.memberships().latest_index(),
             snapshot: self.storage.snapshot().last,
