@@ -1,6 +1,9 @@
 //! A follower accepts entries (*phase 2*): each index on its own, also after a gap, and without deleting any other.
+//!
+//! Unlike in Raft, a matching entry says nothing about earlier ones. The follower therefore tracks `matched`, the end
+//! of the gapless prefix that is known to have the leader's commands, and acknowledges and commits only that prefix.
 
-use raft_core::{Entry, Index, Message, Note as Common, Payload, Position, ServerId, Sink, Term};
+use raft_core::{Entries, Entry, Index, Message, Note as Common, Payload, Position, ServerId, Sink, Term};
 
 use crate::node::Node;
 use crate::note::Note;
@@ -11,27 +14,50 @@ use crate::step::Outbox;
 /// The content of a log at an index for which its server has accepted nothing yet.
 pub const HOLE: Entry = Entry { term: Term(0), payload: Payload::Noop };
 
+/// The fields of an AppendEntries message.
+pub(crate) struct AcceptRequest {
+    pub(crate) previous: Position,
+    pub(crate) entries: Entries,
+    pub(crate) commit: Index,
+    pub(crate) round: u64,
+}
+
+impl AcceptRequest {
+    fn last_index(&self) -> Index {
+        Index(self.previous.index.0 + self.entries.len() as u64)
+    }
+
+    /// Returns the entry for an index of the log.
+    fn entry(&self, index: Index) -> Option<&Entry> {
+        let offset = index.0.checked_sub(self.previous.index.next().0)?;
+        self.entries.get(offset as usize)
+    }
+}
+
 impl Node {
     /// Accepts the entries of the leader of this term, and returns the reply.
     pub(crate) fn accept_entries(
         &mut self,
         leader: ServerId,
-        (previous, entries): (Position, &[Entry]),
-        (commit, round): (Index, u64),
+        request: &AcceptRequest,
         rules: &Rules,
         out: &mut Outbox,
     ) -> Option<Message> {
-        let known = self.follow(leader, out)?;
-        let mut matched = self.matches_until(known);
-        let continues = (rules.continues)(previous, self.log().term(previous.index), matched);
-        self.store_entries(previous.index, entries, rules, out);
-        if continues {
-            matched = self.matches_until(matched.max(Index(previous.index.0 + entries.len() as u64)));
+        let AcceptRequest { previous, commit, round, .. } = *request;
+        let matched_before = self.follow(leader, out)?;
+        let mut matched = self.matches_until(matched_before);
+        let continues_prefix = (rules.continues)(previous, self.log().term(previous.index), matched);
+
+        self.store_entries(request, rules, out);
+        if continues_prefix {
+            matched = self.matches_until(matched.max(request.last_index()));
         }
         self.role = Role::Follower { leader: Some(leader), matched };
+
         let index = commit.min(matched);
         self.commit_to(index, Common::LearnsCommit { index }, out);
-        if continues {
+
+        if continues_prefix {
             return Some(Message::AppendAccepted { matched, round });
         }
         out.decide(Note::Misses { leader, first: matched.next() });
@@ -45,6 +71,7 @@ impl Node {
         if known != Some(leader) {
             out.note(|| Common::Follows { leader, term: self.term() });
         }
+
         self.role = Role::Follower { leader: Some(leader), matched };
         self.arm_election(out);
         Some(matched)
@@ -60,26 +87,43 @@ impl Node {
     }
 
     /// Writes entries over those with the same indexes.
-    fn store_entries(&mut self, previous: Index, entries: &[Entry], rules: &Rules, out: &mut Outbox) {
-        let (log, last) = (self.log(), Index(previous.0 + entries.len() as u64));
-        let sent = |index: Index| entries.get(index.0.checked_sub(previous.next().0)? as usize);
-        let start = previous.max(log.base().index).next();
-        let Some(first) = Index::all(start..=last).find(|index| log.entry(*index) != sent(*index)) else { return };
+    fn store_entries(&mut self, request: &AcceptRequest, rules: &Rules, out: &mut Outbox) {
+        let log = self.log();
+        let first = request.previous.index.max(log.base().index).next();
+        let last = request.last_index();
+        let first_new = Index::all(first..=last).find(|index| log.entry(*index) != request.entry(*index));
+        let Some(first_new) = first_new else { return };
+        self.note_new_entries(request, first_new, out);
 
-        let own = |index: Index| log.entry(index).filter(|entry| **entry != HOLE);
-        let replaced = Index::all(first..=last).take_while(|index| own(*index).is_some()).last();
-        if let Some(last) = replaced {
-            let is_same = |index| own(index).zip(sent(index)).is_some_and(|(own, new)| own.payload == new.payload);
-            out.decide(Note::Replaces { first, last, same_commands: Index::all(first..=last).all(is_same) });
-        }
-        if replaced != Some(last) {
-            out.note(|| Common::Stores { first: replaced.map_or(first, Index::next), last });
+        // A disk write replaces the end of the log. So it also contains holes for a gap before the new entries, and the
+        // entries that stay after them.
+        let write_from = first_new.min(log.last_index().next());
+        let write_until = last.max((rules.keeps_until)(last, log.last_index())).max(self.commit);
+        let entries = Index::all(write_from..=write_until)
+            .map(|index| request.entry(index).or(log.entry(index)).cloned().unwrap_or(HOLE))
+            .collect();
+        self.storage.replace_from(write_from, entries, out);
+    }
+
+    /// Reports the request's entries from `first` on: as replacements up to the first hole or the end of the log, and
+    /// the rest as stored.
+    fn note_new_entries(&self, request: &AcceptRequest, first: Index, out: &mut Outbox) {
+        let last = request.last_index();
+        let mut first_stored = first;
+        let mut same_commands = true;
+        while let Some(new) = request.entry(first_stored)
+            && let Some(old) = self.log().entry(first_stored)
+            && *old != HOLE
+        {
+            same_commands = same_commands && old.payload == new.payload;
+            first_stored = first_stored.next();
         }
 
-        // A disk write replaces the end of the log, so it also contains the entries that stay.
-        let from = first.min(log.last_index().next());
-        let until = last.max((rules.keeps_until)(last, log.last_index())).max(self.commit);
-        let end = Index::all(from..=until).map(|index| sent(index).or(own(index)).cloned().unwrap_or(HOLE)).collect();
-        self.storage.replace_from(from, end, out);
+        if first_stored > first {
+            out.decide(Note::Replaces { first, last: first_stored.previous(), same_commands });
+        }
+        if first_stored <= last {
+            out.note(|| Common::Stores { first: first_stored, last });
+        }
     }
 }

@@ -2,10 +2,15 @@
 //!
 //! A committed entry is on a majority, so one vote of each majority contains it. No later leader has proposed another
 //! command for its index, so the entry with the highest term has the committed command.
+//!
+//! A vote with more entries than one message holds arrives in *parts*, which the candidate requests one by one.
+//! `rules` are correct unless the host has replaced one to show a bug (a *broken rule*). `out.note` and `out.decide`
+//! only report decisions.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
+use raft_core::compact::SortedMap;
 use raft_core::{
     Cause, Effect, Election, Entry, HardState, Index, Message, Note as Common, Payload, Position, Progress, ServerId,
     Sink, Timer,
@@ -35,6 +40,7 @@ impl Node {
         if self.config.election == Election::Never {
             return out.note(|| Common::NeverStands);
         }
+
         let term = term::next(self.term(), self.id, (rules.owners)(self.members.voters.len()));
         self.storage.set_state(HardState { term, voted_for: Some(self.id) });
         self.role = Role::Candidate(Candidate { term_write: Some(self.storage.flush(out)), ..Candidate::default() });
@@ -45,11 +51,17 @@ impl Node {
     /// Sends the vote requests and counts its own vote, as soon as the new term is on disk.
     pub(crate) fn ask_for_votes(&mut self, rules: &Rules, out: &mut Outbox) {
         let Role::Candidate(candidate) = &mut self.role else { return };
-        if candidate.term_write.take_if(|write| (rules.may_ask)(self.storage.has_persisted(*write))).is_some() {
-            out.decide(Note::Prepares { term: self.term(), commit: self.commit });
-            self.other_voters().into_iter().for_each(|voter| self.request_vote(voter, self.commit, out));
-            self.count_vote(self.id, rules, out);
+        let Some(term_write) = candidate.term_write else { return };
+        if !(rules.may_ask)(self.storage.has_persisted(term_write)) {
+            return;
         }
+        candidate.term_write = None;
+
+        out.decide(Note::Prepares { term: self.term(), commit: self.commit });
+        for voter in self.other_voters() {
+            self.request_vote(voter, self.commit, out);
+        }
+        self.count_vote(self.id, rules, out);
     }
 
     /// Asks a voter for its entries after an index.
@@ -58,22 +70,30 @@ impl Node {
         self.send(voter, Message::RequestVote { last, transfer: false }, out);
     }
 
-    /// Sends heartbeats while a vote is incomplete: otherwise the voters would start the next election before a long vote
-    /// has arrived. If a part is overdue, it asks again, and waits as long once more before its own timer runs.
+    /// Sends heartbeats while a vote is incomplete: otherwise the voters would start the next election before a long
+    /// vote has arrived. Asks again for parts that are overdue.
     pub(crate) fn wait_for_parts(&mut self, out: &mut Outbox) {
         let Role::Candidate(Candidate { incomplete, .. }) = &mut self.role else { return };
         if incomplete.is_empty() {
             return;
         }
-        incomplete.values_mut().for_each(|vote| vote.silent_beats += 1);
+
+        for vote in incomplete.values_mut() {
+            vote.silent_beats += 1;
+        }
         let incomplete = incomplete.clone();
+
+        // The candidate postpones its own timeout until the repeated requests are overdue, too.
         if incomplete.values().any(|vote| vote.silent_beats < 2 * OVERDUE_HEARTBEATS) {
             self.arm_election(out);
         }
+
         for voter in self.other_voters() {
-            match incomplete.get(&voter).filter(|vote| vote.silent_beats % OVERDUE_HEARTBEATS == 0) {
-                Some(vote) => self.request_vote(voter, vote.received, out),
-                None => self.send(voter, Message::Heartbeat { commit: Index(0), sent: None, round: 0 }, out),
+            match incomplete.get(&voter) {
+                Some(vote) if vote.silent_beats % OVERDUE_HEARTBEATS == 0 => {
+                    self.request_vote(voter, vote.received, out);
+                }
+                _ => self.send(voter, Message::Heartbeat { commit: Index(0), sent: None, round: 0 }, out),
             }
         }
         self.arm_heartbeat(out);
@@ -82,17 +102,24 @@ impl Node {
 
 /// The voter answers.
 impl Node {
-    /// Votes for the owner of the current term, whatever its log is.
+    /// Votes for the owner of the current term, whatever its log is. The vote has the entries after the index `after`.
     pub(crate) fn vote(&mut self, to: ServerId, after: Index, rules: &Rules, out: &mut Outbox) {
         let Role::Follower { leader: None, .. } = self.role else {
             return out.note(|| Common::IgnoresLate { from: to });
         };
-        let (log, term) = (self.log(), self.term());
+
+        let log = self.log();
+        let term = self.term();
         let snapshot = (rules.sends_snapshot)(after, log.base().index).then(|| self.storage.snapshot().clone());
-        let first = snapshot.as_ref().map_or(after.max(log.base().index), |snapshot| snapshot.last.index).next();
+        let first = match &snapshot {
+            Some(snapshot) => snapshot.last.index.next(),
+            None => after.max(log.base().index).next(),
+        };
         let entries = log.entries_from(first, self.old_batch());
         let is_last = first.0 + entries.len() as u64 > log.last_index().0;
         let vote = Vote { from: self.id, to, term, snapshot, first, entries, is_last };
+
+        // Only the first part is reported.
         if self.storage.voted_for() != Some(to) {
             out.decide(Note::Promises { to, term, first, last: vote.last(), with_snapshot: vote.snapshot.is_some() });
         }
@@ -114,8 +141,9 @@ impl Node {
 
 /// The candidate collects the votes.
 impl Node {
+    /// Merges a part of a vote, and then counts the vote or asks for its next part.
     pub(crate) fn receive_vote(&mut self, vote: &Vote, rules: &Rules, out: &mut Outbox) {
-        let (from, received) = (vote.from, vote.last());
+        let from = vote.from;
         if vote.term < self.term() {
             return out.note(|| Common::IgnoresStale { from, term: vote.term });
         }
@@ -126,13 +154,16 @@ impl Node {
         let Role::Candidate(candidate) = &mut self.role else {
             return out.note(|| Common::LateVote { from, leads: matches!(self.role, Role::Leader(_)) });
         };
-        if candidate.votes.contains(&from)
-            || candidate.incomplete.get(&from).is_some_and(|known| known.received >= received)
-        {
+
+        let received = vote.last();
+        let is_duplicate = candidate.votes.contains(&from)
+            || candidate.incomplete.get(&from).is_some_and(|partial| partial.received >= received);
+        if is_duplicate {
             return;
         }
-        let asks_already = !candidate.incomplete.is_empty();
+        let heartbeat_timer_runs = !candidate.incomplete.is_empty();
         candidate.incomplete.insert(from, PartialVote { received, silent_beats: 0 });
+
         if let Some(snapshot) = &vote.snapshot {
             self.install_snapshot(snapshot, out);
         }
@@ -140,10 +171,11 @@ impl Node {
         if (rules.counts_vote)(vote.is_last) {
             return self.count_vote(from, rules, out);
         }
+
         out.decide(Note::AsksForRest { from, received });
         self.request_vote(from, received, out);
         self.arm_election(out);
-        if !asks_already {
+        if !heartbeat_timer_runs {
             self.arm_heartbeat(out);
         }
     }
@@ -151,11 +183,16 @@ impl Node {
     /// Keeps the entry with the highest term for each index.
     fn merge_vote(&mut self, vote: &Vote, rules: &Rules, out: &mut Outbox) {
         let Role::Candidate(Candidate { preferred, .. }) = &mut self.role else { return };
-        let entries = Index::all(vote.first..=vote.last()).zip(vote.entries.iter());
-        for (index, new) in entries.filter(|(index, new)| *index > self.commit && **new != HOLE) {
+        for (index, new) in Index::all(vote.first..=vote.last()).zip(vote.entries.iter()) {
+            if index <= self.commit || *new == HOLE {
+                continue;
+            }
+
             let seen = preferred.get(&index).or(self.storage.log().entry(index)).filter(|seen| **seen != HOLE);
             let is_better = seen.is_none_or(|seen| (rules.prefers)(new.term, seen.term));
-            if let Some(seen) = seen.filter(|seen| seen.payload != new.payload) {
+            if let Some(seen) = seen
+                && seen.payload != new.payload
+            {
                 let (term, other) = if is_better { (new.term, seen.term) } else { (seen.term, new.term) };
                 out.decide(Note::Chooses { taken: Position { term, index }, other });
             }
@@ -169,22 +206,40 @@ impl Node {
         let Role::Candidate(candidate) = &mut self.role else { return };
         candidate.incomplete.remove(&from);
         candidate.votes.push(from);
-        let (have, need) = (candidate.votes.len(), (rules.votes_needed)(self.members.voters.len()));
+
+        let have = candidate.votes.len();
+        let need = (rules.votes_needed)(self.members.voters.len());
         if from != self.id {
             out.note(|| Common::CountsVote { from, have, need });
         }
+
         if have >= need {
-            let won = core::mem::take(candidate);
-            self.lead(won, rules, out);
+            let winner = core::mem::take(candidate);
+            self.lead(winner, rules, out);
         }
     }
 
-    /// Becomes the leader, and proposes all entries after its commit index again, in its own term.
+    /// Becomes the leader.
     fn lead(&mut self, Candidate { votes, preferred, .. }: Candidate, rules: &Rules, out: &mut Outbox) {
-        let (term, first, own) = (self.term(), self.commit.next(), self.log().last_index());
-        let last = preferred.last().map_or(own, |(index, _)| own.max(*index));
-        out.note(|| Common::Leads { term, votes });
-        let (mut entries, mut renewed) = (Vec::new(), first);
+        out.note(|| Common::Leads { term: self.term(), votes });
+        self.take_over_entries(&preferred, rules, out);
+
+        let followers = self.other_voters().into_iter().map(|server| Progress::new(server, self.commit)).collect();
+        self.role = Role::Leader(Leader { followers, taken: self.log().last_index(), ..Leader::default() });
+        out.push(Effect::Disarm(Timer::Election));
+        self.heartbeat(out);
+    }
+
+    /// Writes all entries after the commit index again, in this server's term. The `preferred` entries of the votes
+    /// replace its own, and holes become no-ops.
+    fn take_over_entries(&mut self, preferred: &SortedMap<Index, Entry>, rules: &Rules, out: &mut Outbox) {
+        let term = self.term();
+        let first = self.commit.next();
+        let own_last = self.log().last_index();
+        let last = preferred.last().map_or(own_last, |(index, _)| own_last.max(*index));
+
+        let mut entries = Vec::new();
+        let mut own_term_from = first;
         for index in Index::all(first..=last) {
             let old = preferred.get(&index).or(self.log().entry(index)).cloned().unwrap_or(HOLE);
             let new = Entry { term: (rules.new_term)(old.term, term), payload: old.payload.clone() };
@@ -193,13 +248,14 @@ impl Node {
             }
             // Only a broken rule leaves an entry with another term.
             if new.term != term {
-                renewed = index.next();
+                own_term_from = index.next();
             }
             entries.push(new);
         }
-        if renewed <= last {
-            out.decide(Note::TakesOver { first: renewed, last, term });
+        if own_term_from <= last {
+            out.decide(Note::TakesOver { first: own_term_from, last, term });
         }
+
         if self.config.no_op {
             entries.push(Entry { term, payload: Payload::Noop });
             out.decide(Note::OpensTerm { at: Position { term, index: last.next() } });
@@ -207,9 +263,5 @@ impl Node {
         if !entries.is_empty() {
             self.storage.replace_from(first, entries.into_iter().collect(), out);
         }
-        let followers = self.other_voters().into_iter().map(|server| Progress::new(server, self.commit)).collect();
-        self.role = Role::Leader(Leader { followers, taken: self.log().last_index(), ..Leader::default() });
-        out.push(Effect::Disarm(Timer::Election));
-        self.heartbeat(out);
     }
 }

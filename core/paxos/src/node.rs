@@ -11,6 +11,7 @@ use raft_core::{
     RoleName, ServerId, Sink, Snapshot, StepDown, Term, Timer, Token, View, VoteRefusal,
 };
 
+use crate::accept::AcceptRequest;
 use crate::role::Role;
 use crate::rules::Rules;
 use crate::step::{Input, Outbox, Vote};
@@ -30,13 +31,14 @@ pub struct Node {
 }
 
 impl Node {
-    /// Starts a server from its disk as a follower. Its number is at most [`OWNERS`](crate::term::OWNERS), and no server
-    /// that has lost its disk had this number.
+    /// Starts a server from its disk as a follower. Its number is at most [`OWNERS`](crate::term::OWNERS), and no
+    /// server that has lost its disk had this number.
     pub fn start(id: ServerId, config: Config, disk: Durable, commit: Index, out: &mut Outbox) -> Node {
         let included = disk.snapshot.last.index;
         if included > Index(0) {
             out.push(Effect::Restore(disk.snapshot.clone()));
         }
+
         let mut node = Node {
             id,
             config,
@@ -72,6 +74,7 @@ impl Node {
             Input::Common(Common::TimerFired(_) | Common::Reconfigure(..) | Common::Transfer(_)) => {}
         }
         self.storage.flush(out);
+
         // Each of these waits for a disk write or for replies.
         self.ask_for_votes(rules, out);
         self.send_votes(out);
@@ -87,10 +90,12 @@ impl Node {
         if term > self.term() {
             self.adopt_term(term, from, out);
         }
+
         match message {
             Message::RequestVote { last, .. } => self.vote(from, last.index, rules, out),
             Message::AppendEntries { previous, entries, commit, round } => {
-                if let Some(reply) = self.accept_entries(from, (previous, &entries), (commit, round), rules, out) {
+                let request = AcceptRequest { previous, entries, commit, round };
+                if let Some(reply) = self.accept_entries(from, &request, rules, out) {
                     self.send_when_durable(from, reply, out);
                 }
             }
@@ -129,15 +134,18 @@ impl Node {
     /// Adopts a newer term as a follower.
     fn adopt_term(&mut self, term: Term, from: ServerId, out: &mut Outbox) {
         self.storage.set_state(HardState { term, voted_for: None });
-        let before = core::mem::replace(&mut self.role, Role::Follower { leader: None, matched: Index(0) });
-        if let Role::Follower { .. } = before {
+        let previous_role = core::mem::replace(&mut self.role, Role::Follower { leader: None, matched: Index(0) });
+        if let Role::Follower { .. } = previous_role {
             return out.note(|| Note::AdoptsTerm { term, from });
         }
-        let led = matches!(before, Role::Leader(_));
+
+        let led = matches!(previous_role, Role::Leader(_));
         out.note(|| Note::StepsDown { reason: StepDown::HigherTerm { term, from }, led });
         out.push(Effect::Disarm(Timer::Heartbeat));
-        if let Role::Leader(leader) = before {
-            leader.reads.iter().for_each(|read| self.answer_read(read.at, read.id, None, out));
+        if let Role::Leader(leader) = previous_role {
+            for read in &leader.reads {
+                self.answer_read(read.at, read.id, None, out);
+            }
             self.arm_election(out);
         }
     }
@@ -176,7 +184,7 @@ impl Node {
     }
 }
 
-/// What the host reads and sets between two steps.
+/// The state that the host reads and sets between two steps.
 impl Node {
     /// Changes the settings of a running server. If they allow elections again after its election timer has expired,
     /// the host must start that timer.
@@ -196,11 +204,12 @@ impl Node {
 
     /// Returns the current state of this server.
     pub fn view(&self) -> View<'_> {
-        let (role, leader, votes, followers, reads) = match &self.role {
-            Role::Follower { leader, .. } => (RoleName::Follower, *leader, &[][..], &[][..], 0),
-            Role::Candidate(candidate) => (RoleName::Candidate, None, &candidate.votes[..], &[][..], 0),
-            Role::Leader(own) => (RoleName::Leader, Some(self.id), &[][..], &own.followers[..], own.reads.len()),
+        let (role, leader) = match &self.role {
+            Role::Follower { leader, .. } => (RoleName::Follower, *leader),
+            Role::Candidate(_) => (RoleName::Candidate, None),
+            Role::Leader(_) => (RoleName::Leader, Some(self.id)),
         };
+
         View {
             id: self.id,
             role,
@@ -213,13 +222,13 @@ impl Node {
             applied: self.applied,
             in_touch: false,
             transfer: None,
-            votes,
-            followers,
+            votes: if let Role::Candidate(candidate) = &self.role { &candidate.votes } else { &[] },
+            followers: if let Role::Leader(leader) = &self.role { &leader.followers } else { &[] },
             members: &self.members,
             members_index: Index(0),
             snapshot: self.storage.snapshot().last,
             joining: None,
-            reads,
+            reads: if let Role::Leader(leader) = &self.role { leader.reads.len() } else { 0 },
             read_lease: None,
             stream: None,
         }

@@ -18,6 +18,8 @@ impl Node {
                 if !(rules.may_read)(self.commit, leader.taken) {
                     out.decide(Note::DelaysRead { until: leader.taken });
                 }
+
+                // Only a round that starts after the read can confirm it.
                 leader.reads.push(PendingRead { at, id, round: leader.round + 1 });
                 self.next_round();
                 self.for_each_follower(|node, follower, round| node.send_heartbeat(follower, round, out));
@@ -36,9 +38,16 @@ impl Node {
         if !(rules.may_read)(self.commit, *taken) {
             return;
         }
-        let replies = |round: u64| followers.iter().filter(|follower| follower.answered >= round).count();
-        let confirmed = reads.iter().take_while(|read| 2 * replies(read.round) >= followers.len()).count();
-        for PendingRead { at, id, round } in reads.drain(..confirmed).collect::<Vec<_>>() {
+
+        // Half of the followers and the leader itself are a majority.
+        let is_confirmed = |round: u64| {
+            let replies = followers.iter().filter(|follower| follower.answered >= round).count();
+            2 * replies >= followers.len()
+        };
+        let confirmed_count = reads.iter().take_while(|read| is_confirmed(read.round)).count();
+        let confirmed: Vec<PendingRead> = reads.drain(..confirmed_count).collect();
+
+        for PendingRead { at, id, round } in confirmed {
             out.note(|| Common::AnswersRead { index: self.commit, by: Confirmed::Round(round) });
             self.answer_read(at, id, Some(self.commit), out);
         }
@@ -49,6 +58,7 @@ impl Node {
         if at != self.id {
             return self.send(at, Message::ReadIndexReply { id, index }, out);
         }
+
         if index.is_none() {
             out.note(|| Common::FailsRead { leader: None });
         }

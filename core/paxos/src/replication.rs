@@ -1,6 +1,9 @@
 //! A leader sends entries and commits them (*phase 2*), as in Raft.
 //!
 //! All its entries after the commit index have its own term, so it needs no rule for entries of older terms.
+//!
+//! A *round* is one numbered heartbeat to every follower. Rounds also serve as the clock of [`Progress`], so the round
+//! is passed where Raft passes its count of heartbeats.
 
 use alloc::vec::Vec;
 
@@ -12,6 +15,9 @@ use raft_core::{
 use crate::node::Node;
 use crate::role::Role;
 use crate::step::Outbox;
+
+/// The limit of [`Node::old_batch`].
+const MAX_OLD_BATCH_BYTES: usize = 16 * 1024;
 
 impl Node {
     /// Appends the commands of a client, or names the leader.
@@ -42,10 +48,13 @@ impl Node {
     pub(crate) fn heartbeat(&mut self, out: &mut Outbox) {
         self.arm_heartbeat(out);
         self.next_round();
+
         self.for_each_follower(|node, follower, round| match follower.state {
+            // A long message may still be in flight, so only a short one is repeated.
             State::Probe { in_flight } if !in_flight.is_some_and(|sent| sent.is_long()) => {
                 node.send_entries(follower, round, out);
             }
+            // The follower has answered a later round, but not the snapshot.
             State::Snapshot { sent_in, .. } if sent_in < follower.answered => node.send_snapshot(follower, round, out),
             _ => node.send_heartbeat(follower, round, out),
         });
@@ -60,16 +69,21 @@ impl Node {
     /// Lets a leader do something for each follower in the current round.
     pub(crate) fn for_each_follower(&mut self, mut act: impl FnMut(&Node, &mut Progress, u64)) {
         let Role::Leader(leader) = &mut self.role else { return };
-        let (mut followers, round) = (core::mem::take(&mut leader.followers), leader.round);
-        followers.iter_mut().for_each(|follower| act(self, follower, round));
+        let round = leader.round;
+
+        // The list leaves the node for a moment, so that `act` can borrow both.
+        let mut followers = core::mem::take(&mut leader.followers);
+        for follower in &mut followers {
+            act(self, follower, round);
+        }
         if let Role::Leader(leader) = &mut self.role {
             leader.followers = followers;
         }
     }
 
     pub(crate) fn send_heartbeat(&self, follower: &Progress, round: u64, out: &mut Outbox) {
-        let previous =
-            Position { term: self.log().term(follower.matched).unwrap_or_default(), index: follower.matched };
+        let term = self.log().term(follower.matched).unwrap_or_default();
+        let previous = Position { term, index: follower.matched };
         let entries = Entries::default();
         self.send(follower.server, Message::AppendEntries { previous, entries, commit: self.commit, round }, out);
     }
@@ -78,8 +92,10 @@ impl Node {
         let Some(previous) = self.log().position(follower.next.previous()) else {
             return self.send_snapshot(follower, round, out);
         };
+
         let is_old = matches!(&self.role, Role::Leader(leader) if follower.next <= leader.taken);
-        let entries = follower.next_entries(self.log(), if is_old { self.old_batch() } else { self.config.batch });
+        let batch = if is_old { self.old_batch() } else { self.config.batch };
+        let entries = follower.next_entries(self.log(), batch);
         follower.sent(&entries, round);
         self.send(follower.server, Message::AppendEntries { previous, entries, commit: self.commit, round }, out);
     }
@@ -87,17 +103,19 @@ impl Node {
     /// Returns the limits of a message with entries of earlier leaders. One restart can send the whole log twice, and a
     /// message that blocks a slow link for an election timeout would start the next election.
     pub(crate) fn old_batch(&self) -> Batch {
-        Batch { bytes: self.config.batch.bytes.min(16 * 1024), ..self.config.batch }
+        Batch { bytes: self.config.batch.bytes.min(MAX_OLD_BATCH_BYTES), ..self.config.batch }
     }
 
     pub(crate) fn receive_accepted(&mut self, from: ServerId, matched: Index, round: u64, out: &mut Outbox) {
         let matched = matched.min(self.log().last_index());
         let is_pipelined = matches!(self.config.replication, Replication::Pipelined(_));
         let Some(follower) = self.follower_mut(from) else { return };
+
         if follower.acknowledge(matched) {
             out.note(|| Note::Matches { follower: from, matched });
         }
-        if follower.answered(round, round) {
+        let has_lost_messages = follower.answered(round, round);
+        if has_lost_messages {
             out.note(|| Note::ProbesAgain { follower: from, next: follower.next });
         }
         if is_pipelined {
@@ -111,15 +129,17 @@ impl Node {
         let Some(follower) = self.follower_mut(from) else { return };
         // Like any reply, it can show that earlier messages are lost.
         follower.answered(round, round);
-        let is_news = match follower.state {
+
+        let is_current = match follower.state {
             State::Probe { .. } => previous == follower.next.previous(),
             // A message in flight closes any later gap.
             State::Replicate { .. } => previous == follower.matched,
             State::Snapshot { .. } | State::Stream { .. } => false,
         };
-        if is_news && matched < previous {
+        if is_current && matched < previous {
             follower.state = State::Probe { in_flight: None };
-            (follower.matched, follower.next) = (follower.matched.min(matched), matched.next());
+            follower.matched = follower.matched.min(matched);
+            follower.next = matched.next();
         }
     }
 
@@ -131,11 +151,15 @@ impl Node {
     /// Commits the entries that a majority has accepted.
     pub(crate) fn advance_commit(&mut self, out: &mut Outbox) {
         let Role::Leader(leader) = &self.role else { return };
+        let servers = leader.followers.len() + 1;
+
+        // The last index that each server has on disk, including this one.
         let stored = || leader.followers.iter().map(|follower| follower.matched).chain([self.storage.durable()]);
-        let copies = |index: Index| stored().filter(|stored| *stored >= index).count();
-        let of = leader.followers.len() + 1;
-        if let Some(index) = stored().filter(|index| *index > self.commit && copies(*index) > of / 2).max() {
-            self.commit_to(index, Note::Commits { index, copies: copies(index), of }, out);
+        let copies = |index: Index| stored().filter(|last| *last >= index).count();
+
+        let new_commit = stored().filter(|index| *index > self.commit && copies(*index) > servers / 2).max();
+        if let Some(index) = new_commit {
+            self.commit_to(index, Note::Commits { index, copies: copies(index), of: servers }, out);
         }
     }
 }

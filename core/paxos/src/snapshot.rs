@@ -8,10 +8,13 @@ use crate::step::Outbox;
 impl Node {
     /// Replaces the log up to an applied index by a snapshot of the host's state machine.
     pub(crate) fn compact(&mut self, index: Index, image: Image, out: &mut Outbox) {
-        let is_new = self.storage.snapshot().last.index < index && index <= self.applied;
-        let Some(last) = self.log().position(index).filter(|_| is_new) else { return };
-        let margin = Index(index.0.saturating_sub(self.config.keep_entries));
-        let base = self.log().position(margin).unwrap_or(self.log().base());
+        if index <= self.storage.snapshot().last.index || index > self.applied {
+            return;
+        }
+        let Some(last) = self.log().position(index) else { return };
+
+        let last_to_remove = Index(index.0.saturating_sub(self.config.keep_entries));
+        let base = self.log().position(last_to_remove).unwrap_or(self.log().base());
         out.note(|| Note::TakesSnapshot { last, base: base.index });
         self.storage.compact(Snapshot { last, membership: self.members.clone(), image }, base, out);
     }
@@ -21,6 +24,7 @@ impl Node {
         let Snapshot { last, membership, image } = snapshot.clone();
         out.note(|| Note::SendsSnapshot { to: follower.server, last });
         follower.state = State::Snapshot { snapshot, offset: 0, sent_in: round };
+
         let message = Message::InstallSnapshot { last, membership, offset: 0, of: image.len(), piece: image };
         self.send(follower.server, message, out);
     }
@@ -37,11 +41,14 @@ impl Node {
         if last.index <= self.commit {
             return out.note(|| Note::IgnoresSnapshot { last, commit: self.commit });
         }
+
         // Only the index counts: another term there says nothing against the later entries.
         let own = self.log().position(last.index);
         out.note(|| Note::InstallsSnapshot { last, kept: own.is_some() });
         self.storage.compact(snapshot.clone(), own.unwrap_or(last), out);
-        (self.commit, self.applied) = (last.index, last.index);
+
+        self.commit = last.index;
+        self.applied = last.index;
         out.push(Effect::Restore(snapshot.clone()));
     }
 }

@@ -48,8 +48,9 @@ impl Vote {
 
     /// Returns the approximate size on the wire in bytes.
     pub fn size(&self) -> usize {
-        let (previous, entries) = (Default::default(), self.entries.clone());
-        let with_entries = Message::AppendEntries { previous, entries, commit: Index(0), round: 0 };
+        // The entries cost as much as in an AppendEntries.
+        let entries = self.entries.clone();
+        let with_entries = Message::AppendEntries { previous: Default::default(), entries, commit: Index(0), round: 0 };
         with_entries.size() + self.snapshot.as_ref().map_or(0, |snapshot| snapshot.image.len())
     }
 }
@@ -90,6 +91,7 @@ pub struct Outbox {
 }
 
 impl Outbox {
+    /// Reports a decision that only Paxos makes. [`Sink::note`] takes those that it shares with Raft.
     pub(crate) fn decide(&mut self, note: Note) {
         if !self.is_deaf {
             self.effects.push(Effect::Note(note));

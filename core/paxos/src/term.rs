@@ -1,4 +1,6 @@
 //! Each term belongs to one server, so a term has one candidate and votes cannot split.
+//!
+//! The servers take turns: S1 owns the terms 1, 16, 31, …, and S15 owns 15, 30, 45, ….
 
 use raft_core::{ServerId, Term};
 
@@ -13,7 +15,9 @@ pub fn owner(term: Term) -> ServerId {
 /// Returns the first term of a server after `term`, if so many owners take turns.
 pub fn next(term: Term, server: ServerId, owners: u64) -> Term {
     let first = term.0 + 1;
-    Term(first + (u64::from(server.0) + owners - first % owners) % owners)
+    // This is `server - first` modulo `owners`, without a negative number on the way.
+    let terms_to_skip = (u64::from(server.0) + owners - first % owners) % owners;
+    Term(first + terms_to_skip)
 }
 
 #[cfg(test)]
