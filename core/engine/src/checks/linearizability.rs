@@ -1,40 +1,40 @@
 //! Checks linearizability (§8): one order of all operations must explain every answer, and each operation takes effect
 //! at one moment between its request and its answer.
 //!
-//! Keys do not depend on each other, so each key has its own order. The search is the algorithm of Wing and Gong with
-//! Lowe's cache of visited states. Three rules keep it short:
-//!
-//! - An operation whose answer shows that it changed nothing, such as a read or a refused compare-and-set, comes next
-//!   as soon as its answer is correct.
-//! - An operation with an unknown outcome may take effect at any later time or never. The search tries it only where it
-//!   changes the value.
-//! - If two such operations are equal, the search tries one of them.
+//! Keys do not depend on each other, so each key has its own order. `history.rs` collects the operations of a world,
+//! and `search.rs` searches for the order of one key. If there is none, this file shrinks the key's history to a short
+//! counterexample.
 
 mod asked;
+mod history;
+mod search;
 
-use alloc::collections::BTreeSet;
 use alloc::format;
 use alloc::sync::Arc;
-use alloc::vec;
 use alloc::vec::Vec;
 use core::fmt;
 
 use raft_core::Time;
-use raft_core::compact::{self, SortedMap, SortedSet};
+use raft_core::compact::{self, SortedMap};
 use raft_sim_scenario::text::Text;
 
 pub use self::asked::Asked;
+use self::search::{OrderSearch, SearchResult};
 use crate::world::World;
-use crate::world::client::{Call, Client, Verdict as Told};
-use crate::world::expiry::Removal;
-use crate::world::kv_store::{Operation, Outcome};
+use crate::world::kv_store::Outcome;
 
 /// The work after which the check of a world gives up. It bounds time and memory, also for a history that was made to
 /// be hard.
 pub const MOST_WORK: usize = 1_000_000;
 
 /// The maximum number of operations in the text about a history without an order. The last ones conflict.
-const MOST_WORDS: usize = 12;
+const MAX_LISTED_OPERATIONS: usize = 12;
+
+/// The work for shrinking a counterexample, as a multiple of the caller's slice.
+const SLICES_FOR_SHRINKING: usize = 8;
+
+/// The maximum length of a counterexample from which single operations are removed. Each removal costs a search.
+const MAX_SHRINKABLE_OPERATIONS: usize = 1_000;
 
 /// The result of a check.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -49,32 +49,34 @@ pub enum Verdict {
 }
 
 /// Searches for an order that explains a history. The operations of each client must be in the order of its requests.
-/// The work is at most `most`: one for each visited state, and one for each operation with an unknown outcome that
+/// The work is at most `max_work`: one for each visited state, and one for each operation with an unknown outcome that
 /// could come next in it.
-pub fn check(history: &[Asked], most: usize) -> Verdict {
-    Check::new(history.to_vec(), most).go(usize::MAX).expect("a slice without end ends the check")
+pub fn check(history: &[Asked], max_work: usize) -> Verdict {
+    Check::new(history.to_vec(), max_work).go(usize::MAX).expect("a slice without end ends the check")
 }
 
 /// A check that runs in slices, so that its caller can do other work in between.
 pub struct Check {
     history: Vec<Asked>,
-    /// The requests for each key that is not finished, as positions in the history.
+    /// The requests for each key that is not finished, as positions in the history. The current key is the last.
     keys: Vec<Vec<usize>>,
     search: Option<OrderSearch>,
+    /// The order of the finished keys.
     order: Vec<usize>,
-    most: usize,
-    left: usize,
+    max_work: usize,
+    work_left: usize,
 }
 
 impl Check {
-    /// Creates a check of this history that gives up after `most` units of work.
-    pub fn new(history: Vec<Asked>, most: usize) -> Check {
+    /// Creates a check of this history that gives up after `max_work` units of work.
+    pub fn new(history: Vec<Asked>, max_work: usize) -> Check {
         let mut keys: SortedMap<&Arc<str>, Vec<usize>> = SortedMap::new();
-        for (place, asked) in history.iter().enumerate() {
-            keys.get_or_default(asked.operation.key()).push(place);
+        for (position, asked) in history.iter().enumerate() {
+            keys.get_or_default(asked.operation.key()).push(position);
         }
+
         let keys = keys.into_values().rev().collect();
-        Check { history, keys, search: None, order: Vec::new(), most, left: most }
+        Check { history, keys, search: None, order: Vec::new(), max_work, work_left: max_work }
     }
 
     /// Returns the checked requests.
@@ -84,19 +86,22 @@ impl Check {
 
     /// Continues for about `slice` units of work. Returns `None` while the search is not finished.
     pub fn go(&mut self, slice: usize) -> Option<Verdict> {
-        let mut now = slice;
-        while let Some(places) = self.keys.last() {
-            let of_key = || places.iter().map(|place| &self.history[*place]);
-            let search = self.search.get_or_insert_with(|| OrderSearch::new(of_key()));
-            match search.run(&mut self.left, &mut now)? {
-                Ok(found) => self.order.extend(found.into_iter().map(|n| places[n])),
-                Err(SearchFailure::GaveUp) => return Some(Verdict::GaveUp),
-                Err(SearchFailure::NoOrder) => {
-                    let all: Vec<&Asked> = of_key().collect();
-                    // A short list is easier to read. A caller with small slices gets a list that is nearly minimal.
-                    return Some(Verdict::Broken(shortest(&all, self.most.min(slice.saturating_mul(8)))));
+        let mut slice_left = slice;
+        while let Some(positions) = self.keys.last() {
+            let key_history = || positions.iter().map(|position| &self.history[*position]);
+            let search = self.search.get_or_insert_with(|| OrderSearch::new(key_history()));
+
+            match search.run(&mut self.work_left, &mut slice_left) {
+                SearchResult::Found(order) => self.order.extend(order.into_iter().map(|in_key| positions[in_key])),
+                SearchResult::Paused => return None,
+                SearchResult::GaveUp => return Some(Verdict::GaveUp),
+                SearchResult::NoOrder => {
+                    let counterexample: Vec<&Asked> = key_history().collect();
+                    let budget = self.max_work.min(slice.saturating_mul(SLICES_FOR_SHRINKING));
+                    return Some(Verdict::Broken(shrink(&counterexample, budget)));
                 }
             }
+
             self.search = None;
             self.keys.pop();
         }
@@ -104,199 +109,52 @@ impl Check {
     }
 }
 
-/// Returns the shortest prefix of a history that still has no order, without irrelevant reads. If the work is too much,
+/// Returns the shortest prefix of a history that still has no order, without irrelevant reads. If the budget runs out,
 /// the result is only nearly minimal.
-fn shortest(history: &[&Asked], mut budget: usize) -> Vec<Asked> {
-    let mut broken = |asked: &[Asked]| {
-        matches!(
-            OrderSearch::new(asked.iter()).run(&mut budget, &mut { usize::MAX }),
-            Some(Err(SearchFailure::NoOrder))
-        )
-    };
-    let mut answers: Vec<Time> = history.iter().filter_map(|asked| asked.told.as_ref().map(|(at, _)| *at)).collect();
-    compact::sort(&mut answers);
+fn shrink(history: &[&Asked], mut budget: usize) -> Vec<Asked> {
+    let mut answer_times: Vec<Time> =
+        history.iter().filter_map(|asked| asked.told.as_ref().map(|(at, _)| *at)).collect();
+    compact::sort(&mut answer_times);
+
     // If a prefix has no order, every longer prefix has none. A binary search therefore finds the first answer that
     // makes it impossible.
-    let cut = answers.partition_point(|at| !broken(&beginning(history, *at)));
-    let mut short = beginning(history, answers.get(cut).copied().unwrap_or(Time(u64::MAX)));
-    compact::sort_by_key(&mut short, |asked| asked.invoked);
-    let mut place = 0;
-    while place < short.len() && short.len() <= 1_000 {
-        let mut fewer = short.clone();
-        let gone = fewer.remove(place);
-        let changed = gone.told.is_some_and(|(_, outcome)| outcome == Outcome::Done);
-        if !changed && broken(&fewer) {
-            short = fewer;
+    let first_wrong = answer_times.partition_point(|at| !has_no_order(&known_at(history, *at), &mut budget));
+    let end = answer_times.get(first_wrong).copied().unwrap_or(Time(u64::MAX));
+    let mut shortest = known_at(history, end);
+    compact::sort_by_key(&mut shortest, |asked| asked.invoked);
+    if shortest.len() > MAX_SHRINKABLE_OPERATIONS {
+        return shortest;
+    }
+
+    // Drop each operation without which there is still no order, except for acknowledged writes.
+    let mut index = 0;
+    while index < shortest.len() {
+        let mut shorter = shortest.clone();
+        let removed = shorter.remove(index);
+        let is_acknowledged_write = matches!(removed.told, Some((_, Outcome::Done)));
+        if !is_acknowledged_write && has_no_order(&shorter, &mut budget) {
+            shortest = shorter;
         } else {
-            place += 1;
+            index += 1;
         }
     }
-    short
+    shortest
 }
 
-/// Returns the part of a history that was known at a time.
-fn beginning(history: &[&Asked], until: Time) -> Vec<Asked> {
-    let asked = history.iter().filter(|asked| asked.invoked <= until);
-    let known =
-        asked.map(|asked| Asked { told: asked.told.clone().filter(|(at, _)| *at <= until), ..(*asked).clone() });
-    known.collect()
+/// Returns true if a search within the budget proves that the history of one key has no order.
+fn has_no_order(history: &[Asked], budget: &mut usize) -> bool {
+    let mut endless_slice = usize::MAX;
+    matches!(OrderSearch::new(history.iter()).run(budget, &mut endless_slice), SearchResult::NoOrder)
 }
 
-enum SearchFailure {
-    NoOrder,
-    GaveUp,
-}
-
-/// The progress of the search for one key.
-struct OrderSearch {
-    /// The operations with an answer, in the order of their requests, with their positions in the history.
-    told: Vec<(usize, Asked, Time, Outcome)>,
-    /// The operations without an answer.
-    open: Vec<(usize, Asked)>,
-    /// The branches that the search has not tried yet.
-    stack: Vec<UntriedBranch>,
-    seen: BTreeSet<PrefixState>,
-    order: Vec<usize>,
-}
-
-/// The state after a prefix of an order.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct PrefixState {
-    /// All answered operations before this position are in the prefix.
-    low: usize,
-    /// Later answered operations that are in the prefix, too.
-    ahead: SortedSet<usize>,
-    /// The operations without an answer that are in the prefix.
-    open: SortedSet<usize>,
-    value: Option<Arc<str>>,
-}
-
-/// A branch that the search has not tried yet: a prefix, and the operation that comes next.
-struct UntriedBranch {
-    length: usize,
-    place: Option<usize>,
-    state: PrefixState,
-}
-
-impl OrderSearch {
-    fn new<'a>(history: impl Iterator<Item = &'a Asked>) -> OrderSearch {
-        let (mut told, mut open) = (Vec::new(), Vec::new());
-        for (place, asked) in history.enumerate() {
-            match asked.told.clone() {
-                Some((at, outcome)) => told.push((place, asked.clone(), at, outcome)),
-                None => open.push((place, asked.clone())),
-            }
-        }
-        compact::sort_by_key(&mut told, |(_, asked, ..)| asked.invoked);
-        let start = PrefixState { low: 0, ahead: SortedSet::default(), open: SortedSet::default(), value: None };
-        let stack = vec![UntriedBranch { length: 0, place: None, state: start }];
-        OrderSearch { told, open, stack, seen: BTreeSet::new(), order: Vec::new() }
+/// Returns a history without the requests and answers after a time.
+fn known_at(history: &[&Asked], time: Time) -> Vec<Asked> {
+    let mut known = Vec::new();
+    for &asked in history.iter().filter(|asked| asked.invoked <= time) {
+        let told = asked.told.clone().filter(|(answered_at, _)| *answered_at <= time);
+        known.push(Asked { told, ..asked.clone() });
     }
-
-    /// Continues until the slice is used up.
-    fn run(&mut self, left: &mut usize, slice: &mut usize) -> Option<Result<Vec<usize>, SearchFailure>> {
-        while *slice > 0 {
-            let Some(UntriedBranch { length, place, mut state }) = self.stack.pop() else {
-                return Some(Err(SearchFailure::NoOrder));
-            };
-            let mut order = core::mem::take(&mut self.order);
-            order.truncate(length);
-            order.extend(place);
-            let candidates = self.settle(&mut state, &mut order);
-            if state.low == self.told.len() {
-                return Some(Ok(order));
-            }
-            self.order = order;
-            if self.seen.contains(&state) {
-                continue;
-            }
-            let work = 1 + self.open.len();
-            let Some(rest) = left.checked_sub(work) else { return Some(Err(SearchFailure::GaveUp)) };
-            *left = rest;
-            *slice = slice.saturating_sub(work);
-            let mut stack = core::mem::take(&mut self.stack);
-            self.branch(&state, &candidates, self.order.len(), &mut stack);
-            self.stack = stack;
-            self.seen.insert(state);
-        }
-        None
-    }
-
-    /// Adds all operations that can come next and changed nothing according to their answers. Returns the other
-    /// operations that can come next. A write of the current value is not added yet, because it may be needed later.
-    fn settle(&self, state: &mut PrefixState, order: &mut Vec<usize>) -> Vec<usize> {
-        loop {
-            let candidates = self.candidates(state);
-            let idle = candidates.iter().find(|n| {
-                let (_, asked, _, outcome) = &self.told[**n];
-                *outcome != Outcome::Done && asked.operation.on(state.value.as_ref()).1 == *outcome
-            });
-            let Some(n) = idle else { return candidates };
-            order.push(self.told[*n].0);
-            state.take(*n);
-        }
-    }
-
-    /// Returns the answered operations that can come next, because no other operation must precede them.
-    fn candidates(&self, state: &PrefixState) -> Vec<usize> {
-        let mut candidates = Vec::new();
-        let mut waiting: Vec<(&Asked, Time)> = Vec::new();
-        let rest = self.told.iter().enumerate().skip(state.low).filter(|(n, _)| !state.ahead.contains(n));
-        for (n, (_, asked, answered, _)) in rest {
-            if waiting.iter().any(|(_, before)| *before < asked.invoked) {
-                break;
-            }
-            if !waiting.iter().any(|(other, before)| precedes(other, *before, asked)) {
-                candidates.push(n);
-            }
-            waiting.push((asked, *answered));
-        }
-        candidates
-    }
-
-    /// Pushes the possible next operations onto the stack. The last one is tried first.
-    fn branch(&self, state: &PrefixState, candidates: &[usize], length: usize, stack: &mut Vec<UntriedBranch>) {
-        let mut tried: Vec<&Operation> = Vec::new();
-        for (n, (place, asked)) in self.open.iter().enumerate().rev() {
-            let rest = self.told.iter().enumerate().skip(state.low).filter(|(n, _)| !state.ahead.contains(n));
-            let mut before = rest.take_while(|(_, (_, other, ..))| other.invoked <= asked.invoked);
-            let (value, _) = asked.operation.on(state.value.as_ref());
-            let idle = state.open.contains(&n) || value == state.value || tried.contains(&&asked.operation);
-            if idle || before.any(|(_, (_, other, answered, _))| precedes(other, *answered, asked)) {
-                continue;
-            }
-            tried.push(&asked.operation);
-            let mut state = PrefixState { value, ..state.clone() };
-            state.open.insert(n);
-            stack.push(UntriedBranch { length, place: Some(*place), state });
-        }
-        for n in candidates.iter().rev() {
-            let (place, asked, _, outcome) = &self.told[*n];
-            let (value, gives) = asked.operation.on(state.value.as_ref());
-            if gives == *outcome {
-                let mut state = PrefixState { value, ..state.clone() };
-                state.take(*n);
-                stack.push(UntriedBranch { length, place: Some(*place), state });
-            }
-        }
-    }
-}
-
-/// Returns true if the first operation, answered at this time, must precede the second. If an answer and a request have
-/// the same time, either order is possible, except for two requests of one client.
-fn precedes(first: &Asked, answered: Time, second: &Asked) -> bool {
-    let one_client = first.client.is_some() && first.client == second.client;
-    answered < second.invoked || (one_client && answered <= second.invoked)
-}
-
-impl PrefixState {
-    /// Adds the answered operation at this position to the prefix.
-    fn take(&mut self, n: usize) {
-        self.ahead.insert(n);
-        while self.ahead.remove(&self.low) {
-            self.low += 1;
-        }
-    }
+    known
 }
 
 impl Verdict {
@@ -306,7 +164,7 @@ impl Verdict {
             Verdict::Linearizable(_) => "one order of the requests explains all answers".into(),
             Verdict::GaveUp => "there are too many orders of the requests to check".into(),
             Verdict::Broken(asked) => {
-                let earlier = asked.len().saturating_sub(MOST_WORDS);
+                let earlier = asked.len().saturating_sub(MAX_LISTED_OPERATIONS);
                 let requests = asked[earlier..].iter().map(Asked::text);
                 let requests = requests.reduce(|all, next| text!("{all}; {next}", all, next)).unwrap_or_default();
                 match earlier {
@@ -339,6 +197,7 @@ impl Asked {
         let Some((end, outcome)) = &self.told else {
             return text!("{request} from {start}: unknown", request, start);
         };
+
         let answer = match outcome {
             Outcome::Done | Outcome::Token(_) => "done".into(),
             Outcome::Value(Some(value)) => Text::verbatim(value),
@@ -357,66 +216,10 @@ impl fmt::Display for Asked {
 }
 
 impl World {
-    /// Returns the requests of the clients and their answers, one entry for each request. Requests that certainly had
-    /// no effect are left out.
-    pub fn history(&self) -> Vec<Asked> {
-        let given = self.checker.given().map(|request| Asked {
-            client: None,
-            operation: request.operation,
-            invoked: Time::ZERO,
-            told: None,
-        });
-        let given = given.filter(|asked| !matches!(asked.operation, Operation::Expire { .. }));
-        let removed = self.removals.iter().map(|Removal { key, written, proposed, applied }| Asked {
-            client: None,
-            operation: Operation::Expire { key: key.clone(), written: *written },
-            invoked: *proposed,
-            told: applied.map(|at| (at, Outcome::Done)),
-        });
-        given.chain(removed).chain(self.clients.iter().flat_map(asked_by)).collect()
-    }
-
     /// Checks the answers that clients received so far.
     pub fn linearize(&self) -> Verdict {
         check(&self.history(), MOST_WORK)
     }
-}
-
-/// Returns the requests of a client. A manual retry belongs to the first call with its serial number. If it received
-/// another answer, it took effect again and counts as its own request.
-fn asked_by(client: &Client) -> Vec<Asked> {
-    let calls: Vec<&Call> = client.history().collect();
-    let mut all = Vec::new();
-    for same in calls.chunk_by(|a, b| a.serial == b.serial) {
-        let entry = |call: &Call, told| Asked {
-            client: Some(client.id),
-            operation: call.operation.clone(),
-            invoked: call.invoked,
-            told,
-        };
-        let mut answers = same.iter().filter_map(|call| match &call.result {
-            // The number of a token is no property of the value.
-            Some((at, Told::Ok(Outcome::Token(_)))) => Some((*call, (*at, Outcome::Done))),
-            Some((at, Told::Ok(outcome))) => Some((*call, (*at, outcome.clone()))),
-            _ => None,
-        });
-        match answers.next() {
-            // A write that was rejected for its token changed nothing, unless an earlier attempt was applied.
-            Some((call, (_, Outcome::OldToken))) if call.tries == 1 => {}
-            Some((_, (_, Outcome::OldToken))) => all.push(entry(same[0], None)),
-            Some((_, told)) => {
-                let others: Vec<Asked> = answers
-                    .filter(|(_, (_, outcome))| *outcome != told.1)
-                    .map(|(call, told)| entry(call, Some(told)))
-                    .collect();
-                all.push(entry(same[0], Some(told)));
-                all.extend(others);
-            }
-            None if same.iter().all(|call| matches!(call.result, Some((_, Told::Failed)))) => {}
-            None => all.push(entry(same[0], None)),
-        }
-    }
-    all
 }
 
 #[cfg(test)]

@@ -3,8 +3,9 @@
 use alloc::collections::BTreeMap;
 use alloc::string::{String, ToString};
 
+use super::search::precedes;
 use super::*;
-use crate::world::kv_store::ClientId;
+use crate::world::kv_store::{ClientId, Operation};
 use crate::world::rng::{Purpose, Random};
 
 /// Parses `C1 x=1 0 10 done`: client, operation, request time, answer time, answer. `-` stands for a missing answer.

@@ -1,0 +1,92 @@
+//! Collects the history of a world: the operations on its key-value store, with their answers.
+//!
+//! A client's *request* consists of all its calls with one serial number: the first call and its manual retries.
+
+use alloc::vec::Vec;
+
+use raft_core::Time;
+
+use super::Asked;
+use crate::world::World;
+use crate::world::client::{Call, Verdict};
+use crate::world::expiry::Removal;
+use crate::world::kv_store::{ClientId, Operation, Outcome};
+
+impl World {
+    /// Returns the requests of the clients and their answers, one entry for each request. Requests that certainly had
+    /// no effect are left out.
+    pub fn history(&self) -> Vec<Asked> {
+        let mut history = Vec::new();
+
+        // The commands that the scenario has put into the logs may take effect at any time.
+        for request in self.checker.given() {
+            if !matches!(request.operation, Operation::Expire { .. }) {
+                history.push(Asked { client: None, operation: request.operation, invoked: Time::ZERO, told: None });
+            }
+        }
+
+        for Removal { key, written, proposed, applied } in self.removals.iter() {
+            history.push(Asked {
+                client: None,
+                operation: Operation::Expire { key: key.clone(), written: *written },
+                invoked: *proposed,
+                told: applied.map(|at| (at, Outcome::Done)),
+            });
+        }
+
+        for client in self.clients.iter() {
+            let calls: Vec<&Call> = client.history().collect();
+            for request in calls.chunk_by(|a, b| a.serial == b.serial) {
+                add_request(&mut history, client.id, request);
+            }
+        }
+        history
+    }
+}
+
+/// Adds a request, which lasts from its first call to its first answer.
+fn add_request(history: &mut Vec<Asked>, client: ClientId, calls: &[&Call]) {
+    let first_call = calls[0];
+    let entry = |call: &Call, told| Asked {
+        client: Some(client),
+        operation: call.operation.clone(),
+        invoked: call.invoked,
+        told,
+    };
+
+    let mut answers = calls.iter().filter_map(|call| Some((*call, answer_to(call)?)));
+    let Some((answered_call, (answered_at, first_outcome))) = answers.next() else {
+        let has_failed = calls.iter().all(|call| matches!(call.result, Some((_, Verdict::Failed))));
+        if !has_failed {
+            history.push(entry(first_call, None));
+        }
+        return;
+    };
+
+    // A write that was rejected for its token changed nothing, unless an earlier attempt was applied.
+    if first_outcome == Outcome::OldToken {
+        if answered_call.tries != 1 {
+            history.push(entry(first_call, None));
+        }
+        return;
+    }
+
+    history.push(entry(first_call, Some((answered_at, first_outcome.clone()))));
+
+    // A retry with another answer took effect again, and counts as its own request.
+    for (retry, (answered_at, outcome)) in answers {
+        if outcome != first_outcome {
+            history.push(entry(retry, Some((answered_at, outcome))));
+        }
+    }
+}
+
+/// Returns the time and outcome of a call that is known to be applied.
+fn answer_to(call: &Call) -> Option<(Time, Outcome)> {
+    match &call.result {
+        // The number of a token is no property of the value.
+        Some((at, Verdict::Ok(Outcome::Token(_)))) => Some((*at, Outcome::Done)),
+        Some((at, Verdict::Ok(outcome))) => Some((*at, outcome.clone())),
+        _ => None,
+    }
+}
