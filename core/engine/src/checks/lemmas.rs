@@ -85,14 +85,14 @@ impl LemmaViolation {
 }
 
 /// The maximum number of stored broken lemmas. The first ones matter.
-const KEPT: usize = 8;
+const MAX_BROKEN_LEMMAS: usize = 8;
 
 /// History variables that no server has. They contain what a server told others, because it must have that on disk.
 /// Data that is not on disk yet can be lost in a restart.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Lemmas {
     /// The statements of each server, in the order of servers.
-    told: Vec<ServerClaims>,
+    claims: Vec<ServerClaims>,
     /// The latest committed configuration, if there is one.
     members: Option<Membership>,
     broken: Vec<BrokenLemma>,
@@ -116,35 +116,45 @@ impl Lemmas {
 
     /// Returns true if a message contains no new statement, as most messages do.
     pub(crate) fn knows(&self, envelope: &Envelope) -> bool {
-        !claims(envelope)
-            || !grants(envelope) && self.place(envelope.from).is_ok_and(|place| self.told[place].term == envelope.term)
+        if !needs_durable_state(envelope) {
+            return true;
+        }
+        if grants_vote(envelope) {
+            return false;
+        }
+        self.position_of(envelope.from).is_ok_and(|position| self.claims[position].term == envelope.term)
     }
 
     /// Records the statement of a message.
     pub(crate) fn tells(&mut self, now: Time, envelope: &Envelope) {
         let Envelope { from: server, term, to, .. } = *envelope;
-        let told = self.told_by(server);
-        if term < told.term {
-            let from = told.term;
+        let claims = self.claims_of(server);
+        if term < claims.term {
+            let from = claims.term;
             return self.report(now, LemmaViolation::TermWentBack { server, from, to: term });
         }
-        if term > told.term {
-            (told.term, told.voted) = (term, None);
+
+        if term > claims.term {
+            claims.term = term;
+            claims.voted = None;
         }
-        if grants(envelope) {
+        if grants_vote(envelope) {
             self.votes(now, server, term, to);
         }
     }
 
     /// Records a server's vote for a candidate.
     pub(crate) fn votes(&mut self, now: Time, server: ServerId, term: Term, candidate: ServerId) {
-        let told = self.told_by(server);
-        match told.voted.filter(|_| told.term == term) {
-            Some(first) if first != candidate => {
-                self.report(now, LemmaViolation::VotedTwice { server, term, first, second: candidate });
-            }
-            _ => (told.term, told.voted) = (told.term.max(term), Some(candidate)),
+        let claims = self.claims_of(server);
+        if let Some(first) = claims.voted
+            && claims.term == term
+            && first != candidate
+        {
+            return self.report(now, LemmaViolation::VotedTwice { server, term, first, second: candidate });
         }
+
+        claims.term = claims.term.max(term);
+        claims.voted = Some(candidate);
     }
 
     /// Records that the commit index of a running server decreases.
@@ -156,28 +166,28 @@ impl Lemmas {
     pub(crate) fn reconfigured(&mut self, now: Time, index: Index, start: &Membership, members: &Membership) {
         let before = self.members.as_ref().unwrap_or(start);
         if !quorums_overlap(before, members) {
-            let (before, after) = (before.all_voters(), members.all_voters());
-            self.report(now, LemmaViolation::Apart { index, before, after });
+            self.report(now, LemmaViolation::Apart { index, before: before.all_voters(), after: members.all_voters() });
         }
         self.members = Some(members.clone());
     }
 
-    fn place(&self, server: ServerId) -> Result<usize, usize> {
-        self.told.binary_search_by_key(&server, |told| told.server)
+    fn position_of(&self, server: ServerId) -> Result<usize, usize> {
+        self.claims.binary_search_by_key(&server, |claims| claims.server)
     }
 
-    fn told_by(&mut self, server: ServerId) -> &mut ServerClaims {
-        let place = self.place(server).unwrap_or_else(|place| {
-            self.told.insert(place, ServerClaims { server, term: Term(0), voted: None });
-            place
+    fn claims_of(&mut self, server: ServerId) -> &mut ServerClaims {
+        let position = self.position_of(server).unwrap_or_else(|position| {
+            self.claims.insert(position, ServerClaims { server, term: Term(0), voted: None });
+            position
         });
-        &mut self.told[place]
+        &mut self.claims[position]
     }
 
     /// Records a broken lemma, once for each kind and server.
     fn report(&mut self, at: Time, what: LemmaViolation) {
-        let alike = |report: &BrokenLemma| report.what.name() == what.name() && report.what.server() == what.server();
-        if self.broken.len() < KEPT && !self.broken.iter().any(alike) {
+        let is_same_kind =
+            |report: &BrokenLemma| report.what.name() == what.name() && report.what.server() == what.server();
+        if self.broken.len() < MAX_BROKEN_LEMMAS && !self.broken.iter().any(is_same_kind) {
             self.broken.push(BrokenLemma { at, what });
         }
     }
@@ -185,28 +195,32 @@ impl Lemmas {
 
 /// Returns true if a server may send a message only after its content is on disk (Figure 2). Rejections and messages
 /// that change nothing, such as PreVote, can be sent earlier.
-fn claims(envelope: &Envelope) -> bool {
-    matches!(envelope.message, Message::RequestVote { .. } | Message::AppendAccepted { .. }) || grants(envelope)
+fn needs_durable_state(envelope: &Envelope) -> bool {
+    matches!(envelope.message, Message::RequestVote { .. } | Message::AppendAccepted { .. }) || grants_vote(envelope)
 }
 
-fn grants(envelope: &Envelope) -> bool {
+fn grants_vote(envelope: &Envelope) -> bool {
     matches!(envelope.message, Message::RequestVoteReply { refused: None })
 }
 
 /// Returns true if every majority of one configuration shares a server with every majority of the other. In joint
 /// consensus this is enough for one of the two sets of voters (§6).
 fn quorums_overlap(one: &Membership, other: &Membership) -> bool {
-    let sets = |members: &Membership| [members.voters.clone(), members.outgoing.clone()];
-    let others = sets(other);
-    sets(one).iter().any(|a| others.iter().any(|b| !a.is_empty() && !b.is_empty() && majorities_meet(a, b)))
+    let meets_other = |set: &[ServerId]| majorities_meet(set, &other.voters) || majorities_meet(set, &other.outgoing);
+    meets_other(&one.voters) || meets_other(&one.outgoing)
 }
 
 /// Returns true if every majority of one set has a server of every majority of the other.
 fn majorities_meet(one: &[ServerId], other: &[ServerId]) -> bool {
+    if one.is_empty() || other.is_empty() {
+        return false;
+    }
+
+    // A majority that avoids the other set uses all servers outside it first. For {1, 2, 3} and {2, 3, 4}, each
+    // majority then needs one of the two common servers, so they need not meet.
     let common = one.iter().filter(|id| other.contains(id)).count();
-    // A majority that avoids the other set uses all servers outside it first.
-    let needs = |all: usize| (all / 2 + 1).saturating_sub(all - common);
-    needs(one.len()) + needs(other.len()) > common
+    let common_needed = |size: usize| (size / 2 + 1).saturating_sub(size - common);
+    common_needed(one.len()) + common_needed(other.len()) > common
 }
 
 #[cfg(test)]

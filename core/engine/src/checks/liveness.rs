@@ -26,10 +26,10 @@ pub const TIMEOUTS: u64 = 15;
 
 /// The additional factor for streams. A follower whose stream breaks repeatedly waits up to 32 election timeouts for
 /// the next one.
-const WITH_STREAMS: u64 = 3;
+const STREAM_FACTOR: u64 = 3;
 
 /// The minimum time before a warning, also with short timeouts.
-const SOON: Time = Time::seconds(1);
+const MIN_STALL: Time = Time::seconds(1);
 
 /// The missing progress.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -79,72 +79,80 @@ impl World {
     /// stall while messages are moved or held manually.
     pub fn stall(&self) -> Option<Warning> {
         let Progress { disturbed, leaderless, stalled, .. } = &self.progress;
-        let committed = self.checker.stored_up_to();
+        let last_stored = self.checker.stored_up_to();
+        let is_recent = |time: Time| self.now.since(time) < MIN_STALL;
+
         // The common case without a stall returns early.
-        let goes_on = match leaderless {
-            Some(since) => self.now.since(*since) < SOON,
-            None => self.now.since(*stalled) < SOON || self.servers.iter().all(|server| server.commit() == committed),
+        let is_healthy = match leaderless {
+            Some(since) => is_recent(*since),
+            None => is_recent(*stalled) || self.servers.iter().all(|server| server.commit() == last_stored),
         };
-        if goes_on || self.now.since(*disturbed) < SOON { None } else { self.find_stall() }
+        if is_healthy || is_recent(*disturbed) {
+            return None;
+        }
+        self.find_stall()
     }
 
     fn find_stall(&self) -> Option<Warning> {
-        let watched = !self.progress.learned.is_empty();
-        if !watched || self.settings.all().network == Network::Manual || self.network.is_held_up() {
+        let is_tracked = !self.progress.learned.is_empty();
+        if !is_tracked || self.settings.all().network == Network::Manual || self.network.is_held_up() {
             return None;
         }
         self.no_leader().or_else(|| self.no_progress())
     }
 
     /// Returns the time without progress that counts as a stall.
-    fn patience(&self) -> Time {
+    fn stall_limit(&self) -> Time {
         let up = self.servers.iter().filter(|server| server.is_up());
         let longest = up.map(|server| server.pace().lasts(self.settings.election_timeout(server.id).end)).max();
         Time(longest.unwrap_or_default().0.saturating_mul(TIMEOUTS))
     }
 
-    /// Returns the start of a stall, if neither progress nor an action occurred for `times` times the usual limit.
-    fn long_ago(&self, since: Time, times: u64) -> Option<Time> {
-        let since = since.max(self.progress.disturbed);
-        let patience = Time(self.patience().0.saturating_mul(times));
-        (self.now.since(since) >= patience).then_some(since)
+    /// Returns the start of a stall, if both the last progress and the last action are at least `limit` ago.
+    fn stall_start(&self, last_progress: Time, limit: Time) -> Option<Time> {
+        let since = last_progress.max(self.progress.disturbed);
+        (self.now.since(since) >= limit).then_some(since)
     }
 
     fn no_leader(&self) -> Option<Warning> {
-        let since = self.long_ago(self.progress.leaderless?, 1)?;
+        let since = self.stall_start(self.progress.leaderless?, self.stall_limit())?;
         Some(Warning { what: Stall::NoLeader, since, connected: self.connected_majority()? })
     }
 
     /// Returns a majority of voters that are up and connected to each other.
     pub(super) fn connected_majority(&self) -> Option<Vec<ServerId>> {
         let voters = self.known_voters();
-        voters.iter().map(|id| self.connected_group(*id, &voters)).find(|circle| self.are_enough(circle))
+        voters.iter().map(|id| self.connected_group(*id, &voters)).find(|group| self.is_quorum(group))
     }
 
+    /// Returns the stall of a cluster whose leader reaches a majority: no commit, or else a server that stays behind.
     fn no_progress(&self) -> Option<Warning> {
         let leader = self.leading()?;
         let view = leader.view()?;
         let connected = self.connected_group(leader.id, &self.known_voters());
-        if !self.are_enough(&connected) {
+        if !self.is_quorum(&connected) {
             return None;
         }
+
+        let limit = self.stall_limit();
         if view.last.index > view.commit
-            && let Some(since) = self.long_ago(self.progress.stalled, 1)
+            && let Some(since) = self.stall_start(self.progress.stalled, limit)
         {
-            let what = Stall::NoCommit { leader: leader.id, first: Index(view.commit.0 + 1) };
+            let what = Stall::NoCommit { leader: leader.id, first: view.commit.next() };
             return Some(Warning { what, since, connected });
         }
-        let behind = |server: &Server| {
-            let concerned = server.id != leader.id && view.members.contains(server.id);
-            concerned && server.commit() < view.commit && self.can_talk(leader.id, server.id)
-        };
-        let times = if self.settings.all().replication == Replication::Streaming { WITH_STREAMS } else { 1 };
-        let mut all = self.servers.iter().zip(&self.progress.learned);
-        let (server, since) = all.find_map(|(server, learned)| {
-            let since = self.long_ago(*learned, times).filter(|_| behind(server))?;
-            Some((server.id, since))
-        })?;
-        Some(Warning { what: Stall::LeftBehind { server, leader: leader.id }, since, connected })
+
+        let is_streaming = self.settings.all().replication == Replication::Streaming;
+        let follower_limit = if is_streaming { Time(limit.0.saturating_mul(STREAM_FACTOR)) } else { limit };
+        for (server, last_progress) in self.servers.iter().zip(&self.progress.learned) {
+            let Some(since) = self.stall_start(*last_progress, follower_limit) else { continue };
+            let is_follower = server.id != leader.id && view.members.contains(server.id);
+            if is_follower && server.commit() < view.commit && self.can_talk(leader.id, server.id) {
+                let what = Stall::LeftBehind { server: server.id, leader: leader.id };
+                return Some(Warning { what, since, connected });
+            }
+        }
+        None
     }
 
     /// Returns the voters in the configuration of any server that is up, in ascending order.
@@ -158,31 +166,35 @@ impl World {
 
     /// Returns a server together with other servers that are up and connected to each other. In a partitioned network
     /// these are the servers of its group.
-    fn connected_group(&self, of: ServerId, voters: &[ServerId]) -> Vec<ServerId> {
-        let mut circle = Vec::new();
-        for id in [&of].into_iter().chain(voters) {
-            let known = circle.contains(id) || !self.can_talk(*id, *id);
-            if !known && circle.iter().all(|known| self.can_talk(*known, *id)) {
-                circle.push(*id);
+    fn connected_group(&self, server: ServerId, voters: &[ServerId]) -> Vec<ServerId> {
+        let mut group = Vec::new();
+        for id in [&server].into_iter().chain(voters) {
+            if group.contains(id) || !self.server(*id).is_some_and(Server::runs) {
+                continue;
+            }
+            if group.iter().all(|member| self.can_talk(*member, *id)) {
+                group.push(*id);
             }
         }
-        compact::sort(&mut circle);
-        circle
+
+        compact::sort(&mut group);
+        group
     }
 
     /// Returns true if the servers are a majority of each configuration that one of them uses (§6).
-    fn are_enough(&self, circle: &[ServerId]) -> bool {
-        let agreed = |members: &Membership| members.tally(&Rules::PAPER, |id| circle.contains(&id)).agreed;
-        let views = circle.iter().filter_map(|id| self.server(*id)?.view());
+    fn is_quorum(&self, group: &[ServerId]) -> bool {
         // A server that waits to join has no configuration.
-        let mut known = views.map(|view| view.members).filter(|members| !members.voters.is_empty()).peekable();
-        known.peek().is_some() && known.all(agreed)
+        let views = group.iter().filter_map(|id| self.server(*id)?.view());
+        let mut configurations = views.map(|view| view.members).filter(|members| !members.voters.is_empty()).peekable();
+
+        let has_majority = |members: &Membership| members.tally(&Rules::PAPER, |id| group.contains(&id)).agreed;
+        configurations.peek().is_some() && configurations.all(has_majority)
     }
 
-    /// Returns true if both servers run and the link between them loses no message.
+    /// Returns true if two different servers run and the link between them loses no message.
     fn can_talk(&self, one: ServerId, other: ServerId) -> bool {
         let runs = |id| self.server(id).is_some_and(Server::runs);
         let open = |from, to| !self.is_cut(from, to) && self.settings.loss_percent(from, to) == 0;
-        runs(one) && runs(other) && (one == other || open(one, other) && open(other, one))
+        runs(one) && runs(other) && open(one, other) && open(other, one)
     }
 }

@@ -23,52 +23,63 @@ impl World {
             Predicate::And(parts) => parts.iter().all(|part| self.holds(part)),
             Predicate::Or(parts) => parts.iter().any(|part| self.holds(part)),
             Predicate::Not(inner) => !self.holds(inner),
-            Predicate::Is(who, state) => self.whom(*who).is_some_and(|server| is_in_state(server, *state)),
-            Predicate::SomeLeader => self.leaders() > 0,
-            Predicate::NoLeader => self.leaders() == 0,
-            Predicate::OneLeader => self.leaders() == 1,
+
+            Predicate::Is(who, state) => self.resolve_server(*who).is_some_and(|server| is_in_state(server, *state)),
+            Predicate::SomeLeader => self.leader_count() > 0,
+            Predicate::NoLeader => self.leader_count() == 0,
+            Predicate::OneLeader => self.leader_count() == 1,
             Predicate::LeaderIs(who) => self.leader().is_some_and(|leader| self.resolve(*who) == Ok(leader)),
-            Predicate::Follows(who, leader) => self.whom(*who).and_then(|server| server.view()).is_some_and(|view| {
-                view.role == RoleName::Follower && view.leader.is_some() && view.leader == self.resolve(*leader).ok()
-            }),
+            Predicate::Follows(who, leader) => self.is_follower_of(*who, *leader),
+
             Predicate::Number { who, field, compare, value } => {
-                self.whom(*who).is_some_and(|server| compare.holds(&number(server, *field), value))
+                self.resolve_server(*who).is_some_and(|server| compare.holds(&number(server, *field), value))
             }
-            Predicate::Vote(who, compare, vote) => self.whom(*who).is_some_and(|server| {
-                compare.holds(&server.voted_for(), &vote.and_then(|vote| self.resolve(vote).ok()))
+            Predicate::Vote(who, compare, vote) => self.resolve_server(*who).is_some_and(|server| {
+                let expected = vote.and_then(|candidate| self.resolve(candidate).ok());
+                compare.holds(&server.voted_for(), &expected)
             }),
             Predicate::Votes(compare, votes) => compare.holds(&self.votes(), votes),
             Predicate::Log(who, compare, terms) => {
-                self.whom(*who).is_some_and(|server| compare.holds(&terms_of(server), terms))
+                self.resolve_server(*who).is_some_and(|server| compare.holds(&terms_of(server), terms))
             }
             Predicate::Last(who, compare, last) => {
-                self.whom(*who).is_some_and(|server| compare.holds(&server.log().last(), last))
+                self.resolve_server(*who).is_some_and(|server| compare.holds(&server.log().last(), last))
             }
             Predicate::Config { who, compare, voters, outgoing } => self.config_of_is(*who, *compare, voters, outgoing),
             Predicate::Joint => self.leading().and_then(Server::view).is_some_and(|view| view.members.is_joint()),
             Predicate::CommitOn { compare, index, on } => self.commit_on(*compare, *index, on),
-            Predicate::Value { who, key, compare, value } => self.whom(*who).is_some_and(|server| {
-                compare.holds(&server.store().and_then(|store| store.value(key)), &Some(&**value))
+            Predicate::Value { who, key, compare, value } => self.resolve_server(*who).is_some_and(|server| {
+                let actual = server.store().and_then(|store| store.value(key));
+                compare.holds(&actual, &Some(&**value))
             }),
+
             Predicate::Got(client, got) => self.client(*client).is_some_and(|client| has_got(client, got)),
             Predicate::Holds(client, key) => {
                 self.client(*client).is_some_and(|client| client.tokens.get(key).is_some())
             }
+
             Predicate::Quiet => self.flights().is_empty(),
             Predicate::Safe => self.checker.violations().is_empty() && self.problem().is_none(),
             Predicate::Linearizable => matches!(self.linearize(), linearizability::Verdict::Linearizable(_)),
             Predicate::Violated(SafetyProperty::Linearizability) => {
                 matches!(self.linearize(), linearizability::Verdict::Broken(_))
             }
-            Predicate::Violated(promise) => self.checker.violations().iter().any(|v| v.property() == *promise),
+            Predicate::Violated(property) => {
+                self.checker.violations().iter().any(|violation| violation.property() == *property)
+            }
         }
     }
 
-    fn whom(&self, who: Who) -> Option<&Server> {
+    fn resolve_server(&self, who: Who) -> Option<&Server> {
         self.resolve(who).ok().and_then(|id| self.server(id))
     }
 
-    fn leaders(&self) -> usize {
+    fn is_follower_of(&self, who: Who, leader: Who) -> bool {
+        let Some(view) = self.resolve_server(who).and_then(Server::view) else { return false };
+        view.role == RoleName::Follower && view.leader.is_some_and(|id| self.resolve(leader) == Ok(id))
+    }
+
+    fn leader_count(&self) -> usize {
         self.servers.iter().filter(|server| server.leads()).count()
     }
 
@@ -78,76 +89,56 @@ impl World {
     }
 
     fn commit_on(&self, compare: Compare, index: Index, on: &On) -> bool {
-        let ok = |server: &Server| compare.holds(&server.commit(), &index);
+        let satisfies = |server: &Server| compare.holds(&server.commit(), &index);
         match on {
-            On::All => self.servers.iter().filter(|server| self.cluster().contains(server.id)).all(ok),
-            On::Majority => self.cluster().tally(&Rules::PAPER, |id| self.server(id).is_some_and(ok)).agreed,
-            On::Servers(servers) => servers.iter().all(|who| self.whom(*who).is_some_and(ok)),
+            On::All => self.servers.iter().filter(|server| self.cluster().contains(server.id)).all(satisfies),
+            On::Majority => self.cluster().tally(&Rules::PAPER, |id| self.server(id).is_some_and(satisfies)).agreed,
+            On::Servers(servers) => servers.iter().all(|who| self.resolve_server(*who).is_some_and(satisfies)),
         }
     }
 
     fn config_of_is(&self, who: Who, compare: Compare, voters: &[Who], outgoing: &[Who]) -> bool {
-        let resolved = |all: &[Who]| {
+        let sorted_ids = |all: &[Who]| {
             let mut ids = self.resolve_all(all).ok()?;
             compact::sort(&mut ids);
             Some(ids)
         };
-        let (Some(voters), Some(outgoing)) = (resolved(voters), resolved(outgoing)) else { return false };
-        self.whom(who)
-            .and_then(Server::view)
-            .is_some_and(|view| compare.holds(&(&view.members.voters, &view.members.outgoing), &(&voters, &outgoing)))
+        let (Some(voters), Some(outgoing)) = (sorted_ids(voters), sorted_ids(outgoing)) else { return false };
+
+        let Some(view) = self.resolve_server(who).and_then(Server::view) else { return false };
+        compare.holds(&(&view.members.voters, &view.members.outgoing), &(&voters, &outgoing))
     }
 
     /// Returns the actual state that contradicts a predicate.
     pub fn finding(&self, predicate: &Predicate) -> Text {
         match predicate {
-            Predicate::And(parts) => Text::list(parts.iter().filter(|p| !self.holds(p)).map(|part| self.finding(part))),
+            Predicate::And(parts) => {
+                Text::list(parts.iter().filter(|part| !self.holds(part)).map(|part| self.finding(part)))
+            }
             Predicate::Or(parts) => Text::list(parts.iter().map(|part| self.finding(part))),
             Predicate::Not(inner) => self.finding(inner),
-            Predicate::Is(who, _) | Predicate::Follows(who, _) => self.about(*who, standing),
+            Predicate::Is(who, _) | Predicate::Follows(who, _) => self.describe_server(*who, describe_role),
             Predicate::SomeLeader | Predicate::NoLeader | Predicate::OneLeader | Predicate::LeaderIs(_) => {
-                self.found_leaders()
+                self.describe_leaders()
             }
-            Predicate::Number { who, field, .. } => self.about(*who, |server| {
-                let (id, number) = (server.id, number(server, *field));
-                match field {
-                    Field::Term => text!("{server} has term {number}", server = id, number),
-                    Field::Commit => text!("{server} has commit index {number}", server = id, number),
-                    Field::Applied => text!("{server} has applied index {number}", server = id, number),
-                }
-            }),
-            Predicate::Vote(who, ..) => self.about(*who, |server| match server.voted_for() {
-                Some(candidate) => text!("{server} voted for {candidate}", server = server.id, candidate),
-                None => text!("{server} has not voted", server = server.id),
-            }),
+            Predicate::Number { who, field, .. } => {
+                self.describe_server(*who, |server| describe_number(server, *field))
+            }
+            Predicate::Vote(who, ..) => self.describe_server(*who, describe_vote),
             Predicate::Votes(..) => match self.votes().as_slice() {
                 [] => "no server has voted in the newest term".into(),
                 votes => text!("the candidates of the newest term have these votes: {votes}", votes = spaced(votes)),
             },
-            Predicate::Log(who, ..) => self.about(*who, |server| match terms_of(server).as_slice() {
-                [] => empty_log(server),
-                terms => text!("{server}'s log has the terms {terms}", server = server.id, terms = spaced(terms)),
-            }),
-            Predicate::Last(who, ..) => self.about(*who, |server| match server.log().last() {
-                last if last == Position::default() => empty_log(server),
-                last => text!("{server}'s last entry is {entry}", server = server.id, entry = last),
-            }),
-            Predicate::Config { who, .. } => self.about(*who, configuration),
-            Predicate::Joint => self.about(Who::Leader, configuration),
+            Predicate::Log(who, ..) => self.describe_server(*who, describe_log),
+            Predicate::Last(who, ..) => self.describe_server(*who, describe_last_entry),
+            Predicate::Config { who, .. } => self.describe_server(*who, describe_configuration),
+            Predicate::Joint => self.describe_server(Who::Leader, describe_configuration),
             Predicate::CommitOn { .. } => Text::list(self.servers.iter().map(|server| {
                 text!("{server} has commit index {number}", server = server.id, number = server.commit())
             })),
-            Predicate::Value { who, key, .. } => self.about(*who, |server| {
-                let (id, key) = (server.id, Text::verbatim(key));
-                match server.store().and_then(|store| store.value(key.as_str())) {
-                    Some(value) => {
-                        text!("{server} has {key} = {value}", server = id, key, value = Text::verbatim(value))
-                    }
-                    None => text!("{server} has no value for {key}", server = id, key),
-                }
-            }),
-            Predicate::Got(client, _) => self.about_client(*client, answer),
-            Predicate::Holds(client, _) => self.about_client(*client, locks),
+            Predicate::Value { who, key, .. } => self.describe_server(*who, |server| describe_value(server, key)),
+            Predicate::Got(client, _) => self.describe_client(*client, describe_answer),
+            Predicate::Holds(client, _) => self.describe_client(*client, describe_locks),
             Predicate::Quiet => text!("messages in flight: {count}", count = self.flights().len()),
             Predicate::Linearizable | Predicate::Violated(SafetyProperty::Linearizability) => self.linearize().text(),
             Predicate::Safe | Predicate::Violated(_) => match self.checker.violations() {
@@ -161,18 +152,18 @@ impl World {
         }
     }
 
-    fn about(&self, who: Who, say: impl Fn(&Server) -> Text) -> Text {
+    fn describe_server(&self, who: Who, describe: impl Fn(&Server) -> Text) -> Text {
         match self.resolve(who) {
             Err(error) => error.text(),
-            Ok(id) => self.server(id).map_or_else(Text::default, say),
+            Ok(id) => self.server(id).map_or_else(Text::default, describe),
         }
     }
 
-    fn about_client(&self, client: ClientId, say: fn(&Client) -> Text) -> Text {
-        self.client(client).map_or_else(|| text!("there is no client {client}", client), say)
+    fn describe_client(&self, client: ClientId, describe: fn(&Client) -> Text) -> Text {
+        self.client(client).map_or_else(|| text!("there is no client {client}", client), describe)
     }
 
-    fn found_leaders(&self) -> Text {
+    fn describe_leaders(&self) -> Text {
         let leaders: Vec<ServerId> =
             self.servers.iter().filter(|server| server.leads()).map(|server| server.id).collect();
         match leaders.as_slice() {
@@ -190,6 +181,7 @@ pub(crate) fn votes_of(servers: impl Iterator<Item = (Term, Option<ServerId>)> +
     for candidate in servers.filter(|(term, _)| Some(*term) == newest).filter_map(|(_, vote)| vote) {
         *votes.get_or_default(candidate) += 1;
     }
+
     let mut votes: Vec<u64> = votes.into_values().collect();
     compact::sort_by(&mut votes, |a, b| b.cmp(a));
     votes
@@ -208,14 +200,56 @@ fn is_in_state(server: &Server, state: State) -> bool {
     }
 }
 
-fn configuration(server: &Server) -> Text {
+fn describe_number(server: &Server, field: Field) -> Text {
+    let number = number(server, field);
+    match field {
+        Field::Term => text!("{server} has term {number}", server = server.id, number),
+        Field::Commit => text!("{server} has commit index {number}", server = server.id, number),
+        Field::Applied => text!("{server} has applied index {number}", server = server.id, number),
+    }
+}
+
+fn describe_vote(server: &Server) -> Text {
+    match server.voted_for() {
+        Some(candidate) => text!("{server} voted for {candidate}", server = server.id, candidate),
+        None => text!("{server} has not voted", server = server.id),
+    }
+}
+
+fn describe_log(server: &Server) -> Text {
+    match terms_of(server).as_slice() {
+        [] => empty_log(server),
+        terms => text!("{server}'s log has the terms {terms}", server = server.id, terms = spaced(terms)),
+    }
+}
+
+fn describe_last_entry(server: &Server) -> Text {
+    let last = server.log().last();
+    if last == Position::default() {
+        return empty_log(server);
+    }
+    text!("{server}'s last entry is {entry}", server = server.id, entry = last)
+}
+
+fn describe_value(server: &Server, key: &str) -> Text {
+    let key = Text::verbatim(key);
+    match server.store().and_then(|store| store.value(key.as_str())) {
+        Some(value) => text!("{server} has {key} = {value}", server = server.id, key, value = Text::verbatim(value)),
+        None => text!("{server} has no value for {key}", server = server.id, key),
+    }
+}
+
+fn describe_configuration(server: &Server) -> Text {
     let Some(view) = server.view() else { return text!("{server} is down", server = server.id) };
-    let voters = match view.members {
-        members if members.voters.is_empty() => return text!("{server} has no configuration", server = server.id),
-        members if members.is_joint() => {
-            Text::verbatim(format!("{} + {}", spaced(&members.voters), spaced(&members.outgoing)))
-        }
-        members => spaced(&members.voters),
+    let members = view.members;
+    if members.voters.is_empty() {
+        return text!("{server} has no configuration", server = server.id);
+    }
+
+    let voters = if members.is_joint() {
+        Text::verbatim(format!("{} + {}", spaced(&members.voters), spaced(&members.outgoing)))
+    } else {
+        spaced(&members.voters)
     };
     text!("{server} has the configuration {voters}", server = server.id, voters)
 }
@@ -224,11 +258,11 @@ fn empty_log(server: &Server) -> Text {
     text!("{server}'s log is empty", server = server.id)
 }
 
-fn spaced(all: &[impl ToString]) -> Text {
-    Text::verbatim(all.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
+fn spaced(items: &[impl ToString]) -> Text {
+    Text::verbatim(items.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
 }
 
-fn standing(server: &Server) -> Text {
+fn describe_role(server: &Server) -> Text {
     let id = server.id;
     let Some(view) = server.view() else { return text!("{server} is down", server = id) };
     let term = view.term;
@@ -241,9 +275,10 @@ fn standing(server: &Server) -> Text {
         }
         (RoleName::Follower, None) => text!("{server} is a follower in term {term}", server = id, term),
     };
-    let learns = view.members.listens(view.id).then_some("learner");
+
+    let learner = view.members.listens(view.id).then_some("learner");
     let paused = (server.condition() == Condition::Paused).then_some("paused");
-    let notes: Vec<Text> = learns.into_iter().chain(paused).map(Text::from).collect();
+    let notes: Vec<Text> = learner.into_iter().chain(paused).map(Text::from).collect();
     if notes.is_empty() { role } else { text!("{role} ({notes})", role, notes = Text::list(notes)) }
 }
 
@@ -272,7 +307,7 @@ fn has_got(client: &Client, got: &Got) -> bool {
 }
 
 /// Returns the locks that a client believes to have.
-fn locks(client: &Client) -> Text {
+fn describe_locks(client: &Client) -> Text {
     let keys: Vec<&str> = client.locks().map(|(key, _)| key).collect();
     match keys.as_slice() {
         [] => text!("{client} holds no lock", client = client.id),
@@ -281,18 +316,17 @@ fn locks(client: &Client) -> Text {
 }
 
 /// Returns the last answer to a client.
-fn answer(client: &Client) -> Text {
-    let got = |answer: Text| text!("{client} got {answer}", client = client.id, answer);
-    match client.last_call().map(|call| &call.result) {
-        None => text!("{client} has not sent a request", client = client.id),
-        Some(None) => text!("{client} has no answer yet", client = client.id),
-        Some(Some((_, verdict))) => got(match verdict {
-            Verdict::Ok(Outcome::Done | Outcome::Token(_)) => Text::verbatim("ok"),
-            Verdict::Ok(Outcome::Value(Some(value))) => Text::verbatim(value),
-            Verdict::Ok(Outcome::Value(None)) => "no value".into(),
-            Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken) | Verdict::Failed => Text::verbatim("failed"),
-            Verdict::Unknown => Text::verbatim("unknown"),
-            Verdict::Expired | Verdict::Ok(Outcome::Expired) => Text::verbatim("expired"),
-        }),
-    }
+fn describe_answer(client: &Client) -> Text {
+    let Some(call) = client.last_call() else { return text!("{client} has not sent a request", client = client.id) };
+    let Some((_, verdict)) = &call.result else { return text!("{client} has no answer yet", client = client.id) };
+
+    let answer = match verdict {
+        Verdict::Ok(Outcome::Done | Outcome::Token(_)) => Text::verbatim("ok"),
+        Verdict::Ok(Outcome::Value(Some(value))) => Text::verbatim(value),
+        Verdict::Ok(Outcome::Value(None)) => "no value".into(),
+        Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken) | Verdict::Failed => Text::verbatim("failed"),
+        Verdict::Unknown => Text::verbatim("unknown"),
+        Verdict::Expired | Verdict::Ok(Outcome::Expired) => Text::verbatim("expired"),
+    };
+    text!("{client} got {answer}", client = client.id, answer)
 }

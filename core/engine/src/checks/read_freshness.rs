@@ -15,15 +15,30 @@ use crate::world::proposals::AttemptId;
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Freshness {
     /// The latest write of each client that a server applied.
-    written: SortedMap<ClientId, (u64, Arc<str>, Index)>,
-    /// The answered attempts of each client's latest read, each with the index of the write that it returned.
-    read: SortedMap<(ClientId, u32), (u64, Arc<str>, Index)>,
+    written: SortedMap<ClientId, RevealedWrite>,
+    /// The write that each answered attempt of a client's latest read returned, by client and number of the attempt.
+    read: SortedMap<(ClientId, u32), RevealedWrite>,
     /// The applied writes of each key, without those before the latest write that a client knows.
     applied: SortedMap<Arc<str>, SortedSet<Index>>,
     /// The latest write of each key that a client knows, because it was acknowledged or read.
     known: SortedMap<Arc<str>, Index>,
-    /// The open read of each client, with the latest write of its key that was known before.
-    asked: SortedMap<ClientId, (u64, Index)>,
+    /// The latest read of each client.
+    open_reads: SortedMap<ClientId, OpenRead>,
+}
+
+/// A write that a client knows once it receives the answer to its request `serial`.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct RevealedWrite {
+    serial: u64,
+    key: Arc<str>,
+    index: Index,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct OpenRead {
+    serial: u64,
+    /// The latest write of its key that any client knew when the read started.
+    must_see: Index,
 }
 
 impl Freshness {
@@ -33,20 +48,23 @@ impl Freshness {
         if operation.is_read() {
             return;
         }
+
         // Only the first time counts: a repeated command changes nothing (thesis §6.3).
-        if self.written.get(client).is_none_or(|(latest, ..)| latest < serial) {
-            self.written.insert(*client, (*serial, operation.key().clone(), index));
+        if self.written.get(client).is_none_or(|latest| latest.serial < *serial) {
+            self.written.insert(*client, RevealedWrite { serial: *serial, key: operation.key().clone(), index });
             self.applied.get_or_default(operation.key().clone()).insert(index);
         }
     }
 
     /// Records that a client received the answer to an attempt of a request.
     pub(crate) fn told(&mut self, client: ClientId, serial: u64, tries: u32) {
-        for answer in [self.written.get(&client), self.read.get(&(client, tries))] {
-            let Some((_, key, index)) = answer.filter(|(latest, ..)| *latest == serial) else { continue };
-            let known = self.known.get_or_default(key.clone());
-            *known = (*known).max(*index);
-            if let Some(applied) = self.applied.get_mut(key) {
+        // The request was a write or a read, and the serial number tells which.
+        for write in [self.written.get(&client), self.read.get(&(client, tries))] {
+            let Some(write) = write.filter(|write| write.serial == serial) else { continue };
+
+            let known = self.known.get_or_default(write.key.clone());
+            *known = (*known).max(write.index);
+            if let Some(applied) = self.applied.get_mut(&write.key) {
                 applied.remove_below(known);
             }
         }
@@ -55,9 +73,9 @@ impl Freshness {
     /// Records the first attempt of a request.
     pub(crate) fn asks(&mut self, client: ClientId, serial: u64, operation: &Operation) {
         if let Operation::Get { key } = operation {
-            let before = self.known.get(key).copied().unwrap_or_default();
+            let must_see = self.known.get(key).copied().unwrap_or_default();
             self.read.retain(|(reader, _), _| *reader != client);
-            self.asked.insert(client, (serial, before));
+            self.open_reads.insert(client, OpenRead { serial, must_see });
         }
     }
 
@@ -65,12 +83,14 @@ impl Freshness {
     /// answer misses.
     pub(crate) fn answers(&mut self, attempt: AttemptId, key: &Arc<str>, applied: Index) -> Option<Index> {
         let AttemptId { client, tries, serial } = attempt;
-        let shown = self.applied.get(key).and_then(|writes| writes.highest_up_to(&applied));
-        if let Some(shown) = shown {
-            self.read.insert((client, tries), (serial, key.clone(), *shown));
+        let returned_write = self.applied.get(key).and_then(|writes| writes.highest_up_to(&applied));
+        if let Some(&index) = returned_write {
+            self.read.insert((client, tries), RevealedWrite { serial, key: key.clone(), index });
         }
-        let (_, before) = self.asked.get(&client).filter(|(latest, _)| *latest == serial)?;
-        (applied < *before).then_some(*before)
+
+        let read = self.open_reads.get(&client)?;
+        let is_stale = read.serial == serial && applied < read.must_see;
+        is_stale.then_some(read.must_see)
     }
 }
 

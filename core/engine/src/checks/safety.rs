@@ -4,8 +4,10 @@
 //! the committed entries. The cost of a check does not grow with the log. The checker is part of the world, so time
 //! travel also rewinds it.
 //!
-//! In Multi-Paxos, an entry gets a new term from each new leader. Its entries are therefore compared by index and command,
-//! and Leader Append-Only and Log Matching do not apply.
+//! In Multi-Paxos, an entry gets a new term from each new leader. Its entries are therefore compared by index and
+//! command, and Leader Append-Only and Log Matching do not apply.
+//!
+//! Log indexes and serial numbers count from 1, and their *offsets* in the checker's lists from 0.
 
 mod history;
 mod overwritten;
@@ -142,6 +144,9 @@ const KEPT_IMAGES: usize = 64;
 /// The maximum number of stored violations. The first one matters most.
 const KEPT_VIOLATIONS: usize = 32;
 
+/// The index of a request that has not taken effect.
+const NOT_APPLIED: Index = Index(0);
+
 /// The history variables.
 #[derive(PartialEq, Eq, Hash, Debug, Default)]
 pub struct Checker {
@@ -158,7 +163,7 @@ pub struct Checker {
     gaps_end: Index,
     /// For each last index of a snapshot, the digest of its first image.
     images: SortedMap<Index, u64>,
-    /// For each client in order, the index at which each serial number took effect first; 0 if nowhere.
+    /// For each client in order, the index at which each serial number took effect first, or [`NOT_APPLIED`].
     done: Vec<(ClientId, Chunked<Index>)>,
     /// Rarely changes, so copies of the world share it.
     fresh: Arc<Freshness>,
@@ -229,7 +234,7 @@ impl Checker {
         Checker { protocol, ..Checker::default() }
     }
 
-    fn terms_change(&self) -> bool {
+    fn is_paxos(&self) -> bool {
         self.protocol == Protocol::MultiPaxos
     }
 
@@ -263,41 +268,49 @@ impl Checker {
     /// Returns the content of an entry that a leader has created, even if no server has the entry any more.
     #[doc(hidden)]
     pub fn created_payload(&self, at: Position) -> Option<&Payload> {
-        let all = self.created.at(usize::try_from(at.index.0).ok()?.checked_sub(1)?)?;
-        all.iter().find(|created| created.term == at.term).map(|created| &created.payload)
+        self.created_at(at).map(|created| &created.payload)
+    }
+
+    fn created_at(&self, at: Position) -> Option<&CreatedEntry> {
+        self.created.at(offset_of(at.index.0)?)?.iter().find(|created| created.term == at.term)
     }
 
     /// Returns the index at which a client's request took effect first.
     #[doc(hidden)]
     pub fn first_applied(&self, client: ClientId, serial: u64) -> Option<Index> {
         let (_, done) = self.done.iter().find(|(other, _)| *other == client)?;
-        done.at(usize::try_from(serial).ok()?.checked_sub(1)?).copied().filter(|index| *index != Index(0))
+        done.at(offset_of(serial)?).copied().filter(|index| *index != NOT_APPLIED)
     }
 
-    /// Records the new leader of a term.
+    /// Records the new leader of a term, and checks Election Safety and Leader Completeness.
     #[doc(hidden)]
     pub fn elected(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
         match self.leaders.binary_search_by_key(&term, |(term, _)| *term) {
-            Ok(place) => {
-                let (_, first) = self.leaders[place];
+            Ok(position) => {
+                let (_, first) = self.leaders[position];
                 if first != leader {
                     self.violate(now, Conflict::TwoLeaders { term, first, second: leader });
                 }
             }
-            Err(place) => self.leaders.insert(place, (term, leader)),
+            Err(position) => self.leaders.insert(position, (term, leader)),
         }
-        match self.terms_change() {
-            true => self.check_all_commits(now, term, leader, log),
-            false => self.check_newest_commit(now, term, leader, log),
+
+        if self.is_paxos() {
+            self.check_all_commits(now, term, leader, log);
+        } else {
+            self.check_newest_commit(now, term, leader, log);
         }
+
+        // A leader has voted for itself, which no message shows.
         Arc::make_mut(&mut self.lemmas).votes(now, leader, term, leader);
+
         if self.elections.len() == KEPT_ELECTIONS {
             self.elections.remove(0);
         }
         self.elections.push(Arc::new(ElectedLeader { term, leader, log: log.clone() }));
     }
 
-    /// Checks only the newest committed entry. Log Matching extends the result to all earlier entries.
+    /// Checks only the newest entry that was committed before `term`. Log Matching extends the result to earlier ones.
     fn check_newest_commit(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
         let mut index = self.committed();
         while let Some(committed) = self.committed_at(index)
@@ -305,29 +318,33 @@ impl Checker {
         {
             index = index.previous();
         }
+
         // A leader has the entries that its snapshot replaced. The check of its state machine covers them.
-        let Some(committed) = self.committed_at(index).filter(|_| index >= log.base().index) else { return };
-        let (own, committed_in) = (committed.entry.term, committed.committed_in);
-        if log.term(index) != Some(own) {
-            let entry = Position { term: own, index };
-            self.violate(now, Conflict::LeaderLacks { leader, term, entry, committed_in });
+        if index < log.base().index {
+            return;
+        }
+
+        let Some(committed) = self.committed_at(index) else { return };
+        let entry = Position { term: committed.entry.term, index };
+        if !log.holds(entry) {
+            self.violate(now, Conflict::LeaderLacks { leader, term, entry, committed_in: committed.committed_in });
         }
     }
 
     /// Checks each committed entry after the leader's snapshot.
     fn check_all_commits(&mut self, now: Time, term: Term, leader: ServerId, log: &Log) {
-        let lacking = Index::all(log.base().index.next()..=self.committed()).find_map(|index| {
-            let CommittedEntry { entry, committed_in } = self.committed_at(index)?;
-            (*committed_in < term && lacks_command(log, index, &entry.payload))
-                .then_some((Position { term: entry.term, index }, *committed_in))
-        });
-        if let Some((entry, committed_in)) = lacking {
-            self.violate(now, Conflict::LeaderLacks { leader, term, entry, committed_in });
+        for index in Index::all(log.base().index.next()..=self.committed()) {
+            let Some(committed) = self.committed_at(index) else { continue };
+            let committed_in = committed.committed_in;
+            if committed_in < term && lacks_command(log, index, &committed.entry.payload) {
+                let entry = Position { term: committed.entry.term, index };
+                return self.violate(now, Conflict::LeaderLacks { leader, term, entry, committed_in });
+            }
         }
     }
 
     fn committed_at(&self, index: Index) -> Option<&CommittedEntry> {
-        self.committed.at(usize::try_from(index.0).ok()?.checked_sub(1)?)
+        self.committed.at(offset_of(index.0)?)
     }
 
     /// Records that a leader changed existing entries of its log.
@@ -335,23 +352,24 @@ impl Checker {
         self.violate(now, Conflict::LeaderRewrites { leader, from });
     }
 
-    /// Records that a server stored an entry.
+    /// Records that a server stored an entry after one of the term `previous`, and checks Log Matching.
     #[doc(hidden)]
     pub fn stored(&mut self, now: Time, server: ServerId, at: Position, previous: Term, payload: &Payload) {
-        let Some(place) = usize::try_from(at.index.0).ok().and_then(|n| n.checked_sub(1)) else { return };
-        while self.created.end() <= place {
+        let Some(offset) = offset_of(at.index.0) else { return };
+        while self.created.end() <= offset {
             self.created.push(EntriesAtIndex::default());
         }
+
         let is_same = |created: &&CreatedEntry| {
-            if self.terms_change() { created.payload == *payload } else { created.term == at.term }
+            if self.is_paxos() { created.payload == *payload } else { created.term == at.term }
         };
-        match self.created.at(place).and_then(|all| all.iter().find(is_same)) {
-            Some(_) if self.terms_change() => {}
+        match self.created.at(offset).and_then(|entries| entries.iter().find(is_same)) {
+            Some(_) if self.is_paxos() => {}
             Some(created) if created.previous == previous && created.payload == *payload => {}
             Some(_) => self.violate(now, Conflict::LogsDisagree { at, server }),
             None => {
-                if let Some(all) = self.created.at_mut(place) {
-                    all.add(CreatedEntry { term: at.term, previous, payload: payload.clone() });
+                if let Some(entries) = self.created.at_mut(offset) {
+                    entries.add(CreatedEntry { term: at.term, previous, payload: payload.clone() });
                 }
             }
         }
@@ -361,11 +379,12 @@ impl Checker {
     #[doc(hidden)]
     pub fn applied(&mut self, now: Time, server: ServerId, term: Term, index: Index, entry: &Entry) {
         match self.committed_at(index) {
-            Some(known)
-                if known.entry.payload == entry.payload && (known.entry.term == entry.term || self.terms_change()) => {}
-            Some(known) => {
-                let first = known.entry.term;
-                self.violate(now, Conflict::AppliedDifferently { index, server, first, second: entry.term });
+            Some(CommittedEntry { entry: first, .. }) => {
+                let is_same = first.payload == entry.payload && (first.term == entry.term || self.is_paxos());
+                if !is_same {
+                    let first = first.term;
+                    self.violate(now, Conflict::AppliedDifferently { index, server, first, second: entry.term });
+                }
             }
             // Only snapshots still contain this entry, and they were equal.
             None if index <= self.committed() => {}
@@ -379,15 +398,16 @@ impl Checker {
     /// An old leader can commit an entry after the election of a newer leader. The newer leader must have the entry,
     /// too.
     fn check_later_leaders(&mut self, now: Time, committed_in: Term, entry: Position, payload: &Payload) {
-        let lacks = |election: &&Arc<ElectedLeader>| {
-            let log = &election.log;
-            election.term > committed_in
-                && match self.terms_change() {
-                    true => lacks_command(log, entry.index, payload),
-                    false => entry.index >= log.base().index && log.term(entry.index) != Some(entry.term),
-                }
+        let lacks_entry = |log: &Log| {
+            if self.is_paxos() {
+                lacks_command(log, entry.index, payload)
+            } else {
+                entry.index >= log.base().index && !log.holds(entry)
+            }
         };
-        if let Some(election) = self.elections.iter().find(lacks) {
+
+        let lacking = self.elections.iter().find(|election| election.term > committed_in && lacks_entry(&election.log));
+        if let Some(election) = lacking {
             let conflict = Conflict::LeaderLacks { leader: election.leader, term: election.term, entry, committed_in };
             self.violate(now, conflict);
         }
@@ -396,53 +416,70 @@ impl Checker {
     /// Records that a server applied a request as new, and not as a retry.
     pub(crate) fn done(&mut self, now: Time, server: ServerId, index: Index, request: &Request) {
         let Some(client) = request.client else { return };
-        let Some(place) = usize::try_from(request.serial).ok().and_then(|serial| serial.checked_sub(1)) else { return };
-        let known = self.done.binary_search_by_key(&client, |(client, _)| *client);
-        let of_client = known.unwrap_or_else(|place| {
-            self.done.insert(place, (client, Chunked::default()));
-            place
-        });
-        let (_, done) = &mut self.done[of_client];
-        while done.len() <= place {
-            done.push(Index(0));
+        let Some(offset) = offset_of(request.serial) else { return };
+        let first = self.record_first_application(client, offset, index);
+        if first == index || request.operation.is_read() {
+            return;
         }
-        let first = done.at(place).copied().filter(|first| *first != Index(0));
-        if first.is_none()
-            && let Some(first) = done.at_mut(place)
+
+        // All servers apply the same entries, and one request stands for the client's others.
+        let is_reported = self
+            .violations
+            .iter()
+            .any(|violation| matches!(violation.clash, Conflict::DoneTwice { client: other, .. } if other == client));
+        if !is_reported {
+            self.violate(now, Conflict::DoneTwice { client, serial: request.serial, server, first, second: index });
+        }
+    }
+
+    /// Returns the index at which a client's request took effect first. If there is none yet, it becomes `index`.
+    fn record_first_application(&mut self, client: ClientId, offset: usize, index: Index) -> Index {
+        let position = match self.done.binary_search_by_key(&client, |(client, _)| *client) {
+            Ok(position) => position,
+            Err(position) => {
+                self.done.insert(position, (client, Chunked::default()));
+                position
+            }
+        };
+        let (_, first_indexes) = &mut self.done[position];
+        while first_indexes.len() <= offset {
+            first_indexes.push(NOT_APPLIED);
+        }
+
+        // Reading comes first, because `at_mut` copies a chunk that is shared with a copy of the world.
+        if let Some(&first) = first_indexes.at(offset)
+            && first != NOT_APPLIED
         {
+            return first;
+        }
+        if let Some(first) = first_indexes.at_mut(offset) {
             *first = index;
         }
-        if let Some(first) = first.filter(|first| *first != index && !request.operation.is_read()) {
-            let (serial, second) = (request.serial, index);
-            // All servers apply the same entries, and one request stands for the client's others.
-            let known =
-                |conflict: &Conflict| matches!(conflict, Conflict::DoneTwice { client: other, .. } if *other == client);
-            if !self.violations.iter().any(|violation| known(&violation.clash)) {
-                self.violate(now, Conflict::DoneTwice { client, serial, server, first, second });
-            }
-        }
+        index
     }
 
     /// Returns the requests on the disks at the start of the scenario, in the order of the log.
     pub(crate) fn given(&self) -> impl Iterator<Item = Request> {
-        let all = self.created.iter().flat_map(EntriesAtIndex::iter).filter_map(|created| match &created.payload {
+        let entries = self.created.iter().flat_map(EntriesAtIndex::iter);
+        let requests = entries.filter_map(|created| match &created.payload {
             Payload::Command(command) => Request::decode(command),
             _ => None,
         });
-        all.filter(|request| request.client.is_none())
+        requests.filter(|request| request.client.is_none())
     }
 
     /// Records a server's snapshot with the digest of its image.
     pub(crate) fn imaged(&mut self, now: Time, server: ServerId, last: Position, image: u64) {
         let first = *self.images.get_or_insert_with(last.index, || image);
         let is_committed = match self.committed_at(last.index) {
-            Some(committed) => committed.entry.term == last.term || self.terms_change(),
+            Some(committed) => committed.entry.term == last.term || self.is_paxos(),
             // A delayed snapshot can end in a gap. Its last entry was checked when its sender stored it.
             None => last.index < self.gaps_end,
         };
         if first != image || !is_committed {
             self.violate(now, Conflict::StatesDiffer { index: last.index, server });
         }
+
         if self.images.len() > KEPT_IMAGES {
             self.images.pop_first();
         }
@@ -489,12 +526,12 @@ impl Checker {
     /// content.
     #[doc(hidden)]
     pub fn begin_after(&mut self, last: Index) {
-        let place = usize::try_from(last.0).unwrap_or(usize::MAX);
+        let offset = usize::try_from(last.0).unwrap_or(usize::MAX);
         if self.committed.end() == 0 {
-            self.committed = History::starting_at(place);
+            self.committed = History::starting_at(offset);
         }
         if self.created.end() == 0 {
-            self.created = History::starting_at(place);
+            self.created = History::starting_at(offset);
         }
     }
 
@@ -511,7 +548,7 @@ impl Checker {
     }
 
     fn forget_range(&mut self, range: Range<Index>) {
-        let offset = |index: Index| usize::try_from(index.0).unwrap_or(0).saturating_sub(1);
+        let offset = |index: Index| offset_of(index.0).unwrap_or(0);
         self.created.forget(offset(range.start)..offset(range.end));
         self.committed.forget(offset(range.start)..offset(range.end));
     }
@@ -522,10 +559,15 @@ impl Checker {
     }
 
     fn violate(&mut self, at: Time, clash: Conflict) {
-        if self.violations.len() < KEPT_VIOLATIONS && !self.violations.iter().any(|v| v.clash == clash) {
+        if self.violations.len() < KEPT_VIOLATIONS && !self.violations.iter().any(|known| known.clash == clash) {
             self.violations.push(Violation { at, clash });
         }
     }
+}
+
+/// Returns the offset of a log index or a serial number.
+fn offset_of(number: u64) -> Option<usize> {
+    usize::try_from(number).ok()?.checked_sub(1)
 }
 
 /// Returns true if a log has another command at an index after its snapshot, or none.

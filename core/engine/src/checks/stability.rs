@@ -44,23 +44,37 @@ impl World {
         if others.is_empty() || self.settings.network() == Network::Manual {
             return None;
         }
-        let timeout = self.patience_of(*first);
-        let is_lasting = |since: Time| {
-            self.now.since(since.max(self.progress.disturbed)).0 >= timeout.end.0.saturating_mul(TIMEOUTS)
-        };
-        let elects_nobody = || self.progress.leaderless.is_some_and(is_lasting) && self.are_timers_current(&voters);
+
+        let timeout = self.true_election_timeout(*first);
+        let min_duration = Time(timeout.end.0.saturating_mul(TIMEOUTS));
+
         let electable: Vec<_> = voters.iter().filter(|id| self.gets_votes_in_time(**id, &voters)).collect();
-        if electable.is_empty() {
-            return if elects_nobody() { self.slow_network(&voters) } else { None };
-        }
-        if timeout.end <= timeout.start + Time(1) && others.iter().all(|id| self.patience_of(*id) == timeout) {
+        let Some((first_electable, other_electable)) = electable.split_first() else {
+            return if self.elects_nobody(&voters, min_duration) { self.slow_network(&voters) } else { None };
+        };
+
+        let is_fixed = timeout.end <= timeout.start + Time::micros(1);
+        if is_fixed && others.iter().all(|id| self.true_election_timeout(*id) == timeout) {
             // Without a connected majority, other timeouts would elect nobody either.
-            let splits_votes = elects_nobody() && self.connected_majority().is_some();
+            let splits_votes = self.elects_nobody(&voters, min_duration) && self.connected_majority().is_some();
             return splits_votes.then_some(Unstable::EqualTimeouts(timeout.start));
         }
+
         // One server that could stay leader makes the cluster stable.
-        let causes: Option<Vec<_>> = electable.iter().map(|id| self.slow_heartbeat(**id, &voters)).collect();
-        causes?.into_iter().next().filter(|_| is_lasting(Time::ZERO))
+        let cause = self.slow_heartbeat(**first_electable, &voters)?;
+        if other_electable.iter().any(|id| self.slow_heartbeat(**id, &voters).is_none()) {
+            return None;
+        }
+        let is_undisturbed = self.now.since(self.progress.disturbed) >= min_duration;
+        is_undisturbed.then_some(cause)
+    }
+
+    /// Returns true if there has been no leader and no action for `min_duration`, and the timers have the present
+    /// settings.
+    fn elects_nobody(&self, voters: &[ServerId], min_duration: Time) -> bool {
+        let Some(leaderless_since) = self.progress.leaderless else { return false };
+        let duration = self.now.since(leaderless_since.max(self.progress.disturbed));
+        duration >= min_duration && self.are_timers_current(voters)
     }
 
     /// Returns true if all running election timers have the present settings. A timer keeps the length that it got.
@@ -69,17 +83,20 @@ impl World {
         running.filter_map(Server::election_timer).all(|(since, _)| since >= self.progress.disturbed)
     }
 
-    /// Returns the election timeout of a server in true time.
-    fn patience_of(&self, id: ServerId) -> Range<Time> {
-        let (set, pace) = (self.settings.election_timeout(id), self.server(id).map_or(Pace::TRUE, Server::pace));
-        pace.lasts(set.start)..pace.lasts(set.end)
+    /// Returns the election timeout of a server in true time, which differs if its clock runs fast or slow.
+    fn true_election_timeout(&self, id: ServerId) -> Range<Time> {
+        let configured = self.settings.election_timeout(id);
+        let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
+        pace.lasts(configured.start)..pace.lasts(configured.end)
     }
 
     /// Returns true if the votes of a majority can reach a candidate before its next timeout.
     fn gets_votes_in_time(&self, candidate: ServerId, voters: &[ServerId]) -> bool {
-        let timeout = self.patience_of(candidate).end;
-        let trip = |id| self.settings.latency(candidate, id).start + self.settings.latency(id, candidate).start;
-        voters.iter().filter(|id| **id == candidate || trip(**id) < timeout).count() > voters.len() / 2
+        let timeout = self.true_election_timeout(candidate).end;
+        let fastest_round_trip =
+            |id| self.settings.latency(candidate, id).start + self.settings.latency(id, candidate).start;
+        let votes = voters.iter().filter(|id| **id == candidate || fastest_round_trip(**id) < timeout).count();
+        votes > voters.len() / 2
     }
 
     /// Returns the cause with ranges that cover all voters and their links, because its sentence speaks of all of them.
@@ -87,17 +104,21 @@ impl World {
         let cover = |a: Range<Time>, b: Range<Time>| a.start.min(b.start)..a.end.max(b.end);
         let links = voters.iter().flat_map(|from| voters.iter().map(move |to| (*from, *to)));
         let latencies = links.filter(|(from, to)| from != to).map(|(from, to)| self.settings.latency(from, to));
-        let timeouts = voters.iter().map(|id| self.patience_of(*id));
+        let timeouts = voters.iter().map(|id| self.true_election_timeout(*id));
         Some(Unstable::SlowNetwork { latency: latencies.reduce(cover)?, timeout: timeouts.reduce(cover)? })
     }
 
     /// Returns the cause if a follower of this leader can time out between two of its messages.
     fn slow_heartbeat(&self, leader: ServerId, voters: &[ServerId]) -> Option<Unstable> {
-        // Entries of a steady load reset the election timers, too.
-        let load = 1_000_000_u64.checked_div(self.settings.all().load.into()).map_or(Time(u64::MAX), Time);
         let heartbeat = self.settings.heartbeat(leader);
-        let mut timeouts = voters.iter().filter(|id| **id != leader).map(|id| self.patience_of(*id));
-        let timeout = timeouts.find(|timeout| timeout.start <= heartbeat.min(load))?;
+        // Entries of a steady load reset the election timers, too.
+        let longest_silence = match u64::from(self.settings.all().load) {
+            0 => heartbeat,
+            writes_per_second => heartbeat.min(Time(Time::seconds(1).0 / writes_per_second)),
+        };
+
+        let mut timeouts = voters.iter().filter(|id| **id != leader).map(|id| self.true_election_timeout(*id));
+        let timeout = timeouts.find(|timeout| timeout.start <= longest_silence)?;
         Some(Unstable::SlowHeartbeat { heartbeat, timeout })
     }
 }

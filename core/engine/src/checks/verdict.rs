@@ -25,21 +25,25 @@ pub struct Unexpected {
 impl Run {
     /// Returns the violated safety properties that no line of the scenario expects, each once.
     pub fn unexpected_violations(&self) -> Vec<Unexpected> {
-        let (scenario, world) = (self.scenario(), self.world());
-        let mut all: Vec<Unexpected> = Vec::new();
+        let scenario = self.scenario();
+        let world = self.world();
+
+        let mut unexpected: Vec<Unexpected> = Vec::new();
         for violation in world.checker().violations() {
             let property = violation.property();
-            if !scenario.expects_violation(property) && !all.iter().any(|known| known.property == property) {
-                all.push(Unexpected { property, at: violation.at, facts: conflict(&violation.clash).into() });
+            if !scenario.expects_violation(property) && !unexpected.iter().any(|known| known.property == property) {
+                unexpected.push(Unexpected { property, at: violation.at, facts: conflict(&violation.clash).into() });
             }
         }
-        if !scenario.expects_violation(SafetyProperty::Linearizability)
+
+        // The checker does not watch linearizability, which needs a search through the whole history.
+        let property = SafetyProperty::Linearizability;
+        if !scenario.expects_violation(property)
             && let order @ linearizability::Verdict::Broken(_) = world.linearize()
         {
-            let (property, facts) = (SafetyProperty::Linearizability, format!("{order}."));
-            all.push(Unexpected { property, at: world.now(), facts });
+            unexpected.push(Unexpected { property, at: world.now(), facts: format!("{order}.") });
         }
-        all
+        unexpected
     }
 }
 

@@ -61,6 +61,7 @@ impl<T: Clone> History<T> {
         self.latest.push(item);
     }
 
+    /// Removes the items in a range of offsets. A part with items on both sides of the range becomes two.
     pub(super) fn forget(&mut self, range: Range<usize>) {
         let mut kept = Vec::new();
         for mut part in core::mem::take(&mut self.earlier) {
@@ -69,6 +70,7 @@ impl<T: Clone> History<T> {
                 kept.push(part);
             }
         }
+
         kept.extend(split_around(&mut self.latest, &range));
         self.earlier = kept;
     }
@@ -76,10 +78,12 @@ impl<T: Clone> History<T> {
 
 /// Leaves the items after a range in `part`, and returns those before it.
 fn split_around<T: Clone>(part: &mut Chunked<T>, range: &Range<usize>) -> Option<Chunked<T>> {
-    let mut before = None;
-    if part.start() < range.start {
-        before.insert(part.clone()).truncate(range.start);
-    }
+    let before = (part.start() < range.start).then(|| {
+        let mut before = part.clone();
+        before.truncate(range.start);
+        before
+    });
+
     part.forget(range.end);
     before
 }

@@ -20,6 +20,7 @@ impl Checker {
             self.log_ends.push(LogEnds { server, present: last, before_overwrite: Position::default() });
             return;
         };
+
         if first <= ends.present.index {
             ends.before_overwrite = ends.present;
         }
@@ -31,10 +32,10 @@ impl Checker {
     pub fn overwritten_log(&self, server: ServerId) -> impl Iterator<Item = (Position, &Payload)> {
         let ends = self.log_ends.iter().find(|ends| ends.server == server);
         let mut next = ends.map(|ends| ends.before_overwrite).unwrap_or_default();
+
         core::iter::from_fn(move || {
             let at = next;
-            let all = self.created.at(usize::try_from(at.index.0).ok()?.checked_sub(1)?)?;
-            let created = all.iter().find(|created| created.term == at.term)?;
+            let created = self.created_at(at)?;
             next = Position { term: created.previous, index: at.index.previous() };
             Some((at, &created.payload))
         })
