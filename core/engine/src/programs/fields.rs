@@ -62,24 +62,39 @@ impl ProgramFields {
     pub fn update(&mut self, now: Time, answer: &ExtendedAnswer) {
         let mut has_changes = false;
         for (name, value) in &answer.fields {
-            let known = self.fields.iter().position(|field| field.name == *name);
-            let previous = known.map(|index| self.fields[index].value.clone());
-            if previous.as_ref() == Some(value) || known.is_none() && self.fields.len() == MAX_FIELDS {
-                continue;
+            let index = self.fields.iter().position(|field| field.name == *name);
+            let previous = match index {
+                Some(index) if self.fields[index].value == *value => continue,
+                Some(index) => Some(self.fields[index].value.clone()),
+                None if self.fields.len() == MAX_FIELDS => continue,
+                None => None,
+            };
+
+            // The marks of an earlier step stay until the first change.
+            if !has_changes {
+                has_changes = true;
+                for field in &mut self.fields {
+                    field.is_new = false;
+                }
             }
-            if !core::mem::replace(&mut has_changes, true) {
-                self.fields.iter_mut().for_each(|field| field.is_new = false);
-            }
-            let source = answer.sources.iter().find(|(of, _)| of == name).map(|(_, place)| place.clone());
+
+            let source = answer.sources.iter().find(|(variable, _)| variable == name).map(|(_, source)| source.clone());
+            // A variable's first value is not marked as a change.
             let is_new = previous.is_some();
             let field = ProgramField { name: name.clone(), value: value.clone(), previous, since: now, source, is_new };
-            if let Some(index) = known {
-                self.fields[index] = field;
-                continue;
+            match index {
+                Some(index) => self.fields[index] = field,
+                None => self.add(field),
             }
-            let before = self.before_crash.iter().find(|before| before.name == *name && before.value != *value);
-            self.lost.extend(before.map(|before| LostValue { before: before.clone(), after: value.clone() }));
-            self.fields.push(field);
         }
+    }
+
+    /// Adds a variable with its first value, and records a loss if it had another value before the crash.
+    fn add(&mut self, field: ProgramField) {
+        let lost = self.before_crash.iter().find(|before| before.name == field.name && before.value != field.value);
+        if let Some(before) = lost {
+            self.lost.push(LostValue { before: before.clone(), after: field.value.clone() });
+        }
+        self.fields.push(field);
     }
 }

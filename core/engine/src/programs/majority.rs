@@ -1,8 +1,8 @@
 //! Checks that need the reports of all voters.
 //!
-//! A server votes only for a candidate with an up-to-date log (§5.4.1), a leader has the votes of a majority (§5.2), and
-//! a server applies an entry only after the entry is committed (§5.3, §5.4.2). These checks find a mistake at its first
-//! step, long before two servers apply different commands.
+//! A server votes only for a candidate with an up-to-date log (§5.4.1), a leader has the votes of a majority (§5.2),
+//! and a server applies an entry only after the entry is committed (§5.3, §5.4.2). These checks find a mistake at its
+//! first step, long before two servers apply different commands.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::vec::Vec;
@@ -25,11 +25,11 @@ pub(crate) struct Majority {
     /// The voters of each candidate.
     votes: BTreeMap<(Term, ServerId), BTreeSet<ServerId>>,
     /// The terms with a checked leader.
-    led: BTreeSet<Term>,
+    checked_terms: BTreeSet<Term>,
     /// The servers that stored an entry.
     copies: BTreeMap<(Index, Term), BTreeSet<ServerId>>,
     /// The servers that stored an entry while they were in its term.
-    counted: BTreeMap<(Index, Term), BTreeSet<ServerId>>,
+    copies_in_term: BTreeMap<(Index, Term), BTreeSet<ServerId>>,
     /// The entries that are committed, or that a crash may have erased before.
     committed: BTreeSet<(Index, Term)>,
 }
@@ -44,7 +44,7 @@ impl Majority {
         self.voters.clear();
     }
 
-    fn need(&self) -> usize {
+    fn quorum_size(&self) -> usize {
         self.voters.len() / 2 + 1
     }
 
@@ -55,46 +55,85 @@ impl Majority {
     /// Checks a report. `state` is the state of the server with this report.
     pub(crate) fn report(&mut self, server: ServerId, report: &Report, state: &Report) -> Result<(), Problem> {
         let Some(term) = state.term else { return Ok(()) };
-        self.forget(server, term);
+        self.forget_later_votes(server, term);
+
         if let Some(log) = &state.log {
             self.log_reporters.insert(server);
-            self.store(server, term, log);
+            if self.voters.contains(&server) {
+                self.count_copies(server, log);
+                self.count_commits(server, term, log);
+            }
+
             // A program with threads can build a vote request late, after it has won and appended entries.
-            if let Some((known, end)) = self.candidates.get_mut(&(term, server)).zip(log.end()) {
-                *known = end.max(*known);
+            if let Some(known_end) = self.candidates.get_mut(&(term, server))
+                && let Some(end) = log.end()
+            {
+                *known_end = end.max(*known_end);
             }
         }
+
         if let Some(vote) = report.vote {
             self.vote_reporters.insert(server);
-            vote.map_or(Ok(()), |to| self.vote(server, term, to, state))?;
-        }
-        let is_leader = state.role == Some(RoleName::Leader);
-        if is_leader && self.voters.len() > 1 && self.are_all_voters_in(&self.vote_reporters) && self.led.insert(term) {
-            let votes = self.votes.get(&(term, server)).map_or(0, BTreeSet::len);
-            if votes < self.need() {
-                return Err(Problem::NotElected { server, term, votes, need: self.need() });
+            if let Some(candidate) = vote {
+                self.check_vote(server, term, candidate, state)?;
             }
+        }
+
+        if state.role == Some(RoleName::Leader) {
+            self.check_leader(server, term)?;
         }
         Ok(())
     }
 
-    /// Forgets the votes of a server in later terms. They were not on its disk when it crashed, so nobody received them.
-    fn forget(&mut self, server: ServerId, term: Term) {
-        let later = (term.next(), ServerId(0))..;
-        self.votes.range_mut(later.clone()).for_each(|(_, voters)| _ = voters.remove(&server));
-        let lost: Vec<(Term, ServerId)> = self.candidates.range(later).map(|(candidacy, _)| *candidacy).collect();
-        lost.iter().filter(|(_, candidate)| *candidate == server).for_each(|lost| _ = self.candidates.remove(lost));
-    }
-
-    fn vote(&mut self, server: ServerId, term: Term, to: ServerId, state: &Report) -> Result<(), Problem> {
-        let end = state.log.as_ref().and_then(Terms::end);
-        if let Some(end) = end.filter(|_| to == server) {
-            self.candidates.entry((term, server)).or_insert(end);
-        }
-        // After a restart, a server reports its old vote again. Its log can have grown since then.
-        if !self.votes.entry((term, to)).or_default().insert(server) {
+    /// Checks, once per term, that the leader has the votes of a majority.
+    fn check_leader(&mut self, server: ServerId, term: Term) -> Result<(), Problem> {
+        if self.voters.len() <= 1 || !self.are_all_voters_in(&self.vote_reporters) {
             return Ok(());
         }
+        let is_first_check = self.checked_terms.insert(term);
+        if !is_first_check {
+            return Ok(());
+        }
+
+        let votes = self.votes.get(&(term, server)).map_or(0, BTreeSet::len);
+        let need = self.quorum_size();
+        if votes < need {
+            return Err(Problem::NotElected { server, term, votes, need });
+        }
+        Ok(())
+    }
+
+    /// Forgets a server's votes and candidacies in later terms. They were not on its disk when it crashed, so nobody
+    /// received them.
+    fn forget_later_votes(&mut self, server: ServerId, term: Term) {
+        let later = (term.next(), ServerId(0))..;
+        for (_, voters) in self.votes.range_mut(later.clone()) {
+            voters.remove(&server);
+        }
+
+        let candidacies: Vec<(Term, ServerId)> = self.candidates.range(later).map(|(key, _)| *key).collect();
+        for (term, candidate) in candidacies {
+            if candidate == server {
+                self.candidates.remove(&(term, candidate));
+            }
+        }
+    }
+
+    /// Records a vote, and checks that the candidate's log is at least as up to date as the voter's.
+    fn check_vote(&mut self, server: ServerId, term: Term, to: ServerId, state: &Report) -> Result<(), Problem> {
+        let end = state.log.as_ref().and_then(Terms::end);
+        if to == server
+            && let Some(end) = end
+        {
+            self.candidates.entry((term, server)).or_insert(end);
+        }
+
+        // After a restart, a server reports its old vote again. Its log can have grown since then.
+        let is_new = self.votes.entry((term, to)).or_default().insert(server);
+        if !is_new {
+            return Ok(());
+        }
+
         match (end, self.candidates.get(&(term, to))) {
             (Some(ours), Some(theirs)) if ours > *theirs => {
                 Err(Problem::VoteForOldLog { server, term, candidate: to, ours, theirs: *theirs })
@@ -103,43 +142,56 @@ impl Majority {
         }
     }
 
-    /// Counts the copies of the entries in a log.
-    fn store(&mut self, server: ServerId, term: Term, log: &Terms) {
-        if !self.voters.contains(&server) {
-            return;
-        }
-        // If a server has an entry, it also has all entries before it (§5.3). So the rest was counted before.
-        for (place, of) in log.terms.iter().enumerate().rev() {
-            let index = Index(log.first.0 + place as u64);
-            if !self.copies.entry((index, *of)).or_default().insert(server) {
+    /// Records that a voter stores the entries of this log.
+    fn count_copies(&mut self, server: ServerId, log: &Terms) {
+        for entry in newest_first(log.first, &log.terms) {
+            let is_new = self.copies.entry(entry).or_default().insert(server);
+            // If a server has an entry, it also has all entries before it (§5.3). So the rest was counted before.
+            if !is_new {
                 break;
             }
         }
-        for (place, of) in log.terms.iter().enumerate().rev().take_while(|(_, of)| **of == term) {
-            let index = Index(log.first.0 + place as u64);
-            let counted = self.counted.entry((index, *of)).or_default();
-            if !counted.insert(server) {
+    }
+
+    /// Counts a voter's entries of its current term, which are committed once a majority has them (§5.4.2).
+    fn count_commits(&mut self, server: ServerId, current_term: Term, log: &Terms) {
+        for (index, term) in newest_first(log.first, &log.terms).take_while(|(_, term)| *term == current_term) {
+            let servers = self.copies_in_term.entry((index, term)).or_default();
+            let is_new = servers.insert(server);
+            if !is_new {
                 break;
             }
-            if counted.len() == self.voters.len() / 2 + 1 {
-                // A committed entry commits all entries before it.
-                for (before, of) in log.terms[..=place].iter().enumerate().rev() {
-                    if !self.committed.insert((Index(log.first.0 + before as u64), *of)) {
-                        break;
-                    }
-                }
+            if servers.len() == self.quorum_size() {
+                self.commit_up_to(index, log);
+            }
+        }
+    }
+
+    /// Marks an entry of a log as committed, and with it all entries before it.
+    fn commit_up_to(&mut self, index: Index, log: &Terms) {
+        let offset = (index.0 - log.first.0) as usize;
+        for entry in newest_first(log.first, &log.terms[..=offset]) {
+            let is_new = self.committed.insert(entry);
+            if !is_new {
+                break;
             }
         }
     }
 
     /// Checks that an entry is committed before a server applies it.
     pub(crate) fn apply(&self, server: ServerId, state: &Report, index: Index) -> Result<(), Problem> {
-        let term = state.log.as_ref().and_then(|log| log.term(index));
-        let Some(term) = term.filter(|_| self.are_all_voters_in(&self.log_reporters)) else { return Ok(()) };
-        if self.committed.contains(&(index, term)) {
+        let Some(term) = state.log.as_ref().and_then(|log| log.term(index)) else { return Ok(()) };
+        let knows_all_logs = self.are_all_voters_in(&self.log_reporters);
+        if !knows_all_logs || self.committed.contains(&(index, term)) {
             return Ok(());
         }
+
         let copies = self.copies.get(&(index, term)).map_or(0, BTreeSet::len);
-        Err(Problem::NotCommitted { server, index, term, copies, need: self.need(), cause: None })
+        Err(Problem::NotCommitted { server, index, term, copies, need: self.quorum_size(), cause: None })
     }
+}
+
+/// Returns the entries of a log that starts at `first`, from its end backwards.
+fn newest_first(first: Index, terms: &[Term]) -> impl Iterator<Item = (Index, Term)> {
+    terms.iter().enumerate().rev().map(move |(offset, term)| (Index(first.0 + offset as u64), *term))
 }

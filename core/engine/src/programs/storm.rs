@@ -14,10 +14,10 @@ use raft_sim_scenario::programs::contract::{Input, quoted_kind};
 const SPAN: Time = Time::seconds(1);
 
 /// The most repetitions in this time, if no client sends a request.
-const MOST: usize = 2_000;
+const MAX_REPETITIONS: usize = 2_000;
 
 /// The additional repetitions for each request of a client.
-const FOR_A_REQUEST: usize = 50;
+const REPETITIONS_PER_REQUEST: usize = 50;
 
 /// An action that a server repeats.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -47,9 +47,10 @@ impl Storms {
         if now.since(self.since) >= SPAN {
             *self = Storms { since: now, ..Storms::default() };
         }
+
         let count = self.counts.entry((server, action)).or_default();
         *count += 1;
-        *count > MOST + FOR_A_REQUEST * self.requests
+        *count > MAX_REPETITIONS + REPETITIONS_PER_REQUEST * self.requests
     }
 }
 
@@ -80,11 +81,11 @@ impl fmt::Display for Storm {
         match action {
             Repeated::Messages(to) => write!(
                 f,
-                "{server} sends messages to {to} again and again: more than {MOST} within {SPAN} of simulated time. The last one is {message}, and follows {input}."
+                "{server} sends messages to {to} again and again: more than {MAX_REPETITIONS} within {SPAN} of simulated time. The last one is {message}, and follows {input}."
             ),
             Repeated::Timer(timer) => write!(
                 f,
-                "The timer \"{timer}\" of {server} expires again and again: more than {MOST} times within {SPAN} of simulated time. The field \"ms\" of \"set_timer\" is in milliseconds."
+                "The timer \"{timer}\" of {server} expires again and again: more than {MAX_REPETITIONS} times within {SPAN} of simulated time. The field \"ms\" of \"set_timer\" is in milliseconds."
             ),
         }
     }

@@ -5,9 +5,11 @@ use raft_core::ServerId;
 use crate::world::World;
 
 impl World {
-    /// Returns the place of a program's oldest unfinished write among all writes since its start, from 0.
+    /// Returns the index of a program's oldest unfinished write among all writes since its start, from 0.
     #[doc(hidden)]
     pub fn first_unfinished_write(&self, id: ServerId) -> Option<usize> {
-        usize::try_from(self.program(id)?.writes.front()?.token.0 - 1).ok()
+        let oldest = self.program(id)?.writes.front()?;
+        // Tokens count from 1.
+        usize::try_from(oldest.token.0 - 1).ok()
     }
 }
