@@ -59,45 +59,30 @@ impl Store {
     /// Encodes the store. Equal stores give equal bytes.
     pub fn image(&self) -> Image {
         let mut bytes = Vec::from([if self.limits.is_empty() { VERSION } else { WITH_LIMITS }]);
+
         put_number(&mut bytes, self.values.len() as u64);
         for (key, value) in self.values.iter() {
             put_text(&mut bytes, key);
             put_text(&mut bytes, value);
         }
+
         put_number(&mut bytes, self.sessions.len() as u64);
         for (client, session) in self.sessions.iter() {
             put_number(&mut bytes, client.0.into());
             put_number(&mut bytes, session.serial);
-            let (tag, value) = match session.answer.as_ref().map(|answer| &answer.outcome) {
-                Some(Outcome::Done) => (DONE, None),
-                Some(Outcome::Value(None)) => (VALUE_NONE, None),
-                Some(Outcome::Value(Some(value))) => (VALUE_SOME, Some(value)),
-                Some(Outcome::Mismatch(None)) => (MISMATCH_NONE, None),
-                Some(Outcome::Mismatch(Some(value))) => (MISMATCH_SOME, Some(value)),
-                Some(Outcome::Expired) | None => (EXPIRED, None),
-                Some(Outcome::Token(_)) => (TOKEN, None),
-                Some(Outcome::OldToken) => (OLD_TOKEN, None),
-            };
-            bytes.push(tag);
-            if let Some(value) = value {
-                put_text(&mut bytes, value);
-            }
-            if let Some(Answered { outcome: Outcome::Token(token), .. }) = &session.answer {
-                put_number(&mut bytes, token.0);
-            }
-            if let Some(answer) = &session.answer {
-                put_number(&mut bytes, answer.used.0);
-            }
+            put_answer(&mut bytes, session.answer.as_ref());
         }
+
         if !self.limits.is_empty() {
             put_number(&mut bytes, self.limits.len() as u64);
-        }
-        for (key, Limit { ttl, token, written }) in self.limits.iter() {
-            put_text(&mut bytes, key);
-            for n in [ttl.0, token.0, written.0] {
-                put_number(&mut bytes, n);
+            for (key, Limit { ttl, token, written }) in self.limits.iter() {
+                put_text(&mut bytes, key);
+                for number in [ttl.0, token.0, written.0] {
+                    put_number(&mut bytes, number);
+                }
             }
         }
+
         Image::from(&bytes[..])
     }
 
@@ -108,21 +93,25 @@ impl Store {
             Some((version @ (&VERSION | &WITH_LIMITS), rest)) => (*version, rest),
             Some((version, _)) => return Err(ImageError::Version(*version)),
         };
+
         let mut values = SortedMap::new();
-        let mut sessions = SortedMap::new();
-        let mut limits = SortedMap::new();
         for _ in 0..take_number(&mut rest)? {
             let key = take_text(&mut rest)?;
             let value = take_text(&mut rest)?;
             add(&mut values, key, value)?;
         }
+
+        let mut sessions = SortedMap::new();
         for _ in 0..take_number(&mut rest)? {
             let client = u32::try_from(take_number(&mut rest)?).map_err(|_| ImageError::Content)?;
             let session = Session { serial: take_number(&mut rest)?, answer: take_answer(&mut rest)? };
             add(&mut sessions, ClientId(client), session)?;
         }
+
+        let mut limits = SortedMap::new();
         if version == WITH_LIMITS {
             let count = take_number(&mut rest)?;
+            // A store without such keys has version 1.
             if count == 0 {
                 return Err(ImageError::Content);
             }
@@ -133,6 +122,7 @@ impl Store {
                 add(&mut limits, key, limit)?;
             }
         }
+
         match rest {
             [] => Ok(Store { values: Arc::new(values), sessions: Arc::new(sessions), limits: Arc::new(limits) }),
             _ => Err(ImageError::Longer(rest.len())),
@@ -149,9 +139,32 @@ fn add<K: Ord, V>(map: &mut SortedMap<K, V>, key: K, value: V) -> Result<(), Ima
     Ok(())
 }
 
+/// Adds a session's last answer: its tag, its value or token if it has one, and the index of its last use.
+fn put_answer(bytes: &mut Vec<u8>, answer: Option<&Answered>) {
+    let Some(Answered { outcome, used }) = answer else { return bytes.push(EXPIRED) };
+
+    bytes.push(match outcome {
+        Outcome::Done => DONE,
+        Outcome::Value(None) => VALUE_NONE,
+        Outcome::Value(Some(_)) => VALUE_SOME,
+        Outcome::Mismatch(None) => MISMATCH_NONE,
+        Outcome::Mismatch(Some(_)) => MISMATCH_SOME,
+        Outcome::Expired => EXPIRED,
+        Outcome::Token(_) => TOKEN,
+        Outcome::OldToken => OLD_TOKEN,
+    });
+    match outcome {
+        Outcome::Value(Some(value)) | Outcome::Mismatch(Some(value)) => put_text(bytes, value),
+        Outcome::Token(token) => put_number(bytes, token.0),
+        _ => {}
+    }
+    put_number(bytes, used.0);
+}
+
 fn take_answer(rest: &mut &[u8]) -> Result<Option<Answered>, ImageError> {
     let (tag, after) = rest.split_first().ok_or(ImageError::Cut)?;
     *rest = after;
+
     let outcome = match *tag {
         DONE => Outcome::Done,
         VALUE_NONE => Outcome::Value(None),
@@ -166,7 +179,7 @@ fn take_answer(rest: &mut &[u8]) -> Result<Option<Answered>, ImageError> {
     Ok(Some(Answered { outcome, used: Index(take_number(rest)?) }))
 }
 
-/// Adds a number with seven bits per byte, the lowest bits first.
+/// Adds a number with seven bits per byte, the lowest bits first. The top bit of a byte says that another follows.
 fn put_number(bytes: &mut Vec<u8>, mut n: u64) {
     while n > 0x7f {
         bytes.push(n as u8 | 0x80);
@@ -181,6 +194,7 @@ fn take_number(rest: &mut &[u8]) -> Result<u64, ImageError> {
         let (byte, after) = rest.split_first().ok_or(ImageError::Cut)?;
         *rest = after;
         n |= u64::from(byte & 0x7f) << shift;
+
         if byte & 0x80 == 0 {
             // The encoder never writes a last byte of zero or a number that is too large.
             let is_shortest = *byte > 0 || shift == 0;

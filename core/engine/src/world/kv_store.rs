@@ -1,11 +1,12 @@
 //! The replicated state machine: a small key-value store with client sessions (§8, thesis §6.3).
 
-use alloc::string::{String, ToString};
+mod encoding;
+
+use alloc::string::String;
 use alloc::sync::Arc;
-use alloc::vec::Vec;
 
 use raft_core::compact::SortedMap;
-use raft_core::{Command, Entry, Index, Payload, Time};
+use raft_core::{Entry, Index, Payload, Time};
 
 pub use raft_sim_scenario::operation::{ClientId, Operation, Outcome, Sessions, Token};
 
@@ -85,6 +86,7 @@ impl Store {
             self.update_session(index, request, recognised.outcome.clone());
             return recognised;
         }
+
         let outcome = self.execute(index, &request.operation);
         self.update_session(index, request, outcome.clone());
         Applied { outcome, done: true }
@@ -94,6 +96,7 @@ impl Store {
         if !self.allows(operation) {
             return Outcome::OldToken;
         }
+
         let key = operation.key();
         let current = self.values.get(key);
         let (value, outcome) = operation.on(current);
@@ -104,6 +107,7 @@ impl Store {
                 None => values.remove(key),
             };
         }
+
         if outcome == Outcome::Done { self.update_ttl(index, operation) } else { outcome }
     }
 
@@ -121,14 +125,15 @@ impl Store {
     /// Starts the time to live of a key, starts it again, or ends it: after a write without `ttl` the key stays.
     fn update_ttl(&mut self, index: Index, operation: &Operation) -> Outcome {
         let key = operation.key();
-        let known = self.limits.get(operation.key());
+        let old_limit = self.limits.get(operation.key());
         let Some(ttl) = operation.ttl() else {
-            if known.is_some() {
+            if old_limit.is_some() {
                 Arc::make_mut(&mut self.limits).remove(key);
             }
             return Outcome::Done;
         };
-        let token = match (operation, known) {
+
+        let token = match (operation, old_limit) {
             // A client that renews its lock keeps its fencing token.
             (Operation::Lock { .. }, Some(limit)) => limit.token,
             _ => index,
@@ -147,11 +152,12 @@ impl Store {
         } else if let Some(answer) = &mut session.answer {
             answer.used = index;
         }
+
         let Sessions::Latest(max_sessions) = request.sessions else { return };
+        // A session that has already expired sorts last.
+        let last_use = |session: &Session| session.answer.as_ref().map_or(Index(u64::MAX), |answer| answer.used);
         while sessions.values().filter(|session| session.answer.is_some()).count() > usize::from(max_sessions) {
-            let oldest =
-                sessions.values_mut().min_by_key(|session| session.answer.as_ref().map_or(Index(u64::MAX), |a| a.used));
-            let Some(oldest) = oldest else { return };
+            let Some(oldest) = sessions.values_mut().min_by_key(|session| last_use(session)) else { return };
             oldest.answer = None;
         }
     }
@@ -163,7 +169,7 @@ impl Store {
 
     /// Returns the value of a key.
     pub fn value(&self, key: &str) -> Option<&str> {
-        self.values.get(key).map(|v| &**v)
+        self.values.get(key).map(|value| &**value)
     }
 
     /// Returns the clients with a session, each with the serial number of its last applied command, and the answer if
@@ -181,60 +187,14 @@ impl Store {
 
     /// Returns all keys and values in order.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.values.iter().map(|(k, v)| (&**k, &**v))
+        self.values.iter().map(|(key, value)| (&**key, &**value))
     }
 }
-
-/// The bit for [`Sessions::Off`] in the first number of a command.
-const SESSIONS_OFF: u32 = 1 << 31;
-
-/// The position of the number of sessions in the first number of a command; 0 means all. The client's number has the
-/// bits below.
-const SESSION_LIMIT_SHIFT: u32 = 8;
 
 impl Request {
     /// Returns the client whose session detects retries of this request; `None` if sessions are off.
     fn session_client(&self) -> Option<ClientId> {
         if self.sessions == Sessions::Off { None } else { self.client }
-    }
-
-    /// Encodes the command for the log: client and sessions, serial number, then the words of the operation. Operations
-    /// of later versions begin with an empty word, which no key can be. A command that is shorter than `size` counts as
-    /// `size` bytes.
-    pub fn encode(&self, size: u32) -> Command {
-        let client = self.client.map_or(0, |client| client.0);
-        let first = match self.sessions {
-            Sessions::All => client,
-            Sessions::Latest(max_sessions) => client | u32::from(max_sessions) << SESSION_LIMIT_SHIFT,
-            Sessions::Off => client | SESSIONS_OFF,
-        };
-        let mut bytes = Vec::with_capacity(24);
-        bytes.extend_from_slice(&first.to_le_bytes());
-        bytes.extend_from_slice(&self.serial.to_le_bytes());
-        let number = |n: Option<u64>| n.map(|n| n.to_string()).unwrap_or_default();
-        let words: &[&str] = match &self.operation {
-            Operation::Set { key, value } => &[key, value],
-            Operation::Get { key } => &[key],
-            Operation::Cas { key, expected, value } => &[key, expected, value],
-            Operation::Append { key, value } => &["", key, value],
-            Operation::Delete { key } => &["", key],
-            Operation::SetWith { key, value, ttl, token } => {
-                let lock = token.as_ref().map_or("", |token| &token.key);
-                let index = token.as_ref().and_then(|token| token.index);
-                &["", "", "set", key, value, &number(ttl.map(|ttl| ttl.0)), lock, &number(index.map(|index| index.0))]
-            }
-            Operation::Lock { key, owner, ttl } => {
-                &["", "", "lock", key, &number(Some(owner.0.into())), &number(Some(ttl.0))]
-            }
-            Operation::Expire { key, written } => &["", "", "expire", key, &number(Some(written.0))],
-        };
-        for (n, word) in words.iter().enumerate() {
-            if n > 0 {
-                bytes.push(0);
-            }
-            bytes.extend_from_slice(word.as_bytes());
-        }
-        Command::standing_for(&bytes, size)
     }
 
     /// Returns the request in an entry; `None` for a no-op, a configuration or other bytes.
@@ -247,68 +207,8 @@ impl Request {
 
     /// Returns true if an entry holds the request of a client with this serial number.
     pub fn is_in(entry: &Entry, client: ClientId, serial: u64) -> bool {
-        Request::of_entry(entry).is_some_and(|it| (it.client, it.serial) == (Some(client), serial))
+        Request::of_entry(entry).is_some_and(|request| request.client == Some(client) && request.serial == serial)
     }
-
-    /// Decodes the output of [`Request::encode`]; `None` for other bytes.
-    pub fn decode(command: &Command) -> Option<Request> {
-        let (first, rest) = command.bytes().split_first_chunk::<4>()?;
-        let (serial, words) = rest.split_first_chunk::<8>()?;
-        let words: Vec<Arc<str>> = words
-            .split(|byte| *byte == 0)
-            .map(|word| core::str::from_utf8(word).map(Arc::from))
-            .collect::<Result<_, _>>()
-            .ok()?;
-        // The number of words and of leading empty words identifies the operation: see `encode`.
-        let operation = match words.as_slice() {
-            [first, second, word, rest @ ..] if first.is_empty() && second.is_empty() => {
-                decode_ttl_operation(word, rest)?
-            }
-            [later, key] if later.is_empty() => Operation::Delete { key: key.clone() },
-            [later, key, value] if later.is_empty() => Operation::Append { key: key.clone(), value: value.clone() },
-            [key] => Operation::Get { key: key.clone() },
-            [key, value] => Operation::Set { key: key.clone(), value: value.clone() },
-            [key, expected, value] => {
-                Operation::Cas { key: key.clone(), expected: expected.clone(), value: value.clone() }
-            }
-            _ => return None,
-        };
-        let first = u32::from_le_bytes(*first);
-        let client = first & ((1 << SESSION_LIMIT_SHIFT) - 1);
-        let max_sessions = (first & !SESSIONS_OFF) >> SESSION_LIMIT_SHIFT;
-        let sessions = if first & SESSIONS_OFF != 0 {
-            Sessions::Off
-        } else if max_sessions == 0 {
-            Sessions::All
-        } else {
-            Sessions::Latest(u16::try_from(max_sessions).ok()?)
-        };
-        Some(Request {
-            client: (client > 0).then_some(ClientId(client)),
-            serial: u64::from_le_bytes(*serial),
-            operation,
-            sessions,
-        })
-    }
-}
-
-/// Decodes an operation on a key that expires, from its name and its other words.
-fn decode_ttl_operation(name: &str, words: &[Arc<str>]) -> Option<Operation> {
-    let number = |word: &str| word.parse::<u64>().ok();
-    Some(match (name, words) {
-        ("set", [key, value, ttl, lock, index]) => {
-            let token = Token { key: lock.clone(), index: number(index).map(Index) };
-            let token = Some(token).filter(|token| !token.key.is_empty());
-            Operation::SetWith { key: key.clone(), value: value.clone(), ttl: number(ttl).map(Time), token }
-        }
-        ("lock", [key, owner, ttl]) => Operation::Lock {
-            key: key.clone(),
-            owner: ClientId(u32::try_from(number(owner)?).ok()?),
-            ttl: Time(number(ttl)?),
-        },
-        ("expire", [key, written]) => Operation::Expire { key: key.clone(), written: Index(number(written)?) },
-        _ => return None,
-    })
 }
 
 /// Returns the text of a log cell: `x=1`, or `·` for a no-op.

@@ -1,6 +1,7 @@
 //! Tests of commands on the store, and of their encoding.
 
 use alloc::vec;
+use alloc::vec::Vec;
 
 use super::*;
 
