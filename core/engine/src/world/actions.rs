@@ -27,19 +27,19 @@ use crate::world::World;
 /// The maximum number of deliveries of `settle`. A cluster that never rests stops there.
 const MAX_DELIVERIES: usize = 10_000;
 
-/// The deliveries that an action has yet to make. Each `usize` is the number that are still allowed.
+/// The deliveries that an action has yet to make. `remaining` is the number that are still allowed.
 #[derive(Clone, Debug)]
 pub(super) enum Deliveries {
     /// The messages of `deliver all`.
     Chosen(alloc::vec::IntoIter<u64>),
     /// The messages among the servers of `settle`.
-    Settle(Vec<ServerId>, usize),
+    Settle { group: Vec<ServerId>, remaining: usize },
     /// After any action on a manual network, the messages that are due now. Clients' messages arrive at once, so the
     /// next action sees their effect.
-    Due(usize),
+    Due { remaining: usize },
 }
 
-/// The next one of some [`Deliveries`].
+/// The next one of some [`Deliveries`], with the ID of its message. A due message is the first event of the queue.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Delivery {
     Chosen(u64),
@@ -62,6 +62,7 @@ impl World {
         if let Some(reason) = self.protocol().refuses(action, self.bugs()) {
             return Err(ActError::OtherProtocol(reason));
         }
+
         match action {
             Action::Timeout(who) => self.time_out(*who, Timer::Election, trace)?,
             Action::Heartbeat(who) => self.time_out(*who, Timer::Heartbeat, trace)?,
@@ -92,7 +93,9 @@ impl World {
             Action::Deliver(select) => self.deliver_by_hand(self.one_selected(select)?, trace),
             Action::Drop(select) => self.drop_flights(select, trace)?,
             Action::Duplicate(select) => self.duplicate(select, trace)?,
-            Action::Settle(group) => return Ok(Deliveries::Settle(self.resolve_all(group)?, MAX_DELIVERIES)),
+            Action::Settle(group) => {
+                return Ok(Deliveries::Settle { group: self.resolve_all(group)?, remaining: MAX_DELIVERIES });
+            }
             Action::Request { operation, to, by } => {
                 let client = by.unwrap_or(ClientId(1));
                 self.client(client).ok_or(ActError::NoClient(client))?;
@@ -111,6 +114,7 @@ impl World {
             // The run checks it, because the run knows the scenario's expectations.
             Action::Expect { .. } => {}
         }
+
         Ok(self.end_action(action))
     }
 
@@ -118,8 +122,9 @@ impl World {
     fn end_action(&mut self, action: &Action) -> Deliveries {
         self.progress.acted(self.now, action);
         self.look_around();
+
         let is_manual = self.settings.network() == scenario::Network::Manual;
-        Deliveries::Due(if is_manual { MAX_DELIVERIES } else { 0 })
+        Deliveries::Due { remaining: if is_manual { MAX_DELIVERIES } else { 0 } }
     }
 
     /// Takes the next delivery of an action; `None` when the action is over.
@@ -130,7 +135,7 @@ impl World {
                     return Some(Delivery::Chosen(id));
                 }
             }
-            Deliveries::Settle(group, remaining) => {
+            Deliveries::Settle { group, remaining } => {
                 if *remaining > 0
                     && let Some(id) = self.next_to_settle(group)
                 {
@@ -138,12 +143,13 @@ impl World {
                     return Some(Delivery::Settle(id));
                 }
             }
-            Deliveries::Due(remaining) => {
+            Deliveries::Due { remaining } => {
                 *remaining = remaining.checked_sub(1)?;
                 let is_due = matches!(self.queue.first(), Some((due, Event::Arrival(_))) if due <= self.now);
                 return is_due.then_some(Delivery::Due);
             }
         }
+
         // The action's own deliveries are over. Those that follow every action come next.
         *deliveries = self.end_action(action);
         self.next_delivery(action, deliveries)
@@ -167,11 +173,13 @@ impl World {
         Arc::make_mut(&mut self.settings).apply(set);
         self.set_load();
         self.speed_up_links();
+
         for id in self.ids().collect::<Vec<_>>() {
             // With group commit, no queue builds up in front of the disk.
             if !before.of_server(id).disk_blocks {
                 self.speed_up_disk(id);
             }
+
             let config = self.config_of(id);
             if let Some(process) = self.process_mut(id) {
                 process.node.configure(config, &mut trace.outbox);
@@ -179,9 +187,12 @@ impl World {
             if before.of_server(id).never_leads && !self.settings.of_server(id).never_leads {
                 self.resume_paxos_elections(id);
             }
+
+            // Executes the effects that the new configuration has put in the outbox.
             self.drive_server(id, None, trace);
         }
         self.record(&mut trace.recorder, || What::Changed(format_action(action)));
+
         // A manual network holds the messages between servers, and nobody would deliver them any more.
         if set.change == Change::Network(scenario::Network::Auto) {
             self.release_held(|_| true, trace);
@@ -196,10 +207,10 @@ impl World {
             Who::Follower => {
                 let leader = self.leader();
                 let cluster = self.cluster();
-                let fits =
+                let is_follower =
                     |server: &&Server| server.is_up() && Some(server.id) != leader && cluster.contains(server.id);
-                let other = self.servers.iter().find(fits);
-                other.map(|server| server.id).ok_or(ActError::NoFollower)
+                let follower = self.servers.iter().find(is_follower);
+                follower.map(|server| server.id).ok_or(ActError::NoFollower)
             }
         }
     }

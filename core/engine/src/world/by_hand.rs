@@ -16,19 +16,24 @@ use crate::world::World;
 /// An election timeout of at least this length counts as stretched, unless it comes from a preset.
 const STRETCHED_TIMEOUT: Time = Time::seconds(5);
 
-/// The same for the time between heartbeats, beside a stretched timeout.
+/// A heartbeat interval of at least this length counts as stretched if the election timeout does.
 const STRETCHED_HEARTBEAT: Time = Time::seconds(1);
+
+/// The timer of a stream doubles with each attempt, and never lasts longer than this many election timeouts.
+const MAX_STREAM_BACKOFF: u64 = 64;
 
 impl World {
     /// Returns the actions after which messages flow and no timer is stretched; none if that is already so.
     #[doc(hidden)]
     pub fn way_to_auto(&self, scenario: &Scenario) -> Vec<Action> {
-        let set = |change| Action::Set(Set { change, on: Scope::All });
-        let mut actions: Vec<Action> = self.ordinary_timing(scenario).into_iter().map(set).collect();
+        let set_for_all = |change| Action::Set(Set { change, on: Scope::All });
+        let mut actions: Vec<Action> = self.ordinary_timing(scenario).into_iter().map(set_for_all).collect();
         actions.extend(self.timer_restarts(&actions));
+
         if self.settings.network() == Network::Manual {
-            actions.push(set(Change::Network(Network::Auto)));
+            actions.push(set_for_all(Change::Network(Network::Auto)));
         }
+
         // The switch to an automatic network releases the held messages, but keeps the rules that hold new ones.
         let has_hold_rules = !self.network.holds.is_empty();
         let is_already_auto = self.settings.network() == Network::Auto;
@@ -44,12 +49,17 @@ impl World {
         let is_timing = |action: &&Action| {
             matches!(action, Action::Set(Set { change: Change::ElectionTimeout(_) | Change::Heartbeat(_), .. }))
         };
-        let mut timing = changes.iter().filter(is_timing).peekable();
-        if timing.peek().is_none() {
+        let mut timing_changes = changes.iter().filter(is_timing).peekable();
+        if timing_changes.peek().is_none() {
             return Vec::new();
         }
+
+        // The changes are tried on a copy of the world.
         let mut changed = self.clone();
-        timing.for_each(|action| _ = changed.act(action, &mut Trace::silent()));
+        for action in timing_changes {
+            _ = changed.act(action, &mut Trace::silent());
+        }
+
         let stretched = self.ids().filter(|id| !changed.stretched_timers(*id).is_empty());
         stretched.map(|id| Action::Resume(Who::Server(id))).collect()
     }
@@ -63,6 +73,7 @@ impl World {
         if current.election_timeout.start < STRETCHED_TIMEOUT || current.election_timeout == usual.election_timeout {
             return Vec::new();
         }
+
         let heartbeat = if current.heartbeat >= STRETCHED_HEARTBEAT { usual.heartbeat } else { current.heartbeat };
         // The timeout covers three heartbeats, and two round trips with a disk write each, in whole milliseconds.
         let round_trip = 2 * current.latency.end.0 + current.fsync.0;
@@ -72,6 +83,7 @@ impl World {
         } else {
             usual.election_timeout.clone()
         };
+
         let mut changes = Vec::from([Change::ElectionTimeout(timeout)]);
         if heartbeat != current.heartbeat {
             changes.push(Change::Heartbeat(heartbeat));
@@ -86,23 +98,31 @@ impl World {
         if !server.runs() || self.has_programs() {
             return Vec::new();
         }
+
         let timeout = self.settings.election_timeout(id);
         let heartbeat = self.settings.heartbeat(id);
-        let timers = server.process().into_iter().flat_map(|process| process.timers.all());
-        let stretched = timers.filter_map(|(alarm, armed)| {
-            let timer = alarm.timer().ok()?;
-            let (longest, length) = match timer {
+        let exactly = |length: Time| length..length;
+
+        let mut stretched = Vec::new();
+        for (alarm, armed) in server.process().into_iter().flat_map(|process| process.timers.all()) {
+            let Ok(timer) = alarm.timer() else { continue };
+            let (max_length, new_length) = match timer {
                 Timer::Election => (timeout.end, timeout.clone()),
-                Timer::Heartbeat => (heartbeat, heartbeat..heartbeat),
+                Timer::Heartbeat => (heartbeat, exactly(heartbeat)),
                 // A lease must end before the shortened promises of the followers do.
-                Timer::ReadLease | Timer::OtherReadLease => (timeout.start, Time::ZERO..Time::ZERO),
-                // Its length doubles with each attempt.
-                Timer::Stream => (STRETCHED_TIMEOUT.max(Time(64 * timeout.end.0)), timeout.start..timeout.start),
-                _ => (timeout.start, timeout.start..timeout.start),
+                Timer::ReadLease | Timer::OtherReadLease => (timeout.start, exactly(Time::ZERO)),
+                Timer::Stream => {
+                    (STRETCHED_TIMEOUT.max(Time(MAX_STREAM_BACKOFF * timeout.end.0)), exactly(timeout.start))
+                }
+                _ => (timeout.start, exactly(timeout.start)),
             };
-            (armed.due.since(self.now) > server.pace().lasts(longest)).then_some((timer, length))
-        });
-        stretched.collect()
+
+            let remaining = armed.due.since(self.now);
+            if remaining > server.pace().lasts(max_length) {
+                stretched.push((timer, new_length));
+            }
+        }
+        stretched
     }
 
     /// Restarts the stretched timers of a server. Returns false if it has none.

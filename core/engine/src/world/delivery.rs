@@ -2,6 +2,9 @@
 //!
 //! Latency and random loss are decided at departure. A message that will be lost still travels part of its way, so that
 //! the page can show it. Cuts are checked again on arrival, along with the state of the receiver.
+//!
+//! A [`Parcel`] is the content of a message, and a [`Flight`] is one copy of it on its way. A *held* flight has no
+//! event in the queue, and waits for an action that delivers or releases it.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -21,7 +24,6 @@ use super::node_host::{Host, Server};
 use super::rng::Purpose;
 use crate::world::World;
 
-/// Delivery of messages.
 impl World {
     /// Returns the time at which the network first dropped a message because too many were in flight.
     pub fn full_since(&self) -> Option<Time> {
@@ -47,8 +49,9 @@ impl World {
         let random_key = [from.number(), to.number()];
         let between_servers = from.server().is_some() && to.server().is_some();
         let percent = if between_servers { self.settings_between(from, to).duplicate_percent } else { 0 };
-        let twice = self.setup.random.happens(percent, Purpose::Duplicate, random_key, self.now, nth);
-        let copy = twice.then(|| parcel.clone());
+        let is_duplicated = self.setup.random.happens(percent, Purpose::Duplicate, random_key, self.now, nth);
+        let copy = is_duplicated.then(|| parcel.clone());
+
         // Originals get even numbers and copies odd ones, so that each has its own latency and loss.
         self.dispatch(from, to, parcel, vote.clone(), 2 * nth);
         if let Some(copy) = copy {
@@ -67,39 +70,42 @@ impl World {
             self.network.full.get_or_insert(Full { since: self.now, is_reported: false });
             return;
         }
+
         let id = self.next_flight_id();
-        let random_key = [from.number(), to.number()];
         let between_servers = matches!((from, to), (Place::Server(_), Place::Server(_)));
-        let manual = self.settings.network() == scenario::Network::Manual;
+        let is_manual = self.settings.network() == scenario::Network::Manual;
+
         // With a manual network only the messages between servers wait. Clients' messages arrive at once.
-        let travel_time = if manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
-        let percent = self.settings_between(from, to).loss_percent;
-        let lost = if self.network.is_cut(from, to) {
-            Some(Loss::Cut)
-        } else {
-            self.setup.random.happens(percent, Purpose::Loss, random_key, self.now, nth).then_some(Loss::Chance)
-        };
+        let travel_time = if is_manual && !between_servers { Time::ZERO } else { self.travel_time(from, to, nth) };
+        let lost = self.loss_at_departure(from, to, nth);
         let due = self.transmit(id, from, to, &parcel, vote.as_deref(), travel_time);
-        // A held message stops halfway along its link.
-        let half = self.now + Time(due.since(self.now).0 / 2);
-        let by_hand = manual && between_servers && lost.is_none();
-        let held = by_hand.then_some(half);
-        let mut flight =
-            Arc::new(Flight { id, from, to, sent: self.now, due, held, lost, waited: false, parcel, vote });
+        let mut flight = Flight { id, from, to, sent: self.now, due, held: None, lost, waited: false, parcel, vote };
         if self.metrics.counts() {
             self.metrics.sent(flight.kind(), flight.size());
         }
-        if !by_hand && lost.is_none() && self.network.holds.iter().any(|hold| hold.matches(&flight)) {
-            Arc::make_mut(&mut flight).held = Some(half);
-        }
-        if flight.held.is_some() {
-            self.network.held.push(flight);
+
+        let is_by_hand = is_manual && between_servers;
+        let is_held = lost.is_none() && (is_by_hand || self.network.holds.iter().any(|hold| hold.matches(&flight)));
+        if is_held {
+            // A held message stops halfway along its link.
+            flight.held = Some(self.now + Time(due.since(self.now).0 / 2));
+            self.network.held.push(Arc::new(flight));
         } else {
-            self.schedule(flight.ends(), Event::Arrival(flight));
+            self.schedule(flight.ends(), Event::Arrival(Arc::new(flight)));
         }
     }
 
-    /// Returns true if the network drops a message because the servers send too many.
+    fn loss_at_departure(&self, from: Place, to: Place, nth: u64) -> Option<Loss> {
+        if self.network.is_cut(from, to) {
+            return Some(Loss::Cut);
+        }
+
+        let percent = self.settings_between(from, to).loss_percent;
+        let random_key = [from.number(), to.number()];
+        self.setup.random.happens(percent, Purpose::Loss, random_key, self.now, nth).then_some(Loss::Chance)
+    }
+
+    /// Counts a message, and returns true if the network drops it because the servers send too many.
     #[inline]
     fn is_full(&mut self, parcel: &Parcel) -> bool {
         if self.queue.arriving() + self.network.held.len() >= MOST_IN_FLIGHT {
@@ -112,15 +118,17 @@ impl World {
         let settings = self.settings_between(from, to);
         let random = self.setup.random;
         let random_key = [from.number(), to.number()];
+
         if settings.latency_slow > Time::ZERO
             && random.happens(settings.slow_share, Purpose::SlowMessage, random_key, self.now, nth)
         {
             return settings.latency_slow;
         }
+
         random.time(&settings.latency, Purpose::Latency, random_key, self.now, nth)
     }
 
-    /// Puts a message on its link, and returns its arrival.
+    /// Puts a message on its link, and returns the time of its arrival.
     fn transmit(
         &mut self,
         flight: u64,
@@ -133,12 +141,20 @@ impl World {
         let rate = self.bandwidth(from, to);
         let lane = parcel.lane();
         let is_ordered = lane == Lane::Stream || self.settings_between(from, to).ordered_links;
-        let duration = match rate {
-            0 if !is_ordered => return self.now + latency,
-            0 => Time::ZERO,
+
+        // With unlimited bandwidth and no order to keep, a message does not depend on the others.
+        if rate == 0 && !is_ordered {
+            return self.now + latency;
+        }
+
+        let duration = if rate == 0 {
+            Time::ZERO
+        } else {
             // This cannot overflow: every message is far smaller than a terabyte.
-            _ => Time(vote.map_or_else(|| parcel.size(), Vote::size) as u64 * 1_000_000 / u64::from(rate)),
+            let bytes = vote.map_or_else(|| parcel.size(), Vote::size) as u64;
+            Time(bytes * Time::seconds(1).0 / u64::from(rate))
         };
+
         let transmission = Transmission { flight, rate, duration, latency, is_ordered };
         self.network.lanes.get_or_default((from, to, lane)).send(self.now, transmission)
     }
@@ -169,42 +185,71 @@ impl World {
     pub(crate) fn arrive(&mut self, flight: Arc<Flight>, trace: &mut Trace) {
         trace.end_flight(&flight);
         let kind = flight.kind();
-        // A message that waits at a paused server has already crossed the network. A later cut does not affect it.
-        let cut = (!flight.waited && self.network.is_cut(flight.from, flight.to)).then_some(Loss::Cut);
-        if let Some(loss) = flight.lost.or(cut).or_else(|| self.receiver_down(flight.to)) {
+
+        if let Some(loss) = self.loss_at_arrival(&flight) {
             self.metrics.lost(kind);
             return self.record(&mut trace.recorder, || What::Lost(flight.trip(), loss));
         }
-        if let Place::Server(id) = flight.to
-            && let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id)
-        {
-            let trip = flight.trip();
-            inbox.push(delayed_arrival(flight));
-            return self.record(&mut trace.recorder, || What::Waits(trip));
-        }
-        if let Place::Client(id) = flight.to
-            && self.client(id).is_some_and(|client| client.is_paused())
-        {
-            let trip = flight.trip();
-            self.defer_if_paused(id, delayed_arrival(flight));
-            return self.record(&mut trace.recorder, || What::Waits(trip));
-        }
-        if let Place::Server(id) = flight.to
-            && let Some(until) = self.blocked_until(id)
-        {
-            if !flight.waited {
-                self.record(&mut trace.recorder, || What::WaitsForDisk(flight.trip()));
-            }
-            _ = self.schedule(until, delayed_arrival(flight));
-            return;
-        }
+        let Some(flight) = self.wait_for_receiver(flight, trace) else { return };
+
         if kind == MessageKind::Heartbeat {
             self.metrics.heartbeat(self.now.since(flight.sent));
         } else if self.metrics.counts() {
             self.metrics.arrived(&flight);
         }
+
         self.record(&mut trace.recorder, || What::Arrived(flight.trip()));
         self.receive(flight, trace);
+    }
+
+    #[inline(always)]
+    fn loss_at_arrival(&self, flight: &Flight) -> Option<Loss> {
+        if flight.lost.is_some() {
+            return flight.lost;
+        }
+
+        // A message that waits at its receiver has already crossed the network. A later cut does not affect it.
+        if !flight.waited && self.network.is_cut(flight.from, flight.to) {
+            return Some(Loss::Cut);
+        }
+
+        match flight.to {
+            Place::Server(id) if !self.server(id).is_some_and(Server::is_up) => Some(Loss::Down),
+            _ => None,
+        }
+    }
+
+    /// Keeps a message for later if its receiver is paused, or blocked by a disk write. Returns the message if the
+    /// receiver can handle it now.
+    #[inline(always)]
+    fn wait_for_receiver(&mut self, flight: Arc<Flight>, trace: &mut Trace) -> Option<Arc<Flight>> {
+        match flight.to {
+            Place::Server(id) => {
+                if let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id) {
+                    let trip = flight.trip();
+                    inbox.push(delayed_arrival(flight));
+                    self.record(&mut trace.recorder, || What::Waits(trip));
+                    return None;
+                }
+
+                if let Some(until) = self.blocked_until(id) {
+                    if !flight.waited {
+                        self.record(&mut trace.recorder, || What::WaitsForDisk(flight.trip()));
+                    }
+                    self.schedule(until, delayed_arrival(flight));
+                    return None;
+                }
+            }
+            Place::Client(id) => {
+                if self.client(id).is_some_and(|client| client.is_paused()) {
+                    let trip = flight.trip();
+                    self.defer_if_paused(id, delayed_arrival(flight));
+                    self.record(&mut trace.recorder, || What::Waits(trip));
+                    return None;
+                }
+            }
+        }
+        Some(flight)
     }
 
     /// Passes the content of a message to its receiver.
@@ -214,6 +259,7 @@ impl World {
         if let Some(vote) = vote {
             return self.drive_paxos(vote.to, Some(raft_paxos::Input::Vote(vote)), trace);
         }
+
         match (to, parcel) {
             (Place::Server(id), Parcel::Raft(envelope)) => self.feed(id, Input::Message(envelope), trace),
             (Place::Server(id), Parcel::Request { serial, tries, operation }) => {
@@ -236,10 +282,11 @@ impl World {
         }
     }
 
-    fn receiver_down(&self, to: Place) -> Option<Loss> {
-        match to {
-            Place::Server(id) => self.server(id).is_none_or(|server| !server.is_up()).then_some(Loss::Down),
-            Place::Client(_) => None,
+    /// Returns the settings for a message between two endpoints. Messages of clients have the global ones.
+    fn settings_between(&self, from: Place, to: Place) -> &Settings {
+        match (from, to) {
+            (Place::Server(from), Place::Server(to)) => self.settings.of_link(from, to),
+            _ => self.settings.all(),
         }
     }
 }
@@ -257,15 +304,5 @@ impl Flight {
     pub fn trip(&self) -> Trip {
         let gist = self.vote.as_deref().map_or_else(|| MessageSummary::of(&self.parcel), MessageSummary::of_vote);
         Trip { id: self.id, from: self.from, to: self.to, kind: self.kind(), sent: self.sent, gist }
-    }
-}
-
-impl World {
-    /// Returns the settings for a message between two endpoints. Messages of clients have the global ones.
-    fn settings_between(&self, from: Place, to: Place) -> &Settings {
-        match (from, to) {
-            (Place::Server(from), Place::Server(to)) => self.settings.of_link(from, to),
-            _ => self.settings.all(),
-        }
     }
 }

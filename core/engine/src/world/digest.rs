@@ -4,15 +4,17 @@
 //! visible state and not how the code stores it, so a later version of the code gives the same digest for the same run.
 //!
 //! The literal numbers in this file are tags that tell variants and optional fields apart. Never change or reuse one.
+//! The fields of newer features are written only if they are in use, so that older runs keep their digest.
 
 use alloc::string::ToString;
 use core::hash::{Hash, Hasher};
 
-use raft_core::{Entry, HardState, Log, Membership, Message, Payload, Position, RoleName, VoteRefusal};
+use raft_core::{Entry, HardState, Log, Membership, Message, Payload, Position, RoleName, View, VoteRefusal};
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::clock::Pace;
 
 use super::client::{Client, Verdict};
+use super::kv_store::Store;
 use super::network::{Flight, Parcel, Reply};
 use super::node_host::{Condition, Server};
 use crate::world::World;
@@ -36,17 +38,19 @@ pub(crate) fn of_world(world: &World) -> u64 {
     for cut in &world.network.cuts {
         cut.hash(&mut digest.0);
     }
+
     if world.protocol() == Protocol::MultiPaxos {
-        digest.words(&[26]);
+        digest.newer_field(&[26]);
     }
     for bug in world.bugs() {
-        digest.words(&[22]);
+        digest.newer_field(&[22]);
         digest.0.write(bug.name().as_bytes());
     }
     for edited in world.edited_rules() {
-        digest.words(&[23]);
+        digest.newer_field(&[23]);
         digest.0.write(edited.to_string().as_bytes());
     }
+
     digest.0.finish()
 }
 
@@ -68,7 +72,29 @@ impl FrozenFields {
         self.log(server.log());
         self.state(server.disk().state);
         self.word(server.disk().log.last_index().0);
+
+        // A server that is down has only its disk.
         let Some(view) = server.view() else { return };
+        self.protocol_state(&view);
+        self.timers(server);
+
+        if view.reads > 0 || view.read_lease.is_some() || server.pending_reads() > 0 {
+            self.newer_field(&[
+                19,
+                view.reads as u64,
+                u64::from(view.read_lease.is_some()),
+                server.pending_reads() as u64,
+            ]);
+        }
+        if server.pace() != Pace::TRUE {
+            self.newer_field(&[20, server.pace().as_percent().into()]);
+        }
+        if let Some(store) = server.store() {
+            self.store(store);
+        }
+    }
+
+    fn protocol_state(&mut self, view: &View<'_>) {
         self.word(match view.role {
             RoleName::Follower => 0,
             RoleName::Candidate => 1,
@@ -79,6 +105,7 @@ impl FrozenFields {
         self.word(view.leader.map_or(0, |leader| u64::from(leader.0)));
         self.word(view.commit.0);
         self.word(view.applied.0);
+
         for vote in view.votes {
             self.word(u64::from(vote.0));
         }
@@ -86,25 +113,25 @@ impl FrozenFields {
             self.word(progress.matched.0);
             self.word(progress.next.0);
         }
+    }
+
+    fn timers(&mut self, server: &Server) {
         self.word(server.election_timer().map_or(0, |(_, due)| due.0));
         self.word(server.heartbeat_timer().map_or(0, |(_, due)| due.0));
-        // Fields of newer features are written only if they are in use: older runs keep their digest.
         for (_, due) in server.other_timers() {
             self.word(due.0);
         }
-        if view.reads > 0 || view.read_lease.is_some() || server.pending_reads() > 0 {
-            self.words(&[19, view.reads as u64, u64::from(view.read_lease.is_some()), server.pending_reads() as u64]);
-        }
-        if server.pace() != Pace::TRUE {
-            self.words(&[20, server.pace().as_percent().into()]);
-        }
-        for (key, value) in server.store().into_iter().flat_map(|store| store.iter()) {
+    }
+
+    /// Adds the values, and the sessions that have expired.
+    fn store(&mut self, store: &Store) {
+        for (key, value) in store.iter() {
             self.0.write(key.as_bytes());
             self.0.write(value.as_bytes());
         }
-        for (client, serial, answer) in server.store().into_iter().flat_map(|store| store.sessions()) {
+        for (client, serial, answer) in store.sessions() {
             if answer.is_none() {
-                self.words(&[21, client.0.into(), serial]);
+                self.newer_field(&[21, client.0.into(), serial]);
             }
         }
     }
@@ -112,7 +139,7 @@ impl FrozenFields {
     /// Adds the keys that expire.
     fn limits(&mut self, server: &Server) {
         for (key, limit) in server.store().into_iter().flat_map(|store| store.limits()) {
-            self.words(&[24, limit.ttl.0, limit.token.0, limit.written.0]);
+            self.newer_field(&[24, limit.ttl.0, limit.token.0, limit.written.0]);
             self.0.write(key.as_bytes());
         }
     }
@@ -133,7 +160,7 @@ impl FrozenFields {
     fn log(&mut self, log: &Log) {
         self.word(log.last_index().0);
         if log.base() != Position::default() {
-            self.words(&[log.base().index.0, log.base().term.0]);
+            self.newer_field(&[log.base().index.0, log.base().term.0]);
         }
         for entry in log.iter() {
             self.entry(entry);
@@ -148,7 +175,7 @@ impl FrozenFields {
                 self.0.write(command.bytes());
                 // With `entry-size`, a command counts as more bytes than it stores.
                 if command.len() != command.bytes().len() {
-                    self.words(&[command.len() as u64]);
+                    self.newer_field(&[command.len() as u64]);
                 }
             }
             Payload::Membership(membership) => self.members(membership),
@@ -164,8 +191,8 @@ impl FrozenFields {
         }
     }
 
-    /// Adds a field of a later version as its length and its words. The first word is a tag from 10 on.
-    fn words(&mut self, words: &[u64]) {
+    /// Adds a field of a newer feature as its length and its words. The first word of a new field is an unused tag.
+    fn newer_field(&mut self, words: &[u64]) {
         self.word(words.len() as u64);
         for word in words {
             self.word(*word);
@@ -179,12 +206,14 @@ impl FrozenFields {
         self.word(flight.due.0);
         self.word(flight.held.map_or(0, |held| held.0 + 1));
         self.word(u64::from(flight.lost.is_some()));
+
         if let Some(vote) = &flight.vote {
-            self.words(&[27, vote.first.0, vote.is_last.into(), vote.snapshot.is_some().into()]);
+            self.newer_field(&[27, vote.first.0, vote.is_last.into(), vote.snapshot.is_some().into()]);
             for entry in vote.entries.iter() {
                 self.entry(entry);
             }
         }
+
         match &flight.parcel {
             Parcel::Raft(envelope) => {
                 self.word(envelope.term.0);
@@ -203,6 +232,7 @@ impl FrozenFields {
         }
     }
 
+    /// Adds a message. Each of the oldest kinds ends with exactly three words: its tag and two fields.
     fn message(&mut self, message: &Message) {
         let words = match message {
             Message::RequestVote { last, transfer } => {
@@ -225,6 +255,7 @@ impl FrozenFields {
             Message::AppendRefused { previous, last, .. } => [5, previous.0, last.0],
             newer => return self.newer_message(newer),
         };
+
         for word in words {
             self.word(word);
         }
@@ -233,30 +264,35 @@ impl FrozenFields {
     fn newer_message(&mut self, message: &Message) {
         match message {
             Message::InstallSnapshot { last, offset, piece, .. } => {
-                self.words(&[9, last.index.0, last.term.0, *offset as u64, piece.len() as u64]);
+                self.newer_field(&[9, last.index.0, last.term.0, *offset as u64, piece.len() as u64]);
             }
-            Message::PieceAccepted { last, received, .. } => self.words(&[10, last.index.0, *received as u64]),
-            Message::ReadIndex { id } => self.words(&[11, id.0]),
-            Message::ReadIndexReply { id, index } => self.words(&[12, id.0, index.map_or(0, |index| index.0 + 1)]),
-            Message::Heartbeat { commit, sent, .. } => self.words(&[13, commit.0, sent.map_or(0, |sent| sent.0 + 1)]),
-            Message::HeartbeatReply { verified, .. } => self.words(&[14, verified.0]),
-            Message::StreamOpen { epoch, last } => self.words(&[15, *epoch, last.index.0, last.term.0]),
-            Message::StreamReset { epoch, at } => self.words(&[16, *epoch, at.index.0, at.term.0]),
+            Message::PieceAccepted { last, received, .. } => self.newer_field(&[10, last.index.0, *received as u64]),
+            Message::ReadIndex { id } => self.newer_field(&[11, id.0]),
+            Message::ReadIndexReply { id, index } => {
+                self.newer_field(&[12, id.0, index.map_or(0, |index| index.0 + 1)])
+            }
+            Message::Heartbeat { commit, sent, .. } => {
+                self.newer_field(&[13, commit.0, sent.map_or(0, |sent| sent.0 + 1)])
+            }
+            Message::HeartbeatReply { verified, .. } => self.newer_field(&[14, verified.0]),
+            Message::StreamOpen { epoch, last } => self.newer_field(&[15, *epoch, last.index.0, last.term.0]),
+            Message::StreamReset { epoch, at } => self.newer_field(&[16, *epoch, at.index.0, at.term.0]),
             Message::StreamEntries { epoch, previous, entries, commit } => {
                 for entry in entries.iter() {
                     self.entry(entry);
                 }
-                self.words(&[17, *epoch, previous.index.0, commit.0]);
+                self.newer_field(&[17, *epoch, previous.index.0, commit.0]);
             }
-            Message::StreamAck { epoch, matched } => self.words(&[18, *epoch, matched.0]),
+            Message::StreamAck { epoch, matched } => self.newer_field(&[18, *epoch, matched.0]),
             _ => {}
         }
     }
 
     fn client(&mut self, client: &Client) {
         if client.is_paused() {
-            self.words(&[25, client.id.0.into()]);
+            self.newer_field(&[25, client.id.0.into()]);
         }
+
         for call in client.history() {
             self.word(call.invoked.0);
             self.word(match &call.result {

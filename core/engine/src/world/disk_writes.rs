@@ -23,11 +23,13 @@ impl World {
         let settings = self.settings.of_server(id);
         let random_key = [u64::from(id.0), 0];
         let random = self.setup.random;
+
         if settings.fsync_slow > Time::ZERO
             && random.happens(settings.slow_share, Purpose::SlowWrite, random_key, issued, 0)
         {
             return settings.fsync_slow;
         }
+
         settings.fsync + random.time(&(Time::ZERO..settings.fsync_jitter), Purpose::WriteTime, random_key, issued, 0)
     }
 
@@ -48,11 +50,13 @@ impl World {
             Write::State(state) => Write::State((habits.persists)(state)),
             other => other,
         };
+
         let disk = &mut self.process_mut(id)?.disk;
         if duration == Time::ZERO && disk.unsynced.is_empty() {
             disk.durable.write(&write);
             return Some(token);
         }
+
         let due = match disk.unsynced.back() {
             // One flush for all that the server writes at one moment.
             Some(last) if blocks && last.since == now => last.due,
@@ -66,39 +70,51 @@ impl World {
                 due
             }
         };
+
         let key = self.schedule(due, Event::Synced(id, token));
         let process = self.process_mut(id)?;
-        let early = (habits.acks_early)(&write, process.node.role() == RoleName::Leader);
+        let is_acked_early = (habits.acks_early)(&write, process.node.role() == RoleName::Leader);
         process.disk.unsynced.push_back(Unsynced { token, write, since: now, due, key });
         self.measure_block(id);
-        early.then_some(token)
+        is_acked_early.then_some(token)
     }
 
-    /// Applies a faster disk, or group commit, to the writes that wait behind the one in progress.
+    /// Applies a faster disk, or group commit, to the writes that wait behind the one in progress. No write ends later
+    /// than it did before.
     pub(super) fn speed_up_disk(&mut self, id: ServerId) {
-        let shares_flush = self.settings.of_server(id).disk_blocks;
+        let has_group_commit = self.settings.of_server(id).disk_blocks;
         let Some(process) = self.process_mut(id) else { return };
-        let Some(mut old_start) = process.disk.unsynced.front().map(|first| first.due) else { return };
+        let Some(current_write_end) = process.disk.unsynced.front().map(|first| first.due) else { return };
+        // The writes leave the server for the loop, which needs the whole world.
         let mut writes = core::mem::take(&mut process.disk.unsynced);
-        let mut due = old_start;
-        for (position, write) in writes.iter_mut().skip(1).enumerate() {
-            if position == 0 || !shares_flush {
-                due = due + self.write_time(id, write.since).min(write.due.since(old_start));
+
+        // The end of the latest write so far, in the old schedule and in the new one.
+        let mut old_end = current_write_end;
+        let mut new_end = current_write_end;
+        for (index, write) in writes.iter_mut().skip(1).enumerate() {
+            let old_duration = write.due.since(old_end);
+            old_end = write.due;
+
+            // With group commit, all waiting writes share the flush of the first one.
+            let needs_own_flush = index == 0 || !has_group_commit;
+            if needs_own_flush {
+                new_end = new_end + self.write_time(id, write.since).min(old_duration);
             }
-            old_start = write.due;
-            if due < write.due
+
+            if new_end < write.due
                 && let Some(event) = self.queue.remove(&(write.due, write.key))
             {
-                write.due = due;
-                write.key = self.schedule(due, event);
+                write.due = new_end;
+                write.key = self.schedule(new_end, event);
             }
         }
+
         if let Some(process) = self.process_mut(id) {
             process.disk.unsynced = writes;
         }
     }
 
-    /// A disk write is complete.
+    /// Makes a write durable, and tells its server.
     pub(super) fn complete_write(&mut self, id: ServerId, token: Token, trace: &mut Trace) {
         self.measure_block(id);
         match self.server_mut(id).map(|server| &mut server.host) {
@@ -145,7 +161,7 @@ impl World {
         }
     }
 
-    /// An input that waited for the disk reaches its server.
+    /// Gives a server an input that has waited for its disk.
     pub(super) fn handle_delayed_input(&mut self, id: ServerId, input: Input, trace: &mut Trace) {
         match self.server_mut(id).map(|server| &mut server.host) {
             Some(Host::Paused(_, inbox)) => inbox.push(Event::Input(id, Box::new(input))),
@@ -163,9 +179,11 @@ impl World {
     pub(super) fn fire_after_write(&mut self, id: ServerId, timer: Alarm, until: Time) {
         let now = self.now;
         let Some(process) = self.process_mut(id) else { return };
+
         let began = process.disk.unsynced.front().map_or(now, |first| first.since);
         // When the write began, the timer had `now - began` left. The election timer resumes with that remainder.
         let due = if timer.timer() == Ok(Timer::Election) { until + now.since(began) } else { until };
+
         let key = self.schedule_last(due, Event::Timer(id, timer));
         if let Some(armed) = self.process_mut(id).and_then(|process| process.timers.of(timer).as_mut()) {
             armed.due = due;

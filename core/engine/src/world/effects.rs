@@ -24,24 +24,28 @@ impl World {
         if self.protocol() == Protocol::MultiPaxos {
             return self.drive_paxos(id, input.map(Into::into), trace);
         }
+
         let mut first_input = input;
         let known_violations = self.checker.violations().len();
         let mut after_last_step = None;
         loop {
             self.execute_effects(id, trace);
             let Some(input) = first_input.take().or_else(|| trace.inputs.pop_front()) else { break };
+
             // The fields are borrowed separately, so that the rules can be read while the server changes.
             let server = server_index(&self.servers, id).and_then(|index| self.servers.get_mut(index));
             let Some(process) = server.and_then(Server::process_mut) else { break };
             let heartbeat_from = heartbeat_sender(&input);
             // Only the server's own steps change this state, so it need not be read again between two of them.
             let before = after_last_step.unwrap_or_else(|| Standing::of(&process.node));
+
             let Participant::Raft(node) = &mut process.node else { break };
             node.step(input, &self.setup.in_force.rules, &mut trace.outbox);
             let after = Standing::of(&process.node);
             after_last_step = Some(after);
             self.after_server_step(id, before, after, heartbeat_from, trace);
         }
+
         // All servers share this buffer, so no input may remain for the next one.
         trace.inputs.clear();
         self.report_violations(known_violations, trace);

@@ -108,8 +108,8 @@ impl Queue {
 
     /// Returns the queue keys of a server's [`Event::Expiry`] events.
     pub(crate) fn expiries(&self, id: ServerId) -> Vec<Key> {
-        let is_its = |event: &Event| matches!(event, Event::Expiry(server, _) if *server == id);
-        self.events.iter().filter(|(_, event)| is_its(event)).map(|(key, _)| *key).collect()
+        let is_own_expiry = |event: &Event| matches!(event, Event::Expiry(server, _) if *server == id);
+        self.events.iter().filter(|(_, event)| is_own_expiry(event)).map(|(key, _)| *key).collect()
     }
 
     /// Returns the messages in flight, the next arrival first.
@@ -124,8 +124,8 @@ impl Queue {
 
     /// Removes and returns a message in flight.
     pub(crate) fn take_arrival(&mut self, id: u64) -> Option<Arc<Flight>> {
-        let is_it = |event: &Event| matches!(event, Event::Arrival(flight) if flight.id == id);
-        let index = self.events.iter().rposition(|(_, event)| is_it(event))?;
+        let is_wanted = |event: &Event| matches!(event, Event::Arrival(flight) if flight.id == id);
+        let index = self.events.iter().rposition(|(_, event)| is_wanted(event))?;
         self.arrivals -= 1;
         match self.events.remove(index)? {
             (_, Event::Arrival(flight)) => Some(flight),

@@ -2,17 +2,19 @@
 //! servers remove it at the same index. etcd's leases work this way.
 //!
 //! A new leader does not know how much time has passed, so it measures each time to live from the start.
+//!
+//! A time to live ([`Limit`]) is identified by `written`, the log index of the write that started it.
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Index, Input, ProposalId, ServerId, Time};
+use raft_core::{Index, Input, ProposalId, ServerId, Term, Time};
 
 use super::client::PATIENCE;
 use super::event_log::{Trace, What};
 use super::event_queue::{Event, Expiry};
-use super::kv_store::{Limit, Operation, Outcome, Request, Sessions};
+use super::kv_store::{Applied, Limit, Operation, Outcome, Request, Sessions};
 use super::node_host::{Host, Server};
 use super::standing::Standing;
 use crate::world::World;
@@ -30,8 +32,19 @@ pub(crate) struct Removal {
 }
 
 impl World {
+    /// Follows up an operation that a server has applied at `index`, if it removes a key or gives one a time to live.
+    #[inline]
+    pub(super) fn track_expiry(&mut self, id: ServerId, index: Index, operation: &Operation, applied: &Applied) {
+        if let Operation::Expire { written, .. } = operation {
+            self.record_removal(*written, &applied.outcome);
+        }
+        if applied.done && operation.ttl().is_some() {
+            self.measure_ttl(id, index);
+        }
+    }
+
     /// A leader starts to measure the time to live of the key that this entry wrote.
-    pub(crate) fn measure_ttl(&mut self, id: ServerId, written: Index) {
+    fn measure_ttl(&mut self, id: ServerId, written: Index) {
         let Some((key, limit)) = self.limit_of(id, written) else { return };
         self.expire_after(id, key, written, limit.ttl);
     }
@@ -39,7 +52,8 @@ impl World {
     /// A new leader measures the time to live of all keys from the start.
     pub(crate) fn measure_every_ttl(&mut self, id: ServerId) {
         let store = self.server(id).and_then(Server::store);
-        let written: Vec<Index> = store.into_iter().flat_map(|store| store.limits()).map(|(_, l)| l.written).collect();
+        let written: Vec<Index> =
+            store.into_iter().flat_map(|store| store.limits()).map(|(_, limit)| limit.written).collect();
         for index in written {
             self.measure_ttl(id, index);
         }
@@ -52,10 +66,11 @@ impl World {
     }
 
     /// Schedules the expiry of a key by the server's own clock. Does nothing unless the server leads.
-    fn expire_after(&mut self, id: ServerId, key: Arc<str>, written: Index, measured: Time) {
+    fn expire_after(&mut self, id: ServerId, key: Arc<str>, written: Index, duration: Time) {
         let Some(server) = self.server(id) else { return };
-        let Some(term) = server.process().and_then(|process| Standing::of(&process.node).leads()) else { return };
-        let due = self.now + server.pace().lasts(measured).max(Time(1));
+        let Some(term) = leading_term(server) else { return };
+
+        let due = self.now + server.pace().lasts(duration).max(Time(1));
         self.schedule(due, Event::Expiry(id, Box::new(Expiry { key, written, term })));
     }
 
@@ -64,19 +79,20 @@ impl World {
         if let Some(Server { host: Host::Paused(_, inbox), .. }) = self.server_mut(id) {
             return inbox.push(Event::Expiry(id, expiry));
         }
-        let Expiry { key, written, term } = *expiry;
-        let server = self.server(id).filter(|server| server.runs());
-        let leads = server.and_then(Server::process).and_then(|process| Standing::of(&process.node).leads());
+
         // Expiry events are never cancelled. This one is outdated if the leader changed or the key was written again.
-        if leads != Some(term) {
+        let Expiry { key, written, term } = *expiry;
+        if self.server(id).and_then(leading_term) != Some(term) {
             return;
         }
         let Some((_, limit)) = self.limit_of(id, written) else { return };
+
         self.record(&mut trace.recorder, || What::Expires { server: id, key: key.clone(), ttl: limit.ttl });
         if !self.removals.iter().any(|removal| removal.written == written) {
             let removal = Removal { key: key.clone(), written, proposed: self.now, applied: None };
             Arc::make_mut(&mut self.removals).push(removal);
         }
+
         let operation = Operation::Expire { key, written };
         let request = Request { client: None, serial: 0, operation, sessions: Sessions::All };
         self.feed(id, Input::Propose(ProposalId(written.0), request.encode(0)), trace);
@@ -90,7 +106,7 @@ impl World {
     }
 
     /// Records that a server applied the removal of a key.
-    pub(crate) fn record_removal(&mut self, written: Index, outcome: &Outcome) {
+    fn record_removal(&mut self, written: Index, outcome: &Outcome) {
         let now = self.now;
         let removals = Arc::make_mut(&mut self.removals);
         match outcome {
@@ -103,4 +119,9 @@ impl World {
             _ => removals.retain(|removal| removal.written != written || removal.applied.is_some()),
         }
     }
+}
+
+/// Returns the term of a server if it is a leader.
+fn leading_term(server: &Server) -> Option<Term> {
+    Standing::of(&server.process()?.node).leads()
 }

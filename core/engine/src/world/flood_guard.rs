@@ -1,5 +1,8 @@
 //! The limit on the rate of messages. With a broken rule, each message can cause several others, and a run must still
 //! end.
+//!
+//! Messages are counted in fixed windows of time (*spans*), and those above the limit are dropped. The first dropped
+//! message starts a *flood*, during which a lower limit applies.
 
 use raft_core::Time;
 use raft_sim_scenario::network_limits::{MOST_IN_SPAN, MOST_IN_SPAN_LATER};
@@ -37,14 +40,18 @@ impl FloodGuard {
             self.span_end = now + SPAN;
             self.sent_in_span = 0;
         }
+
         self.sent_in_span += 1;
         if self.sent_in_span <= FEW {
             return false;
         }
         self.sent_in_span += (entries / ENTRIES_PER_MESSAGE) as u64;
+
         let limit = if now < self.flooded_until { MOST_IN_SPAN_LATER } else { MOST_IN_SPAN };
-        let of_load = u64::from(load) * SPAN.0 / Time::seconds(1).0 * MAX_MESSAGES_PER_WRITE * servers as u64;
-        let is_over_limit = self.sent_in_span > limit + of_load;
+        let writes_per_span = u64::from(load) * SPAN.0 / Time::seconds(1).0;
+        let allowance_for_load = writes_per_span * MAX_MESSAGES_PER_WRITE * servers as u64;
+
+        let is_over_limit = self.sent_in_span > limit + allowance_for_load;
         if is_over_limit {
             self.flooded_until = now + CALM;
         }

@@ -20,26 +20,33 @@ const MARGIN: u64 = 8_192;
 impl World {
     /// Lets the checker forget the entries that exist nowhere any more.
     pub(super) fn forget_compacted_entries(&mut self) {
+        // The base of a log is the last entry that it has compacted.
         let bases = || self.servers.iter().map(|server| server.disk().log.base().index);
         let lowest = bases().min().unwrap_or_default();
         let highest = bases().max().unwrap_or_default();
         self.checker.forget(lowest);
+
         self.load.entries_in_gaps = 0;
-        if highest.0 - lowest.0 <= MARGIN {
-            return;
+        if highest.0 - lowest.0 > MARGIN {
+            self.forget_gaps(lowest.0..highest.0);
         }
+    }
+
+    /// Walks through `indexes`, skips each range of existing entries, and forgets the gaps between these ranges.
+    fn forget_gaps(&mut self, indexes: Range<u64>) {
         let existing = self.existing_entries();
-        let mut next = lowest.0;
-        while next < highest.0 {
+        let mut next = indexes.start;
+        while next < indexes.end {
             if let Some(range) = existing.iter().find(|range| range.contains(&next)) {
                 next = range.end;
                 continue;
             }
+
             let later_starts = existing.iter().map(|range| range.start).filter(|start| *start > next);
-            let end = later_starts.min().unwrap_or(highest.0);
-            self.checker.forget_gap(Index(next)..Index(end));
-            self.load.entries_in_gaps += end - next;
-            next = end;
+            let gap_end = later_starts.min().unwrap_or(indexes.end);
+            self.checker.forget_gap(Index(next)..Index(gap_end));
+            self.load.entries_in_gaps += gap_end - next;
+            next = gap_end;
         }
     }
 
@@ -50,6 +57,7 @@ impl World {
             let on_disk = &server.disk().log;
             let last = on_disk.last_index().max(server.log().last_index());
             ranges.push(on_disk.base().index.0..last.0 + MARGIN);
+
             let Host::Paused(_, inbox) = &server.host else { continue };
             for event in inbox {
                 if let Event::Arrival(flight) = event {
@@ -61,11 +69,13 @@ impl World {
     }
 }
 
+/// Returns the indexes that a message can still bring to a server, with the margin.
 fn entries_in(flight: &Flight) -> Option<Range<u64>> {
     // A vote of Multi-Paxos is rare and soon delivered, so it just postpones the forgetting.
     if flight.vote.as_ref().is_some_and(|vote| !vote.entries.is_empty()) {
         return Some(0..u64::MAX);
     }
+
     let Parcel::Raft(Envelope { message, .. }) = &flight.parcel else { return None };
     match message {
         Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. }

@@ -1,4 +1,7 @@
 //! The queue in front of one lane of a link, which decides when each message leaves and arrives.
+//!
+//! A message waits for the earlier ones, occupies the lane for its `duration`, and *departs* with its last byte. It
+//! arrives `latency` later.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -43,6 +46,7 @@ impl LaneQueue {
         if departure > now {
             self.queued.push_back(Queued { transmission, departure, previous_arrival: self.last_arrival });
         }
+
         let arrival = departure + transmission.latency;
         if !transmission.is_ordered {
             return arrival;
@@ -59,16 +63,19 @@ impl LaneQueue {
     /// Sends the bytes that have not left at a new rate, if it is higher. Returns each flight with its new arrival.
     pub(crate) fn speed_up(&mut self, now: Time, rate: u32) -> Vec<(u64, Time)> {
         self.forget_departed(now);
-        let is_slower = |transmission: &Transmission| rate == 0 || transmission.rate < rate;
+        let gets_faster = |transmission: &Transmission| rate == 0 || transmission.rate < rate;
         let mut arrivals = Vec::new();
-        if !self.queued.iter().any(|queued| is_slower(&queued.transmission)) {
+        if !self.queued.iter().any(|queued| gets_faster(&queued.transmission)) {
             return arrivals;
         }
+
+        // The lane goes back to its state before the queued messages, and sends them again.
         self.last_arrival = self.queued[0].previous_arrival;
         for Queued { mut transmission, departure, .. } in core::mem::take(&mut self.queued) {
             // A part of the first message has already left.
             transmission.duration = transmission.duration.min(departure.since(now));
-            if is_slower(&transmission) {
+            if gets_faster(&transmission) {
+                // An unlimited rate (0) takes no time.
                 let at_one_byte_per_second = transmission.duration.0 * u64::from(transmission.rate);
                 transmission.duration = Time(at_one_byte_per_second.checked_div(rate.into()).unwrap_or(0));
                 transmission.rate = rate;

@@ -61,6 +61,16 @@ pub(crate) struct Load {
     pub(super) entries_in_gaps: u64,
 }
 
+/// The reason why a write of the load is not proposed.
+enum Refusal {
+    /// No running leader can take it.
+    NoLeader,
+    /// The leader has [`MAX_UNCOMMITTED`] uncommitted entries.
+    TooManyUncommitted,
+    /// The entries take [`MAX_BYTES`].
+    OutOfMemory,
+}
+
 impl World {
     /// Starts, changes or stops the load according to the settings.
     pub(crate) fn set_load(&mut self) {
@@ -68,15 +78,17 @@ impl World {
         if rate == self.load.rate {
             return;
         }
+
         if let Some(next) = self.load.next.take() {
             self.queue.remove(&next);
         }
         if rate < self.load.rate {
             self.network.flood_guard.restart_count();
         }
+
         self.load = Load { rate, since: self.now, nth: 0, is_draining: self.is_under_heavy_load(), ..self.load };
         self.metrics.start_writes(self.now);
-        self.next_load();
+        self.schedule_next_write();
     }
 
     /// Returns true if there are too many writes to read single entries. Only a change of the load makes it true, and it
@@ -103,53 +115,69 @@ impl World {
     }
 
     /// Schedules the next write. The nth write is due n / rate seconds after the start, rounded down.
-    fn next_load(&mut self) {
+    fn schedule_next_write(&mut self) {
         self.load.nth += 1;
+
         // With a rate of 0, there is no next write.
-        let after = (self.load.nth * 1_000_000).checked_div(self.load.rate.into());
-        self.load.next = after.map(|micros| {
-            let due = self.load.since + Time(micros);
-            (due, self.schedule(due, Event::Load))
-        });
+        let Some(micros) = (self.load.nth * Time::seconds(1).0).checked_div(self.load.rate.into()) else {
+            self.load.next = None;
+            return;
+        };
+        let due = self.load.since + Time(micros);
+        self.load.next = Some((due, self.schedule(due, Event::Load)));
     }
 
     /// Executes one write of the load.
     pub(crate) fn load_writes(&mut self, trace: &mut Trace) {
-        self.next_load();
+        self.schedule_next_write();
         self.load.is_draining &= self.waiting_writes() > READABLE_BACKLOG;
-        let Some(leader) = self.leading().filter(|leader| self.accepts_load(leader)) else {
-            let running = self.leading().filter(|leader| leader.runs());
-            let is_over_limit = running.and_then(uncommitted).is_some_and(|count| count >= MAX_UNCOMMITTED);
-            return self.refuse_write(is_over_limit);
+
+        let leader = match self.leader_for_load() {
+            Ok(leader) => leader,
+            Err(refusal) => return self.refuse_write(refusal),
         };
         let id = leader.id;
+        let log_length = leader.log().last_index().0 - leader.log().base().index.0;
         // A program does not say where it appends a command, so only a later term shows that the write is lost.
-        let entry = self.has_programs().then(|| Position { term: leader.term(), index: Index(u64::MAX) });
-        let entries = leader.log().last_index().0 - leader.log().base().index.0;
-        let is_full = self.bytes_of_entries() >= MAX_BYTES;
-        let was_full = core::mem::replace(&mut self.load.is_full, is_full);
-        if is_full {
+        let assumed_position = self.has_programs().then(|| Position { term: leader.term(), index: Index(u64::MAX) });
+
+        let was_full = self.load.is_full;
+        self.load.is_full = self.bytes_of_entries() >= MAX_BYTES;
+        if self.load.is_full {
             if !was_full {
-                self.load.refused = Some((id, entries));
-                self.record(&mut trace.recorder, || What::RefusesLoad(id, entries));
+                self.load.refused = Some((id, log_length));
+                self.record(&mut trace.recorder, || What::RefusesLoad(id, log_length));
             }
-            return self.refuse_write(false);
+            return self.refuse_write(Refusal::OutOfMemory);
         }
+
         self.load.serial += 1;
-        let value = alloc::format!("{}", self.load.serial).as_str().into();
-        let operation = Operation::Set { key: KEY.into(), value };
-        let command = Request { client: None, serial: 0, sessions: Sessions::All, operation }
-            .encode(self.settings.all().entry_size);
+        let serial = self.load.serial;
+        let command = request_of(serial).encode(self.settings.all().entry_size);
         if let Some(writes) = &mut self.metrics.writes {
-            writes.offer(self.now, self.load.serial, id, entry);
+            writes.offer(self.now, serial, id, assumed_position);
         }
-        self.feed(id, Input::Propose(ProposalId(FIRST_PROPOSAL + self.load.serial), command), trace);
+        self.feed(id, Input::Propose(ProposalId(FIRST_PROPOSAL + serial), command), trace);
     }
 
-    fn refuse_write(&mut self, is_over_limit: bool) {
+    /// Returns the leader if it is running and has room for another uncommitted entry.
+    fn leader_for_load(&self) -> Result<&Server, Refusal> {
+        let leader = self.leading().filter(|leader| leader.runs()).ok_or(Refusal::NoLeader)?;
+        let uncommitted = leader.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0));
+        match uncommitted {
+            Some(..MAX_UNCOMMITTED) => Ok(leader),
+            // The count means nothing for a program that does not report its log.
+            _ if self.hides_log(leader.id) => Ok(leader),
+            Some(_) => Err(Refusal::TooManyUncommitted),
+            // With a broken rule, a leader can lack entries that it has committed.
+            None => Err(Refusal::NoLeader),
+        }
+    }
+
+    fn refuse_write(&mut self, refusal: Refusal) {
         self.metrics.loaded(false);
         if let Some(writes) = &mut self.metrics.writes {
-            writes.refuse(is_over_limit);
+            writes.refuse(matches!(refusal, Refusal::TooManyUncommitted));
         }
     }
 
@@ -167,14 +195,6 @@ impl World {
         self.metrics.commit_write(self.now, term, request.and_then(serial_of));
     }
 
-    /// Returns true if a leader is running and has room for another uncommitted entry.
-    fn accepts_load(&self, leader: &Server) -> bool {
-        // With a broken rule, a leader can lack entries that it has committed. It takes no load.
-        let has_room = uncommitted(leader).is_some_and(|count| count < MAX_UNCOMMITTED);
-        // A program that does not report its log only seems to lack them.
-        leader.runs() && (has_room || self.hides_log(leader.id))
-    }
-
     /// Returns about how much memory the entries take. See `forgetting.rs` for those that the checks keep.
     fn bytes_of_entries(&self) -> u64 {
         let mut copies = 0;
@@ -187,7 +207,9 @@ impl World {
             first = first.min(base);
             last = last.max(end);
         }
-        BYTES_PER_ENTRY * last.saturating_sub(first.saturating_add(self.load.entries_in_gaps)) + BYTES_PER_COPY * copies
+
+        let distinct_entries = last.saturating_sub(first.saturating_add(self.load.entries_in_gaps));
+        BYTES_PER_ENTRY * distinct_entries + BYTES_PER_COPY * copies
     }
 
     /// Returns the last leader that refused the load because of the memory that its entries need, and the length of its
@@ -197,8 +219,11 @@ impl World {
     }
 }
 
-fn uncommitted(leader: &Server) -> Option<u64> {
-    leader.view().and_then(|view| view.last.index.0.checked_sub(view.commit.0))
+/// Returns the write of the load with this serial number.
+fn request_of(serial: u64) -> Request {
+    let value = alloc::format!("{}", serial).as_str().into();
+    let operation = Operation::Set { key: KEY.into(), value };
+    Request { client: None, serial: 0, sessions: Sessions::All, operation }
 }
 
 /// Returns the serial number of a write of the load, or `None` for another request.

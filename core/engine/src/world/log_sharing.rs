@@ -18,10 +18,11 @@ impl World {
     pub(crate) fn share_entries(&mut self, id: ServerId, applied: RangeInclusive<Index>) {
         let Some(process) = self.server(id).and_then(Server::process) else { return };
         let others = || self.servers().iter().filter(|server| server.id != id).filter_map(Server::process);
-        let of_another = |first| others().find_map(|other| other.node.log().run_from(first));
+        let run_of_another = |first| others().find_map(|other| other.node.log().run_from(first));
+
         let mut runs: Vec<(Index, Arc<[Entry]>)> = Vec::new();
         for (first, own) in process.node.log().runs_ending_in(applied) {
-            let shared = match of_another(first) {
+            let shared = match run_of_another(first) {
                 Some(other) if other == own => other,
                 // The server can still share its chunk with its own disk.
                 _ => own,
@@ -31,6 +32,7 @@ impl World {
         if runs.is_empty() {
             return;
         }
+
         let Some(process) = self.process_mut(id) else { return };
         for (first, run) in &runs {
             process.node.share_log(*first, run);

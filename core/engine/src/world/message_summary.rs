@@ -21,9 +21,11 @@ pub struct MessageSummary {
 impl MessageSummary {
     /// Returns the summary of a message.
     pub fn of(parcel: &Parcel) -> MessageSummary {
+        // Attempt 0 is not a client's request, but a program's message: see `Parcel::from_program`.
         if let Parcel::Request { serial, tries: 1.., .. } = parcel {
             return MessageSummary { term_or_serial: saturating_u32(*serial), is_request: true, ..Self::default() };
         }
+
         let Parcel::Raft(envelope) = parcel else { return MessageSummary::default() };
         let (last, entries) = match &envelope.message {
             Message::RequestPreVote { last, .. }

@@ -186,6 +186,7 @@ impl World {
         const BYTES_PER_SERVER: usize = 2_048;
         const BYTES_PER_EVENT: usize = 256;
         const BYTES_PER_WAITING_WRITE: usize = 72;
+
         let mut bytes = BYTES_PER_EVENT * self.queue.len() + BYTES_PER_WAITING_WRITE * self.waiting_writes() as usize;
         for log in self.servers.iter().map(Server::log) {
             let entries = (log.last_index().0 - log.base().index.0) as usize;
@@ -314,6 +315,7 @@ impl World {
     pub fn step(&mut self, trace: &mut Trace) -> bool {
         let Some(due) = self.next_due() else { return false };
         self.reach(due);
+
         let Some(event) = self.queue.pop_first() else { return false };
         self.events += 1;
         self.handle_event(event, trace);
@@ -338,6 +340,7 @@ impl World {
         if self.question().is_some() {
             return;
         }
+
         // The metrics close their finished time intervals before the clock moves.
         self.turn_columns(time);
         self.now = self.now.max(time);
@@ -378,6 +381,7 @@ impl World {
     pub(crate) fn schedule_last(&mut self, due: Time, event: Event) -> u64 {
         // With the top bit set, it also sorts after the events that `schedule` adds later.
         const LAST: u64 = 1 << 63;
+
         self.sequence += 1;
         let key = self.sequence | LAST;
         self.queue.insert((due, key), event);

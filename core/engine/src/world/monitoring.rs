@@ -4,10 +4,11 @@
 
 use alloc::boxed::Box;
 
-use raft_core::{Durable, Effect, Index, Position, ServerId, Term, Write};
+use raft_core::{Durable, Effect, Entry, Index, Position, ServerId, Term, Write};
 use raft_sim_scenario::hasher::Digest;
 
 use super::event_log::{Trace, What};
+use super::node_host::Server;
 use super::standing::Standing;
 use crate::world::{World, server_index};
 
@@ -25,29 +26,32 @@ impl World {
 
     /// Tells the checker about the data that a server stores.
     pub(super) fn check_write(&mut self, id: ServerId, write: &Write) {
-        let now = self.now;
-        let (first, entries) = match write {
-            Write::Log { first, entries } => (first, entries),
+        match write {
+            Write::Log { first, entries } => self.check_log_write(id, *first, entries),
             Write::Snapshot { snapshot, .. } => {
                 // A snapshot's image is its serialised state machine. The checker needs only a hash of it.
-                self.checker.imaged(now, id, snapshot.last, Digest::of(&snapshot.image));
-                return self.forget_compacted_entries();
+                self.checker.imaged(self.now, id, snapshot.last, Digest::of(&snapshot.image));
+                self.forget_compacted_entries();
             }
-            Write::State(_) => return,
-        };
+            Write::State(_) => {}
+        }
+    }
+
+    fn check_log_write(&mut self, id: ServerId, first: Index, entries: &[Entry]) {
         if self.metrics.counts() {
             self.metrics.stored(id, entries.len(), entries.iter().map(|entry| entry.payload.len()).sum());
         }
-        let found = server_index(&self.servers, id);
-        let Some(process) = found.and_then(|index| self.servers[index].process()) else { return };
+
+        let Some(process) = self.server(id).and_then(Server::process) else { return };
         let mut previous_term = process.node.log().term(first.previous()).unwrap_or_default();
         for (entry, index) in entries.iter().zip(first.0..) {
             let at = Position { term: entry.term, index: Index(index) };
-            self.checker.stored(now, id, at, previous_term, &entry.payload);
+            self.checker.stored(self.now, id, at, previous_term, &entry.payload);
             previous_term = entry.term;
         }
+
         let last = Position { term: previous_term, index: Index(first.previous().0 + entries.len() as u64) };
-        self.checker.wrote_log(id, *first, last);
+        self.checker.wrote_log(id, first, last);
     }
 
     /// Tells the checker and the metrics about a step of a server. A new leader also starts timing the keys that
@@ -62,7 +66,8 @@ impl World {
         trace: &Trace,
     ) {
         self.check_standing(id, before, after, trace);
-        if after.leads().is_some() && after.leads() != before.leads() {
+        let became_leader = after.leads().is_some() && after.leads() != before.leads();
+        if became_leader {
             self.measure_every_ttl(id);
         }
         self.measure(id, before, after, heartbeat_from);
@@ -75,13 +80,16 @@ impl World {
         if after.commit < before.commit {
             self.checker.takes_back(now, id, before.commit, after.commit);
         }
+
         let Some(term) = after.leads() else { return };
+        // `self.server` would also borrow the checker.
         let found = server_index(&self.servers, id);
         let Some(process) = found.and_then(|index| self.servers[index].process()) else { return };
         if before.leads() != Some(term) {
             self.checker.elected(now, term, id, process.node.log());
             return;
         }
+
         // The server already led this term, so it may only append to its log (Leader Append-Only, Figure 3).
         for effect in trace.outbox.effects() {
             if let Effect::Persist(_, Write::Log { first, .. }) = effect

@@ -15,6 +15,9 @@ use super::flood_guard::FloodGuard;
 use super::kv_store::{ClientId, Operation, Outcome};
 use super::lane_queue::LaneQueue;
 
+/// The assumed size of a client's request, and of its answer.
+const CLIENT_MESSAGE_BYTES: usize = 64;
+
 /// An end of a link.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Place {
@@ -80,7 +83,9 @@ impl Parcel {
     pub fn size(&self) -> usize {
         match self {
             Parcel::Raft(envelope) => envelope.message.size(),
-            Parcel::Request { .. } | Parcel::Answer { .. } => self.of_program().map_or(64, |body| body.len()),
+            Parcel::Request { .. } | Parcel::Answer { .. } => {
+                self.of_program().map_or(CLIENT_MESSAGE_BYTES, |body| body.len())
+            }
         }
     }
 
@@ -172,10 +177,10 @@ impl Flight {
 
     /// Returns its progress at a time, in thousandths of the distance.
     pub fn progress(&self, now: Time) -> u64 {
-        let at = self.held.unwrap_or(now).since(self.sent).0;
+        let elapsed = self.held.unwrap_or(now).since(self.sent).0;
         let travel_time = self.due.since(self.sent).0;
         // A message without travel time is shown halfway.
-        at.saturating_mul(1_000).checked_div(travel_time).map_or(500, |part| part.min(1_000))
+        elapsed.saturating_mul(1_000).checked_div(travel_time).map_or(500, |part| part.min(1_000))
     }
 
     /// Returns the time of its next event: it arrives, or it is lost.
@@ -202,6 +207,11 @@ impl Hold {
     pub fn matches(&self, flight: &Flight) -> bool {
         self.link.is_none_or(|link| link == (flight.from, flight.to))
             && self.kind.is_none_or(|kind| kind == flight.kind())
+    }
+
+    /// Returns true if the rule applies to every message to which `other` applies.
+    pub(super) fn covers(&self, other: &Hold) -> bool {
+        self.link.is_none_or(|link| other.link == Some(link)) && self.kind.is_none_or(|kind| other.kind == Some(kind))
     }
 }
 
@@ -260,6 +270,7 @@ impl Network {
             self.sent_at = now;
             self.sent_now.clear();
         }
+
         match self.sent_now.iter_mut().find(|(link, _)| *link == (from, to)) {
             Some((_, count)) => {
                 *count += 1;
@@ -279,6 +290,7 @@ pub fn links_between(groups: &[Vec<ServerId>]) -> BTreeSet<(ServerId, ServerId)>
     let group_of = |id: &ServerId| groups.iter().position(|group| group.contains(id));
     let all = || groups.iter().flatten().copied();
     let links = all().flat_map(|from| all().map(move |to| (from, to)));
+
     // `collect` would bring the code of a sort into the page.
     let mut cut = BTreeSet::new();
     cut.extend(links.filter(|(from, to)| group_of(from) != group_of(to)));

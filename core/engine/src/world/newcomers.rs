@@ -19,6 +19,7 @@ impl World {
     pub(crate) fn newcomers(&self, action: &Action) -> Result<Vec<ServerId>, ActError> {
         let mut newcomers = action.joining_servers();
         newcomers.retain(|id| self.server(*id).is_none());
+
         let room = if self.has_programs() { 0 } else { MAX_SERVERS.saturating_sub(self.servers.len()) };
         if newcomers.len() > room {
             return Err(ActError::NoServer(newcomers[room]));
@@ -31,10 +32,13 @@ impl World {
         for other in self.behind_partition(near) {
             self.network.cuts.extend(&[(id, other), (other, id)]);
         }
+
+        // These three lists are in the order of the servers' IDs.
         let position = self.servers.partition_point(|server| server.id < id);
         self.servers.insert(position, Server::not_started(id));
         self.metrics.add_server(position, id);
         self.progress.learned.insert(position, self.now);
+
         self.boot(id, Durable::default(), Index(0), trace);
     }
 

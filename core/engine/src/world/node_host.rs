@@ -172,6 +172,7 @@ impl Alarm {
 pub(crate) struct Armed {
     pub(crate) since: Time,
     pub(crate) due: Time,
+    /// Its sequence number in the event queue.
     pub(crate) key: u64,
 }
 
@@ -182,6 +183,7 @@ impl Timers {
         if index < Timer::ALL.len() {
             return &mut self.armed[index];
         }
+
         let index = index - Timer::ALL.len();
         if self.custom.len() <= index {
             self.custom.resize(index + 1, None);

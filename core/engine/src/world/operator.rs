@@ -9,6 +9,7 @@ use core::cmp::Ordering;
 use raft_core::{Change, Input, RoleName, ServerId, Term};
 
 use super::event_log::{Trace, What};
+use super::node_host::Server;
 use super::proposals::OPERATOR;
 use crate::world::World;
 
@@ -23,12 +24,13 @@ pub(crate) struct Join {
 impl World {
     /// Gives a server a request to change the cluster. During a write that blocks the server, the request waits.
     pub(crate) fn change_members(&mut self, via: ServerId, change: Change, trace: &mut Trace) {
-        let joins = match change {
+        let new_voter = match change {
             Change::Add(server) | Change::Promote(server) => Some(server),
             _ => None,
         };
+
         self.feed(via, Input::Reconfigure(OPERATOR, change), trace);
-        if let Some(server) = joins {
+        if let Some(server) = new_voter {
             self.begin_join(via, server);
         }
     }
@@ -50,7 +52,7 @@ impl World {
 
     /// Stores a request to add a server if the leader accepted it.
     pub(crate) fn begin_join(&mut self, leader: ServerId, server: ServerId) {
-        if let Some(term) = self.is_joining(leader, server) {
+        if let Some(term) = self.term_while_adding(leader, server) {
             self.joins.retain(|join| join.server != server);
             self.joins.push(Join { server, term });
         }
@@ -67,10 +69,10 @@ impl World {
 
     /// Returns the leader's term while the leader is still adding a server: the server catches up, or its vote is not
     /// committed yet.
-    fn is_joining(&self, leader: ServerId, server: ServerId) -> Option<Term> {
+    fn term_while_adding(&self, leader: ServerId, server: ServerId) -> Option<Term> {
         let view = self.server(leader)?.view().filter(|view| view.role == RoleName::Leader)?;
-        let promoted = view.members.votes(server) && view.members_index > view.commit;
-        (view.joining == Some(server) || promoted).then_some(view.term)
+        let is_promotion_uncommitted = view.members.votes(server) && view.members_index > view.commit;
+        (view.joining == Some(server) || is_promotion_uncommitted).then_some(view.term)
     }
 
     /// Updates the open requests after a step of a leader: removes finished and abandoned requests, and repeats those
@@ -81,31 +83,42 @@ impl World {
         }
         let Some(server) = self.server(leader).filter(|server| server.runs()) else { return };
         let Some(view) = server.view().filter(|view| view.role == RoleName::Leader) else { return };
-        let settled = view.members_index <= view.commit && !view.members.is_joint();
-        let free = view.joining.is_none() && view.transfer.is_none();
-        // A leader refuses every change until it has committed an entry of its own term.
-        let ready = settled && free && server.log().term(view.commit) == Some(view.term);
         let term = view.term;
+
+        // A leader handles one change at a time, and none until it has committed an entry of its own term.
+        let is_last_change_done = view.members_index <= view.commit && !view.members.is_joint();
+        let is_busy = view.joining.is_some() || view.transfer.is_some();
+        let is_ready = is_last_change_done && !is_busy && server.log().term(view.commit) == Some(term);
+
         // Going backwards keeps the remaining indexes valid after a removal.
-        for (index, join) in self.joins.clone().into_iter().enumerate().rev() {
-            let votes =
-                self.server(leader).and_then(|server| server.view()).is_some_and(|v| v.members.votes(join.server));
+        for index in (0..self.joins.len()).rev() {
+            let join = self.joins[index];
+            let is_voter =
+                self.server(leader).and_then(Server::view).is_some_and(|view| view.members.votes(join.server));
+
             match join.term.cmp(&term) {
                 // This leader has finished the request, or has given up.
-                Ordering::Equal if self.is_joining(leader, join.server).is_none() => _ = self.joins.remove(index),
+                Ordering::Equal if self.term_while_adding(leader, join.server).is_none() => {
+                    _ = self.joins.remove(index)
+                }
                 // An earlier leader already made the server a voter, so this one only has to commit that.
-                Ordering::Less if votes => self.joins[index].term = term,
-                // This leader does not know of the request. It handles one change at a time.
-                Ordering::Less if ready => {
+                Ordering::Less if is_voter => self.joins[index].term = term,
+                // This leader does not know of the request.
+                Ordering::Less if is_ready => {
                     self.joins[index].term = term;
-                    self.record(&mut trace.recorder, || match join.term {
-                        Term(0) => What::Wants(leader, alloc::format!("add {}", join.server)),
-                        _ => What::Repeats(leader, join.server),
-                    });
-                    return self.feed(leader, Input::Reconfigure(OPERATOR, Change::Add(join.server)), trace);
+                    return self.send_join(leader, join, trace);
                 }
                 _ => {}
             }
         }
+    }
+
+    /// Asks a leader to add a server, for the first time or again.
+    fn send_join(&mut self, leader: ServerId, join: Join, trace: &mut Trace) {
+        self.record(&mut trace.recorder, || match join.term {
+            Term(0) => What::Wants(leader, alloc::format!("add {}", join.server)),
+            _ => What::Repeats(leader, join.server),
+        });
+        self.feed(leader, Input::Reconfigure(OPERATOR, Change::Add(join.server)), trace);
     }
 }

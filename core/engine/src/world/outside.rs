@@ -126,13 +126,15 @@ impl World {
         }
     }
 
-    /// Returns true if the next event of the queue gives work to one server at most, and ends with it.
+    /// Returns true if the next event of the queue can stop at a question, and continue when the answer is there. This
+    /// holds if the event runs one program at most, and does nothing afterwards.
     pub(crate) fn can_wait_in_next(&self) -> bool {
         // A server that finishes a change lets the operator ask another server for the next one.
         let has_next_change = self.outside.as_ref().is_some_and(|outside| outside.changes.are_waiting());
         if has_next_change {
             return false;
         }
+
         let event = self.queue.first().map(|(_, event)| event);
         matches!(event, Some(Event::Arrival(_) | Event::Timer(..) | Event::Synced(..) | Event::ClientTimeout(_)))
     }
@@ -141,6 +143,7 @@ impl World {
     pub(crate) fn answer_question(&mut self, reply: ExtendedReply, trace: &mut Trace) {
         let Some(question) = self.outside.as_mut().and_then(|outside| outside.question.take()) else { return };
         self.add_answer(&question, reply);
+
         let Question { server, input, inputs } = question;
         self.ask_program(server, input, inputs, trace);
         self.run_program(server, trace);

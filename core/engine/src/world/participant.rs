@@ -60,7 +60,6 @@ impl Participant {
         }
     }
 
-    /// Returns the program.
     pub(crate) fn program(&self) -> Option<&Program> {
         match self {
             Participant::Program(program) => Some(program),
@@ -68,7 +67,6 @@ impl Participant {
         }
     }
 
-    /// Returns the program.
     pub(crate) fn program_mut(&mut self) -> Option<&mut Program> {
         match self {
             Participant::Program(program) => Some(program),
@@ -317,26 +315,35 @@ impl Program {
         }
     }
 
-    /// Makes the copy of the log match the reported terms. `known` returns the content of an entry.
-    pub(crate) fn follow(&mut self, terms: &Terms, known: impl Fn(Position) -> Payload) -> LogChange {
-        let before = terms.first.previous();
-        if before != self.log.base().index {
-            let term = self.log.term(before).unwrap_or_default();
-            self.log.compact(Position { term, index: before });
+    /// Makes the copy of the log match the reported terms. `payload_at` returns the content of a new entry.
+    pub(crate) fn follow(&mut self, terms: &Terms, payload_at: impl Fn(Position) -> Payload) -> LogChange {
+        // The entries before the reported ones are in a snapshot.
+        let base = terms.first.previous();
+        if base != self.log.base().index {
+            let term = self.log.term(base).unwrap_or_default();
+            self.log.compact(Position { term, index: base });
         }
-        let reported = terms.terms.iter().zip(terms.first.0..);
-        let new = reported.clone().find(|(term, index)| self.log.term(Index(*index)) != Some(**term));
-        let first = new.map_or(terms.last().next(), |(_, index)| Index(index));
-        let last = self.log.last_index();
-        let removed = if first <= last { self.log.position(first).map(|from| (from, last)) } else { None };
-        if removed.is_some() {
-            self.log.truncate(first);
+
+        // Both logs agree up to some index. The rest of the copy is replaced by the rest of the report.
+        let reported =
+            terms.terms.iter().zip(terms.first.0..).map(|(&term, index)| Position { term, index: Index(index) });
+        let mismatch = reported.clone().find(|at| self.log.term(at.index) != Some(at.term));
+        let first_new = mismatch.map_or(terms.last().next(), |at| at.index);
+
+        let old_last = self.log.last_index();
+        let mut removed = None;
+        if first_new <= old_last
+            && let Some(first_removed) = self.log.position(first_new)
+        {
+            removed = Some((first_removed, old_last));
+            self.log.truncate(first_new);
         }
-        for (term, index) in reported.skip((first.0 - terms.first.0) as usize) {
-            let payload = known(Position { term: *term, index: Index(index) });
-            self.log.append(Entry { term: *term, payload });
+
+        let unchanged = (first_new.0 - terms.first.0) as usize;
+        for at in reported.skip(unchanged) {
+            self.log.append(Entry { term: at.term, payload: payload_at(at) });
         }
-        LogChange { appended: first..=self.log.last_index(), removed }
+        LogChange { appended: first_new..=self.log.last_index(), removed }
     }
 
     /// Learns the content of an entry.
@@ -344,11 +351,12 @@ impl Program {
         if self.log.entry(index).is_none_or(|entry| entry.payload == *payload) {
             return;
         }
+
         // A log cannot change an entry in place, so its tail is removed and appended again.
-        let later: Vec<Entry> =
+        let tail: Vec<Entry> =
             Index::all(index..=self.log.last_index()).filter_map(|at| self.log.entry(at).cloned()).collect();
         self.log.truncate(index);
-        for (entry, offset) in later.into_iter().zip(0..) {
+        for (entry, offset) in tail.into_iter().zip(0..) {
             let payload = if offset == 0 { payload.clone() } else { entry.payload };
             self.log.append(Entry { payload, ..entry });
         }

@@ -1,5 +1,7 @@
-//! The host of a server that runs Multi-Paxos. It executes the effects that Raft does not have, and passes on the
-//! others.
+//! The host of a server that runs Multi-Paxos.
+//!
+//! Most effects of a Multi-Paxos node are *common* with Raft. They move from the node's own outbox to `trace.outbox`,
+//! where `effects.rs` executes them. This module executes the others: votes that carry entries, and notes.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -31,22 +33,28 @@ impl World {
         let known_violations = self.checker.violations().len();
         let mut out = Outbox { is_deaf: trace.outbox.is_deaf(), ..Outbox::default() };
         let mut inputs = VecDeque::from_iter(input);
+
         loop {
             self.execute_effects(id, trace);
             inputs.extend(trace.inputs.drain(..).map(Input::Common));
-            let (Some(input), Some(process)) = (inputs.pop_front(), self.process_mut(id)) else { break };
+            let Some(input) = inputs.pop_front() else { break };
+
+            let Some(process) = self.process_mut(id) else { break };
             let heartbeat_from = if let Input::Common(input) = &input { heartbeat_sender(input) } else { None };
             let before = Standing::of(&process.node);
+
             let Participant::Paxos(node) = &mut process.node else { break };
             node.step(input, &rules, &mut out);
             let after = Standing::of(&process.node);
             self.after_server_step(id, before, after, heartbeat_from, trace);
             self.forward_effects(id, &mut out, trace);
         }
+
         self.report_violations(known_violations, trace);
     }
 
-    /// Executes votes and notes, each after the effects before it. The effects after the last one stay in the outbox.
+    /// Empties the node's outbox. To keep the order, the common effects so far are executed before each vote and each
+    /// note. Those after the last one stay in `trace.outbox`.
     fn forward_effects(&mut self, id: ServerId, out: &mut Outbox, trace: &mut Trace) {
         for effect in out.effects.drain(..) {
             match effect {
@@ -72,7 +80,9 @@ impl World {
 
     /// Starts the expired election timer of a server that may start elections again. A node of Raft does so itself.
     pub(super) fn resume_paxos_elections(&mut self, id: ServerId) {
-        let is_idle = self.server(id).is_some_and(|it| it.is_up() && !it.leads() && it.election_timer().is_none());
+        let is_idle = self
+            .server(id)
+            .is_some_and(|server| server.is_up() && !server.leads() && server.election_timer().is_none());
         if is_idle && self.protocol() == Protocol::MultiPaxos && !self.has_programs() {
             self.arm(id, Timer::Election.into(), &self.settings.election_timeout(id));
         }
@@ -83,9 +93,10 @@ impl World {
     pub(super) fn edit_members(&mut self, id: ServerId, removed: ServerId, trace: &mut Trace) -> Result<(), ActError> {
         self.crash(Who::Server(id), trace)?;
         self.on_disk(id, |disk| {
-            let others = disk.snapshot.membership.voters.iter().copied();
-            disk.snapshot.membership =
-                Arc::new(Membership::of(others.filter(|other| *other != removed || *other == id)));
+            // A server never removes itself.
+            let voters = disk.snapshot.membership.voters.iter().copied();
+            let remaining = voters.filter(|voter| *voter != removed || *voter == id);
+            disk.snapshot.membership = Arc::new(Membership::of(remaining));
         });
         self.restart(Who::Server(id), trace)
     }

@@ -1,4 +1,7 @@
 //! The time of the cluster's last progress, for the detection of stalls.
+//!
+//! Each field of [`Progress`] is the start of a stopwatch. Progress restarts the stopwatch, and so does the moment at
+//! which new work appears, so that idle time never counts as a stall.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -29,8 +32,8 @@ impl Progress {
     }
 
     /// Records whether there is a leader now.
-    pub(crate) fn led(&mut self, now: Time, led: bool) {
-        self.leaderless = if led { None } else { self.leaderless.or(Some(now)) };
+    pub(crate) fn led(&mut self, now: Time, has_leader: bool) {
+        self.leaderless = if has_leader { None } else { self.leaderless.or(Some(now)) };
     }
 
     /// Records an action on the cluster.
@@ -45,24 +48,30 @@ impl Progress {
 }
 
 impl World {
-    /// Records a step of a server.
+    /// Restarts the stopwatches after a server has handled an input, given its state before and after.
     pub(crate) fn record_progress(&mut self, id: ServerId, before: Standing, after: Standing) {
         let leadership_changed = before.leads() != after.leads();
         let commits = after.commit > before.commit;
-        if !leadership_changed && !commits && before.last == after.last {
+        let log_end_changed = before.last != after.last;
+        if !leadership_changed && !commits && !log_end_changed {
             return;
         }
+
         let now = self.now;
         let leads = after.leads().is_some();
-        let had_nothing_to_commit = before.last <= before.commit;
-        // A follower that stores missing entries makes progress, even with one entry per heartbeat.
-        if !leads || leadership_changed || commits || had_nothing_to_commit {
+
+        // A leader that only adds to its uncommitted entries makes no progress. A follower that stores missing entries
+        // does, even with one entry per heartbeat.
+        let had_uncommitted = before.last > before.commit;
+        let only_grows_backlog = leads && had_uncommitted && !leadership_changed && !commits;
+        if !only_grows_backlog {
             self.progress.stalled = now;
         }
+
+        let has_new_leader = leads && leadership_changed;
         for (server, learned) in self.servers.iter().zip(&mut self.progress.learned) {
             // A server that had all committed entries is behind only since now.
             let falls_behind_now = leads && commits && server.commit() >= before.commit;
-            let has_new_leader = leads && leadership_changed;
             if server.id == id || has_new_leader || falls_behind_now {
                 *learned = now;
             }

@@ -1,11 +1,11 @@
 //! The path of a command through a server. The host *proposes* the command for the log, remembers the client that waits
 //! for the new entry, and replies when it has applied that entry to the store.
 
-use raft_core::{Answer, Entry, Index, Input, Payload, ProposalId, ServerId};
+use raft_core::{Answer, Entry, Index, Input, Payload, ProposalId, ServerId, Term};
 use raft_sim_scenario::Protocol;
 
 use super::event_log::{Recorder, Trace, What};
-use super::kv_store::{ClientId, Operation, Request};
+use super::kv_store::{ClientId, Request};
 use super::network::{Parcel, Place, Reply};
 use super::node_host::Waiting;
 use crate::world::{World, load};
@@ -69,6 +69,7 @@ impl World {
             }
             return;
         };
+
         match answer {
             Answer::Appended(at) => {
                 if let Some(process) = self.process_mut(id) {
@@ -88,42 +89,55 @@ impl World {
         for index in Index::all(first..=last) {
             let Some(process) = self.process_mut(id) else { return };
             let Some(entry) = process.node.log().entry(index).cloned() else { return };
-            let term = process.node.brief().term;
+            let server_term = process.node.brief().term;
+
             let request = Request::of_entry(&entry);
             let applied = request.as_ref().map(|request| process.store.apply(index, request));
             process.applied = index;
             let waiting = process.waiting.remove(&index).filter(|waiting| self.is_awaited(&entry, waiting));
-            if let Payload::Membership(members) = &entry.payload {
-                let start = &self.setup.members;
-                self.checker.reconfigured(self.now, index, start, members);
-            }
-            if index > self.checker.committed() {
-                self.count_commit(entry.term, request.as_ref());
-            }
-            self.checker.applied(self.now, id, term, index, &entry);
+            self.report_applied(id, server_term, index, &entry, request.as_ref());
+
             // No-ops and configurations do not concern the store or a client.
             let (Some(request), Some(applied)) = (request, applied) else { continue };
-            if let Operation::Expire { written, .. } = request.operation {
-                self.record_removal(written, &applied.outcome);
-            }
+            self.track_expiry(id, index, &request.operation, &applied);
             // `done` is false for a retry that the client's session recognised.
             if applied.done {
-                if request.operation.ttl().is_some() {
-                    self.measure_ttl(id, index);
-                }
                 self.checker.done(self.now, id, index, &request);
                 self.checker.fresh().applied(&request, index);
             }
+
             if let Some(waiting) = waiting {
                 self.reply(id, waiting.client, waiting.serial, waiting.tries, Reply::Outcome(applied.outcome));
             }
         }
         self.record(recorder, || What::Applied { server: id, first, last });
+
         // Logs can share only full chunks of entries.
         if self.process_mut(id).is_some_and(|process| process.node.log().closed() >= first) {
             self.share_entries(id, first..=last);
         }
         self.answer_reads(id);
+    }
+
+    /// Tells the checker and the metrics that a server has applied an entry.
+    #[inline]
+    fn report_applied(
+        &mut self,
+        id: ServerId,
+        server_term: Term,
+        index: Index,
+        entry: &Entry,
+        request: Option<&Request>,
+    ) {
+        if let Payload::Membership(members) = &entry.payload {
+            self.checker.reconfigured(self.now, index, &self.setup.members, members);
+        }
+
+        let is_first_to_apply = index > self.checker.committed();
+        if is_first_to_apply {
+            self.count_commit(entry.term, request);
+        }
+        self.checker.applied(self.now, id, server_term, index, entry);
     }
 
     /// Returns true if a client waits for this entry, and not for another one at the same index.

@@ -1,4 +1,7 @@
 //! Reads without a log entry (thesis §6.4): the handling of a client's read at a server.
+//!
+//! A read waits at its server as a [`Reading`]. The node names the index that the store must reach (ReadIndex), and the
+//! host answers from the store once it has applied that index.
 
 use raft_core::{Index, Input, ReadAnswer, ReadId, ServerId};
 use raft_sim_scenario as scenario;
@@ -39,10 +42,12 @@ impl World {
         let Reading { client, serial, tries, .. } = reading;
         let read = ReadId(AttemptId { client, tries, serial }.pack());
         let Some(process) = self.process_mut(id) else { return };
+
         // A client has one operation in progress. Its earlier reads are obsolete.
         process.reads.retain(|_, other| other.client != client || other.serial >= serial);
         let is_local = reading.from.is_some();
         let is_new = process.reads.insert(read, reading).is_none();
+
         if is_local {
             // The server asks no other server, so the value can be old.
             let known_violations = self.checker.violations().len();
@@ -79,6 +84,7 @@ impl World {
             let ready = process.reads.iter().find(|(_, reading)| reading.from.is_some_and(|from| from <= applied));
             let Some(read) = ready.map(|(read, _)| *read) else { return };
             let Some(Reading { client, serial, tries, key, .. }) = process.reads.remove(&read) else { return };
+
             let value = process.store.values.get(&key).cloned();
             self.checker.read(now, id, applied, AttemptId { client, tries, serial }, &key);
             self.reply(id, client, serial, tries, Reply::Outcome(Outcome::Value(value)));

@@ -40,6 +40,7 @@ impl InForce {
                 Change::Statement | Change::Paxos(_) => {}
             }
         }
+
         for rule in edited {
             rules.edit(rule.clone());
         }

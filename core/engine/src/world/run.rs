@@ -148,10 +148,7 @@ impl Run {
         if self.world.question().is_some() {
             return None;
         }
-        match (self.world.next_due(), self.script_due()) {
-            (Some(queue), Some(script)) => Some(queue.min(script)),
-            (queue, script) => queue.or(script),
-        }
+        earliest(self.world.next_due(), self.script_due())
     }
 
     /// Returns the times of the previous step and of the next one; `None` without a next step, or if that waits for a
@@ -192,10 +189,11 @@ impl Run {
         if self.world.question().is_some() {
             return None;
         }
+
         match self.script_due() {
             // A condition that already holds needs no further event.
             Some(_) if self.trigger_holds() => Some(self.begin_script_event(trace)),
-            Some(script) if self.world.next_due().is_none_or(|queue| script < queue) => {
+            Some(script) if self.is_before_queue(script) => {
                 self.world.reach(script);
                 Some(self.begin_script_event(trace))
             }
@@ -270,8 +268,13 @@ impl Run {
     /// Returns true if the next event comes from the script, and not from the queue.
     #[doc(hidden)]
     pub fn is_script_next(&self) -> bool {
-        let is_first = |script| self.world.next_due().is_none_or(|queue| script < queue);
-        self.trigger_holds() || self.script_due().is_some_and(is_first)
+        self.trigger_holds() || self.script_due().is_some_and(|due| self.is_before_queue(due))
+    }
+
+    /// Returns true if an event of the script at this time comes before the next event of the queue.
+    #[inline]
+    fn is_before_queue(&self, due: Time) -> bool {
+        self.world.next_due().is_none_or(|queue_due| due < queue_due)
     }
 
     /// Answers the open question, and goes on with its event.
@@ -299,6 +302,7 @@ impl Run {
         if let Some(Trigger::After(wait) | Trigger::When { within: Some(wait), .. }) = next {
             *wait = wait.since(passed);
         }
+
         let step = Step { trigger: Trigger::At(self.world.now), actions: Vec::from([action]) };
         scenario.steps.insert(self.cursor.step, step);
         scenario
@@ -322,50 +326,42 @@ impl Run {
     fn script_due(&self) -> Option<Time> {
         let now = self.world.now;
         let since = self.cursor.since;
-        let step = self.trigger().map(|trigger| match trigger {
+        let step_due = self.trigger().map(|trigger| match trigger {
             Trigger::At(time) => (*time).max(now),
             Trigger::After(wait) => (since + *wait).max(now),
             Trigger::When { .. } if self.trigger_holds() => now,
             Trigger::When { within, .. } => (since + within.unwrap_or(PATIENCE)).max(now),
         });
-        let open = self.cursor.open.iter().map(|expectation| expectation.until).min();
-        match (step, open) {
-            (Some(step), Some(open)) => Some(step.min(open)),
-            (step, open) => step.or(open),
-        }
+
+        let first_deadline = self.cursor.open.iter().map(|expectation| expectation.until).min();
+        earliest(step_due, first_deadline)
     }
 
     /// Begins one event of the script: the check of expectations whose time is over, or the next step.
     fn begin_script_event(&mut self, trace: &mut Trace) -> Begun {
         self.world.events += 1;
         let now = self.world.now;
+
         let open = core::mem::take(&mut self.cursor.open);
-        let (late, open): (Vec<_>, Vec<_>) = open.into_iter().partition(|expectation| expectation.until <= now);
+        let (expired, open): (Vec<_>, Vec<_>) = open.into_iter().partition(|expectation| expectation.until <= now);
         self.cursor.open = open;
-        if !late.is_empty() {
-            for expectation in late {
+        if !expired.is_empty() {
+            for expectation in expired {
                 self.decide_expectation(expectation.step, expectation.action, trace);
             }
             return Begun::Done;
         }
+
         let scenario = self.scenario.clone();
         let Some(step) = scenario.steps.get(self.cursor.step) else { return Begun::Done };
         // A `when` step that is due although its condition is false has timed out.
         if let Trigger::When { predicate, within } = &step.trigger
             && !self.world.holds(predicate)
         {
-            let waited = within.unwrap_or(PATIENCE);
-            let what = text!(
-                "waited {time} for {condition}, but {found}",
-                time = Text::verbatim(waited),
-                condition = Text::verbatim(format_predicate(predicate)),
-                found = self.world.finding(predicate)
-            );
-            let found = self.world.finding(predicate);
-            self.fail(self.cursor.step, None, what, found, trace);
-            self.cursor.halted = true;
+            self.halt_after_waiting(predicate, within.unwrap_or(PATIENCE), trace);
             return Begun::Done;
         }
+
         if let Trigger::At(due) = step.trigger
             && due < self.cursor.since
         {
@@ -393,6 +389,19 @@ impl Run {
         !self.cursor.halted
     }
 
+    /// Ends the script at a `when` step whose condition has not occurred in time.
+    fn halt_after_waiting(&mut self, predicate: &Predicate, waited: Time, trace: &mut Trace) {
+        let found = self.world.finding(predicate);
+        let what = text!(
+            "waited {time} for {condition}, but {found}",
+            time = Text::verbatim(waited),
+            condition = Text::verbatim(format_predicate(predicate)),
+            found = &found
+        );
+        self.fail(self.cursor.step, None, what, found, trace);
+        self.cursor.halted = true;
+    }
+
     /// Ends the script at an impossible action of the current step.
     fn halt_at(&mut self, index: usize, error: ActError, trace: &mut Trace) {
         let what = text!("the action is not possible: {reason}", reason = error.text());
@@ -412,8 +421,8 @@ impl Run {
         while let Some(expectation) = self.cursor.open.get(index).cloned()
             && self.world.question().is_none()
         {
-            let holds = self.expected(expectation.step, expectation.action).is_some_and(|p| self.world.holds(p));
-            if holds {
+            let predicate = self.expected(expectation.step, expectation.action);
+            if predicate.is_some_and(|predicate| self.world.holds(predicate)) {
                 self.cursor.open.remove(index);
                 self.decide_expectation(expectation.step, expectation.action, trace);
             } else {
@@ -446,5 +455,14 @@ impl Run {
         let failure = Failure { step, action, at: self.world.now, what: text.to_string(), text, found };
         self.world.record(&mut trace.recorder, || What::Fails(alloc::boxed::Box::new(failure.clone())));
         self.cursor.failures.push(failure);
+    }
+}
+
+/// Returns the earlier of two times, where `None` means never.
+#[inline]
+fn earliest(first: Option<Time>, second: Option<Time>) -> Option<Time> {
+    match (first, second) {
+        (Some(first), Some(second)) => Some(first.min(second)),
+        _ => first.or(second),
     }
 }

@@ -24,6 +24,7 @@ impl World {
         if every == 0 || applied.0 < last.0 + every {
             return None;
         }
+
         let store = self.server(id)?.store()?;
         Some(Input::Compact(applied, self.image_of(store)))
     }

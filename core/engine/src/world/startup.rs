@@ -33,6 +33,7 @@ impl World {
         ids.extend(scenario.spares.iter().filter(|id| !members.contains(**id)));
         compact::sort(&mut ids);
         ids.dedup();
+
         let last_entries = scenario.starts.iter().filter_map(|start| start.log.last());
         let given_term = last_entries.map(|(term, _)| *term).max().unwrap_or_default();
         let mut world = World {
@@ -61,17 +62,21 @@ impl World {
             removals: Arc::default(),
             outside: scenario.programs.are_needed().then(|| Box::new(Outside::new(scenario))),
         };
+
         for id in ids {
             let start = scenario.starts.iter().find(|start| start.server == id);
-            // A server outside the configuration starts without a configuration.
-            let members =
-                if world.setup.members.contains(id) { world.setup.members.clone() } else { Membership::default() };
-            let disk = initial_disk(members, start);
+            let disk = initial_disk(world.initial_members_of(id), start);
             world.check_initial_log(id, &disk);
             world.boot(id, disk, start.map_or(Index(0), |start| start.commit), trace);
         }
+
         world.set_load();
         world
+    }
+
+    /// Returns the configuration on a server's new disk. It is empty for a server outside the first configuration.
+    pub(super) fn initial_members_of(&self, id: ServerId) -> Membership {
+        if self.setup.members.contains(id) { self.setup.members.clone() } else { Membership::default() }
     }
 
     /// Starts a server from its disk.
@@ -82,6 +87,7 @@ impl World {
             None if self.protocol() == Protocol::MultiPaxos => self.new_paxos(id, &disk, commit, trace),
             None => Participant::Raft(Node::start(id, config, disk.clone(), commit, &mut trace.outbox)),
         };
+
         let process = Process {
             node,
             disk: Disk { durable: disk, unsynced: VecDeque::new() },
@@ -94,6 +100,7 @@ impl World {
         if let Some(server) = self.server_mut(id) {
             server.host = Host::Up(Box::new(process));
         }
+
         // A node has effects before its first input, such as starting its election timer.
         self.drive_server(id, None, trace);
     }
@@ -112,6 +119,7 @@ fn initial_disk(members: Membership, start: Option<&Start>) -> Durable {
     let Some(start) = start else { return disk };
     disk.state.term = start.term;
     disk.state.voted_for = start.vote;
+
     for (term, operation) in &start.log {
         let payload = match operation {
             None => Payload::Noop,

@@ -14,11 +14,13 @@ impl World {
     /// Starts or restarts a timer with a random duration from `range`, measured by the server's own clock.
     pub(crate) fn arm(&mut self, id: ServerId, alarm: Alarm, range: &core::ops::Range<Time>) {
         self.disarm(id, alarm);
+
         let random_key = [u64::from(id.0), 0];
         let duration = self.setup.random.time(range, Purpose::ElectionTimeout, random_key, self.now, 0);
         let pace = self.server(id).map_or(Pace::TRUE, Server::pace);
         // A timer that restarts itself with no delay would keep the time from advancing.
         let due = self.now + pace.lasts(duration).max(Time(1));
+
         let key = self.schedule(due, Event::Timer(id, alarm));
         let since = self.now;
         if let Some(process) = self.process_mut(id) {
@@ -42,6 +44,7 @@ impl World {
                 if let Some(until) = blocked {
                     return self.fire_after_write(id, alarm, until);
                 }
+
                 *process.timers.of(alarm) = None;
                 // A timer that Raft does not define belongs to a user's program.
                 let Ok(timer) = alarm.timer() else { return self.fire_program_timer(id, alarm, trace) };

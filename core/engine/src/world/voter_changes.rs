@@ -40,7 +40,9 @@ struct WantedVoters {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct OpenChange {
     wanted: WantedVoters,
+    /// The server that got the last request. After the timeout, the operator asks the one after it.
     asked: ServerId,
+    /// The time of the first request.
     since: Time,
     timeout: Key,
 }
@@ -83,26 +85,30 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), ActError> {
         let via = via.filter(|via| *via != Who::Leader).map(|via| self.resolve(via)).transpose()?;
+
         let mut voters = self.planned().unwrap_or_else(|| self.voters()).to_vec();
         match change {
             Reconfiguration::Become { voters: all, .. } => voters = self.resolve_all(all)?,
             Reconfiguration::Add(who) | Reconfiguration::Promote(who) => voters.push(self.resolve(*who)?),
             Reconfiguration::Remove(who) => {
-                let gone = self.resolve(*who)?;
-                voters.retain(|voter| *voter != gone);
+                let removed = self.resolve(*who)?;
+                voters.retain(|voter| *voter != removed);
             }
         }
+
         if let Some(outside) = &mut self.outside {
             let voters = Membership::of(voters).voters;
             outside.changes.queued.push_back(WantedVoters { voters, via });
         }
-        self.next_change(trace);
+        self.start_next_change(trace);
         Ok(())
     }
 
-    fn next_change(&mut self, trace: &mut Trace) {
+    /// Sends the first queued change, unless another one is in progress.
+    fn start_next_change(&mut self, trace: &mut Trace) {
         let Some(outside) = self.outside.as_mut().filter(|outside| outside.changes.open.is_none()) else { return };
         let Some(wanted) = outside.changes.queued.pop_front() else { return };
+
         let asked = wanted.via.or_else(|| self.leader()).unwrap_or(self.servers[0].id);
         self.send_change_request(asked, wanted, self.now, trace);
     }
@@ -110,6 +116,7 @@ impl World {
     fn send_change_request(&mut self, asked: ServerId, wanted: WantedVoters, since: Time, trace: &mut Trace) {
         let due = self.now + self.settings.client_timeout();
         let timeout = (due, self.schedule(due, Event::Operator));
+
         let voters = wanted.voters.clone();
         if let Some(outside) = &mut self.outside {
             outside.changes.open = Some(OpenChange { wanted, asked, since, timeout });
@@ -119,10 +126,11 @@ impl World {
 
     /// A leader has committed the change.
     pub(crate) fn change_done(&mut self, trace: &mut Trace) {
-        let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        let Some(open) = self.take_open_change() else { return };
         self.queue.remove(&open.timeout);
+
         let members = Arc::new(Membership::of(open.wanted.voters));
-        for id in self.servers.iter().map(|server| server.id).collect::<Vec<_>>() {
+        for id in self.ids().collect::<Vec<_>>() {
             if let Some(program) = self.program_mut(id) {
                 program.members = members.clone();
             }
@@ -130,20 +138,23 @@ impl World {
         if let Some(outside) = &mut self.outside {
             outside.changes.done = Some(members);
         }
-        self.next_change(trace);
+
+        self.start_next_change(trace);
     }
 
     /// A server declines the change. The operator waits a little before it asks again.
     pub(crate) fn change_declined(&mut self, leader: Option<ServerId>) {
-        let Some(mut open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        let Some(mut open) = self.take_open_change() else { return };
         self.queue.remove(&open.timeout);
         let due = self.now + PATIENCE;
         open.timeout = (due, self.schedule(due, Event::Operator));
+
         // The timeout asks the server after `asked`. To reach the leader, `asked` becomes the server before it.
-        let known = leader.and_then(|leader| self.servers.iter().position(|server| server.id == leader));
-        if let Some(index) = known {
+        let leader_index = leader.and_then(|leader| self.servers.iter().position(|server| server.id == leader));
+        if let Some(index) = leader_index {
             open.asked = self.servers[(index + self.servers.len() - 1) % self.servers.len()].id;
         }
+
         if let Some(outside) = &mut self.outside {
             outside.changes.open = Some(open);
         }
@@ -151,12 +162,18 @@ impl World {
 
     /// The operator stops waiting for an answer, and asks the next server.
     pub(crate) fn operator_timeout(&mut self, trace: &mut Trace) {
-        let Some(open) = self.outside.as_mut().and_then(|outside| outside.changes.open.take()) else { return };
+        let Some(open) = self.take_open_change() else { return };
+
         // The operator gives up if the scenario addressed one server, or if the change takes too long.
         if open.wanted.via.is_some() || self.now.since(open.since) >= GIVE_UP_AFTER {
-            return self.next_change(trace);
+            return self.start_next_change(trace);
         }
+
         let next = self.server_after(open.asked);
         self.send_change_request(next, open.wanted, open.since, trace);
+    }
+
+    fn take_open_change(&mut self) -> Option<OpenChange> {
+        self.outside.as_mut()?.changes.open.take()
     }
 }

@@ -29,20 +29,22 @@ impl World {
                 links
             }
         };
+
         self.record(&mut trace.recorder, || What::Healed(links));
         Ok(())
     }
 
     /// Cuts all links between groups. The servers that no group names form one more group.
     pub(super) fn partition(&mut self, groups: &[Vec<Who>], trace: &mut Trace) -> Result<(), ActError> {
-        let mut named = groups.iter().map(|group| self.resolve_all(group)).collect::<Result<Vec<_>, _>>()?;
-        let rest: Vec<ServerId> = self.ids().filter(|id| !named.iter().any(|group| group.contains(id))).collect();
+        let mut sides = groups.iter().map(|group| self.resolve_all(group)).collect::<Result<Vec<_>, _>>()?;
+        let rest: Vec<ServerId> = self.ids().filter(|id| !sides.iter().any(|group| group.contains(id))).collect();
         if !rest.is_empty() {
-            named.push(rest);
+            sides.push(rest);
         }
+
         // A partition replaces all earlier cuts.
-        self.network.cuts = links_between(&named);
-        self.record(&mut trace.recorder, || What::Partitioned(named));
+        self.network.cuts = links_between(&sides);
+        self.record(&mut trace.recorder, || What::Partitioned(sides));
         Ok(())
     }
 
@@ -61,6 +63,7 @@ impl World {
         if from == to {
             return Err(ActError::SameEnds(from));
         }
+
         Ok(if both { alloc::vec![(from, to), (to, from)] } else { alloc::vec![(from, to)] })
     }
 }

@@ -16,21 +16,28 @@ use crate::world::network::{Flight, Loss, Parcel, Place};
 impl World {
     /// Holds one numbered message. Any other selection adds a rule that holds future messages.
     pub(super) fn hold(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
-        let Which::Nth(_) = select.which else {
-            let hold = self.filter_of(select)?;
-            if !self.network.holds.contains(&hold) {
-                self.network.holds.push(hold);
-            }
-            self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
-            return Ok(());
-        };
-        let id = self.one_selected(select)?;
-        if self.network.held.iter().any(|flight| flight.id == id) {
+        if let Which::Nth(_) = select.which {
+            return self.hold_one(self.one_selected(select)?, trace);
+        }
+
+        let rule = self.filter_of(select)?;
+        if !self.network.holds.contains(&rule) {
+            self.network.holds.push(rule);
+        }
+        self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
+        Ok(())
+    }
+
+    fn hold_one(&mut self, id: u64, trace: &mut Trace) -> Result<(), ActError> {
+        if self.is_flight_held(id) {
             return Err(ActError::IsHeld);
         }
+
         if let Some(mut flight) = self.take_flight(id) {
             Arc::make_mut(&mut flight).held = Some(self.now);
             self.record(&mut trace.recorder, || What::Held(flight.trip()));
+
+            // The held messages stay sorted by ID.
             let index = self.network.held.partition_point(|other| other.id < flight.id);
             self.network.held.insert(index, flight);
         }
@@ -42,36 +49,34 @@ impl World {
     pub(super) fn release(&mut self, select: &Select, action: &Action, trace: &mut Trace) -> Result<(), ActError> {
         if let Which::Nth(_) = select.which {
             let id = self.one_selected(select)?;
-            if !self.network.held.iter().any(|flight| flight.id == id) {
+            if !self.is_flight_held(id) {
                 return Err(ActError::NotHeld);
             }
             self.release_held(|flight| flight.id == id, trace);
             return Ok(());
         }
-        let hold = self.filter_of(select)?;
-        self.network.holds.retain(|rule| {
-            let covered = hold.link.is_none_or(|link| rule.link == Some(link))
-                && hold.kind.is_none_or(|kind| rule.kind == Some(kind));
-            !covered
-        });
+
+        let filter = self.filter_of(select)?;
+        self.network.holds.retain(|rule| !filter.covers(rule));
         self.record(&mut trace.recorder, || What::HoldRule(format_action(action)));
-        self.release_held(|flight| hold.matches(flight), trace);
+        self.release_held(|flight| filter.matches(flight), trace);
         Ok(())
     }
 
     /// Releases held messages. They continue from their current position.
-    pub(super) fn release_held(&mut self, which: impl Fn(&Flight) -> bool, trace: &mut Trace) {
+    pub(super) fn release_held(&mut self, is_selected: impl Fn(&Flight) -> bool, trace: &mut Trace) {
         let held = core::mem::take(&mut self.network.held);
         for mut flight in held {
-            if !which(&flight) {
+            if !is_selected(&flight) {
                 self.network.held.push(flight);
                 continue;
             }
-            let moved = Arc::make_mut(&mut flight);
-            let held_for = self.now.since(moved.held.take().unwrap_or(self.now));
+            let released = Arc::make_mut(&mut flight);
+            let held_for = self.now.since(released.held.take().unwrap_or(self.now));
             // Shifting both times keeps the fraction of the way that the message has covered.
-            moved.sent = moved.sent + held_for;
-            moved.due = (moved.due + held_for).max(self.now);
+            released.sent = released.sent + held_for;
+            released.due = (released.due + held_for).max(self.now);
+
             self.record(&mut trace.recorder, || What::Released(flight.trip()));
             self.schedule(flight.ends(), Event::Arrival(flight));
         }
@@ -81,20 +86,25 @@ impl World {
     /// the record of the arrival says why nothing happens.
     pub(super) fn deliver_by_hand(&mut self, id: u64, trace: &mut Trace) {
         let Some(flight) = self.take_flight(id) else { return };
-        let gist = flight.trip().gist;
+        let summary = flight.trip().gist;
         let receiver = flight.to.server();
+
         // The end of the receiver's log, if the message carries entries and the log has the last of them.
-        let end_of_log = |world: &World| {
+        let log_end_if_stored = |world: &World| {
             let log = world.server(receiver?)?.log();
-            (gist.first().is_some() && log.holds(gist.last())).then(|| log.last())
+            let is_stored = summary.first().is_some() && log.holds(summary.last());
+            is_stored.then(|| log.last())
         };
-        let before = if self.protocol() == scenario::Protocol::Raft { end_of_log(self) } else { None };
+        let end_before = if self.protocol() == scenario::Protocol::Raft { log_end_if_stored(self) } else { None };
+
         trace.delivered += 1;
         self.arrive(flight, trace);
+
+        // The arrival is still the last record only if the receiver has decided nothing.
         if let Some(What::Arrived(trip)) = trace.recorder.last_mut()
             && trip.id == id
         {
-            trip.gist.is_redundant = before.is_some() && before == end_of_log(self);
+            trip.gist.is_redundant = end_before.is_some() && end_before == log_end_if_stored(self);
         }
     }
 
@@ -116,16 +126,18 @@ impl World {
         Ok(())
     }
 
-    /// Duplicates a message. The copy arrives a little later, so that both can be seen.
+    /// Duplicates a message. The copy arrives an eighth of the travel time later, so that both can be seen.
     pub(super) fn duplicate(&mut self, select: &Select, trace: &mut Trace) -> Result<(), ActError> {
         for id in self.selected(select)? {
             let Some(original) = self.flights().into_iter().find(|flight| flight.id == id).cloned() else { continue };
+
             let delay = Time((original.due.since(original.sent).0 / 8).max(1));
             let mut copy = Flight { id: self.next_flight_id(), ..original };
             if let (Place::Client(client), Parcel::Request { serial, .. }) = (copy.from, &copy.parcel) {
                 self.may_arrive_later(client, *serial);
             }
             self.record(&mut trace.recorder, || What::Duplicated(copy.trip()));
+
             if copy.held.is_some() {
                 self.network.held.push(Arc::new(copy));
             } else {
@@ -135,6 +147,10 @@ impl World {
             }
         }
         Ok(())
+    }
+
+    fn is_flight_held(&self, id: u64) -> bool {
+        self.network.held.iter().any(|flight| flight.id == id)
     }
 
     /// Removes a message from the queue or from the held messages.

@@ -17,8 +17,8 @@ impl World {
     pub(super) fn selected(&self, select: &Select) -> Result<Vec<u64>, ActError> {
         match select.which {
             Which::All => {
-                let hold = self.filter_of(select)?;
-                Ok(self.in_order(|flight| hold.matches(flight)))
+                let filter = self.filter_of(select)?;
+                Ok(self.in_order(|flight| filter.matches(flight)))
             }
             _ => Ok(alloc::vec![self.one_selected(select)?]),
         }
@@ -27,22 +27,24 @@ impl World {
     /// Returns the one message that a selection means.
     #[doc(hidden)]
     pub fn one_selected(&self, select: &Select) -> Result<u64, ActError> {
-        let hold = self.filter_of(select)?;
-        let matches = |flight: &Flight| hold.matches(flight);
-        let one = match select.which {
+        let filter = self.filter_of(select)?;
+        let matches = |flight: &Flight| filter.matches(flight);
+        let id = match select.which {
             // `n` counts from 1, and the first message is found without sorting.
             Which::Nth(n @ 2..) => self.in_order(matches).get(n as usize - 1).copied(),
             _ => self.oldest(matches),
         };
-        one.ok_or(ActError::NoMessage)
+        id.ok_or(ActError::NoMessage)
     }
 
     /// Returns the words of the scenario language that select this message.
     pub fn select(&self, id: u64) -> Option<Select> {
         let flights = self.flights();
         let flight = flights.iter().find(|flight| flight.id == id && flight.lost.is_none())?;
+
+        // A message is named by its number among those of the same link and kind.
         let alike = Hold { link: Some((flight.from, flight.to)), kind: Some(flight.kind()) };
-        let nth = flights.iter().filter(|f| f.lost.is_none() && f.id <= id && alike.matches(f)).count();
+        let nth = flights.iter().filter(|other| other.lost.is_none() && other.id <= id && alike.matches(other)).count();
         Some(Select {
             link: Some((flight.from.end(), flight.to.end())),
             kind: Some(flight.kind()),
@@ -52,14 +54,14 @@ impl World {
 
     /// Returns the oldest message among a group of servers and the clients. An empty group means all servers.
     pub(super) fn next_to_settle(&self, group: &[ServerId]) -> Option<u64> {
-        let inside = |endpoint: Place| match endpoint {
+        let is_inside = |endpoint: Place| match endpoint {
             Place::Server(id) => group.is_empty() || group.contains(&id),
             Place::Client(_) => true,
         };
         // A message that waits for a blocked server would only be queued again, and then be chosen forever.
         let waits =
             |flight: &Flight| flight.waited && flight.to.server().is_some_and(|to| self.blocked_until(to).is_some());
-        self.oldest(|flight| inside(flight.from) && inside(flight.to) && !waits(flight))
+        self.oldest(|flight| is_inside(flight.from) && is_inside(flight.to) && !waits(flight))
     }
 
     /// Returns the matching message in flight that was sent first.

@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Input, ServerId, Timer, View, Way};
+use raft_core::{Change, Index, Input, ServerId, Timer, View, Way};
 use raft_sim_scenario::{self as scenario, Action, Reconfiguration, Who, format_action};
 
 use super::ActError;
@@ -15,26 +15,31 @@ impl World {
     /// Fires a server's election or heartbeat timer now.
     pub(super) fn time_out(&mut self, who: Who, timer: Timer, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.running(who)?;
-        let leads = self.server(id).is_some_and(Server::leads);
-        // A user's program manages its own timers, so only a running one can fire. With the `timeout` extension, it
-        // accepts an election timeout as a built-in server does.
-        let accepts_forced_timeout = timer == Timer::Election && self.extensions().timeout;
-        if self.has_programs() && !accepts_forced_timeout {
-            let is_armed = self.process_mut(id).is_some_and(|process| process.timers.of(timer).is_some());
-            if !is_armed {
-                return Err(ActError::NotSet(id, timer));
-            }
-        } else if timer == Timer::Election && leads {
-            return Err(ActError::Leads(id));
-        } else if timer == Timer::Heartbeat && !leads {
-            return Err(ActError::NotLeading(id));
-        }
+        self.check_timer_can_fire(id, timer)?;
+
         self.disarm(id, timer.into());
         if timer == Timer::Heartbeat {
             self.record(&mut trace.recorder, || What::Heartbeats(id));
         }
         self.feed(id, Input::TimerFired(timer), trace);
         Ok(())
+    }
+
+    fn check_timer_can_fire(&mut self, id: ServerId, timer: Timer) -> Result<(), ActError> {
+        // A user's program manages its own timers, so only a running one can fire. With the `timeout` extension, it
+        // accepts an election timeout as a built-in server does.
+        let accepts_forced_timeout = timer == Timer::Election && self.extensions().timeout;
+        if self.has_programs() && !accepts_forced_timeout {
+            let is_armed = self.process_mut(id).is_some_and(|process| process.timers.of(timer).is_some());
+            return if is_armed { Ok(()) } else { Err(ActError::NotSet(id, timer)) };
+        }
+
+        let leads = self.server(id).is_some_and(Server::leads);
+        match timer {
+            Timer::Election if leads => Err(ActError::Leads(id)),
+            Timer::Heartbeat if !leads => Err(ActError::NotLeading(id)),
+            _ => Ok(()),
+        }
     }
 
     /// Asks the leader `via` to transfer its leadership (thesis §3.10).
@@ -44,11 +49,13 @@ impl World {
         if !self.server(via).is_some_and(Server::leads) {
             return Err(ActError::NotLeading(via));
         }
+
         self.feed(via, Input::Transfer(to), trace);
         Ok(())
     }
 
-    /// Asks a server to change the cluster. A follower redirects the request to the leader.
+    /// Asks the server `via` to change the cluster. A follower redirects the request to the leader. A *newcomer* is a
+    /// server that the change adds, and that does not exist yet.
     pub(super) fn reconfigure(
         &mut self,
         change: &Reconfiguration,
@@ -60,6 +67,7 @@ impl World {
         if self.has_programs() {
             return self.want_voters(change, via, trace);
         }
+
         // A plain `add` of a new server needs no leader now: the request waits until one is ready.
         if matches!(change, Reconfiguration::Add(_))
             && via.is_none()
@@ -69,34 +77,43 @@ impl World {
             self.join_when_ready(*newcomer, trace);
             return Ok(());
         }
-        let via = self.running(via.unwrap_or(Who::Leader))?;
+
         // The newcomers start only when the action is certain to be possible.
-        let member = |who: &Who| match who {
-            Who::Server(id) if newcomers.contains(id) => Ok(*id),
-            known => self.resolve(*known),
-        };
-        let all = |all: &[Who]| all.iter().map(member).collect::<Result<_, _>>();
-        let change = match change {
-            Reconfiguration::Become { voters, learners } => {
-                raft_core::Change::Become { voters: all(voters)?, learners: all(learners)?, way: Way::Shortest }
-            }
-            Reconfiguration::Add(who) => raft_core::Change::Add(member(who)?),
-            Reconfiguration::Remove(who) => raft_core::Change::Remove(self.resolve(*who)?),
-            Reconfiguration::Promote(who) => raft_core::Change::Promote(self.resolve(*who)?),
-        };
+        let via = self.running(via.unwrap_or(Who::Leader))?;
+        let change = self.resolve_change(change, &newcomers)?;
         for id in newcomers {
             self.start_newcomer(id, via, trace);
         }
         self.record(&mut trace.recorder, || What::Wants(via, format_action(action)));
+
         // This Multi-Paxos has no membership changes, so the operator edits the configuration of one server.
         if self.protocol() == scenario::Protocol::MultiPaxos
-            && let raft_core::Change::Remove(removed) = &change
+            && let Change::Remove(removed) = &change
         {
             return self.edit_members(via, *removed, trace);
         }
+
         self.cancel_joins(&change);
         self.change_members(via, change, trace);
         Ok(())
+    }
+
+    /// Replaces the names in a change, such as `leader`, by the IDs of servers.
+    fn resolve_change(&self, change: &Reconfiguration, newcomers: &[ServerId]) -> Result<Change, ActError> {
+        let member = |who: &Who| match who {
+            Who::Server(id) if newcomers.contains(id) => Ok(*id),
+            known => self.resolve(*known),
+        };
+        let members = |names: &[Who]| names.iter().map(member).collect::<Result<_, _>>();
+
+        Ok(match change {
+            Reconfiguration::Become { voters, learners } => {
+                Change::Become { voters: members(voters)?, learners: members(learners)?, way: Way::Shortest }
+            }
+            Reconfiguration::Add(who) => Change::Add(member(who)?),
+            Reconfiguration::Remove(who) => Change::Remove(self.resolve(*who)?),
+            Reconfiguration::Promote(who) => Change::Promote(self.resolve(*who)?),
+        })
     }
 
     pub(crate) fn crash(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
@@ -104,15 +121,19 @@ impl World {
         let after_crash = self.setup.in_force.habits.after_crash;
         let Some(server) = self.server_mut(id) else { return Err(ActError::NoServer(id)) };
         let Some(process) = server.process_mut() else { return Err(ActError::IsDown(id)) };
+
         // A crash loses the writes that are not complete. The data on the disk stays.
         let mut disk = core::mem::take(&mut process.disk);
         // This changes the disk only if the scenario has a bug that loses data.
         after_crash(&mut disk.durable, process.node.brief().commit);
         let timers = core::mem::take(&mut process.timers);
+
         let View { commit, durable, .. } = process.node.view();
         // The commit index is volatile (Figure 2), except on a server that no longer votes.
         server.kept_commit = if process.node.needs_commit_at_start() { commit.min(durable) } else { Index(0) };
         server.host = Host::Down(disk.durable);
+
+        // The future events of the process end with it.
         for (_, armed) in timers.all() {
             self.queue.remove(&(armed.due, armed.key));
         }
@@ -122,6 +143,7 @@ impl World {
         if self.settings.of_server(id).disk_blocks {
             self.queue.forget_waiting(id);
         }
+
         if let Some(writes) = &mut self.metrics.writes {
             writes.crash(id);
         }
@@ -135,6 +157,7 @@ impl World {
             Some(Server { host: Host::Down(disk), kept_commit, .. }) => (core::mem::take(disk), *kept_commit),
             _ => return Err(ActError::IsUp(id)),
         };
+
         self.record(&mut trace.recorder, || What::Restarted(id));
         self.boot(id, disk, commit, trace);
         Ok(())
@@ -153,10 +176,12 @@ impl World {
 
     pub(super) fn resume(&mut self, who: Who, trace: &mut Trace) -> Result<(), ActError> {
         let id = self.resolve(who)?;
+
         // On a running server, `resume` restarts the timers that are longer than the current settings allow.
         if self.restart_stretched_timers(id) {
             return Ok(());
         }
+
         let Some(server) = self.server_mut(id) else { return Err(ActError::NoServer(id)) };
         let inbox = match &mut server.host {
             Host::Paused(process, inbox) => {
@@ -168,23 +193,26 @@ impl World {
             Host::Down(_) => return Err(ActError::IsDown(id)),
         };
         self.record(&mut trace.recorder, || What::Resumed(id));
-        // The events that arrived during the pause happen now, in their order of arrival.
-        let now = self.now;
+
+        self.requeue_inbox(inbox);
+        Ok(())
+    }
+
+    /// Makes the events that arrived during a pause due now, in their order of arrival.
+    fn requeue_inbox(&mut self, inbox: Vec<Event>) {
         // A lease that expired during the pause must end before the server answers a read.
         let (leases, rest): (Vec<_>, Vec<_>) = inbox.into_iter().partition(|event| match event {
             Event::Timer(_, alarm) => matches!(alarm.timer(), Ok(Timer::ReadLease | Timer::OtherReadLease)),
             _ => false,
         });
+
         for event in leases.into_iter().chain(rest) {
             match event {
                 // An earlier event may start this timer again. The timer must not fire twice.
                 Event::Timer(id, alarm) => self.rearm_now(id, alarm),
-                event => {
-                    self.schedule(now, event);
-                }
+                event => _ = self.schedule(self.now, event),
             }
         }
-        Ok(())
     }
 
     /// Queues a timer that expired during a pause, and updates its key so that the server can still cancel it.

@@ -2,24 +2,53 @@
 //!
 //! A program answers each input with effects and a *report* of its role, term, vote and log. Unlike a built-in server,
 //! it does not explain its decisions, so this module infers the [`Note`]s for the event list from successive reports.
+//!
+//! A program's [`Promise`] is the term and vote that it reported last. A [`Standing`] summarises its state.
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::{Cause, Command, Index, Membership, Note, Payload, Position, RoleName, ServerId, StepDown};
-use raft_sim_scenario::programs::contract::{Effect, Input, Terms};
+use raft_core::{Cause, Command, Index, Membership, Note, Payload, Position, RoleName, ServerId, StepDown, Time};
+use raft_sim_scenario::programs::contract::{Answer, Effect, Input, Terms};
 use raft_sim_scenario::programs::extensions::ExtendedAnswer;
 
-use crate::programs::checks::Problem;
+use super::Outside;
+use crate::programs::checks::{Problem, Promise};
 use crate::world::World;
 use crate::world::event_log::{Trace, What};
 use crate::world::node_host::{Host, Server};
-use crate::world::participant::{LogChange, Participant, Program};
+use crate::world::participant::{LogChange, Participant, Program, ProgramDisk};
 use crate::world::standing::Standing;
 
+/// The change of a program's state by one input.
+struct Transition {
+    /// The sender, if the input was a message.
+    from: Option<ServerId>,
+    old_promise: Promise,
+    before: Standing,
+    after: Standing,
+}
+
+impl Transition {
+    fn is_new_term(&self) -> bool {
+        self.after.term > self.before.term
+    }
+
+    /// Returns true if the program has taken this role, or has it again in a new term.
+    fn became(&self, role: RoleName) -> bool {
+        self.after.role == role && (self.is_new_term() || self.before.role != role)
+    }
+
+    /// Returns true if a leader has stepped down although no message had a higher term.
+    fn gave_up_leading(&self) -> bool {
+        let saw_higher_term = self.is_new_term() && self.from.is_some();
+        self.before.role == RoleName::Leader && self.after.role != RoleName::Leader && !saw_higher_term
+    }
+}
+
 impl World {
-    /// Checks what a program reports, and remembers it.
+    /// Stores and checks a program's answer, and records the decisions that it shows.
     pub(super) fn handle_report(
         &mut self,
         id: ServerId,
@@ -33,144 +62,202 @@ impl World {
         let Some(Server { host: Host::Up(process), stored: Some(stored), .. }) = server else { return Ok(()) };
         let before = Standing::of(&process.node);
         let Participant::Program(program) = &mut process.node else { return Ok(()) };
-        if matches!(input, Input::Start(_)) {
-            program.supports.clone_from(&answer.supports);
-            program.context.extensions = extended.extensions;
-            outside.extensions = extended.extensions;
-            if let Some(fields) = outside.fields.get_mut(&id) {
-                Arc::make_mut(fields).restart(self.now);
-            }
+
+        let old_promise = program.promise;
+        let changed_log = answer.report.log.as_ref().filter(|log| program.report.log.as_ref() != Some(log));
+        let is_start = matches!(input, Input::Start(_));
+        if is_start {
+            outside.store_start_answer(id, program, extended, self.now);
         }
         if !extended.fields.is_empty() {
             Arc::make_mut(outside.fields.entry(id).or_default()).update(self.now, extended);
         }
         program.effects.extend(answer.effects.iter().cloned());
-        // The term and vote before this report. A failed check is returned only at the end, so that the event list
-        // still shows what the program did.
-        let promised = program.promise;
-        let checked = outside.checks.report(id, &mut program.promise, &program.report, &answer.report);
-        let is_same_log = answer.report.log.is_none() || answer.report.log == program.report.log;
-        program.report.update(&answer.report);
-        let checked = checked
-            .and_then(|()| outside.majority.report(id, &answer.report, &program.report))
-            .and_then(|()| outside.elections.check(id, input, answer, promised, &program.report));
-        let applied = program.progress.index;
-        let last = answer.report.log.as_ref().map(Terms::last);
-        let lacks_first =
-            stored.saved > Index(0) && answer.report.log.as_ref().is_some_and(|log| log.first == Index(1));
-        let checked = match last.filter(|last| *last < applied) {
-            // The report lacks the start of the log, so all other checks of the log are wrong.
-            Some(last) if lacks_first => Err(Problem::RemovedApplied { server: id, last, applied, lacks_first }),
-            Some(last) => checked.and(Err(Problem::RemovedApplied { server: id, last, applied, lacks_first })),
-            None => checked,
+
+        // A failed check is returned only at the end, so that the event list still shows what the program did.
+        let checked = outside.store_and_check_report(id, program, stored, input, answer);
+
+        let mut log_notes = match changed_log {
+            Some(log) => follow_log(program, input, log, &outside.commands, &mut outside.entries),
+            None => Vec::new(),
         };
-        let mut notes = Vec::new();
-        if !is_same_log && let Some(log) = &answer.report.log {
-            notes.extend(follow_log(program, input, log, &outside.commands, &mut outside.entries));
-        }
-        if matches!(input, Input::Start(_)) {
+        if is_start {
             // These entries come from the disk.
-            notes.clear();
+            log_notes.clear();
         }
+
+        let from = if let Input::Message { from, .. } = input { Some(*from) } else { None };
         let after = Standing::of(&process.node);
-        let from = match input {
-            Input::Message { from, .. } => Some(*from),
-            _ => None,
-        };
-        let saw_higher_term = after.term > before.term && from.is_some();
-        if before.role == RoleName::Leader && after.role != RoleName::Leader && !saw_higher_term {
-            self.record(&mut trace.recorder, || What::GivesUp(id));
-        }
-        let earlier_vote = if promised.term == after.term { promised.vote } else { None };
-        let changes = self.infer_decisions(id, from, earlier_vote, before, after);
-        // The log lines of each heartbeat would bury the event list.
-        let is_routine =
-            |effect: &Effect| matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. } | Effect::StopTimer(_));
-        let matters =
-            before != after || !changes.is_empty() || checked.is_err() || !answer.effects.iter().all(is_routine);
-        for note in changes.into_iter().chain(notes) {
-            self.record(&mut trace.recorder, || What::Decided(id, note));
-        }
-        let printed = if matters { &extended.printed[..] } else { &[] };
+        let transition = Transition { from, old_promise, before, after };
+        let has_decided = self.record_decisions(id, &transition, log_notes, trace);
+
+        // The printed lines of each heartbeat would bury the event list.
+        let is_notable = before != after || has_decided || checked.is_err() || !answer.effects.iter().all(is_routine);
+        let printed = if is_notable { &extended.printed[..] } else { &[] };
         for text in printed.iter().chain(&answer.note) {
             self.record(&mut trace.recorder, || What::Notes(id, text.clone()));
         }
+
+        // The inferred decisions may have changed the leader that the program follows.
         let after = self.server(id).and_then(Server::process).map_or(after, |process| Standing::of(&process.node));
         self.measure(id, before, after, from);
         checked
     }
 
-    /// Returns the decisions that a report shows, and updates the program's known votes and leader. `from` is the
-    /// sender if the input was a message, and `earlier_vote` is the vote that the program had already cast in its
-    /// current term.
-    fn infer_decisions(
+    /// Records the decisions about terms and elections, and then `log_notes`. Returns true if it has inferred a note.
+    fn record_decisions(
         &mut self,
         id: ServerId,
-        from: Option<ServerId>,
-        earlier_vote: Option<ServerId>,
-        before: Standing,
-        after: Standing,
-    ) -> Vec<Note> {
-        let sender = from.and_then(|from| self.program(from));
-        // The format of a message is the program's own, so the sender's state stands in for its content.
-        let sender_leads = sender.is_some_and(|sender| {
-            sender.report.role == Some(RoleName::Leader) && sender.report.term == Some(after.term)
-        });
-        let has_senders_vote =
-            sender.is_some_and(|sender| sender.promise.vote == Some(id) && sender.promise.term == after.term);
-        let end_of = |id: ServerId| self.program(id).map(|program| program.log.last()).unwrap_or_default();
-        let is_new_term = after.term > before.term;
-        let became = |role| after.role == role && (is_new_term || before.role != role);
-        let vote = self.program(id).and_then(|program| program.report.vote.flatten());
+        transition: &Transition,
+        log_notes: Vec<Note>,
+        trace: &mut Trace,
+    ) -> bool {
+        if transition.gave_up_leading() {
+            self.record(&mut trace.recorder, || What::GivesUp(id));
+        }
+
         let mut notes = Vec::new();
-        if is_new_term && after.role == RoleName::Follower {
-            match from {
-                Some(from) if before.role != RoleName::Follower => notes.push(Note::StepsDown {
-                    reason: StepDown::HigherTerm { term: after.term, from },
-                    led: before.role == RoleName::Leader,
-                }),
-                Some(from) => notes.push(Note::AdoptsTerm { term: after.term, from }),
-                None => {}
-            }
+        notes.extend(infer_term_change(transition));
+        notes.extend(self.infer_granted_vote(id, transition));
+        self.reset_election_if_new(id, transition);
+        notes.extend(self.track_votes(id, transition));
+        notes.extend(self.track_leader(id, transition));
+
+        let has_decided = !notes.is_empty();
+        for note in notes.into_iter().chain(log_notes) {
+            self.record(&mut trace.recorder, || What::Decided(id, note));
         }
-        // A single voter wins at once, and never reports that it is a candidate.
-        let won_at_once = after.role == RoleName::Leader && is_new_term;
-        if became(RoleName::Candidate) || won_at_once {
-            notes.push(Note::Campaigns { term: after.term, cause: Cause::Timeout });
+        has_decided
+    }
+
+    /// Returns a note if the program has just voted for another server.
+    fn infer_granted_vote(&self, id: ServerId, transition: &Transition) -> Option<Note> {
+        let program = self.program(id)?;
+        let candidate = program.report.vote.flatten()?;
+        let had_voted = transition.old_promise.term == transition.after.term && transition.old_promise.vote.is_some();
+        if candidate == id || had_voted {
+            return None;
         }
-        if let Some(to) = vote
-            && to != id
-            && earlier_vote.is_none()
-        {
-            notes.push(Note::GrantsVote { to, theirs: end_of(to), ours: end_of(id) });
-        }
-        let follows = after.role == RoleName::Follower && sender_leads;
-        let Some(program) = self.program_mut(id) else { return notes };
-        if is_new_term || became(RoleName::Candidate) {
+
+        let theirs = self.program(candidate).map(|candidate| candidate.log.last()).unwrap_or_default();
+        Some(Note::GrantsVote { to: candidate, theirs, ours: program.log.last() })
+    }
+
+    /// Forgets the program's leader and the votes of others when a new term or a new election begins.
+    fn reset_election_if_new(&mut self, id: ServerId, transition: &Transition) {
+        let Some(program) = self.program_mut(id) else { return };
+        if transition.is_new_term() || transition.became(RoleName::Candidate) {
             program.votes.clear();
             program.leader = None;
-            if vote == Some(id) {
+            if program.report.vote.flatten() == Some(id) {
                 program.votes.push(id);
             }
         }
-        if let Some(from) = from
+    }
+
+    /// Counts the sender's vote, and returns a note if the program has won the election. The format of a message is
+    /// the program's own, so the sender's state stands in for its content.
+    fn track_votes(&mut self, id: ServerId, transition: &Transition) -> Option<Note> {
+        let term = transition.after.term;
+        let sender = transition.from.and_then(|from| self.program(from));
+        let has_senders_vote = sender.is_some_and(|sender| sender.promise == Promise { term, vote: Some(id) });
+
+        let program = self.program_mut(id)?;
+        if let Some(from) = transition.from
             && has_senders_vote
             && !program.votes.contains(&from)
         {
             program.votes.push(from);
         }
-        if became(RoleName::Leader) {
-            notes.push(Note::Leads { term: after.term, votes: program.votes.clone() });
-        }
-        if let Some(leader) = from
-            && follows
-            && program.leader != Some(leader)
-        {
-            program.leader = Some(leader);
-            notes.push(Note::Follows { leader, term: after.term });
-        }
-        notes
+        transition.became(RoleName::Leader).then(|| Note::Leads { term, votes: program.votes.clone() })
     }
+
+    /// Remembers the sender as a follower's leader if it leads the same term. Returns a note if this leader is new.
+    fn track_leader(&mut self, id: ServerId, transition: &Transition) -> Option<Note> {
+        let term = transition.after.term;
+        let from = transition.from?;
+        let sender = self.program(from)?;
+        let follows_sender =
+            transition.after.role == RoleName::Follower && sender.leads() && sender.report.term == Some(term);
+
+        let program = self.program_mut(id)?;
+        if !follows_sender || program.leader == Some(from) {
+            return None;
+        }
+        program.leader = Some(from);
+        Some(Note::Follows { leader: from, term })
+    }
+}
+
+impl Outside {
+    /// Stores the features that a starting program announces, and tells its shown variables of the restart.
+    fn store_start_answer(&mut self, id: ServerId, program: &mut Program, extended: &ExtendedAnswer, now: Time) {
+        program.supports.clone_from(&extended.answer.supports);
+        program.context.extensions = extended.extensions;
+        self.extensions = extended.extensions;
+        if let Some(fields) = self.fields.get_mut(&id) {
+            Arc::make_mut(fields).restart(now);
+        }
+    }
+
+    /// Merges a new report into the program's earlier ones, even if it fails a check.
+    fn store_and_check_report(
+        &mut self,
+        id: ServerId,
+        program: &mut Program,
+        disk: &ProgramDisk,
+        input: &Input,
+        answer: &Answer,
+    ) -> Result<(), Problem> {
+        // The first check compares the new report with the old one, and the others need the merged report.
+        let old_promise = program.promise;
+        let checked = self.checks.report(id, &mut program.promise, &program.report, &answer.report);
+        program.report.update(&answer.report);
+        let checked = checked
+            .and_then(|()| self.majority.report(id, &answer.report, &program.report))
+            .and_then(|()| self.elections.check(id, input, answer, old_promise, &program.report));
+
+        let Some(log) = &answer.report.log else { return checked };
+        let applied = program.progress.index;
+        if log.last() >= applied {
+            return checked;
+        }
+
+        // The log ends before an applied entry. If it starts at 1 after a snapshot, the report may lack its first
+        // index. All other checks of the log are then wrong, so this problem replaces theirs.
+        let lacks_first = disk.saved > Index(0) && log.first == Index(1);
+        if !lacks_first {
+            checked?;
+        }
+        Err(Problem::RemovedApplied { server: id, last: log.last(), applied, lacks_first })
+    }
+}
+
+/// Returns a note if the program has started an election, or has adopted the higher term of a message.
+fn infer_term_change(transition: &Transition) -> Option<Note> {
+    let term = transition.after.term;
+
+    // A single voter wins at once, and never reports that it is a candidate.
+    let won_at_once = transition.after.role == RoleName::Leader && transition.is_new_term();
+    if transition.became(RoleName::Candidate) || won_at_once {
+        return Some(Note::Campaigns { term, cause: Cause::Timeout });
+    }
+
+    let follows_in_new_term = transition.after.role == RoleName::Follower && transition.is_new_term();
+    if !follows_in_new_term {
+        return None;
+    }
+
+    let from = transition.from?;
+    Some(match transition.before.role {
+        RoleName::Follower => Note::AdoptsTerm { term, from },
+        role => Note::StepsDown { reason: StepDown::HigherTerm { term, from }, led: role == RoleName::Leader },
+    })
+}
+
+/// Returns true for the kinds of effects that a heartbeat has.
+fn is_routine(effect: &Effect) -> bool {
+    matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. } | Effect::StopTimer(_))
 }
 
 /// Updates the world's copy of a program's log, and returns the changes. A report has only the terms of the entries, so
@@ -192,22 +279,23 @@ fn follow_log(
     if let Some((at, content)) = added.zip(content) {
         Arc::make_mut(entries).entry(at).or_insert(content);
     }
+
     let LogChange { appended, removed } = program.follow(log, |at| entries.get(&at).cloned().unwrap_or(Payload::Noop));
-    let leads = program.report.role == Some(RoleName::Leader);
     let mut notes = Vec::new();
     if let Some((from, last)) = removed {
         let theirs = program.log.term(from.index).unwrap_or_default();
         notes.push(Note::Truncates { from, last, theirs });
     }
+
     let (first, last) = appended.into_inner();
     if first > last {
         return notes;
     }
     match program.log.entry(last).map(|entry| &entry.payload) {
-        Some(Payload::Command(_)) if leads => notes.push(Note::AppendsCommand { at: program.log.last() }),
-        Some(Payload::Noop) if leads => notes.push(Note::AppendsNoop { at: program.log.last() }),
-        _ if leads => {}
-        _ => notes.push(Note::Stores { first, last }),
+        _ if !program.leads() => notes.push(Note::Stores { first, last }),
+        Some(Payload::Command(_)) => notes.push(Note::AppendsCommand { at: program.log.last() }),
+        Some(Payload::Noop) => notes.push(Note::AppendsNoop { at: program.log.last() }),
+        _ => {}
     }
     notes
 }

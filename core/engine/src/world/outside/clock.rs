@@ -14,18 +14,18 @@ use crate::world::node_host::Server;
 use crate::world::participant::Program;
 
 /// The shortest time between two wake-ups. It limits the inputs of a program that polls.
-const BETWEEN_WAKE_UPS: Time = Time::millis(1);
+const MIN_WAKE_INTERVAL: Time = Time::millis(1);
 
 /// The clock of a program. It shows zero at the start of the program.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct ProgramClock {
     /// The true time since which it has its pace.
     since: Time,
-    /// The time that it showed then.
+    /// Its local time then.
     showed: Time,
-    /// The time that it shows at the next wake-up.
+    /// The local time of the next wake-up.
     wake: Option<Time>,
-    /// The earliest time that it may show at the next wake-up.
+    /// The earliest local time that the next wake-up may have.
     earliest_wake: Time,
 }
 
@@ -35,13 +35,13 @@ impl ProgramClock {
         ProgramClock { since: now, ..ProgramClock::default() }
     }
 
-    fn shows(&self, now: Time, pace: Pace) -> Time {
+    fn local_time(&self, now: Time, pace: Pace) -> Time {
         self.showed + pace.instead_of(Pace::TRUE, now.since(self.since))
     }
 
-    /// Ends the time in which the clock had this pace.
+    /// Counts the time until `now` at the old `pace`, so that another pace can apply from now on.
     pub(crate) fn end_pace(&mut self, now: Time, pace: Pace) {
-        self.showed = self.shows(now, pace);
+        self.showed = self.local_time(now, pace);
         self.since = now;
     }
 }
@@ -54,23 +54,29 @@ impl Program {
         if self.leads() {
             self.inputs.retain(|input| !extensions.is_timeout(input));
         }
+
         let mut input = self.inputs.pop_front()?;
         if !extensions.clock {
             return Some((input, self.context));
         }
-        let mut shown = self.clock.shows(now, pace).max(self.context.now);
+
+        let mut local_time = self.clock.local_time(now, pace).max(self.context.now);
+
         // A wake-up that is due comes first, so that its effects do not look like those of another input. It does so
         // only once: with a slow disk, the next wake-up can always be due.
-        let has_woken = self.last.iter().chain([&input]).any(|input| extensions.is_wake(input));
-        if !has_woken && self.clock.wake.is_some_and(|wake| wake <= shown) {
-            self.inputs.push_front(core::mem::replace(&mut input, Input::Timer(WAKE.into())));
+        let is_wake_due = self.clock.wake.is_some_and(|wake| wake <= local_time);
+        let has_just_woken = self.last.as_ref().is_some_and(|last| extensions.is_wake(last));
+        if is_wake_due && !has_just_woken && !extensions.is_wake(&input) {
+            self.inputs.push_front(input);
+            input = Input::Timer(WAKE.into());
         }
+
         if extensions.is_wake(&input) {
-            // The timer of a fast or slow clock is rounded down.
-            shown = shown.max(self.clock.wake.unwrap_or_default());
-            self.clock.earliest_wake = shown + BETWEEN_WAKE_UPS;
+            // The timer of a fast or slow clock is rounded down, so it can fire just before the wake-up's time.
+            local_time = local_time.max(self.clock.wake.unwrap_or_default());
+            self.clock.earliest_wake = local_time + MIN_WAKE_INTERVAL;
         }
-        self.context.now = shown;
+        self.context.now = local_time;
         Some((input, self.context))
     }
 }
@@ -88,12 +94,14 @@ impl World {
             let fault = Fault { kind: "wake without a clock", text: text.into() };
             return Err(Problem::Program { server: id, fault });
         };
+
         let clock = &mut program.clock;
         clock.wake = wake.map(|wake| wake.max(clock.earliest_wake));
-        let after = clock.wake.map(|wake| wake.since(clock.shows(now, pace)));
+        let delay = clock.wake.map(|wake| wake.since(clock.local_time(now, pace)));
+
         let alarm = self.stop_timer(id, &WAKE.into());
-        if let Some(after) = after {
-            self.arm(id, alarm, &(after..after));
+        if let Some(delay) = delay {
+            self.arm(id, alarm, &(delay..delay));
         }
         Ok(())
     }

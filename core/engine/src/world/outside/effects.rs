@@ -6,18 +6,19 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use raft_core::{
-    Answer, HardState, Image, Index, Payload, Position, ProposalId, ReadAnswer, RoleName, ServerId, Snapshot, Term,
-    Timer, Token, Write,
+    Answer, Command, HardState, Image, Index, Payload, Position, ProposalId, ReadAnswer, RoleName, ServerId, Snapshot,
+    Term, Timer, Token, Write,
 };
 use raft_sim_scenario::MessageKind;
-use raft_sim_scenario::programs::contract::{Effect, Fault, Feature, Input, Report, kind as kind_of, quoted_kind};
+use raft_sim_scenario::programs::contract::{Effect, Fault, Feature, Input, kind as kind_of, quoted_kind};
 use raft_sim_scenario::programs::extensions::ELECTION;
 
+use super::Outside;
 use crate::programs::checks::{Problem, Unchecked};
 use crate::programs::storm::Repeated;
 use crate::world::World;
 use crate::world::event_log::{Trace, What};
-use crate::world::kv_store::{Operation, Request};
+use crate::world::kv_store::Request;
 use crate::world::network::{Parcel, Place, Reply};
 use crate::world::node_host::{Alarm, Host, Server, Waiting};
 use crate::world::participant::{OpenRequest, Program, ProgramDisk, Writing};
@@ -32,23 +33,7 @@ impl World {
         trace: &mut Trace,
     ) -> Result<(), Problem> {
         match effect {
-            Effect::Send { to, kind, body } => {
-                if to == id || self.server(to).is_none() {
-                    let text = alloc::format!(
-                        "The program sends a message to server {}. {}",
-                        to.0,
-                        self.describe_other_servers(id)
-                    );
-                    return Err(Problem::Program { server: id, fault: Fault { kind: "unknown receiver", text } });
-                }
-                let now = self.now;
-                if self.outside.as_mut().is_some_and(|outside| outside.storms.count(now, id, Repeated::Messages(to))) {
-                    self.fail_with_storm(id, Repeated::Messages(to), &body, trace);
-                    return Ok(());
-                }
-                let kind = kind.unwrap_or_else(|| MessageKind::like(&kind_of(&body)));
-                self.send(Place::Server(id), Place::Server(to), Parcel::from_program(kind, body));
-            }
+            Effect::Send { to, kind, body } => self.send_program_message(id, to, kind, body, trace)?,
             Effect::SetTimer { timer, after } => {
                 let alarm = self.stop_timer(id, &timer);
                 self.arm(id, alarm, &after);
@@ -59,6 +44,7 @@ impl World {
                 program.written += 1;
                 let token = Token(program.written);
                 program.writes.push_back(Writing { token, id: number, data });
+
                 // The data stays in `program.writes`. A write of the term and vote gives it the timing of the disk.
                 let state = HardState { term: program.promise.term, voted_for: program.promise.vote };
                 if let Some(token) = self.persist(id, token, Write::State(state), &mut trace.recorder) {
@@ -66,13 +52,40 @@ impl World {
                 }
             }
             Effect::Apply { index, command } => {
-                let applied = self.apply_command(id, index, &command, trace);
-                return applied.map_err(|problem| self.with_cause(id, problem));
+                self.apply_command(id, index, &command, trace).map_err(|problem| self.with_cause(id, problem))?;
             }
-            Effect::Restore { index, data } => return self.restore_program(id, index, data),
-            Effect::Answer(request) => return self.answer_request(id, request, trace),
+            Effect::Restore { index, data } => self.restore_program(id, index, data)?,
+            Effect::Answer(request) => self.answer_request(id, request, trace)?,
             Effect::Reject { id: request, leader } => self.reject_request(id, request, leader),
         }
+        Ok(())
+    }
+
+    fn send_program_message(
+        &mut self,
+        id: ServerId,
+        to: ServerId,
+        kind: Option<MessageKind>,
+        body: Arc<str>,
+        trace: &mut Trace,
+    ) -> Result<(), Problem> {
+        if to == id || self.server(to).is_none() {
+            let others = self.describe_other_servers(id);
+            let text = alloc::format!("The program sends a message to server {}. {}", to.0, others);
+            return Err(Problem::Program { server: id, fault: Fault { kind: "unknown receiver", text } });
+        }
+
+        // A *storm* is a message that a program repeats far too often.
+        if let Some(outside) = &mut self.outside {
+            let is_storm = outside.storms.count(self.now, id, Repeated::Messages(to));
+            if is_storm {
+                self.fail_with_storm(id, Repeated::Messages(to), &body, trace);
+                return Ok(());
+            }
+        }
+
+        let kind = kind.unwrap_or_else(|| MessageKind::like(&kind_of(&body)));
+        self.send(Place::Server(id), Place::Server(to), Parcel::from_program(kind, body));
         Ok(())
     }
 
@@ -81,9 +94,10 @@ impl World {
         alloc::format!("The other servers are {}.", others.collect::<Vec<_>>().join(", "))
     }
 
-    /// Stops a timer, also if it fired while the server was busy.
+    /// Stops a timer, even if it has fired while the server was busy, and returns its ID.
     pub(super) fn stop_timer(&mut self, id: ServerId, timer: &Arc<str>) -> Alarm {
         let Some(program) = self.program_mut(id) else { return Alarm::from(Timer::Election) };
+
         program.inputs.retain(|input| !matches!(input, Input::Timer(name) if name == timer));
         let alarm = program.alarm(timer);
         self.disarm(id, alarm);
@@ -109,68 +123,52 @@ impl World {
         command: &Arc<str>,
         trace: &mut Trace,
     ) -> Result<(), Problem> {
-        let unrestored = self.unrestored(id).filter(|saved| index > *saved);
+        let skipped_snapshot = self.unrestored(id).filter(|saved| index > *saved);
         let Some(outside) = &mut self.outside else { return Ok(()) };
         let server = self.servers.iter_mut().find(|server| server.id == id);
         let Some(process) = server.and_then(Server::process_mut) else { return Ok(()) };
+
         let Some(encoded) = outside.commands.get(command).cloned() else {
             return Err(Problem::UnknownCommand { server: id, command: command.clone() });
         };
-        if let Some(snapshot) = unrestored {
+        if let Some(snapshot) = skipped_snapshot {
             return Err(Problem::NotRestored { server: id, snapshot });
         }
+
         let before = Standing::of(&process.node);
-        let (Some(program), Some(request)) = (process.node.program_mut(), Request::decode(&encoded)) else {
-            return Ok(());
-        };
-        let committed = outside.majority.apply(id, &program.report, index);
-        match outside.checks.apply(id, &mut program.progress, index, command) {
-            // Applying an uncommitted entry is the cause of differing commands, so it is reported instead of them.
-            Ok(()) | Err(Problem::AppliedDifferently { .. }) if committed.is_err() => committed?,
-            applied => applied?,
-        }
-        let payload = Payload::Command(encoded);
-        program.learn(index, &payload);
-        let term = program.log.term(index).unwrap_or_default();
-        if term > Term(0) {
-            Arc::make_mut(&mut outside.entries).insert(Position { term, index }, payload);
-        }
-        let is_this_command = |asked: &OpenRequest| matches!(asked, OpenRequest::Command(_, text) if text == command);
-        let asked: Vec<ProposalId> = program
-            .requests
-            .extract_if(.., |_, asked| is_this_command(asked))
-            .filter_map(|(_, asked)| if let OpenRequest::Command(proposal, _) = asked { Some(proposal) } else { None })
-            .collect();
+        let Some(program) = process.node.program_mut() else { return Ok(()) };
+        let Some(request) = Request::decode(&encoded) else { return Ok(()) };
+        outside.check_apply(id, program, index, command)?;
+        let position = outside.learn_entry(program, index, encoded);
+        let proposals = program.take_proposals(command);
+
         let applied = process.store.apply(index, &request);
         let first = process.applied.next();
         process.applied = index;
-        let known_committed = outside.committed;
-        outside.committed = known_committed.max(index);
+
         let after = Standing::of(&process.node);
+        let is_first_to_apply = index > outside.committed;
+        outside.committed = outside.committed.max(index);
         let arrival = outside.arrivals.remove(command);
         self.measure(id, before, after, None);
-        if let Some(arrival) = arrival
-            && index > known_committed
-        {
-            self.measure_commit_since(arrival);
+        if is_first_to_apply {
+            if let Some(arrival) = arrival {
+                self.measure_commit_since(arrival);
+            }
+            self.count_commit(position.term, Some(&request));
         }
-        if index > known_committed {
-            self.count_commit(term, Some(&request));
-        }
+
         // A program does not say where it appends a command, so the client's index is known only now.
-        for proposal in asked {
-            self.handle_proposal_answer(id, proposal, Answer::Appended(Position { term, index }));
+        for proposal in proposals {
+            self.handle_proposal_answer(id, proposal, Answer::Appended(position));
         }
-        if let Operation::Expire { written, .. } = request.operation {
-            self.record_removal(written, &applied.outcome);
-        }
-        if applied.done && request.operation.ttl().is_some() {
-            self.measure_ttl(id, index);
-        }
+        self.track_expiry(id, index, &request.operation, &applied);
+
         let waiting = self.process_mut(id).and_then(|process| process.waiting.remove(&index));
         if let Some(Waiting { client, serial, tries, .. }) = waiting {
             self.reply(id, client, serial, tries, Reply::Outcome(applied.outcome));
         }
+
         self.record(&mut trace.recorder, || What::Applied { server: id, first: first.min(index), last: index });
         if let Some(raft_core::Input::Compact(index, image)) = self.due_snapshot(id, index) {
             self.give_snapshot(id, index, image);
@@ -178,35 +176,44 @@ impl World {
         Ok(())
     }
 
-    /// Adds the message after which a server applied an entry that is not committed, if its sender lacks the entry.
+    /// Adds the likely cause to the problem that a server applied an entry that is not committed.
     fn with_cause(&self, id: ServerId, mut problem: Problem) -> Problem {
-        let Problem::NotCommitted { index, term, cause, .. } = &mut problem else { return problem };
-        let Some(program) = self.program(id) else { return problem };
-        let Some(Input::Message { from, body }) = &program.last else { return problem };
-        let Some(Report { role, term: sender_term, log: Some(log), .. }) =
-            self.program(*from).map(|sender| &sender.report)
-        else {
-            return problem;
-        };
-        let theirs = log.term(*index);
-        let message = quoted_kind(body);
-        if *sender_term != program.report.term || *index < log.first || theirs == Some(*term) {
-            return problem;
+        if let Problem::NotCommitted { index, term, cause, .. } = &mut problem {
+            *cause = self.unchecked_message(id, Position { term: *term, index: *index });
         }
-        *cause = match (role, program.report.role) {
-            (Some(RoleName::Leader), _) => Some(Unchecked::OfLeader { leader: *from, message, theirs }),
-            (_, Some(RoleName::Leader)) => Some(Unchecked::OfFollower { from: *from, message }),
-            _ => None,
-        };
         problem
     }
 
-    /// Gives a program a snapshot of its state machine.
+    /// Returns the message after which a server applied `entry`, if its sender has the same term and lacks the entry.
+    fn unchecked_message(&self, id: ServerId, entry: Position) -> Option<Unchecked> {
+        let program = self.program(id)?;
+        let Some(Input::Message { from, body }) = &program.last else { return None };
+        let sender = &self.program(*from)?.report;
+        let sender_log = sender.log.as_ref()?;
+
+        // An entry before the start of the sender's log may be in its snapshot.
+        let theirs = sender_log.term(entry.index);
+        let sender_lacks_entry = entry.index >= sender_log.first && theirs != Some(entry.term);
+        if sender.term != program.report.term || !sender_lacks_entry {
+            return None;
+        }
+
+        let message = quoted_kind(body);
+        match (sender.role, program.report.role) {
+            (Some(RoleName::Leader), _) => Some(Unchecked::OfLeader { leader: *from, message, theirs }),
+            (_, Some(RoleName::Leader)) => Some(Unchecked::OfFollower { from: *from, message }),
+            _ => None,
+        }
+    }
+
+    /// Gives a program a snapshot of its state machine, as a text such as `x=1 y=2 C1#4`. The world keeps the real
+    /// `image`, and finds it by this text when a program restores the snapshot.
     pub(super) fn give_snapshot(&mut self, id: ServerId, index: Index, image: Image) {
         let Some(process) = self.process_mut(id) else { return };
         let values = process.store.iter().map(|(key, value)| alloc::format!("{key}={value}"));
         let sessions = process.store.sessions().map(|(client, serial, _)| alloc::format!("{client}#{serial}"));
         let data: Arc<str> = values.chain(sessions).collect::<Vec<_>>().join(" ").into();
+
         let Some(program) = process.node.program_mut().filter(|program| program.supports.contains(&Feature::Snapshot))
         else {
             return;
@@ -214,6 +221,7 @@ impl World {
         program.saved = index;
         program.inputs.push_back(Input::Snapshot { index, data: data.clone() });
         let progress = program.progress;
+
         if let Some(server) = self.server_mut(id) {
             server.stored.get_or_insert_default().saved = index;
         }
@@ -225,15 +233,18 @@ impl World {
     fn restore_program(&mut self, id: ServerId, index: Index, data: Arc<str>) -> Result<(), Problem> {
         let known = self.outside.as_ref().and_then(|outside| outside.snapshots.get(&(index, data)).cloned());
         let Some((image, progress)) = known else { return Err(Problem::UnknownSnapshot { server: id, index }) };
+
         let Some(program) = self.program_mut(id) else { return Ok(()) };
         let applied = program.progress.index;
         if index < applied {
             return Err(Problem::RestoredOld { server: id, index, applied });
         }
+
         // A snapshot that the program has not seen yet is older.
         program.inputs.retain(|input| !matches!(input, Input::Snapshot { .. }));
         program.progress = progress;
         program.saved = index;
+
         let last = Position { term: program.log.term(index).unwrap_or_default(), index };
         let membership = program.members.clone();
         self.restore(id, &Snapshot { last, membership, image });
@@ -246,10 +257,11 @@ impl World {
     /// A program answers a read, or says that a change is committed.
     fn answer_request(&mut self, id: ServerId, request: u64, trace: &mut Trace) -> Result<(), Problem> {
         let unrestored = self.unrestored(id);
-        let Some(asked) = self.program_mut(id).and_then(|program| program.requests.remove(&request)) else {
+        let Some(open_request) = self.program_mut(id).and_then(|program| program.requests.remove(&request)) else {
             return Ok(());
         };
-        match asked {
+
+        match open_request {
             OpenRequest::Read(read) => {
                 if let Some(snapshot) = unrestored {
                     return Err(Problem::NotRestored { server: id, snapshot });
@@ -273,6 +285,7 @@ impl World {
         let Some(program) = self.program_mut(id) else { return };
         // A command that the program declines later can be in its log, and take effect.
         let is_late = !matches!(program.last, Some(Input::Command { id: last, .. }) if last == request);
+
         match program.requests.remove(&request) {
             Some(OpenRequest::Command(proposal, _)) => {
                 if is_late && let Some(AttemptId { client, serial, .. }) = AttemptId::unpack(proposal) {
@@ -287,18 +300,63 @@ impl World {
     }
 }
 
-impl Program {
-    /// Returns the ID of the timer with this name. An unknown name gets a new ID.
-    fn alarm(&mut self, timer: &Arc<str>) -> Alarm {
-        let own = [Timer::Election, Timer::Heartbeat].into_iter().find(|own| name_of(*own) == &**timer);
-        if let Some(own) = own {
-            return own.into();
+impl Outside {
+    /// Checks that a command is committed and agrees with those that were applied before, and advances the program's
+    /// applied index.
+    fn check_apply(
+        &mut self,
+        id: ServerId,
+        program: &mut Program,
+        index: Index,
+        command: &Arc<str>,
+    ) -> Result<(), Problem> {
+        let committed = self.majority.apply(id, &program.report, index);
+        match self.checks.apply(id, &mut program.progress, index, command) {
+            // Applying an uncommitted entry is the cause of differing commands, so it is reported instead of them.
+            Ok(()) | Err(Problem::AppliedDifferently { .. }) if committed.is_err() => committed,
+            applied => applied,
         }
-        let slot = self.timers.iter().position(|known| known == timer).unwrap_or_else(|| {
-            self.timers.push(timer.clone());
-            self.timers.len() - 1
-        });
-        Alarm::custom(slot)
+    }
+
+    /// Stores the content of an applied entry. Returns its position, with term 0 if the program has not reported it.
+    fn learn_entry(&mut self, program: &mut Program, index: Index, command: Command) -> Position {
+        let payload = Payload::Command(command);
+        program.learn(index, &payload);
+
+        let position = Position { term: program.log.term(index).unwrap_or_default(), index };
+        if position.term > Term(0) {
+            Arc::make_mut(&mut self.entries).insert(position, payload);
+        }
+        position
+    }
+}
+
+impl Program {
+    /// Closes the open requests for a command, and returns their proposals.
+    fn take_proposals(&mut self, command: &Arc<str>) -> Vec<ProposalId> {
+        let is_this_command =
+            |request: &OpenRequest| matches!(request, OpenRequest::Command(_, text) if text == command);
+
+        let mut proposals = Vec::new();
+        for (_, request) in self.requests.extract_if(.., |_, request| is_this_command(request)) {
+            if let OpenRequest::Command(proposal, _) = request {
+                proposals.push(proposal);
+            }
+        }
+        proposals
+    }
+
+    /// Returns the ID of the timer with this name. An unknown name gets a new ID.
+    fn alarm(&mut self, name: &Arc<str>) -> Alarm {
+        if let Some(timer) = [Timer::Election, Timer::Heartbeat].into_iter().find(|timer| name_of(*timer) == &**name) {
+            return timer.into();
+        }
+        if let Some(slot) = self.timers.iter().position(|known| known == name) {
+            return Alarm::custom(slot);
+        }
+
+        self.timers.push(name.clone());
+        Alarm::custom(self.timers.len() - 1)
     }
 
     pub(super) fn name(&self, alarm: Alarm) -> Arc<str> {

@@ -23,31 +23,30 @@ use crate::world::World;
 use crate::world::event_log::{Failure, Trace, What};
 use crate::world::kv_store::Request;
 use crate::world::node_host::{Alarm, Host, Server};
-use crate::world::participant::{OpenRequest, Participant, Program};
+use crate::world::participant::{OpenRequest, Participant, Program, ProgramDisk};
 
 impl World {
-    /// Returns the program of a server that starts, with its first input.
+    /// Returns the program of a server that starts, with its first input; `None` if the servers are not programs.
     pub(crate) fn new_program(&mut self, id: ServerId) -> Option<Program> {
-        if self.has_programs() { self.start_program(id) } else { None }
-    }
-
-    fn start_program(&mut self, id: ServerId) -> Option<Program> {
-        let first = self.setup.members.clone();
         let outside = self.outside.as_mut()?;
+        let initial_members = self.setup.members.clone();
         let starts = *outside.starts.entry(id).and_modify(|starts| *starts += 1).or_insert(1);
-        let inputs = History::new(outside.starts.values().sum());
+        let history = History::new(outside.starts.values().sum());
         let seed = outside.seed;
-        let members = outside.changes.members(&first);
+        let members = outside.changes.members(&initial_members);
+
         let stored = self.server_mut(id)?.stored.get_or_insert_default();
         let data = stored.data.clone().into_iter().collect();
         let promise = stored.promise;
-        let mut program = Program::new(id, inputs, promise, members);
+
+        let mut program = Program::new(id, history, promise, members);
         program.context.seed = seed;
         program.context.starts = starts;
         program.clock = ProgramClock::new(self.now);
+
         program.inputs.push_back(Input::Start(Start {
             server: id,
-            voters: if first.contains(id) { first.voters } else { Vec::new() },
+            voters: if initial_members.contains(id) { initial_members.voters } else { Vec::new() },
             disk: data,
             election_timeout: self.settings.election_timeout(id),
             heartbeat: self.settings.heartbeat(id),
@@ -90,11 +89,13 @@ impl World {
         let now = self.now;
         let Some(timer) = self.program(id).map(|program| program.name(alarm)) else { return };
         let Some(outside) = &mut self.outside else { return };
+
         // Wake-ups cannot cause a storm: the program's clock already limits their rate.
         let is_wake = outside.extensions.clock && &*timer == WAKE;
         if !is_wake && outside.storms.count(now, id, Repeated::Timer(timer.clone())) {
             return self.fail_with_storm(id, Repeated::Timer(timer), "", trace);
         }
+
         self.feed_program(id, Input::Timer(timer), trace);
     }
 
@@ -105,21 +106,23 @@ impl World {
     }
 
     /// Stores a request until the program answers it, and returns its new ID.
-    pub(crate) fn register_request(&mut self, id: ServerId, asked: OpenRequest) -> Option<u64> {
+    pub(crate) fn register_request(&mut self, id: ServerId, open_request: OpenRequest) -> Option<u64> {
         let outside = self.outside.as_mut()?;
         outside.requests += 1;
         outside.storms.request();
         let request = outside.requests;
-        self.program_mut(id)?.requests.insert(request, asked);
+        self.program_mut(id)?.requests.insert(request, open_request);
         Some(request)
     }
 
+    /// Gives a program a command as a text such as `C1#4 x=1`. The world keeps the real command under this text.
     fn propose_to_program(&mut self, id: ServerId, proposal: ProposalId, command: Command) {
         let Some(Request { client, serial, operation, .. }) = Request::decode(&command) else { return };
         let text: Arc<str> = match client {
             Some(client) => alloc::format!("{client}#{serial} {operation}").into(),
             None => operation.to_string().into(),
         };
+
         let hides_log = self.hides_log(id);
         if let Some(outside) = &mut self.outside {
             // Without a reported log, the commit latency is measured from the command's arrival.
@@ -128,6 +131,7 @@ impl World {
             }
             Arc::make_mut(&mut outside.commands).entry(text.clone()).or_insert(command);
         }
+
         if let Some(request) = self.register_request(id, OpenRequest::Command(proposal, text.clone())) {
             self.add_input(id, Input::Command { id: request, command: text });
         }
@@ -154,36 +158,35 @@ impl World {
             if program.is_writing() {
                 return;
             }
+
             if let Some(effect) = program.effects.pop_front() {
                 if let Err(problem) = self.execute_program_effect(id, effect, trace) {
                     self.fail(problem, trace);
                 }
                 continue;
             }
+
             if program.writes.is_empty() {
-                // Everything that it reported must survive a crash now.
-                stored.promise = program.promise;
-                let Durable { state, log, .. } = &mut process.disk.durable;
-                *state = HardState { term: program.promise.term, voted_for: program.promise.vote };
-                if (log.base(), log.last()) != (program.log.base(), program.log.last()) {
-                    log.clone_from(&program.log);
-                }
+                make_report_durable(program, stored, &mut process.disk.durable);
             }
+
             let Some((input, context)) = program.next_input(now, *pace) else { return };
-            let inputs = program.inputs_so_far.after(&input, context);
-            self.ask_program(id, input, inputs, trace);
+            let history = program.inputs_so_far.after(&input, context);
+            self.ask_program(id, input, history, trace);
         }
     }
 
-    /// Looks for the answer to an input, which is the last one of `inputs`.
-    pub(super) fn ask_program(&mut self, id: ServerId, input: Input, inputs: History, trace: &mut Trace) {
+    /// Handles the recorded answer to an input, or stops with a question. `history` identifies all inputs of the
+    /// program, up to this one.
+    pub(super) fn ask_program(&mut self, id: ServerId, input: Input, history: History, trace: &mut Trace) {
         let context = self.program(id).map(|program| program.context).unwrap_or_default();
         let Some(outside) = &mut self.outside else { return };
-        let Some(reply) = outside.answers.after(inputs) else {
-            outside.question = Some(Question { server: id, input, inputs });
+        let Some(reply) = outside.answers.after(history) else {
+            outside.question = Some(Question { server: id, input, inputs: history });
             outside.context = context;
             return;
         };
+
         let is_idle = matches!(&*reply, Ok(extended) if extended.answer.effects.is_empty());
         // A program that polls its clock is not in an endless loop.
         let is_idle_wake_up = is_idle && context.extensions.is_wake(&input);
@@ -191,13 +194,15 @@ impl World {
             outside.inputs += 1;
         }
         let is_endless = outside.inputs > MOST_INPUTS;
+
         let Some(program) = self.program_mut(id) else { return };
-        program.inputs_so_far = inputs;
-        let before = program.last.replace(input.clone());
+        program.inputs_so_far = history;
+        let previous_input = program.last.replace(input.clone());
         if is_endless {
-            let last = before.as_ref().map_or_else(String::new, Input::in_words);
+            let last = previous_input.as_ref().map_or_else(String::new, Input::in_words);
             return self.fail(Problem::Endless { inputs: MOST_INPUTS, server: id, last }, trace);
         }
+
         match &*reply {
             Err(fault) => self.fail(Problem::Program { server: id, fault: fault.clone() }, trace),
             Ok(answer) => {
@@ -218,11 +223,23 @@ impl World {
             problem.to_string()
         };
         outside.problem = Some(problem);
+
         // The further lines, such as a traceback, are too long for the event list.
         let sentence = text.lines().next().unwrap_or_default().trim_end_matches('.');
         let at = self.now;
         let found = Text::verbatim(sentence);
         let failure = Failure { step: 0, action: None, at, what: text, text: found.clone(), found };
         self.record(&mut trace.recorder, || What::Fails(Box::new(failure)));
+    }
+}
+
+/// Copies the reported term, vote and log to the disk. Without an unfinished write, they must survive a crash.
+fn make_report_durable(program: &Program, stored: &mut ProgramDisk, disk: &mut Durable) {
+    stored.promise = program.promise;
+    disk.state = HardState { term: program.promise.term, voted_for: program.promise.vote };
+
+    let is_same_log = disk.log.base() == program.log.base() && disk.log.last() == program.log.last();
+    if !is_same_log {
+        disk.log.clone_from(&program.log);
     }
 }

@@ -72,10 +72,14 @@ impl RunByMove {
 
     /// Returns the first line that is not finished.
     pub fn next_line(&self) -> Line {
+        let step = self.run.steps_done();
+        if let Some(open) = &self.open {
+            return Line::new(step, open.actions_done);
+        }
+
         // A halted script stays at the action that failed.
-        let impossible = self.run.failures().iter().rfind(|failure| failure.step == self.run.steps_done());
-        let action = self.open.as_ref().map(|open| open.actions_done).or_else(|| impossible?.action);
-        Line::new(self.run.steps_done(), action.unwrap_or(0))
+        let failure = self.run.failures().iter().rfind(|failure| failure.step == step);
+        Line::new(step, failure.and_then(|failure| failure.action).unwrap_or(0))
     }
 
     /// Returns the time of the next move.
@@ -120,6 +124,7 @@ impl RunByMove {
                 Begun::Step => OpenStep::default(),
             },
         };
+
         let line = Line::new(self.run.steps_done(), open.actions_done);
         let scenario = self.run.scenario.clone();
         let actions = &scenario.steps[line.step].actions;
@@ -127,22 +132,8 @@ impl RunByMove {
             self.run.end_step(trace);
             return Some(Moved::Wait);
         };
-        let left = match open.deliveries {
-            Some((delivery, later)) => {
-                self.run.world.make_delivery(delivery, trace);
-                Some(later)
-            }
-            None => self.begin_action(line.action, action, trace),
-        };
-        // Looking ahead lets the last delivery finish its action, so no move is empty.
-        open.deliveries = None;
-        if let Some(mut later) = left
-            && let Some(next) = self.run.world.next_delivery(action, &mut later)
-        {
-            open.deliveries = Some((next, later));
-        } else {
-            open.actions_done += 1;
-        }
+        self.advance_action(&mut open, action, trace);
+
         // An impossible action halts the script, so its step neither ends nor stays open.
         if !self.run.is_halted() {
             if open.actions_done == actions.len() {
@@ -154,12 +145,33 @@ impl RunByMove {
         Some(Moved::Action(line))
     }
 
+    /// Makes the next move of the step's current action, and counts the action as done if this move was its last.
+    fn advance_action(&mut self, open: &mut OpenStep, action: &Action, trace: &mut Trace) {
+        let remaining = match open.deliveries.take() {
+            Some((delivery, later)) => {
+                self.run.world.make_delivery(delivery, trace);
+                Some(later)
+            }
+            None => self.begin_action(open.actions_done, action, trace),
+        };
+
+        // Looking ahead lets the last delivery finish its action, so no move is empty.
+        if let Some(mut later) = remaining
+            && let Some(next) = self.run.world.next_delivery(action, &mut later)
+        {
+            open.deliveries = Some((next, later));
+        } else {
+            open.actions_done += 1;
+        }
+    }
+
     /// Makes the first move of an action, and returns its remaining deliveries.
     fn begin_action(&mut self, index: usize, action: &Action, trace: &mut Trace) -> Option<Deliveries> {
         if let Action::Expect { .. } = action {
             self.run.take_action(index, action, trace);
             return None;
         }
+
         let mut deliveries = match self.run.world.begin_action(action, trace) {
             Ok(deliveries) => deliveries,
             Err(error) => {
@@ -167,8 +179,9 @@ impl RunByMove {
                 return None;
             }
         };
-        // `settle` and `deliver all` have done nothing yet.
-        if !matches!(deliveries, Deliveries::Due(_)) {
+
+        // `settle` and `deliver all` have done nothing yet, so their first move is their first delivery.
+        if !matches!(deliveries, Deliveries::Due { .. }) {
             let first = self.run.world.next_delivery(action, &mut deliveries)?;
             self.run.world.make_delivery(first, trace);
         }
