@@ -1,23 +1,33 @@
 //! The SVG elements of marks. The page creates these elements, and an export writes them as text.
+//!
+//! The page reuses its elements from frame to frame. The functions here therefore take the mark that an element showed
+//! `before`, and set only the attributes that can have changed.
 
 mod file;
+mod export_size;
 mod animation;
+mod caption;
 mod flights;
+mod stylesheet;
 
 use crate::geometry::{Point, draw, path, tenths, translate};
-use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Shape, TERM_COLOURS};
+use crate::marks::{Anchor, Colour, Group, Label, Mark, Outline, Pen, Shape, TERM_COLOURS};
 
 pub use animation::Animation;
 #[doc(hidden)]
-pub use animation::{CAPTION_HEIGHT, caption_elements};
+pub use caption::{CAPTION_HEIGHT, caption_elements};
+pub use export_size::roomy_rows;
 #[doc(hidden)]
-pub use file::roomy_rows_from;
+pub use export_size::roomy_rows_from;
 pub(crate) use file::{document, elements_of};
-pub use file::{elements, escaped, roomy_rows, size};
+pub use file::{elements, escaped, size};
 
 /// The attributes of the element around all marks, which these inherit.
 pub const INHERITED: [(&str, &str); 4] =
     [("fill", "none"), ("stroke-linecap", "round"), ("stroke-linejoin", "round"), ("text-anchor", "middle")];
+
+/// The distance from the middle of a line of text to its baseline, in font sizes.
+const BASELINE_OFFSET: f64 = 0.35;
 
 /// A function that returns the value of a colour.
 pub type Palette = fn(Colour) -> &'static str;
@@ -35,18 +45,20 @@ pub fn tag(mark: &Mark) -> &'static str {
 /// Calls a function for each attribute of a mark's element. With the mark `before` of the same [`tag`], it does so only
 /// for attributes that can differ, and an empty value removes one.
 pub fn attributes(mark: &Mark, before: Option<&Mark>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
+    // A new element has no attribute to remove.
     let set: &mut dyn FnMut(&'static str, &str) = &mut |name, value| {
         if before.is_some() || !value.is_empty() {
             set(name, value);
         }
     };
+
     match (mark, before) {
-        (Mark::Group(group), Some(Mark::Group(before))) => of_group(group, Some(before), set),
-        (Mark::Group(group), _) => of_group(group, None, set),
-        (Mark::Shape(shape), Some(Mark::Shape(before))) => of_shape(shape, Some(before), palette, set),
-        (Mark::Shape(shape), _) => of_shape(shape, None, palette, set),
-        (Mark::Label(label), Some(Mark::Label(before))) => of_label(label, Some(before), palette, set),
-        (Mark::Label(label), _) => of_label(label, None, palette, set),
+        (Mark::Group(group), Some(Mark::Group(before))) => set_group(group, Some(before), set),
+        (Mark::Group(group), _) => set_group(group, None, set),
+        (Mark::Shape(shape), Some(Mark::Shape(before))) => set_shape(shape, Some(before), palette, set),
+        (Mark::Shape(shape), _) => set_shape(shape, None, palette, set),
+        (Mark::Label(label), Some(Mark::Label(before))) => set_label(label, Some(before), palette, set),
+        (Mark::Label(label), _) => set_label(label, None, palette, set),
     }
 }
 
@@ -57,7 +69,7 @@ macro_rules! differs {
     };
 }
 
-fn of_group(group: &Group, before: Option<&Group>, set: &mut dyn FnMut(&'static str, &str)) {
+fn set_group(group: &Group, before: Option<&Group>, set: &mut dyn FnMut(&'static str, &str)) {
     if differs!(group, before, at, turn, scale) {
         let mut transform = translate(group.at);
         if group.turn != 0.0 {
@@ -68,37 +80,35 @@ fn of_group(group: &Group, before: Option<&Group>, set: &mut dyn FnMut(&'static 
         }
         set("transform", if group.at == Point::default() { "" } else { &transform });
     }
+
     if differs!(group, before, opacity) {
         let opacity = tenths(group.opacity);
         set("opacity", if group.opacity < 1.0 { &opacity } else { "" });
     }
 }
 
-fn of_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
+fn set_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
     if differs!(shape, before, name) {
         set("class", shape.name);
     }
     if differs!(shape, before, outline) {
         match &shape.outline {
             Outline::Path(path) => set("d", path),
-            Outline::Box(..) => {
-                let (numbers, known) = (box_numbers(shape), before.and_then(box_numbers));
-                for (n, name) in ["x", "y", "width", "height", "rx"].into_iter().enumerate() {
-                    let number = numbers.map(|all| all[n]).filter(|number| known.is_none_or(|all| all[n] != *number));
-                    number.into_iter().for_each(|number| set(name, &tenths(number)));
-                }
-            }
+            Outline::Box(..) => set_box(shape, before, set),
         }
     }
     if differs!(shape, before, fill) {
         set("fill", shape.fill.map_or("", palette));
     }
-    let Some(pen) = shape.pen else {
-        return if differs!(shape, before, pen) {
-            set("stroke", "")
-        };
-    };
-    let before = before.and_then(|before| before.pen);
+
+    match shape.pen {
+        Some(pen) => set_stroke(pen, before.and_then(|before| before.pen), palette, set),
+        None if differs!(shape, before, pen) => set("stroke", ""),
+        None => {}
+    }
+}
+
+fn set_stroke(pen: Pen, before: Option<Pen>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
     if differs!(pen, before, colour) {
         set("stroke", palette(pen.colour));
     }
@@ -106,26 +116,39 @@ fn of_shape(shape: &Shape, before: Option<&Shape>, palette: Palette, set: &mut d
         set("stroke-width", &tenths(pen.width));
     }
     if differs!(pen, before, dashes) {
-        set("stroke-dasharray", &pen.dashes.map(|(dash, gap)| path(&[("", dash), (" ", gap)], "")).unwrap_or_default());
+        let dashes = pen.dashes.map(|(dash, gap)| path(&[("", dash), (" ", gap)], ""));
+        set("stroke-dasharray", &dashes.unwrap_or_default());
     }
     if differs!(pen, before, is_pale) {
         set("stroke-opacity", if pen.is_pale { ".45" } else { "" });
     }
 }
 
+fn set_box(shape: &Shape, before: Option<&Shape>, set: &mut dyn FnMut(&'static str, &str)) {
+    let Some(numbers) = box_numbers(shape) else { return };
+    let old_numbers = before.and_then(box_numbers);
+
+    for (index, name) in ["x", "y", "width", "height", "rx"].into_iter().enumerate() {
+        if old_numbers.is_none_or(|old| old[index] != numbers[index]) {
+            set(name, &tenths(numbers[index]));
+        }
+    }
+}
+
+/// Returns the values of the attributes in [`set_box`], in their order; `None` for a path.
 fn box_numbers(shape: &Shape) -> Option<[f64; 5]> {
     let Outline::Box(area, radius) = shape.outline else { return None };
     Some([area.left, area.top, area.width().max(0.0), area.height().max(0.0), radius.max(0.0)])
 }
 
-fn of_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
+fn set_label(label: &Label, before: Option<&Label>, palette: Palette, set: &mut dyn FnMut(&'static str, &str)) {
     if differs!(label, before, name) {
         set("class", label.name);
     }
     if differs!(label, before, at, font) {
         set("x", &tenths(label.at.x));
         // Programs that convert SVG ignore `dominant-baseline`.
-        set("y", &tenths(label.at.y + label.font.size * 0.35));
+        set("y", &tenths(label.at.y + label.font.size * BASELINE_OFFSET));
     }
     if differs!(label, before, font) {
         set("font-size", &tenths(label.font.size));

@@ -2,6 +2,13 @@
 //!
 //! Each shape and text is in the file once, with the times at which it is visible. Timers and messages move between
 //! these moments. Without motion, the file shows the last moment.
+//!
+//! | Term | Meaning |
+//! |---|---|
+//! | tick | the unit of time: the whole animation lasts [`TICKS`] |
+//! | scene | the picture of a moment without its moving messages |
+//! | piece | one SVG element, with the ticks at which it is visible and the keyframes of its motion |
+//! | leg | a part of a message's flight. When it ends, it becomes one piece for its curve and one for the message |
 
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::format;
@@ -10,38 +17,34 @@ use alloc::vec::Vec;
 use core::ops::Range;
 
 use raft_core::Time;
-use raft_sim_scenario::characters::{in_direction_of, reads_right_to_left};
 use raft_sim_scenario::labels::Labels;
 
+use super::caption::{self, caption_elements};
 use super::file::{element, inheriting, shortened};
-use super::flights::Leg;
+use super::flights::{Keyframe, Leg};
+use super::stylesheet::{OPEN, Stylesheet, TICKS, percent};
 use super::{attributes, light};
-use crate::geometry::{path, point};
-use crate::lettering::Font;
-use crate::marks::{Anchor, Colour, Label, Mark, Pen, Shape};
+use crate::geometry::path;
+use crate::marks::{Mark, Pen, Shape};
 use crate::moment::{MessageState, Moment};
 use crate::motion::Motion;
 use crate::parts::Layer;
 use crate::seating::Seating;
 use crate::view::View;
 
-/// The length of an animation in ticks, which are thousandths of a percent.
-const TICKS: u32 = 100_000;
+/// The budget of bytes for the scenes at the start, and the amount by which it grows until the end.
+const INITIAL_BUDGET: u64 = 60_000;
+const BUDGET_GROWTH: u64 = 200_000;
 
-/// The end of a time that lasts until the last moment.
-const OPEN: u32 = u32::MAX;
+/// The estimated bytes of a piece without its element, and of each time that it appears.
+const BYTES_PER_PIECE: u64 = 60;
+const BYTES_PER_APPEARANCE: u64 = 40;
 
-/// The approximate bytes for the scenes: at the start, and in addition over the whole time.
-const BYTES: (u64, u64) = (60_000, 200_000);
+/// A message with at least this scale is drawn in its full size.
+const NEARLY_FULL_SCALE: f64 = 0.95;
 
 /// The layer of the captions, after those of the picture.
-const CAPTIONS: usize = Layer::ALL.len();
-
-/// The type of a caption, the height of its lines, and their greatest number.
-const CAPTION: (Font, f64, usize) = (Font::regular(18.0), 25.0, 3);
-
-/// The height of the longest caption.
-pub const CAPTION_HEIGHT: i64 = 8 + CAPTION.1 as i64 * CAPTION.2 as i64;
+const CAPTION_LAYER: usize = Layer::ALL.len();
 
 /// An animation in the making. Its moments are added in the order of their times.
 #[derive(Debug)]
@@ -49,23 +52,31 @@ pub struct Animation {
     view: View<'static>,
     labels: Labels,
     span: Range<Time>,
-    /// The places in the latest scene.
+    /// The layout of the latest scene.
     seating: Seating,
     /// The height of the highest scene.
     height: f64,
     /// The lines of the longest caption.
     lines: usize,
     pieces: BTreeMap<Key, Piece>,
-    /// The visible pieces of the latest scene, and of the latest caption.
+    /// The visible pieces of each [`Track`].
     visible: [BTreeSet<Key>; 2],
+    /// The legs that have not ended yet.
     legs: Vec<Leg>,
-    /// The places from which a message goes on when it is held or released, or its line changes.
+    /// The positions from which a message continues when it is held or released, or its line changes.
     motion: Motion,
     /// The approximate size of the scenes so far.
     bytes: u64,
 }
 
-/// An element in its place. Field order matters: the derived ordering is the order of drawing.
+/// A set of pieces that is replaced as a whole.
+#[derive(Clone, Copy)]
+enum Track {
+    Scene,
+    Caption,
+}
+
+/// The identity of a piece. Field order matters: the derived ordering is the order of drawing.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct Key {
     layer: usize,
@@ -82,13 +93,13 @@ struct Piece {
     shown: Vec<Range<u32>>,
     /// The keyframes of its motion.
     keyframes: String,
-    /// The attribute that has the end of this motion.
+    /// The attribute that shows the end of this motion where the animation does not play.
     rest: String,
     /// The timer that it shows, since its last keyframe.
     timer: Option<Timer>,
 }
 
-/// The rim of a server, which runs out at a constant speed.
+/// The timer on the rim of a server: one dash of a dashed line, which shrinks at a constant speed.
 #[derive(Clone, Copy, Debug)]
 struct Timer {
     since: u32,
@@ -139,77 +150,88 @@ impl Animation {
     /// Adds a moment. `timeout` is the longest election timeout. If the run changes too often for a small file, the
     /// servers skip some moments, and only the messages follow each one.
     pub fn add(&mut self, now: Time, moment: Moment<'_>, timeout: Time) {
-        let (tick, mut scene) = (self.tick(now), moment);
-        self.motion.forget_ended(&scene);
-        for leg in &self.legs {
-            if let Some(message) = scene.messages.iter().find(|message| message.id == leg.id) {
-                self.motion.set(leg.pose_at(message.share).spot);
-            }
-        }
-        let (held, moving): (Vec<_>, Vec<_>) =
-            core::mem::take(&mut scene.messages).into_iter().partition(|message| message.is_held);
-        scene.messages = held;
-        // The moving messages are not in the scene, so its heading has to be told of their exchange.
-        let has_heading = |it: &&MessageState<'_>| it.has_words() && it.asker().server().is_some();
-        scene.latest_request = moving.iter().rfind(has_heading).map(|it| MessageState { position: None, ..*it });
-        // The scene changes only with events, so a running time would be wrong between them.
-        let is_waiting = |id| scene.clients.iter().any(|client| client.id == id && client.verdict.is_none());
-        scene.mechanisms.calls.iter_mut().filter(|call| is_waiting(call.client)).for_each(|call| call.waited = None);
-        if self.bytes <= BYTES.0 + BYTES.1 * u64::from(tick) / u64::from(TICKS) || tick == TICKS {
+        let tick = self.tick(now);
+        self.update_motion(&moment);
+        let (scene, moving) = split_off_moving(moment);
+
+        let budget = INITIAL_BUDGET + BUDGET_GROWTH * u64::from(tick) / u64::from(TICKS);
+        let is_last_moment = tick == TICKS;
+        if self.bytes <= budget || is_last_moment {
             self.add_scene(tick, &scene, timeout);
         }
         self.add_messages(tick, scene, moving);
     }
 
+    /// Stores the positions that the moving messages have reached.
+    fn update_motion(&mut self, moment: &Moment<'_>) {
+        self.motion.forget_ended(moment);
+        for leg in &self.legs {
+            if let Some(message) = moment.messages.iter().find(|message| message.id == leg.id) {
+                self.motion.set(leg.pose_at(message.share).spot);
+            }
+        }
+    }
+
     fn add_scene(&mut self, tick: u32, scene: &Moment<'_>, timeout: Time) {
         let picture = crate::picture(scene, &self.view());
-        picture.spots.iter().for_each(|spot| self.motion.set(*spot));
+        for spot in &picture.spots {
+            self.motion.set(*spot);
+        }
+
         let mut leaves = Leaves::default();
         for (layer, mark) in picture.marks.iter().enumerate() {
             leaves.add(layer, "", mark);
         }
-        let ticks = timeout.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64;
-        for (key, dashes) in &leaves.all {
-            let Some((dash, gap)) = *dashes else { continue };
-            // The gap of a rim is twice its length.
-            let (timer, piece) =
-                (Timer { since: tick, dash, gap, speed: gap / 2.0 / ticks }, self.pieces.entry(key.clone()));
-            self.bytes += piece.or_default().set_timer(timer);
+
+        let timeout_ticks = timeout.0.max(1) as f64 * f64::from(TICKS) / self.length() as f64;
+        for leaf in &leaves.all {
+            let Some((dash, gap)) = leaf.timer_dashes else { continue };
+            // The gap is twice as long as the rim, and a full rim runs out in the longest timeout.
+            let timer = Timer { since: tick, dash, gap, speed: gap / 2.0 / timeout_ticks };
+            self.bytes += self.pieces.entry(leaf.key.clone()).or_default().set_timer(timer);
         }
-        self.show(0, tick, leaves.all.into_iter().map(|(key, _)| key).collect());
+
+        self.show(Track::Scene, tick, leaves.all.into_iter().map(|leaf| leaf.key).collect());
         self.height = self.height.max(picture.seating.height);
         self.seating = picture.seating;
     }
 
-    /// Shows these pieces in place of the visible ones of the scene (0) or of the caption (1).
-    fn show(&mut self, part: usize, tick: u32, keys: BTreeSet<Key>) {
-        for key in self.visible[part].difference(&keys) {
-            let piece = self.pieces.entry(key.clone()).or_default();
+    /// Replaces the visible pieces of a track.
+    fn show(&mut self, track: Track, tick: u32, keys: BTreeSet<Key>) {
+        let visible = &mut self.visible[track as usize];
+        for disappearing in visible.difference(&keys) {
+            let piece = self.pieces.entry(disappearing.clone()).or_default();
             piece.stop_timer(tick);
             piece.shown.last_mut().expect("a visible piece has a time").end = tick;
         }
-        for key in keys.difference(&self.visible[part]) {
-            let piece = self.pieces.entry(key.clone()).or_default();
-            self.bytes += 40 + if piece.shown.is_empty() { key.element.len() as u64 + 60 } else { 0 };
+
+        for appearing in keys.difference(visible) {
+            let piece = self.pieces.entry(appearing.clone()).or_default();
+            if piece.shown.is_empty() {
+                self.bytes += appearing.element.len() as u64 + BYTES_PER_PIECE;
+            }
+            self.bytes += BYTES_PER_APPEARANCE;
             piece.shown.push(tick..OPEN);
         }
-        self.visible[part] = keys;
+        *visible = keys;
     }
 
     /// Ends the legs of messages that have arrived or changed their way, and starts those of the others.
     fn add_messages<'m>(&mut self, tick: u32, mut scene: Moment<'m>, mut moving: Vec<MessageState<'m>>) {
         // A new leg keeps clear of all other messages.
         scene.messages.extend(&moving);
+
         for mut leg in core::mem::take(&mut self.legs) {
             let message = scene.messages.iter().find(|message| message.id == leg.id);
             leg.shares.end = message.map_or(1.0, |message| message.share);
-            if message.is_some_and(|message| leg.goes_on(message, &self.seating)) {
+            if message.is_some_and(|message| leg.continues(message, &self.seating)) {
                 moving.retain(|message| message.id != leg.id);
                 self.legs.push(leg);
             } else {
                 self.end_leg(leg, tick);
             }
         }
+
         for message in &moving {
             self.legs.extend(Leg::of(&scene, message, &self.view(), &self.seating, tick));
         }
@@ -219,21 +241,24 @@ impl Animation {
         if leg.since == end {
             return;
         }
-        let (shown, stops) = (leg.since..end, leg.stops(end.min(TICKS)));
-        self.vacant(Layer::Links, leg.trail, leg.since).shown.push(shown.clone());
-        let piece = self.vacant(Layer::Messages, leg.body, leg.since);
-        piece.shown.push(shown);
-        for (tick, at, scale) in stops {
-            let (x, y) = (libm::round(at.x) as i32, libm::round(at.y) as i32);
-            let scale = if scale < 0.95 { path(&[("scale(", scale)], ")") } else { String::new() };
+
+        let keyframes = leg.keyframes(end.min(TICKS));
+        self.unused_piece(Layer::Links, leg.trail, leg.since).shown.push(leg.since..end);
+
+        let piece = self.unused_piece(Layer::Messages, leg.body, leg.since);
+        piece.shown.push(leg.since..end);
+        for Keyframe { tick, centre, scale } in keyframes {
+            let x = libm::round(centre.x) as i32;
+            let y = libm::round(centre.y) as i32;
+            let scale = if scale < NEARLY_FULL_SCALE { path(&[("scale(", scale)], ")") } else { String::new() };
             piece.keyframes.push_str(&format!("{}{{transform:translate({x}px,{y}px){scale}}}", percent(tick)));
             piece.rest = format!(" transform=\"translate({x} {y})\"");
         }
     }
 
     /// Returns a copy of an element that is unused from a tick on. All heartbeats share a few elements.
-    fn vacant(&mut self, layer: Layer, element: String, since: u32) -> &mut Piece {
-        // A message that says more is in front.
+    fn unused_piece(&mut self, layer: Layer, element: String, since: u32) -> &mut Piece {
+        // A message that says more has a longer element, and is in front. The low bits number the copies.
         let mut key = Key { layer: layer as usize, transform: String::new(), nth: element.len() << 10, element };
         while self.pieces.get(&key).and_then(|piece| piece.shown.last()).is_some_and(|last| last.end >= since) {
             key.nth += 1;
@@ -243,37 +268,64 @@ impl Animation {
 
     /// Shows a text under the picture, until the next one.
     pub fn add_caption(&mut self, now: Time, text: &str) {
-        let key = |(nth, element)| Key { layer: CAPTIONS, transform: String::new(), nth, element };
+        let key = |(nth, element)| Key { layer: CAPTION_LAYER, transform: String::new(), nth, element };
         let keys: BTreeSet<Key> = caption_elements(text, &self.view).into_iter().enumerate().map(key).collect();
         self.lines = self.lines.max(keys.len());
-        self.show(1, self.tick(now), keys);
+        self.show(Track::Caption, self.tick(now), keys);
     }
 
     /// Returns the width, the height and the elements of the animation, which repeats after so many milliseconds.
     pub fn finish(mut self, millis: u64) -> (i64, i64, String) {
-        core::mem::take(&mut self.legs).into_iter().for_each(|leg| self.end_leg(leg, OPEN));
-        let (mut style, mut elements) = (Style::default(), String::new());
-        let mut around = [String::new(), String::new()];
+        for leg in core::mem::take(&mut self.legs) {
+            self.end_leg(leg, OPEN);
+        }
+
+        let mut stylesheet = Stylesheet::default();
+        let mut writer = GroupWriter::default();
         for (key, mut piece) in self.pieces {
             piece.stop_timer(TICKS);
             piece.shown.retain(|shown| !shown.is_empty());
             if piece.shown.is_empty() || key.element.is_empty() {
                 continue;
             }
+
+            // The captions go below the highest scene, which is known only now.
             let transform =
-                if key.layer == CAPTIONS { path(&[("translate(0 ", self.height)], ")") } else { key.transform };
-            let moved = if transform.is_empty() { transform } else { format!(" transform=\"{transform}\"") };
-            regroup(&mut elements, &mut around, [moved, style.visibility(&piece.shown)]);
-            elements.push_str(&match piece.keyframes.is_empty() {
-                true => key.element,
-                false => format!("<g{}{}>{}</g>\n", style.playing("m", piece.keyframes), piece.rest, key.element),
-            });
+                if key.layer == CAPTION_LAYER { path(&[("translate(0 ", self.height)], ")") } else { key.transform };
+            let position = if transform.is_empty() { transform } else { format!(" transform=\"{transform}\"") };
+            writer.enter([position, stylesheet.visibility(&piece.shown)]);
+
+            if piece.keyframes.is_empty() {
+                writer.text += &key.element;
+            } else {
+                writer.text += &format!("<g{}{}>{}</g>\n", stylesheet.motion(piece.keyframes), piece.rest, key.element);
+            }
         }
-        regroup(&mut elements, &mut around, Default::default());
-        let captions = if self.lines == 0 { 0.0 } else { 8.0 + CAPTION.1 * self.lines as f64 };
-        let text = [inheriting(&elements), style.written(millis)].concat();
-        (libm::ceil(self.view.width) as i64, libm::ceil(self.height + captions) as i64, text)
+
+        let text = [inheriting(&writer.finish()), stylesheet.finish(millis)].concat();
+        let height = self.height + caption::height(self.lines);
+        (libm::ceil(self.view.width) as i64, libm::ceil(height) as i64, text)
     }
+}
+
+/// Splits a moment into its scene and its moving messages.
+fn split_off_moving(mut scene: Moment<'_>) -> (Moment<'_>, Vec<MessageState<'_>>) {
+    let messages = core::mem::take(&mut scene.messages);
+    let (held, moving): (Vec<_>, Vec<_>) = messages.into_iter().partition(|message| message.is_held);
+    scene.messages = held;
+
+    // The moving messages are not in the scene, so its heading has to be told of their exchange.
+    let latest = moving.iter().rfind(|message| message.has_words() && message.asker().server().is_some());
+    scene.latest_request = latest.map(|message| MessageState { position: None, ..*message });
+
+    // The scene changes only with events, so a running time would be wrong between them.
+    for call in &mut scene.mechanisms.calls {
+        let is_waiting = scene.clients.iter().any(|client| client.id == call.client && client.verdict.is_none());
+        if is_waiting {
+            call.waited = None;
+        }
+    }
+    (scene, moving)
 }
 
 impl Piece {
@@ -282,6 +334,7 @@ impl Piece {
         if self.timer.is_some_and(|own| (own.dash_at(timer.since) - timer.dash).abs() < 1.0) {
             return 0;
         }
+
         let before = self.keyframes.len();
         self.stop_timer(timer.since.saturating_sub(1));
         self.add_dashes(timer.since, timer);
@@ -308,16 +361,24 @@ impl Timer {
     }
 }
 
-/// The shapes and texts of a picture without their groups. A timer has its dashes beside its element.
+/// The shapes and texts of a picture without their groups.
 #[derive(Default)]
 struct Leaves {
-    all: Vec<(Key, Option<(f64, f64)>)>,
+    all: Vec<Leaf>,
+    /// The number of leaves so far, by layer and transform.
     counts: BTreeMap<(usize, String), usize>,
 }
 
+struct Leaf {
+    key: Key,
+    /// The dash and the gap of a timer. They are not in its element, so that it stays the same piece as it runs out.
+    timer_dashes: Option<(f64, f64)>,
+}
+
 impl Leaves {
+    /// Adds the leaves of a mark. `transform` combines those of all groups around it.
     fn add(&mut self, layer: usize, transform: &str, mark: &Mark) {
-        let (element, dashes) = match mark {
+        let (element, timer_dashes) = match mark {
             Mark::Group(group) => {
                 let mut inner = String::from(transform);
                 attributes(mark, None, light, &mut |name, value| {
@@ -325,86 +386,53 @@ impl Leaves {
                         inner.push_str(&shortened(value));
                     }
                 });
-                return group.marks.iter().for_each(|mark| self.add(layer, &inner, mark));
+                for child in &group.marks {
+                    self.add(layer, &inner, child);
+                }
+                return;
             }
             Mark::Shape(shape @ Shape { name: "timer", pen: Some(pen), .. }) if layer == Layer::Servers as usize => {
-                (element(&shape.clone().lined(Pen { dashes: None, ..*pen }).into()), pen.dashes)
+                let solid = shape.clone().lined(Pen { dashes: None, ..*pen });
+                (element(&solid.into()), pen.dashes)
             }
             _ => (element(mark), None),
         };
+
         let nth = self.counts.entry((layer, transform.into())).or_default();
         *nth += 1;
-        self.all.push((Key { layer, transform: transform.into(), nth: *nth, element }, dashes));
+        let key = Key { layer, transform: transform.into(), nth: *nth, element };
+        self.all.push(Leaf { key, timer_dashes });
     }
 }
 
-/// The keyframes of an animation, each with its number.
+/// A writer of elements inside two nested groups. Successive elements share a group if its attributes are the same.
 #[derive(Default)]
-struct Style(BTreeMap<String, usize>);
+struct GroupWriter {
+    text: String,
+    /// The attributes of the outer and the inner group. A group without attributes is not written.
+    open: [String; 2],
+}
 
-impl Style {
-    /// Returns the attributes of an element that plays keyframes: smoothly with the class `m`, in steps with `s`.
-    fn playing(&mut self, class: &str, keyframes: String) -> String {
-        let next = self.0.len();
-        format!(" class=\"{class}\" style=\"animation-name:k{}\"", self.0.entry(keyframes).or_insert(next))
-    }
-
-    /// Returns the attributes of an element that is visible at these ticks; nothing if it always is.
-    fn visibility(&mut self, shown: &[Range<u32>]) -> String {
-        if shown.first() == Some(&(0..OPEN)) {
-            return String::new();
+impl GroupWriter {
+    /// Closes and opens groups, so that the next element is in groups with these attributes.
+    fn enter(&mut self, groups: [String; 2]) {
+        let shared = self.open.iter().zip(&groups).take_while(|(open, next)| open == next).count();
+        for closing in &self.open[shared..] {
+            if !closing.is_empty() {
+                self.text.push_str("</g>\n");
+            }
         }
-        let mut opacities = BTreeMap::from([(0, 0)]);
-        opacities.extend(shown.iter().flat_map(|shown| [(shown.start, 1), (shown.end, 0)]));
-        let stays = opacities.remove(&OPEN).is_some();
-        let keyframes = opacities.iter().map(|(tick, opacity)| format!("{}{{opacity:{opacity}}}", percent(*tick)));
-        self.playing("s", keyframes.collect()) + if stays { "" } else { " opacity=\"0\"" }
-    }
-
-    fn written(self, millis: u64) -> String {
-        let all: String = self.0.iter().map(|(keyframes, n)| format!("@keyframes k{n}{{{keyframes}}}\n")).collect();
-        format!(
-            "<style>@media (prefers-reduced-motion: no-preference) {{\n.m{{animation:{millis}ms linear infinite}}\n\
-             .s{{animation:{millis}ms step-end infinite}}\n{all}}}</style>\n"
-        )
-    }
-}
-
-/// Closes and opens groups, so that the next element is in groups with these attributes, the outer one first.
-fn regroup(elements: &mut String, around: &mut [String; 2], next: [String; 2]) {
-    let same = around.iter().zip(&next).take_while(|(open, next)| open == next).count();
-    elements.extend(around[same..].iter().filter(|listed| !listed.is_empty()).map(|_| "</g>\n"));
-    elements.extend(next[same..].iter().filter(|listed| !listed.is_empty()).flat_map(|listed| ["<g", listed, ">\n"]));
-    *around = next;
-}
-
-fn percent(tick: u32) -> String {
-    [format!("{}.{:03}", tick / 1_000, tick % 1_000).trim_end_matches('0').trim_end_matches('.'), "%"].concat()
-}
-
-/// Returns an element for each line of a caption. Their origin is the lower left corner of the picture.
-pub fn caption_elements(text: &str, view: &View<'_>) -> Vec<String> {
-    let (font, step, _) = CAPTION;
-    let (x, anchor) = if reads_right_to_left(text) { (view.width - 8.0, Anchor::End) } else { (8.0, Anchor::Start) };
-    let line = |(nth, words): (usize, String)| {
-        let label =
-            Label::new("", point(x, 21.0 + step * nth as f64), in_direction_of(text, &words), font, Colour::Ink);
-        element(&label.anchored(anchor).into())
-    };
-    lines(text, view.width - 16.0).into_iter().enumerate().map(line).collect()
-}
-
-/// Breaks a caption into lines. A caption that is too long ends with `…`.
-fn lines(text: &str, width: f64) -> Vec<String> {
-    let (font, _, most) = CAPTION;
-    let mut lines: Vec<String> = Vec::new();
-    // A line can end after each Chinese letter.
-    for piece in text.split_inclusive(|letter| letter == ' ' || letter >= '\u{2E80}') {
-        let stays = lines.len() == most || piece.starts_with(['，', '。', '；', '：', '？', '、']);
-        match lines.last_mut() {
-            Some(line) if stays || font.width(line) + font.width(piece) + font.size <= width => line.push_str(piece),
-            _ => lines.push(piece.into()),
+        for opening in &groups[shared..] {
+            if !opening.is_empty() {
+                self.text.extend(["<g", opening, ">\n"]);
+            }
         }
+        self.open = groups;
     }
-    lines.into_iter().map(|line| font.fit(line.trim_end().into(), width)).collect()
+
+    /// Closes all groups, and returns the text.
+    fn finish(mut self) -> String {
+        self.enter(Default::default());
+        self.text
+    }
 }

@@ -1,4 +1,7 @@
-//! The messages of an animation, each of which moves through the keyframes of its flight.
+//! The moving messages of an animation.
+//!
+//! A message's *token* is its drawing, and a [`Pose`] is the token's position and size at one point of the flight. A
+//! *share* is the fraction of the flight that is over, from 0 to 1. Times are the *ticks* of `animation.rs`.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -26,7 +29,15 @@ pub(super) struct Leg {
     pub body: String,
     route: Option<Curve>,
     is_lost: bool,
+    /// The poses of the flight, by ascending share.
     poses: Vec<Pose>,
+}
+
+/// The position and size of a token at a tick. Between two keyframes, it moves in a straight line.
+pub(super) struct Keyframe {
+    pub tick: u32,
+    pub centre: Point,
+    pub scale: f64,
 }
 
 impl Leg {
@@ -52,46 +63,46 @@ impl Leg {
     }
 
     /// Returns true if its message still moves on the same curve.
-    pub fn goes_on(&self, message: &MessageState<'_>, seating: &Seating) -> bool {
+    pub fn continues(&self, message: &MessageState<'_>, seating: &Seating) -> bool {
         let route = seating.route(message.from, message.to, message.is_reply());
-        !message.is_held && (message.never_arrives(), route) == (self.is_lost, self.route)
+        !message.is_held && message.never_arrives() == self.is_lost && route == self.route
     }
 
-    /// Returns the ticks, places and scales between which the message moves straight, until the tick of its end.
-    pub fn stops(&self, end: u32) -> Vec<(u32, Point, f64)> {
-        let Range { start: first, end: last } = self.shares;
-        let mut stops = Vec::from([self.stop_at(self.since, first)]);
-        for &Pose { spot: Spot { flown: share, .. }, centre: at, scale } in &self.poses {
-            if first < share && share < last {
-                let passed = (share - first) / (last - first);
-                stops.push((self.since + (passed * f64::from(end - self.since)) as u32, at, scale));
+    /// Returns the keyframes of a leg that ends at the tick `end`: its start, the poses that it passes, and its end.
+    pub fn keyframes(&self, end: u32) -> Vec<Keyframe> {
+        let keyframe = |tick, pose: Pose| Keyframe { tick, centre: pose.centre, scale: pose.scale };
+        let Range { start: first_share, end: last_share } = self.shares;
+
+        let mut keyframes = Vec::from([keyframe(self.since, self.pose_at(first_share))]);
+        for pose in &self.poses {
+            let share = pose.spot.flown;
+            if first_share < share && share < last_share {
+                let fraction_of_leg = (share - first_share) / (last_share - first_share);
+                let tick = self.since + (fraction_of_leg * f64::from(end - self.since)) as u32;
+                keyframes.push(keyframe(tick, *pose));
             }
         }
-        stops.push(self.stop_at(end, last));
-        stops
+        keyframes.push(keyframe(end, self.pose_at(last_share)));
+        keyframes
     }
 
-    fn stop_at(&self, tick: u32, share: f64) -> (u32, Point, f64) {
-        let pose = self.pose_at(share);
-        (tick, pose.centre, pose.scale)
-    }
-
-    /// Returns the token's pose after a share of its flight.
+    /// Returns the token's pose after the share `flown` of its flight, interpolated between the two nearest poses.
     pub fn pose_at(&self, flown: f64) -> Pose {
         let next = self.poses.partition_point(|pose| pose.spot.flown <= flown);
         let from = self.poses[next.saturating_sub(1)];
         if next == 0 || next == self.poses.len() {
             return from;
         }
+
         let to = self.poses[next];
-        let passed = (flown - from.spot.flown) / (to.spot.flown - from.spot.flown);
+        let fraction = (flown - from.spot.flown) / (to.spot.flown - from.spot.flown);
         let spot = Spot {
             flown,
-            share: mix(from.spot.share, to.spot.share, passed),
-            shift: from.spot.shift.towards(to.spot.shift, passed),
-            growth: mix(from.spot.growth, to.spot.growth, passed),
+            share: mix(from.spot.share, to.spot.share, fraction),
+            shift: from.spot.shift.towards(to.spot.shift, fraction),
+            growth: mix(from.spot.growth, to.spot.growth, fraction),
             ..from.spot
         };
-        Pose { spot, centre: from.centre.towards(to.centre, passed), scale: mix(from.scale, to.scale, passed) }
+        Pose { spot, centre: from.centre.towards(to.centre, fraction), scale: mix(from.scale, to.scale, fraction) }
     }
 }
