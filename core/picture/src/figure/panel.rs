@@ -1,4 +1,14 @@
 //! One panel of a figure: a row for each server, with its role, its term and its log.
+//!
+//! ```text
+//!        term   1   2   3     the head: indexes, and above them terms if the boxes show their content
+//!  (S1)    2   [1] [2] [2]    a row: the server's circle, its term, and a box for each entry
+//!                  [x]        a strip: room for removed entries below those that replaced them
+//!  -----------------------    the line between two sides of a partition
+//!  (S2)    1   [1]
+//! ```
+//!
+//! All panels of a figure share one [`Grid`], so that their rows and columns line up.
 
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
@@ -20,13 +30,25 @@ use crate::{View, text};
 
 /// The size of a server's circle and of an entry, and the distance between two rows.
 const CELL: f64 = 30.0;
-const PITCH: f64 = 38.0;
+const ROW_HEIGHT: f64 = 38.0;
 
 /// The height of the indexes, and of the terms above them.
-const HEAD: f64 = 18.0;
+const HEADING_HEIGHT: f64 = 18.0;
 
 /// The width of the logs from which a panel shows only their ends.
-const MAX_LOGS: f64 = 600.0;
+const MAX_LOG_WIDTH: f64 = 600.0;
+
+/// The width up to which a column grows for the content of an entry.
+const MAX_CONTENT_WIDTH: f64 = 72.0;
+
+/// The space between two boxes.
+const BOX_GAP: f64 = 3.0;
+
+/// The space beside a text, on both sides together.
+const PADDING: f64 = 4.0;
+
+/// In a box with a term and a content, the distance of each from the middle. Such a row is also this much higher.
+const TWO_LINE_OFFSET: f64 = 8.0;
 
 const NAME: Font = Font::bold(13.0);
 const SMALL: Font = Font::regular(13.0);
@@ -55,19 +77,28 @@ impl<'a> Panel<'a> {
     pub(super) fn faults(&self) -> Vec<Text> {
         let cuts = &self.moment.cuts;
         let sides = self.sides();
-        let inside = cuts.iter().filter(|(from, to)| sides.iter().any(|side| side.contains(from) && side.contains(to)));
-        let named = inside.filter_map(|&(from, to)| {
+
+        let mut faults = Vec::new();
+        for &(from, to) in cuts.iter() {
+            let is_within_a_side = sides.iter().any(|side| side.contains(&from) && side.contains(&to));
+            // A link that is cut in both directions is named once.
             let is_mutual = cuts.contains(&(to, from));
-            (!is_mutual || from < to).then(|| text::cut(from, to, is_mutual))
-        });
-        named.chain(self.warnings.iter().cloned()).collect()
+            if is_within_a_side && (!is_mutual || from < to) {
+                faults.push(text::cut(from, to, is_mutual));
+            }
+        }
+        faults.extend(self.warnings.iter().cloned());
+        faults
     }
 
-    /// Returns the indexes that have a column.
+    /// Returns the indexes that have a column: the end of the logs, unless the story points at an earlier entry.
     fn indexes(&self, view: &View<'_>, max_columns: u64) -> Range<u64> {
         let last = self.moment.servers.iter().map(ServerState::last_with_removed).max().unwrap_or(0);
-        let first = view.labels.first_index().min(last).max(last.saturating_sub(max_columns) + 1);
-        let first = self.moment.pointed.and_then(Pointed::entry).map_or(first, |at| first.min(at.index.0));
+        let first_that_fits = last.saturating_sub(max_columns) + 1;
+        let mut first = view.labels.first_index().min(last).max(first_that_fits);
+        if let Some(pointed) = self.moment.pointed.and_then(Pointed::entry) {
+            first = first.min(pointed.index.0);
+        }
         first..(last + 1).min(first + max_columns)
     }
 
@@ -76,10 +107,11 @@ impl<'a> Panel<'a> {
     }
 
     /// Returns true if an entry has its full colour: the caption names it, or none of the entries that are shown.
-    fn is_loud(&self, index: u64, entry: &Entry, mut shown: Range<u64>) -> bool {
+    fn is_highlighted(&self, index: u64, entry: &Entry, mut shown: Range<u64>) -> bool {
         let at = Position { term: entry.term, index: Index(index) };
-        let caption = self.moment.caption_of(entry);
-        self.mentions.iter().any(|it| it.names_entry(at, &caption)) || !shown.any(|other| self.mentions_index(other))
+        let content = self.moment.caption_of(entry);
+        let is_mentioned = self.mentions.iter().any(|mention| mention.names_entry(at, &content));
+        is_mentioned || !shown.any(|other| self.mentions_index(other))
     }
 
     /// Returns true if the caption names an entry with this index.
@@ -134,13 +166,11 @@ impl Sign {
 pub(super) struct Grid<'v> {
     view: &'v View<'v>,
     /// The width for names left of the circles; 0 if all names fit into them.
-    names: f64,
+    names_width: f64,
     /// The width for the terms of the servers.
-    terms: f64,
-    /// The distance between two columns.
-    step: f64,
-    /// The distance between two rows.
-    pitch: f64,
+    terms_width: f64,
+    column_width: f64,
+    row_height: f64,
     columns: u64,
     /// The room under each row, for the removed entries of any panel.
     strips: Vec<f64>,
@@ -148,35 +178,65 @@ pub(super) struct Grid<'v> {
     has_content: bool,
 }
 
-impl<'v> Grid<'v> {
-    pub(super) fn of(panels: &[Panel<'_>], view: &'v View<'v>) -> Grid<'v> {
-        let mut names: f64 = 0.0;
-        let mut terms = SMALL.width(&view.say(text!("term")));
-        let mut numbers = CELL - 4.0;
-        let mut contents: f64 = 0.0;
+/// The widest text of each kind in all panels.
+struct TextWidths {
+    name: f64,
+    server_term: f64,
+    /// An index, or the term of an entry.
+    number: f64,
+    /// The content of an entry; `None` if the boxes show only terms.
+    content: Option<f64>,
+}
+
+impl TextWidths {
+    fn of(panels: &[Panel<'_>], view: &View<'_>) -> TextWidths {
+        let mut name: f64 = 0.0;
+        let mut server_term = SMALL.width(&view.say(text!("term")));
+        for server in panels.iter().flat_map(|panel| &panel.moment.servers) {
+            name = name.max(NAME.width(&view.labels.name(server.id)));
+            server_term = server_term.max(SMALL.width(&server.term.0.to_string()));
+        }
+
+        let mut number = CELL - PADDING;
+        let mut content: f64 = 0.0;
+        // As in the paper, terms are enough until the story is about a value or a configuration.
         let mut has_content = false;
         for panel in panels {
-            for server in &panel.moment.servers {
-                names = names.max(NAME.width(&view.labels.name(server.id)));
-                terms = terms.max(SMALL.width(&server.term.0.to_string()));
-            }
-            // As in the paper, terms are enough until the story is about a value or a configuration.
             has_content |= panel.mentions.iter().any(|mention| matches!(mention, Mention::Value(_)));
-            numbers = numbers.max(SMALL.width(&panel.moment.last_index().to_string()));
-            for entry in panel.indexes(view, (MAX_LOGS / CELL) as u64).flat_map(|index| panel.entries_at(index)) {
+            number = number.max(SMALL.width(&panel.moment.last_index().to_string()));
+
+            // The width of a column is not known yet, but it is at least `CELL`.
+            let indexes = panel.indexes(view, (MAX_LOG_WIDTH / CELL) as u64);
+            for entry in indexes.flat_map(|index| panel.entries_at(index)) {
                 has_content |= matches!(entry.payload, Payload::Membership(_));
-                numbers = numbers.max(TERM.width(&entry.term.0.to_string()));
-                contents = contents.max(SMALL.width(&view.say(panel.moment.caption_of(entry))));
+                number = number.max(TERM.width(&entry.term.0.to_string()));
+                content = content.max(SMALL.width(&view.say(panel.moment.caption_of(entry))));
             }
         }
-        let step = 7.0 + if has_content { numbers.max(contents.min(72.0) + 1.0) } else { numbers };
-        let columns = panels.iter().map(|panel| panel.indexes(view, (MAX_LOGS / step) as u64).count());
+        TextWidths { name, server_term, number, content: has_content.then_some(content) }
+    }
+}
+
+impl<'v> Grid<'v> {
+    pub(super) fn of(panels: &[Panel<'_>], view: &'v View<'v>) -> Grid<'v> {
+        let widest = TextWidths::of(panels, view);
+        let names_fit_circles = widest.name < CELL - 2.0;
+        let has_content = widest.content.is_some();
+
+        let text_width = match widest.content {
+            Some(content) => widest.number.max(content.min(MAX_CONTENT_WIDTH) + 1.0),
+            None => widest.number,
+        };
+        let column_width = BOX_GAP + PADDING + text_width;
+        let max_columns = (MAX_LOG_WIDTH / column_width) as u64;
+        let columns = panels.iter().map(|panel| panel.indexes(view, max_columns).count());
+
         Grid {
             view,
-            names: if names < CELL - 2.0 { 0.0 } else { names + 4.0 },
-            terms: terms + 4.0,
-            step,
-            pitch: if has_content { PITCH + 8.0 } else { PITCH },
+            names_width: if names_fit_circles { 0.0 } else { widest.name + PADDING },
+            terms_width: widest.server_term + PADDING,
+            column_width,
+            row_height: if has_content { ROW_HEIGHT + TWO_LINE_OFFSET } else { ROW_HEIGHT },
             columns: columns.max().unwrap_or(0) as u64,
             strips: strips(panels),
             has_content,
@@ -188,21 +248,22 @@ impl<'v> Grid<'v> {
     }
 
     pub(super) fn height(&self) -> f64 {
-        self.head() + self.strips.iter().map(|strip| self.pitch + strip).sum::<f64>()
+        self.head_height() + self.strips.iter().map(|strip| self.row_height + strip).sum::<f64>()
     }
 
     /// Returns the height above the rows. Boxes with content leave their term to a heading, where all logs agree.
-    fn head(&self) -> f64 {
-        if self.has_content { 2.0 * HEAD } else { HEAD }
+    fn head_height(&self) -> f64 {
+        if self.has_content { 2.0 * HEADING_HEIGHT } else { HEADING_HEIGHT }
     }
 
-    /// Returns the terms above the columns, each with its words.
+    /// Returns the terms above the columns, each in the longest wording that fits. A term without room is left out.
     fn term_headings(&self, panel: &Panel<'_>, indexes: Range<u64>) -> Vec<(TermRun, String)> {
         if !self.has_content {
             return Vec::new();
         }
+
         let with_words = |run: TermRun| {
-            let room = (run.last + 1 - run.first) as f64 * self.step - 3.0;
+            let room = (run.last + 1 - run.first) as f64 * self.column_width - BOX_GAP;
             let choices = [text::term(run.term), text::short_term(run.term)].map(|words| self.view.say(words));
             Some((run, choices.into_iter().find(|words| SMALL.width(words) <= room)?))
         };
@@ -210,13 +271,15 @@ impl<'v> Grid<'v> {
     }
 
     fn left_of(&self, column: u64) -> f64 {
-        self.names + CELL + self.terms + column as f64 * self.step
+        self.names_width + CELL + self.terms_width + column as f64 * self.column_width
     }
 
-    /// Returns the arrow of a message, between the rows at these heights.
+    /// Returns the arrow of a message. `rows` has the middle of each server's row.
     fn arrow(message: &MessageState<'_>, rows: &[(ServerId, f64)]) -> Option<Mark> {
-        let height = |server| rows.iter().find(|(id, _)| Some(*id) == server).map(|(_, y)| *y);
-        let steps = [("M-1 ", height(message.from.server())?), ("h-8V", height(message.to.server())?)];
+        let y_of = |server| rows.iter().find(|(id, _)| Some(*id) == server).map(|(_, y)| *y);
+
+        // The path goes left from the sender, up or down, and right to the receiver, where it has its tip.
+        let steps = [("M-1 ", y_of(message.from.server())?), ("h-8V", y_of(message.to.server())?)];
         let arrow = Shape::path(path(&steps, "h8m-4-4l4 4l-4 4")).named("pointer");
         Some(arrow.lined(Pen::new(Colour::Ink, 1.8)).into())
     }
@@ -224,27 +287,35 @@ impl<'v> Grid<'v> {
     /// Returns the marks of a panel, and adds its signs.
     pub(super) fn draw(&self, panel: &Panel<'_>, signs: &mut BTreeSet<Sign>) -> Vec<Mark> {
         let indexes = panel.indexes(self.view, self.columns);
-        let terms = self.term_headings(panel, indexes.clone());
-        let mut sheet = PanelSheet { grid: self, panel, indexes, terms, marks: Vec::new(), signs };
-        sheet.headings();
-        let mut top = self.head();
+        let term_headings = self.term_headings(panel, indexes.clone());
+        let mut painter = Painter { grid: self, panel, indexes, term_headings, marks: Vec::new(), signs };
+        painter.draw_headings();
+
+        let mut top = self.head_height();
         let mut rows = Vec::new();
         for side in panel.sides() {
-            if top > self.head() {
+            if !rows.is_empty() {
                 let line = Shape::path(path(&[("M0 ", top), ("h", self.width())], ""));
-                sheet.shape(line.lined(Pen::new(Colour::Fault, 1.5)), Some(Sign::Partition));
+                painter.shape(line.lined(Pen::new(Colour::Fault, 1.5)), Some(Sign::Partition));
             }
+
             for server in side.into_iter().filter_map(|id| panel.moment.server(id)) {
-                sheet.server(server, top + self.pitch / 2.0);
-                sheet.log(server, top + self.pitch / 2.0);
-                sheet.removed(server, top + self.pitch / 2.0);
-                sheet.conflict(server.id, top + self.pitch / 2.0);
-                rows.push((server.id, top + self.pitch / 2.0));
-                top += self.pitch + self.strips[rows.len() - 1];
+                let y = top + self.row_height / 2.0;
+                painter.draw_circle(server, y);
+                painter.draw_name_and_term(server, y);
+                painter.draw_log(server, y);
+                painter.draw_removed(server, y);
+                painter.draw_conflict(server.id, y);
+
+                top += self.row_height + self.strips[rows.len()];
+                rows.push((server.id, y));
             }
         }
-        sheet.marks.extend(panel.moment.figure_arrows().into_iter().filter_map(|message| Self::arrow(message, &rows)));
-        sheet.marks
+
+        painter
+            .marks
+            .extend(panel.moment.figure_arrows().into_iter().filter_map(|message| Self::arrow(message, &rows)));
+        painter.marks
     }
 }
 
@@ -262,17 +333,17 @@ fn strips(panels: &[Panel<'_>]) -> Vec<f64> {
     strips
 }
 
-/// A panel in the making.
-struct PanelSheet<'s> {
+/// The marks and signs of a panel while it is drawn. The parameter `y` of its methods is the middle of a row.
+struct Painter<'s> {
     grid: &'s Grid<'s>,
     panel: &'s Panel<'s>,
     indexes: Range<u64>,
-    terms: Vec<(TermRun, String)>,
+    term_headings: Vec<(TermRun, String)>,
     marks: Vec<Mark>,
     signs: &'s mut BTreeSet<Sign>,
 }
 
-impl PanelSheet<'_> {
+impl Painter<'_> {
     fn shape(&mut self, shape: Shape, sign: Option<Sign>) {
         self.marks.push(shape.into());
         self.signs.extend(sign);
@@ -283,39 +354,48 @@ impl PanelSheet<'_> {
     }
 
     fn middle_of(&self, index: u64) -> f64 {
-        self.grid.left_of(index - self.indexes.start) + self.grid.step / 2.0
+        self.grid.left_of(index - self.indexes.start) + self.grid.column_width / 2.0
     }
 
     fn middle_of_terms(&self) -> f64 {
-        self.grid.left_of(0) - self.grid.terms / 2.0
+        self.grid.left_of(0) - self.grid.terms_width / 2.0
     }
 
     /// Draws the headings, and a band behind each column that the caption names.
-    fn headings(&mut self) {
+    fn draw_headings(&mut self) {
         let grid = self.grid;
-        let top = grid.head() - HEAD;
-        let y = top + HEAD / 2.0;
+        let top = grid.head_height() - HEADING_HEIGHT;
+        let y = top + HEADING_HEIGHT / 2.0;
         self.label("", point(self.middle_of_terms(), y), grid.view.say(text!("term")), SMALL, Colour::Soft);
+
         for index in self.indexes.clone() {
             let x = self.middle_of(index);
             if self.panel.mentions_index(index) {
-                let band = Rect::new(x - grid.step / 2.0 - 1.0, top, x + grid.step / 2.0 + 1.0, grid.height());
+                let band =
+                    Rect::new(x - grid.column_width / 2.0 - 1.0, top, x + grid.column_width / 2.0 + 1.0, grid.height());
                 self.shape(Shape::plate(band, 6.0).named("band").filled(Colour::Tint(0)), None);
             }
             self.label("index", point(x, y), index.to_string(), SMALL, Colour::Soft);
         }
-        for (run, words) in self.terms.clone() {
+
+        for (run, words) in self.term_headings.clone() {
             let line = Rect::new(self.cell(run.first, 0.0).left, top - 1.0, self.cell(run.last, 0.0).right, top - 1.0);
             add_term_heading(&mut self.marks, self.grid.view.colour_of(run.term), words, SMALL, line);
             self.signs.insert(Sign::TermAbove);
         }
     }
 
-    fn server(&mut self, server: &ServerState<'_>, y: f64) {
-        let centre = point(self.grid.names + CELL / 2.0, y);
+    fn circle_centre(&self, y: f64) -> Point {
+        point(self.grid.names_width + CELL / 2.0, y)
+    }
+
+    /// Draws a server's circle, whose fill and line show its role.
+    fn draw_circle(&mut self, server: &ServerState<'_>, y: f64) {
+        let centre = self.circle_centre(y);
         let circle = |centre, size| Shape::plate(Rect::around(centre, size, size), size / 2.0);
         let colour = self.grid.view.colour_of(server.term);
         let pen = Pen::new(colour, 1.6);
+
         let is_voteless = self.panel.moment.members_for(server).is_some_and(|members| !members.votes(server.id));
         let (fill, pen, sign) = match server.role {
             _ if server.condition == Condition::Down => {
@@ -327,6 +407,7 @@ impl PanelSheet<'_> {
             RoleName::Follower => (Colour::Card, pen, None),
         };
         self.shape(circle(centre, CELL - 1.0).named(server.role_word()).filled(fill).lined(pen), sign);
+
         if self.panel.moment.pointed == Some(Pointed::Server(server.id)) {
             self.shape(ring(Rect::around(centre, CELL + 6.0, CELL + 6.0), CELL / 2.0 + 3.0), None);
         }
@@ -338,41 +419,50 @@ impl PanelSheet<'_> {
             self.shape(circle(corner, 14.0).filled(Colour::Card), Some(Sign::Paused));
             self.marks.push(PAUSE.lined(corner, Colour::Fault, 2.0));
         }
+    }
+
+    fn draw_name_and_term(&mut self, server: &ServerState<'_>, y: f64) {
         let name = self.grid.view.labels.name(server.id);
-        if self.grid.names > 0.0 {
-            let label = Label::new("name", point(self.grid.names - 6.0, y), name, NAME, Colour::Ink);
+        if self.grid.names_width > 0.0 {
+            let label = Label::new("name", point(self.grid.names_width - 6.0, y), name, NAME, Colour::Ink);
             self.marks.push(label.anchored(Anchor::End).into());
         } else {
-            self.label("name", centre, name, NAME, if server.leads() { Colour::On } else { Colour::Ink });
+            let ink = if server.leads() { Colour::On } else { Colour::Ink };
+            self.label("name", self.circle_centre(y), name, NAME, ink);
         }
+
+        let colour = self.grid.view.colour_of(server.term);
         self.label("term", point(self.middle_of_terms(), y), server.term.0.to_string(), SMALL, colour);
     }
 
-    /// Frames a server's part in a violation.
-    fn conflict(&mut self, server: ServerId, y: f64) {
+    /// Frames a server's part in a violation: the entry if it has a column, and otherwise the circle and the term.
+    fn draw_conflict(&mut self, server: ServerId, y: f64) {
         let facts = self.panel.moment.mechanisms.violation.iter().flat_map(|clash| &clash.facts);
         for (_, index) in facts.filter(|(id, _)| *id == server) {
             let (x, width) = match index.filter(|index| self.indexes.contains(&index.0)) {
-                Some(index) => (self.middle_of(index.0), self.grid.step + 1.0),
+                Some(index) => (self.middle_of(index.0), self.grid.column_width + 1.0),
                 None => (self.grid.left_of(0) / 2.0 - 4.0, self.grid.left_of(0)),
             };
-            self.marks.push(conflict_frame(Rect::around(point(x, y), width, self.grid.pitch - 3.0)));
+            self.marks.push(conflict_frame(Rect::around(point(x, y), width, self.grid.row_height - 3.0)));
             self.signs.insert(Sign::Conflict);
         }
     }
 
     /// Strikes out each removed entry in its column, under its successor if it has one.
-    fn removed(&mut self, server: &ServerState<'_>, y: f64) {
+    fn draw_removed(&mut self, server: &ServerState<'_>, y: f64) {
         for (index, entry) in self.panel.moment.removed_entries(server) {
             if !self.indexes.contains(&index.0) {
                 continue;
             }
+
             let mut area = self.cell(index.0, y);
             let mut font = TERM;
-            if index <= server.last().index {
+            let has_successor = index <= server.last().index;
+            if has_successor {
                 area = Rect { top: area.bottom, bottom: area.bottom + STRIP, ..area };
                 font = NAME;
             }
+
             let term = Label::new("removed", area.centre(), entry.term.0.to_string(), font, Colour::Fault);
             self.marks.extend(struck_out(area, term));
             self.signs.insert(Sign::Removed);
@@ -380,53 +470,65 @@ impl PanelSheet<'_> {
     }
 
     fn cell(&self, index: u64, y: f64) -> Rect {
-        Rect::around(point(self.middle_of(index), y), self.grid.step - 3.0, self.grid.pitch - (PITCH - CELL))
+        let height = self.grid.row_height - (ROW_HEIGHT - CELL);
+        Rect::around(point(self.middle_of(index), y), self.grid.column_width - BOX_GAP, height)
     }
 
-    fn log(&mut self, server: &ServerState<'_>, y: f64) {
+    fn draw_log(&mut self, server: &ServerState<'_>, y: f64) {
         let grid = self.grid;
         let last = server.last().index.0;
+
         // An empty row would suggest that the log reaches the first column.
         if server.log.is_none() || last + 1 < self.indexes.start {
             let words = if server.log.is_none() { text::NO_LOG.into() } else { text::ends_at(last) };
             let label = Label::new("", point(grid.left_of(0) + 2.0, y), grid.view.say(words), SMALL, Colour::Soft);
             self.marks.push(label.anchored(Anchor::Start).into());
         }
+
         for index in self.indexes.start..self.indexes.end.min(last + 1) {
-            let centre = point(self.middle_of(index), y);
-            let area = self.cell(index, y);
-            let Some(entry) = server.entry(index) else {
-                self.shape(plate(area, 0, EntryState::InSnapshot, true), Some(Sign::Snapshot));
-                continue;
-            };
-            let (state, sign) = if index <= server.commit.0 {
-                (EntryState::Committed, Some(Sign::Committed))
-            } else if index > server.durable.0 {
-                (EntryState::Unsaved, Some(Sign::Unsaved))
-            } else {
-                (EntryState::Stored, None)
-            };
-            let is_loud = self.panel.is_loud(index, entry, self.indexes.clone());
-            let ink = if is_loud && state == EntryState::Committed {
-                Colour::On
-            } else {
-                self.grid.view.colour_of(entry.term)
-            };
-            self.shape(plate(area, self.grid.view.hue(entry.term), state, is_loud), sign);
-            let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
-            if pointed.is_some_and(|at| at.index.0 == index && at.term == entry.term) {
-                self.shape(ring(area.grown(1.5), 6.0), None);
+            match server.entry(index) {
+                Some(entry) => self.draw_entry(server, index, entry, y),
+                None => self.shape(plate(self.cell(index, y), 0, EntryState::InSnapshot, true), Some(Sign::Snapshot)),
             }
-            let content = if grid.has_content { self.panel.moment.caption_of(entry) } else { Text::default() };
-            let states_term = content.is_empty() || !self.terms.iter().any(|(run, _)| run.contains(index));
-            let lift = if states_term && !content.is_empty() { 8.0 } else { 0.0 };
-            if states_term {
-                let font = Font { is_bold: is_loud, ..TERM };
-                self.label("num", centre.plus(0.0, -lift), entry.term.0.to_string(), font, ink);
-                self.signs.insert(Sign::Entry);
-            }
-            let content = SMALL.fit_pair(grid.view.say(content), area.width() - 4.0);
-            self.label("cmd", centre.plus(0.0, lift), content, SMALL, ink);
         }
+    }
+
+    fn draw_entry(&mut self, server: &ServerState<'_>, index: u64, entry: &Entry, y: f64) {
+        let (state, sign) = if index <= server.commit.0 {
+            (EntryState::Committed, Some(Sign::Committed))
+        } else if index > server.durable.0 {
+            (EntryState::Unsaved, Some(Sign::Unsaved))
+        } else {
+            (EntryState::Stored, None)
+        };
+        let area = self.cell(index, y);
+        let is_highlighted = self.panel.is_highlighted(index, entry, self.indexes.clone());
+        self.shape(plate(area, self.grid.view.hue(entry.term), state, is_highlighted), sign);
+
+        let pointed = self.panel.moment.pointed.and_then(Pointed::entry);
+        if pointed == Some(Position { term: entry.term, index: Index(index) }) {
+            self.shape(ring(area.grown(1.5), 6.0), None);
+        }
+
+        let has_dark_fill = is_highlighted && state == EntryState::Committed;
+        let ink = if has_dark_fill { Colour::On } else { self.grid.view.colour_of(entry.term) };
+        self.draw_entry_texts(index, entry, y, Font { is_bold: is_highlighted, ..TERM }, ink);
+    }
+
+    /// Writes an entry's term, its content, or the term above the content.
+    fn draw_entry_texts(&mut self, index: u64, entry: &Entry, y: f64, term_font: Font, ink: Colour) {
+        let content = if self.grid.has_content { self.panel.moment.caption_of(entry) } else { Text::default() };
+        let has_term_heading = self.term_headings.iter().any(|(run, _)| run.contains(index));
+        let shows_term = content.is_empty() || !has_term_heading;
+
+        let centre = point(self.middle_of(index), y);
+        let offset = if shows_term && !content.is_empty() { TWO_LINE_OFFSET } else { 0.0 };
+        if shows_term {
+            self.label("num", centre.plus(0.0, -offset), entry.term.0.to_string(), term_font, ink);
+            self.signs.insert(Sign::Entry);
+        }
+
+        let content = SMALL.fit_pair(self.grid.view.say(content), self.cell(index, y).width() - PADDING);
+        self.label("cmd", centre.plus(0.0, offset), content, SMALL, ink);
     }
 }
