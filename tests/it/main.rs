@@ -21,6 +21,7 @@ mod guide;
 mod hang;
 mod judge;
 mod language;
+mod lasting_faults;
 mod library;
 mod liveness;
 mod load;

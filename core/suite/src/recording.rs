@@ -10,6 +10,7 @@ use alloc::string::{String, ToString};
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::programs::checks::Problem;
+use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::programs::contract::{Answer, Fault, Input, OF_RUN as EVENTS, Programs};
 use raft_sim_scenario::programs::extensions::{ExtendedReply, InputContext};
 use raft_sim_scenario::{Scenario, format as text_of, parse, units};
@@ -69,8 +70,16 @@ pub fn read(text: &str) -> Option<Played> {
             _ => {}
         }
     }
-    let played = play_on(&scenario, &mut Until(last), &mut recorded);
-    (!recorded.is_other).then_some(played)
+
+    // A recording does not name its version, so only a replay tells which clients it had.
+    for programs in [Answers::none(), Answers::with_looping_clients()] {
+        let mut recorded = recorded.clone();
+        let played = play_on(&Scenario { programs, ..scenario.clone() }, &mut Until(last), &mut recorded);
+        if !recorded.is_other {
+            return Some(played);
+        }
+    }
+    None
 }
 
 /// Returns the scenario of a recorded run, without the steps that come after its problem.
@@ -83,7 +92,7 @@ pub fn shown(played: Played) -> Scenario {
 }
 
 /// The programs of a recording.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct RecordedPrograms {
     /// The server, the input and the answer of each step.
     steps: VecDeque<(String, String, Option<String>)>,

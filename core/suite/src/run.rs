@@ -58,7 +58,9 @@ pub fn play(scenario: &Scenario, programs: &mut dyn Programs) -> Played {
 
 /// Runs a scenario, and then the steps of a director.
 pub fn play_on(scenario: &Scenario, director: &mut dyn Director, programs: &mut dyn Programs) -> Played {
-    let mut directed = Scenario { programs: Answers::none(), ..scenario.clone() };
+    let no_answers =
+        if scenario.programs.has_looping_clients() { Answers::with_looping_clients() } else { Answers::none() };
+    let mut directed = Scenario { programs: no_answers, ..scenario.clone() };
     let mut live = LiveRun::start(&mut directed, programs);
     let ids: Vec<ServerId> = live.run.world().servers().iter().map(|server| server.id).collect();
     let features = Feature::ALL.iter().map(|(feature, _)| *feature);

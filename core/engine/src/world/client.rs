@@ -16,6 +16,7 @@ use raft_core::{Chunked, Index, ServerId, Time};
 
 use super::event_queue::Event;
 use super::kv_store::{ClientId, Operation, Outcome, Token};
+use super::redirects::Redirects;
 
 /// The number of attempts after which a client gives up a call. A manual retry after that allows as many again.
 pub const MOST_ATTEMPTS: u32 = 20;
@@ -24,7 +25,7 @@ pub const MOST_ATTEMPTS: u32 = 20;
 /// first call if the servers are external programs.
 pub const MOST_TRIES: u32 = 10_000;
 
-/// The time that a client waits when no server knows a leader.
+/// The time that a client waits after a refusal, unless it follows a redirect.
 pub const PATIENCE: Time = Time::millis(50);
 
 /// A client of the cluster.
@@ -44,10 +45,22 @@ pub struct Client {
     /// The server that it considers the leader.
     pub(crate) leader: Option<ServerId>,
     pub(crate) history: Chunked<Call>,
+    /// The records have no event for these decisions, so the explanations find them here.
+    pub(crate) ignored_redirects: Chunked<IgnoredRedirect>,
     /// The keys that it set with a time to live: their fencing tokens and values.
     pub(crate) tokens: SortedMap<Arc<str>, HeldLock>,
     /// The events that wait while it is paused; `None` while it runs.
     pub(crate) inbox: Option<Vec<Event>>,
+}
+
+/// A redirect that would have led a client back to an outdated leader.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct IgnoredRedirect {
+    /// The serial number of the request.
+    pub(crate) serial: u64,
+    /// The number of the refused attempt.
+    pub(crate) tries: u32,
+    pub(crate) leader: ServerId,
 }
 
 /// A key with a time to live that a client believes to hold.
@@ -85,6 +98,7 @@ pub struct Attempt {
     pub(crate) max_tries: u32,
     /// The number of attempts before the latest manual retry.
     pub(crate) tries_before_retry: u32,
+    pub(crate) redirects: Redirects,
     /// The time at which the client stops waiting for the answer, and the sequence number of that event in the queue.
     #[doc(hidden)]
     pub timeout: (Time, u64),
@@ -120,7 +134,6 @@ pub enum Verdict {
 
 impl Attempt {
     pub(crate) fn first(wish: Wish, asked: ServerId) -> Attempt {
-        let timeout = (Time::ZERO, 0);
         Attempt {
             wish,
             asked,
@@ -129,7 +142,8 @@ impl Attempt {
             open: false,
             max_tries: MOST_ATTEMPTS,
             tries_before_retry: 0,
-            timeout,
+            redirects: Redirects::default(),
+            timeout: (Time::ZERO, 0),
         }
     }
 }
@@ -143,6 +157,7 @@ impl Client {
             current: None,
             leader: None,
             history: Chunked::default(),
+            ignored_redirects: Chunked::default(),
             tokens: SortedMap::new(),
             inbox: None,
         }
@@ -157,6 +172,14 @@ impl Client {
     #[doc(hidden)]
     pub fn presumed_leader(&self) -> Option<ServerId> {
         self.leader
+    }
+
+    /// Returns the outdated leader that it did not ask, although the refusal of attempt number `tries` named it.
+    #[doc(hidden)]
+    pub fn avoided_leader(&self, serial: u64, tries: u32) -> Option<ServerId> {
+        let ignored =
+            self.ignored_redirects.iter().find(|ignored| ignored.serial == serial && ignored.tries == tries)?;
+        Some(ignored.leader)
     }
 
     /// Returns the locks that it believes to hold, with their fencing tokens. A lock may have expired since.
@@ -218,7 +241,8 @@ impl Client {
 
     /// Returns the operation that was in progress at a time.
     pub fn call_at(&self, at: Time) -> Option<&Call> {
-        let call = self.history.at(self.partition_point(|call| call.invoked <= at).checked_sub(1)?)?;
+        let started_calls = self.partition_point(|call| call.invoked <= at);
+        let call = self.history.at(started_calls.checked_sub(1)?)?;
         call.result.as_ref().is_none_or(|(ended, _)| *ended >= at).then_some(call)
     }
 

@@ -1,5 +1,5 @@
 //! Retries of clients: a client sends its request to the server that it considers the leader, follows redirects, and
-//! tries the next server after a timeout (§8).
+//! tries the next server after a timeout (§8). `redirects` decides which redirects it follows.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -14,11 +14,8 @@ use super::kv_store::{ClientId, Outcome};
 use super::network::{Parcel, Place, Reply};
 use crate::world::World;
 
-/// If the servers are a user's programs, a client ignores the redirect after each multiple of this many attempts.
-const MAX_REDIRECTS: u32 = 4;
-
 impl World {
-    fn client_mut(&mut self, id: ClientId) -> Option<&mut Client> {
+    pub(super) fn client_mut(&mut self, id: ClientId) -> Option<&mut Client> {
         Arc::make_mut(&mut self.clients).iter_mut().find(|client| client.id == id)
     }
 
@@ -37,18 +34,21 @@ impl World {
         if client.current.is_some() || client.is_paused() {
             return;
         }
+
         let Some(mut wish) = client.wishes.pop_front() else { return };
         wish.operation = client.with_token(wish.operation);
         client.serial += 1;
         let operation = wish.operation.clone();
         let serial = client.serial;
         client.history.push(Call { operation: operation.clone(), serial, tries: 0, invoked: now, result: None });
+
         let asked = wish.server.or(client.leader).unwrap_or(first);
         let mut attempt = Attempt::first(wish, asked);
         if self.has_programs() {
             // A program can need longer than the servers of this project.
             attempt.max_tries = MOST_TRIES;
         }
+
         self.checker.fresh().asks(id, serial, &operation);
         self.send_request(id, attempt, asked, recorder);
     }
@@ -61,6 +61,7 @@ impl World {
         if client.is_paused() {
             return Err(ActError::ClientIsPaused(id));
         }
+
         if let Some(mut attempt) = client.current.take() {
             // The client stops waiting for an answer to its previous attempt.
             let server = attempt.asked;
@@ -71,10 +72,12 @@ impl World {
             self.send_request(id, attempt, server, &mut trace.recorder);
             return Ok(());
         }
+
         let Some(last) = client.last_call().cloned() else { return Err(ActError::AskedNothing(id)) };
         if last.tries >= MOST_TRIES {
             return Err(ActError::AskedTooOften(id));
         }
+
         let asked = client.leader.unwrap_or(first);
         let attempt = Attempt {
             tries: last.tries,
@@ -94,6 +97,7 @@ impl World {
         if client.is_paused() {
             return Err(ActError::ClientIsPaused(id));
         }
+
         client.inbox = Some(Vec::new());
         self.record(&mut trace.recorder, || What::ClientPaused(id));
         Ok(())
@@ -105,6 +109,7 @@ impl World {
         let Some(client) = self.client_mut(id) else { return Err(ActError::NoClient(id)) };
         let Some(inbox) = client.inbox.take() else { return Err(ActError::ClientNotPaused(id)) };
         self.record(&mut trace.recorder, || What::ClientResumed(id));
+
         for event in inbox {
             let is_timeout = matches!(event, Event::ClientTimeout(_));
             let key = (now, self.schedule(now, event));
@@ -148,12 +153,14 @@ impl World {
         let tries = attempt.tries;
         let patience = self.settings.client_timeout();
         attempt.timeout = self.client_timer(id, patience);
+
         let Some(client) = self.client_mut(id) else { return };
         let serial = client.serial;
         client.current = Some(attempt);
         if let Some(call) = client.last_call_mut() {
             call.tries = tries;
         }
+
         self.record(recorder, || What::Asks { client: id, server, operation: operation.clone(), tries });
         self.send(Place::Client(id), Place::Server(server), Parcel::Request { serial, tries, operation });
     }
@@ -165,58 +172,84 @@ impl World {
 
     /// Handles a server's reply to attempt number `tries` of a request: finishes the operation, or tries again.
     pub(crate) fn receive_reply(&mut self, id: ClientId, serial: u64, tries: u32, reply: Reply, trace: &mut Trace) {
-        let reads_bypass_log = self.reads_bypass_log();
-        let has_programs = self.has_programs();
-        let Some(client) = self.client_mut(id).filter(|client| client.serial == serial) else { return };
-        // An earlier refusal does not decide the outcome of this attempt. After a manual retry, the answer to an
-        // earlier read without a log entry may be older than the new request.
-        let stale = |attempt: &Attempt| {
-            let is_refusal = matches!(reply, Reply::NotLeader(_));
-            let is_unlogged_read = reads_bypass_log && attempt.wish.operation.is_read();
-            // The recordings of programs replay only if a read waits for the answer to its last attempt.
-            let is_superseded = tries <= attempt.tries_before_retry || has_programs;
-            tries != attempt.tries && (is_refusal || (is_unlogged_read && is_superseded))
-        };
-        let Some(mut attempt) = client.current.take_if(|attempt| !stale(attempt)) else { return };
+        if !self.awaits_reply(id, serial, tries, &reply) {
+            return;
+        }
+        let Some(attempt) = self.client_mut(id).and_then(|client| client.current.take()) else { return };
         self.queue.remove(&attempt.timeout);
-        // Two servers can name each other as the leader. A client that never gives up must then ask the others.
-        let suspects_redirect_loop = self.has_programs() && attempt.tries.is_multiple_of(MAX_REDIRECTS);
-        let follows_redirect = attempt.tries < attempt.max_tries && !suspects_redirect_loop;
+
         match reply {
             Reply::Outcome(outcome) => {
                 self.checker.fresh().told(id, serial, tries);
-                if let Some(outside) = &mut self.outside {
-                    outside.answered = Some(attempt.asked);
-                }
-                // A follower may answer a read without a log entry, so that answer does not identify the leader.
-                if !self.bypasses_log(&attempt.wish.operation)
-                    && let Some(client) = self.client_mut(id)
-                {
-                    client.leader = Some(attempt.asked);
-                }
-                let verdict = match outcome {
-                    Outcome::Expired => Verdict::Expired,
-                    outcome => Verdict::Ok(outcome),
-                };
-                self.finish_operation(id, attempt, verdict, &mut trace.recorder);
+                self.receive_outcome(id, attempt, outcome, &mut trace.recorder);
             }
-            // The scenario addressed one server, so the client asks no other.
-            Reply::NotLeader(_) if attempt.wish.server.is_some() => {
-                // This attempt was refused. An earlier attempt may still be applied.
-                let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
-                self.finish_operation(id, attempt, verdict, &mut trace.recorder);
+            Reply::NotLeader(leader) => self.receive_refusal(id, attempt, leader, &mut trace.recorder),
+        }
+    }
+
+    /// Returns true if a reply to attempt number `tries` of a request still counts.
+    fn awaits_reply(&self, id: ClientId, serial: u64, tries: u32, reply: &Reply) -> bool {
+        let Some(client) = self.client(id).filter(|client| client.serial == serial) else { return false };
+        let Some(attempt) = &client.current else { return false };
+        if tries == attempt.tries {
+            return true;
+        }
+
+        match reply {
+            // An earlier refusal does not decide the outcome of this attempt.
+            Reply::NotLeader(_) => false,
+            // An answer from before a manual retry may be older than the new request. The recordings of programs
+            // replay only if a read waits for the answer to its last attempt.
+            Reply::Outcome(_) if self.bypasses_log(&attempt.wish.operation) => {
+                tries > attempt.tries_before_retry && !self.has_programs()
             }
-            Reply::NotLeader(Some(leader)) if leader != attempt.asked && follows_redirect => {
-                self.send_request(id, attempt, leader, &mut trace.recorder);
-            }
-            Reply::NotLeader(_) => {
-                // No server knows a leader: wait a little, then try the next server.
-                attempt.open = false;
-                attempt.timeout = self.client_timer(id, PATIENCE);
-                if let Some(client) = self.client_mut(id) {
-                    client.current = Some(attempt);
-                }
-            }
+            Reply::Outcome(_) => true,
+        }
+    }
+
+    fn receive_outcome(&mut self, id: ClientId, attempt: Attempt, outcome: Outcome, recorder: &mut Recorder) {
+        if let Some(outside) = &mut self.outside {
+            outside.answered = Some(attempt.asked);
+        }
+
+        // A follower may answer a read without a log entry, so that answer does not identify the leader.
+        if !self.bypasses_log(&attempt.wish.operation)
+            && let Some(client) = self.client_mut(id)
+        {
+            client.leader = Some(attempt.asked);
+        }
+
+        let verdict = match outcome {
+            Outcome::Expired => Verdict::Expired,
+            outcome => Verdict::Ok(outcome),
+        };
+        self.finish_operation(id, attempt, verdict, recorder);
+    }
+
+    /// Handles the reply of a server that takes no requests, and that may have named the `leader`.
+    fn receive_refusal(
+        &mut self,
+        id: ClientId,
+        mut attempt: Attempt,
+        leader: Option<ServerId>,
+        recorder: &mut Recorder,
+    ) {
+        // The scenario addressed one server, so the client asks no other.
+        if attempt.wish.server.is_some() {
+            return self.give_up(id, attempt, recorder);
+        }
+
+        if let Some(leader) = leader
+            && let Some(next) = self.receive_redirect(id, &mut attempt, leader)
+        {
+            return self.send_request(id, attempt, next, recorder);
+        }
+
+        // After a short pause, `client_timeout` tries the next server.
+        attempt.open = false;
+        attempt.timeout = self.client_timer(id, PATIENCE);
+        if let Some(client) = self.client_mut(id) {
+            client.current = Some(attempt);
         }
     }
 
@@ -228,12 +261,13 @@ impl World {
         let Some(client) = self.client_mut(id) else { return };
         client.leader = None;
         let Some(mut attempt) = client.current.take() else { return };
+
         // An unanswered request may be in a log, and be applied later.
         attempt.maybe |= attempt.open && !self.bypasses_log(&attempt.wish.operation);
         if attempt.wish.server.is_some() || attempt.tries >= attempt.max_tries {
-            let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
-            return self.finish_operation(id, attempt, verdict, &mut trace.recorder);
+            return self.give_up(id, attempt, &mut trace.recorder);
         }
+
         let next = self.server_after(attempt.asked);
         self.send_request(id, attempt, next, &mut trace.recorder);
     }
@@ -244,11 +278,17 @@ impl World {
         self.servers[(index + 1) % self.servers.len()].id
     }
 
+    fn give_up(&mut self, id: ClientId, attempt: Attempt, recorder: &mut Recorder) {
+        let verdict = if attempt.maybe { Verdict::Unknown } else { Verdict::Failed };
+        self.finish_operation(id, attempt, verdict, recorder);
+    }
+
     fn finish_operation(&mut self, id: ClientId, attempt: Attempt, verdict: Verdict, recorder: &mut Recorder) {
         let now = self.now;
         if let (Some(client), Verdict::Ok(outcome)) = (self.client_mut(id), &verdict) {
             client.learn(&attempt.wish.operation, outcome);
         }
+
         if let Some(call) = self.client_mut(id).and_then(Client::last_call_mut) {
             call.result = Some((now, verdict.clone()));
             let waited = now.since(call.invoked);
@@ -256,6 +296,7 @@ impl World {
                 self.metrics.answered(waited);
             }
         }
+
         let operation = attempt.wish.operation;
         self.record(recorder, || What::Ended { client: id, operation, verdict });
         self.start_next_operation(id, recorder);

@@ -40,6 +40,7 @@ mod monitoring;
 mod forgetting;
 pub(crate) mod delivery;
 pub(crate) mod client_retry;
+mod redirects;
 pub(crate) mod expiry;
 pub(crate) mod reads;
 pub(crate) mod snapshots;

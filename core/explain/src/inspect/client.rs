@@ -77,7 +77,13 @@ impl Inspector<'_> {
         let cause = match (answer, self.fault(server, server)) {
             (Some(flight), _) => both(self.refusal(server), in_flight(flight, text!("the refusal"))),
             (None, _) if !attempt.open => {
-                both(self.refusal(server), text!("{client} pauses before it goes on", client))
+                let reaction = match waiting.avoided_leader(waiting.serial, attempt.tries) {
+                    Some(leader) => {
+                        text!("{client} ignores a repeated redirect to the outdated leader {leader}", client, leader)
+                    }
+                    None => text!("{client} pauses before it goes on", client),
+                };
+                both(self.refusal(server), reaction)
             }
             (None, Some(fault)) => {
                 text!("it has asked {server}, but {fault}", server, fault = fault.clause(server, &[server]))

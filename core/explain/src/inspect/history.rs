@@ -292,6 +292,8 @@ impl Inspector<'_> {
         let What::Asks { client, server, tries: attempt @ 2.., .. } = self.records[place].what else { return None };
         let cause = if let Some(refusal) = self.trigger(place) {
             text!("{client} is redirected by {other}", client, other = refusal.from)
+        } else if let Some(leader) = self.avoided_leader(client, self.records[place].at, attempt - 1) {
+            text!("{client} ignores a repeated redirect to the outdated leader {leader}", client, leader)
         } else {
             let mut earlier = self.records[..place].iter().map(|record| &record.what);
             match *earlier.rfind(|it| it.subject() == Some(Place::Client(client)) && !matches!(it, What::Lost(..)))? {
@@ -300,6 +302,12 @@ impl Inspector<'_> {
             }
         };
         Some(text!("{cause}, and asks {server} (attempt {attempt}).", cause, server, attempt))
+    }
+
+    /// Returns the leader whose redirect a client ignored after an attempt of the call that was open at a time.
+    fn avoided_leader(&self, id: ClientId, at: Time, attempt: u32) -> Option<ServerId> {
+        let client = self.world.client(id)?;
+        client.avoided_leader(client.call_at(at)?.serial, attempt)
     }
 
     /// Returns the entry that the sentence of a record calls by its index.

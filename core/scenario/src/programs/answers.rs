@@ -39,29 +39,46 @@ impl History {
 ///
 /// A scenario's text does not contain them. They are equal if both are answers of programs: equal inputs have equal ones.
 #[derive(Clone, Default)]
-pub struct Answers(Option<Arc<BTreeMap<History, Arc<ExtendedReply>>>>);
+pub struct Answers {
+    /// `None` for the Raft of this project.
+    replies: Option<Arc<BTreeMap<History, Arc<ExtendedReply>>>>,
+    has_looping_clients: bool,
+}
 
 impl Answers {
     /// Returns programs that have not answered yet.
     pub fn none() -> Answers {
-        Answers(Some(Arc::default()))
+        Answers { replies: Some(Arc::default()), has_looping_clients: false }
+    }
+
+    /// Returns programs that have not answered yet, and whose clients keep following redirects to an outdated leader.
+    /// The recordings of versions up to 0.1.9 have such clients.
+    #[doc(hidden)]
+    pub fn with_looping_clients() -> Answers {
+        Answers { has_looping_clients: true, ..Answers::none() }
+    }
+
+    /// Returns true for the programs of [`Answers::with_looping_clients`].
+    #[doc(hidden)]
+    pub fn has_looping_clients(&self) -> bool {
+        self.has_looping_clients
     }
 
     /// Returns true if the servers are programs.
     pub fn are_needed(&self) -> bool {
-        self.0.is_some()
+        self.replies.is_some()
     }
 
     /// Returns the answer of a program after these inputs.
     #[doc(hidden)]
     pub fn after(&self, inputs: History) -> Option<Arc<ExtendedReply>> {
-        self.0.as_ref()?.get(&inputs).cloned()
+        self.replies.as_ref()?.get(&inputs).cloned()
     }
 
     /// Adds an answer.
     #[doc(hidden)]
     pub fn add(&mut self, inputs: History, reply: ExtendedReply) {
-        Arc::make_mut(self.0.get_or_insert_default()).insert(inputs, Arc::new(reply));
+        Arc::make_mut(self.replies.get_or_insert_default()).insert(inputs, Arc::new(reply));
     }
 }
 
@@ -79,7 +96,7 @@ impl Hash for Answers {
 
 impl fmt::Debug for Answers {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} answers", self.0.as_ref().map_or(0, |answers| answers.len()))
+        write!(f, "{} answers", self.replies.as_ref().map_or(0, |answers| answers.len()))
     }
 }
 

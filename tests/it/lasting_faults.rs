@@ -1,0 +1,177 @@
+//! Faults that stay: a client must find a connected majority, although nobody repairs the rest of the cluster.
+
+use std::sync::Arc;
+
+use raft_core::{Membership, Payload, Rules, ServerId, Time};
+use raft_sim::explain::inspect::{Subject, explain};
+use raft_sim::explore::Chance;
+use raft_sim::formats::share_link::{View, encode};
+use raft_sim::scenario::{Scenario, Trigger, format, parse};
+use raft_sim::timeline::Timeline;
+use raft_sim::world::World;
+use raft_sim::world::event_log::Trace;
+use raft_sim::world::kv_store::ClientId;
+use raft_sim::world::node_host::Condition;
+use raft_sim::world::run::Run;
+
+use crate::chaos;
+
+const MAX_EVENTS: usize = 3_000_000;
+
+/// The first seed that `seeds.rs` does not use.
+const FIRST_SEED: u64 = 20_000;
+
+/// The time at which a schedule of `chaos.rs` repairs all faults.
+const REPAIR_TIME: Time = Time::seconds(18);
+
+#[test]
+fn a_client_of_the_sandbox_finds_the_majority_of_each_partition() {
+    let mut cases = Vec::new();
+    for count in [3, 5, 7] {
+        let servers: Vec<ServerId> = (1..=count).map(ServerId).collect();
+
+        // The bits choose the side without the last server.
+        for bits in 1..1u32 << (count - 1) {
+            let side: Vec<ServerId> = servers.iter().copied().filter(|id| bits >> (id.0 - 1) & 1 == 1).collect();
+            cases.extend(servers.iter().map(|leader| (servers.clone(), side.clone(), *leader)));
+        }
+    }
+
+    let mut failures = Vec::new();
+    let stride = if effort::is_thorough() { 1 } else { 11 };
+    for (servers, side, leader) in cases.into_iter().step_by(stride) {
+        let sandbox = Scenario { servers, ..raft_library::scenarios::first() };
+        for (request, answer) in [("write x=2", "ok"), ("read x", "1")] {
+            let steps = [
+                format!("at 0ms timeout {leader}"),
+                "at 200ms write x=1".into(),
+                format!("at 500ms expect {leader} is leader and C1 got ok"),
+                format!("partition {}", names(&side)),
+                request.into(),
+                format!("after 1ms expect C1 got {answer} within 5s"),
+            ];
+            failures.extend(failure(&Run::played(with_steps(&sandbox, &steps), MAX_EVENTS).0));
+        }
+    }
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn the_history_of_a_client_says_why_it_left_the_loop() {
+    for protocol in ["raft", "multi-paxos"] {
+        let text = format!("raft 1\nprotocol {protocol}\nat 0ms timeout S1\nat 300ms partition S1 S2\nat 2s write x=1");
+        let mut timeline = Timeline::new(parse(&text).unwrap().scenario);
+        timeline.seek(Time::seconds(5));
+
+        let history = explain(Subject::Client(ClientId(1)), &timeline).history;
+        let lines: Vec<&str> = history.iter().map(|line| line.text.as_str()).collect();
+        let expected = "C1 ignores a repeated redirect to the outdated leader S1, and asks S3 (attempt 5).";
+        assert!(lines.contains(&expected), "{lines:#?}");
+    }
+}
+
+#[test]
+fn a_fresh_client_is_answered_by_a_majority_that_was_repaired_alone() {
+    let runs = effort::runs(2_000);
+    let mut without_leader = 0;
+    let mut failures = Vec::new();
+
+    for seed in FIRST_SEED..FIRST_SEED + runs {
+        let mut run = run_until_repair(seed);
+        let side = choose_majority(run.world(), &mut Chance::new(seed));
+        let repairs = repair_steps(run.world(), &side);
+        play(&mut run, &repairs);
+        assert_eq!(failure(&run), None, "seed {seed}");
+
+        if side.iter().any(|id| run.world().server(*id).unwrap().leads()) {
+            play(&mut run, &FRESH_CLIENT.map(String::from));
+            failures.extend(failure(&run));
+        } else {
+            without_leader += 1;
+        }
+    }
+
+    println!("{runs} schedules, {without_leader} without a leader on the repaired side");
+    assert!(failures.is_empty(), "{} failures:\n{}", failures.len(), failures.join("\n"));
+    assert!(without_leader <= runs / 20, "too few schedules have tested the client");
+}
+
+/// The schedules leave C5 unused. Its session can expire while other clients retry, which is an answer too.
+const FRESH_CLIENT: [&str; 4] = [
+    "after 1ms write end=1 by C5",
+    "after 1ms expect C5 got ok or C5 got expired within 15s",
+    "after 1ms read end by C5",
+    "after 1ms expect C5 got 1 or C5 got expired within 15s",
+];
+
+/// Plays the faults of a random schedule, without their repair.
+fn run_until_repair(seed: u64) -> Run {
+    let mut scenario = chaos::scenario(seed);
+    let first_repair = scenario.steps.iter().position(|step| step.trigger == Trigger::At(REPAIR_TIME)).unwrap();
+    scenario.steps.truncate(first_repair);
+    Run::played(with_steps(&scenario, &[format!("at {REPAIR_TIME} mark repair")]), MAX_EVENTS).0
+}
+
+/// Adds random servers to a side until it has a majority of each configuration that may be in force.
+fn choose_majority(world: &World, chance: &mut Chance) -> Vec<ServerId> {
+    let configurations = known_configurations(world);
+    let mut others: Vec<ServerId> = world.ids().collect();
+    let mut side = Vec::new();
+
+    while !configurations.iter().all(|members| members.tally(&Rules::PAPER, |id| side.contains(&id)).agreed) {
+        side.push(others.remove(chance.below(others.len() as u64) as usize));
+    }
+    side
+}
+
+/// Returns the configuration of each server, and those to which it can fall back.
+fn known_configurations(world: &World) -> Vec<Membership> {
+    let mut configurations = vec![world.members_at_start().clone()];
+    for server in world.servers() {
+        configurations.extend(server.view().map(|view| view.members.clone()));
+        for entry in server.log().iter() {
+            if let Payload::Membership(members) = &entry.payload {
+                configurations.push(Membership::clone(members));
+            }
+        }
+    }
+    configurations.retain(|members| !members.voters.is_empty());
+    configurations
+}
+
+/// Returns the steps that repair one side, cut it off from the other servers, and wait for its election.
+fn repair_steps(world: &World, side: &[ServerId]) -> Vec<String> {
+    let mut steps = vec![format!("at {REPAIR_TIME} set load off"), "set loss 0%".into()];
+    steps.push(if side.len() == world.servers().len() { "heal".into() } else { format!("partition {}", names(side)) });
+
+    for id in side {
+        match world.server(*id).unwrap().condition() {
+            Condition::Down => steps.push(format!("restart {id}")),
+            Condition::Paused => steps.push(format!("resume {id}")),
+            Condition::Up => {}
+        }
+    }
+
+    steps.extend(world.ids().map(|id| format!("clock {id} x1")));
+    steps.push("after 4s mark repaired".into());
+    steps
+}
+
+fn play(run: &mut Run, steps: &[String]) {
+    run.rewrite(Arc::new(with_steps(run.scenario(), steps)));
+    assert!(run.finish(MAX_EVENTS, &mut Trace::silent()), "the run is too long");
+}
+
+fn with_steps(scenario: &Scenario, steps: &[String]) -> Scenario {
+    parse(&(format(scenario) + &steps.join("\n"))).unwrap().scenario
+}
+
+fn names(servers: &[ServerId]) -> String {
+    servers.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the first failed step of a run, with a link that replays it.
+fn failure(run: &Run) -> Option<String> {
+    let failure = run.failures().first()?;
+    Some(format!("seed {}: {failure:?}\n{}", run.scenario().seed, encode(run.scenario(), &View::default())))
+}
