@@ -27,6 +27,7 @@ mod liveness;
 mod load;
 mod locks;
 mod lost_disks;
+mod outputs;
 mod paxos;
 mod picture;
 mod properties;

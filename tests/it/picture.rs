@@ -1,7 +1,7 @@
 //! The picture of random moments: it is legible, it is true, and its messages move smoothly.
 
-mod runs;
-mod views;
+pub mod runs;
+pub mod views;
 mod reading;
 mod layout;
 mod messages;
