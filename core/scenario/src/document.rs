@@ -200,7 +200,11 @@ impl Document {
     /// Reads the text of a scenario for a check of its run. Unlike [`read`](crate::read()), it accepts labels, and
     /// leaves them out.
     pub fn read_ignoring_labels(text: &str) -> Result<Parsed, Vec<ParseError>> {
-        Document::read(text)?.labelled().map_or_else(|| crate::read(text), |(parsed, _)| Ok(parsed))
+        match Document::read(text)?.labelled() {
+            Some((parsed, _)) => Ok(parsed),
+            // The reader of plain scenarios reports the statements of a lesson or a level as mistakes.
+            None => crate::read(text),
+        }
     }
 
     /// Returns the repaired text that [`Document::parse`] accepts, with its comments.
@@ -220,12 +224,13 @@ impl Document {
 
     /// Returns its kind.
     pub fn kind(&self) -> DocumentKind {
-        match &self.first_run().extras {
-            Extras { level_name: Some(_), .. } => DocumentKind::Level,
-            Extras { shown_parts: None, buttons, options, .. } if buttons.is_empty() && options.is_empty() => {
-                DocumentKind::Scenario
-            }
-            _ => DocumentKind::Lesson,
+        let extras = &self.first_run().extras;
+        if extras.level_name.is_some() {
+            DocumentKind::Level
+        } else if extras.shown_parts.is_some() || !extras.buttons.is_empty() || !extras.options.is_empty() {
+            DocumentKind::Lesson
+        } else {
+            DocumentKind::Scenario
         }
     }
 
@@ -278,13 +283,14 @@ impl DocumentKind {
     /// Returns the kind of a text from the first words of its lines. The text may have mistakes.
     pub fn of(text: &str) -> DocumentKind {
         let first_words = || text.lines().filter_map(|line| line.split_whitespace().next());
-        let is_of_lesson =
-            |word| Statement::find(STATEMENTS, word).is_some_and(|row| row.parse.kinds == [DocumentKind::Lesson]);
-        // Without a stop, a line such as `show logs` is more likely a guess at an action.
-        let has_stop = || text.split_whitespace().any(|word| matches!(word, "stop" | "ask" | "note"));
         if first_words().any(|word| word == "level") {
-            DocumentKind::Level
-        } else if first_words().any(is_of_lesson) && has_stop() {
+            return DocumentKind::Level;
+        }
+
+        let mut extras = first_words().filter_map(|word| Statement::find(STATEMENTS, word));
+        let has_lesson_statement = extras.any(|row| row.parse.kinds == [DocumentKind::Lesson]);
+        // Without a stop, a line such as `show logs` is more likely a guess at an action.
+        if has_lesson_statement && text.split_whitespace().any(|word| matches!(word, "stop" | "ask" | "note")) {
             DocumentKind::Lesson
         } else {
             DocumentKind::Scenario

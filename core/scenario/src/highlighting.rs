@@ -1,4 +1,7 @@
 //! The classes of the words in a line, for editors that colour them. A line can be classified without the other lines.
+//!
+//! Unlike the parser, the highlighter accepts any line. It guesses the class of a word from the current statement and
+//! the word before it.
 
 mod class;
 
@@ -9,8 +12,8 @@ use super::document::parse::{after_only, first_word};
 use super::document::statements::{LOST_WRITE, STATEMENTS};
 use super::document::{PICTURE_MECHANISMS, PICTURE_PARTS};
 use super::keywords;
-use super::keywords::{COMPARISONS, FIELDS, KINDS, RESERVED, STATES};
-use super::lex::{Line, Roster, Word, link_ends};
+use super::keywords::{COMPARISONS, FIELDS, KINDS, RESERVED, RESULTS, STATES};
+use super::lex::{Line, Roster, Word, split_link, starts_with_digit};
 use super::parse::{ACTIONS, ParseAction, Statement, is_trigger, statements};
 use super::presets::Preset;
 use super::rule;
@@ -31,7 +34,7 @@ pub struct Token {
 pub(crate) const TEXTS: &[&str] = &["title", "about", "author"];
 
 /// The other words of the language: those that start no statement or condition, and name no value.
-pub(crate) const SMALL: &[&str] = &[
+pub(crate) const MINOR_WORDS: &[&str] = &[
     "to",
     "from",
     "by",
@@ -63,7 +66,7 @@ pub(crate) fn takes_text(statement: &str) -> bool {
     let action = Statement::find(ACTIONS, statement);
     TEXTS.contains(&statement)
         || Statement::find(STATEMENTS, statement).is_some_and(|row| row.takes == "TEXT")
-        || action.is_some_and(|row| matches!(row.parse, ParseAction::Text(..)))
+        || action.is_some_and(|row| matches!(row.parse, ParseAction::Text(..) | ParseAction::TextOrEmpty(..)))
 }
 
 /// Returns true if the statement selects messages. `#2` is then not a comment.
@@ -73,192 +76,192 @@ pub(crate) fn picks_messages(statement: &str) -> bool {
 
 /// Returns the words of a line in order. White space separates them.
 pub fn tokens(line: &str) -> Vec<Token> {
-    let nobody = Roster::default();
-    let mut reader = Highlighter { line: Line::new(line, 1, &nobody), text: line, head: "", last: "", all: Vec::new() };
+    let empty_roster = Roster::default();
+    let lexer = Line::new(line, 1, &empty_roster);
+    let mut highlighter = Highlighter { line: lexer, statement: "", previous: "", tokens: Vec::new() };
+
     // The sentence of a guide or an option follows a colon, which ends no word elsewhere.
-    let colon = line.find(':').filter(|_| matches!(first_word(&after_only(reader.line)), "guide" | "option"));
-    if let Some(colon) = colon {
-        reader.all = tokens(&line[..colon]);
-        reader.put(colon, colon + 1, Class::Sign);
-        reader.text_from(colon + 1);
-    } else {
-        while reader.next() {}
+    if let Some(colon) = line.find(':')
+        && matches!(first_word(&after_only(lexer)), "guide" | "option")
+    {
+        highlighter.tokens = tokens(&line[..colon]);
+        highlighter.take(colon..colon + 1, Class::Sign);
+        highlighter.take_rest(Class::Text);
     }
-    reader.all
+
+    while let Some(word) = highlighter.line.here() {
+        highlighter.take_next(word);
+    }
+    highlighter.tokens
 }
 
 struct Highlighter<'a> {
+    /// The line, at the end of the last token.
     line: Line<'a>,
-    text: &'a str,
-    /// The current statement.
-    head: &'a str,
-    /// The previous word.
-    last: &'a str,
-    all: Vec<Token>,
+    /// The word of the current statement. In `at 1s crash S1`, it changes from `at` to `crash`.
+    statement: &'a str,
+    /// The previous word, not counting brackets and quoted texts.
+    previous: &'a str,
+    tokens: Vec<Token>,
 }
 
 impl<'a> Highlighter<'a> {
-    fn next(&mut self) -> bool {
-        let Some(word) = self.line.here() else { return false };
-        let end = self.text.trim_end().len();
-        if word.text.starts_with('#') && !(picks_messages(self.head) && starts_as_number(&word.text[1..])) {
-            self.put(word.at, end, Class::Comment);
-            return false;
-        }
-        if self.head == "rule" && self.last == "=" {
-            self.expression();
-            return false;
-        }
-        if word.text.starts_with('"') {
+    /// Takes one or more tokens, starting at the next word.
+    fn take_next(&mut self, word: Word<'a>) {
+        let is_comment = word.text.starts_with('#') && !(picks_messages(self.statement) && is_number(word.text));
+        let brackets: &[char] = if self.statement == "ask" { &['(', ')', '{', '}'] } else { &['(', ')'] };
+
+        if is_comment {
+            self.take_rest(Class::Comment);
+        } else if self.statement == "rule" && self.previous == "=" {
+            self.take_expression();
+        } else if word.text.starts_with('"') {
             let inside = word.at + 1;
-            let close = self.text[inside..].find('"').map_or(end, |at| inside + at + 1);
-            self.put(word.at, close, Class::Text);
-            return self.go_on(close);
-        }
-        let signs: &[char] = if self.head == "ask" { &['(', ')', '{', '}'] } else { &['(', ')'] };
-        if word.text.starts_with(signs) {
-            self.put(word.at, word.at + 1, Class::Sign);
-            return self.go_on(word.at + 1);
-        }
-        // The answers to a question can have parentheses. Their conditions are in braces.
-        let close = word.text.find([')', '{', '}']).filter(|_| self.head == "ask").unwrap_or(word.text.len());
-        let word = Word { text: &word.text[..close], at: word.at };
-        let stop = word.at + close;
-        let class = self.class(word);
-        self.put(word.at, stop, class);
-        if class == Class::Statement {
-            self.head = word.text;
-            if takes_text(word.text) {
-                return self.text_from(stop);
+            match self.line.whole()[inside..].find('"') {
+                Some(length) => self.take(word.at..inside + length + 1, Class::Text),
+                None => self.take_rest(Class::Text),
             }
+        } else if word.text.starts_with(brackets) {
+            self.take(word.at..word.at + 1, Class::Sign);
+        } else {
+            self.take_word(word);
         }
-        // The reader's answer to `ask text "QUESTION"`.
-        if self.head == "ask" && self.last == "text" && word.text == "=" {
-            return self.text_from(stop);
-        }
-        self.last = word.text;
-        self.go_on(stop)
     }
 
-    /// The rest of the line, which is a text for people.
-    fn text_from(&mut self, at: usize) -> bool {
-        let end = self.text.trim_end().len();
-        let from = at + (self.text[at..].len() - self.text[at..].trim_start().len());
-        if from < end {
-            self.put(from, end, Class::Text);
+    /// Takes a word, and the text after it if it introduces one.
+    fn take_word(&mut self, mut word: Word<'a>) {
+        // The answers to a question can have parentheses. Their conditions are in braces.
+        if self.statement == "ask"
+            && let Some(bracket) = word.text.find([')', '{', '}'])
+        {
+            word.text = &word.text[..bracket];
         }
-        false
+
+        let class = self.class(word);
+        self.take(word.at..word.at + word.text.len(), class);
+        if class == Class::Statement {
+            self.statement = word.text;
+        }
+
+        let starts_text = class == Class::Statement && takes_text(word.text);
+        // `ask text "QUESTION" = ANSWER`
+        let starts_answer = self.statement == "ask" && self.previous == "text" && word.text == "=";
+        if starts_text || starts_answer {
+            self.take_rest(Class::Text);
+        }
+        self.previous = word.text;
     }
 
-    /// The expression of a rule, and the comment after it.
-    fn expression(&mut self) {
+    /// Takes the expression of a rule, and the comment after it.
+    fn take_expression(&mut self) {
         for (word, class) in rule::tokens(self.line) {
-            self.put(word.at, word.at + word.text.len(), class);
-            self.line = self.line.from(word.at + word.text.len());
+            self.take(word.at..word.at + word.text.len(), class);
         }
-        if let Some(comment) = self.line.here() {
-            self.put(comment.at, self.text.trim_end().len(), Class::Comment);
+        self.take_rest(Class::Comment);
+    }
+
+    /// Takes the rest of the line as one token, unless it is blank.
+    fn take_rest(&mut self, class: Class) {
+        if let Some(first) = self.line.here() {
+            self.take(first.at..self.line.whole().trim_end().len(), class);
         }
     }
 
-    fn put(&mut self, from: usize, to: usize, class: Class) {
-        self.all.push(Token { at: from..to, class });
-    }
-
-    fn go_on(&mut self, at: usize) -> bool {
-        self.line = self.line.from(at);
-        true
+    fn take(&mut self, at: core::ops::Range<usize>, class: Class) {
+        self.line = self.line.from(at.end);
+        self.tokens.push(Token { at, class });
     }
 
     fn class(&self, word: Word<'_>) -> Class {
         let text = word.text;
-        let starts_statement = self.all.is_empty() || matches!(self.head, "only" | "card" | "guide");
-        match text {
-            _ if starts_statement && statements().any(|(word, _)| word == text) => Class::Statement,
-            _ if self.all.is_empty() => Class::Value,
-            _ if self.head == "show"
-                && (PICTURE_PARTS.contains(&text) || PICTURE_MECHANISMS.iter().any(|(word, _)| *word == text)) =>
-            {
-                Class::Name
-            }
-            _ if self.head == "goal" && self.text[self.all[0].at.end..].trim_start().starts_with(LOST_WRITE) => {
-                Class::Word
-            }
-            "|" | "+" => Class::Sign,
-            _ if keywords::find(COMPARISONS, text).is_some() => Class::Sign,
+        let is_first = self.tokens.is_empty();
+        let may_start_statement = is_first || matches!(self.statement, "only" | "card" | "guide");
+
+        match self.statement {
+            _ if may_start_statement && statements().any(|(word, _)| word == text) => Class::Statement,
+            _ if is_first => Class::Value,
+            "show" if PICTURE_PARTS.contains(&text) => Class::Name,
+            "show" if PICTURE_MECHANISMS.iter().any(|(word, _)| *word == text) => Class::Name,
+            "goal" if self.is_lost_write_goal() => Class::Word,
+
+            _ if matches!(text, "|" | "+") || is_comparison(text) => Class::Sign,
             _ if self.is_action(word) => Class::Statement,
             _ if self.is_name(text) => Class::Name,
-            _ if is_ends(text) => Class::Server,
+            _ if is_node_or_link(text) => Class::Server,
             _ if is_number(text) => Class::Number,
-            _ if self.head == "clock" && text.strip_prefix('x').is_some_and(is_number) => Class::Number,
-            _ if self.expects_value() && !self.compares_word() => Class::Value,
-            _ if is_word(text) || self.last == "ask" && matches!(text, "order" | "text") => Class::Word,
-            _ if picks_messages(self.head) && keywords::find(KINDS, text).is_some() => Class::Word,
-            _ if self.is_choice(text) || self.head == "allow" => Class::Word,
+            "clock" if text.strip_prefix('x').is_some_and(is_number) => Class::Number,
+
+            // The value of a key may be spelt like a keyword.
+            _ if self.is_value_of_key() => Class::Value,
+            _ if is_keyword(text) || self.is_choice(text) => Class::Word,
+            _ if self.previous == "ask" && matches!(text, "order" | "text") => Class::Word,
+            _ if picks_messages(self.statement) && keywords::find(KINDS, text).is_some() => Class::Word,
+            "allow" => Class::Word,
             _ => Class::Value,
         }
     }
 
-    /// Returns true if the word is the action on the line of a trigger.
+    fn is_lost_write_goal(&self) -> bool {
+        let after_first_word = &self.line.whole()[self.tokens[0].at.end..];
+        after_first_word.trim_start().starts_with(LOST_WRITE)
+    }
+
+    /// Returns true if the word is the action on the line of a trigger, and not a key or a value of its condition.
     fn is_action(&self, word: Word<'_>) -> bool {
-        let after = self.line.from(word.at + word.text.len()).peek();
-        let is_key = after.is_some_and(|next| keywords::find(COMPARISONS, next.text).is_some());
-        is_trigger(self.head) && Statement::find(ACTIONS, word.text).is_some() && !self.expects_value() && !is_key
+        let next = self.line.from(word.at + word.text.len()).peek();
+        let is_compared = is_comparison(self.previous) || next.is_some_and(|next| is_comparison(next.text));
+        is_trigger(self.statement) && Statement::find(ACTIONS, word.text).is_some() && !is_compared
     }
 
-    /// Returns true if the next word is the value of a comparison.
-    fn expects_value(&self) -> bool {
-        keywords::find(COMPARISONS, self.last).is_some()
-    }
-
-    /// Returns true if a word of the language follows the `=` of this comparison.
-    fn compares_word(&self) -> bool {
-        let before = self.all.len().checked_sub(2).and_then(|place| self.all.get(place));
-        before.is_some_and(|token| token.class != Class::Value)
+    /// Returns true after `x =`, but not after `vote =`.
+    fn is_value_of_key(&self) -> bool {
+        let left_side = self.tokens.iter().nth_back(1);
+        is_comparison(self.previous) && left_side.is_none_or(|token| token.class == Class::Value)
     }
 
     fn is_name(&self, text: &str) -> bool {
-        match self.last {
+        match self.previous {
             "set" => Setting::find(text).is_some(),
             "rule" => rule::Rule::find(text).is_some(),
             "protocol" => super::Protocol::find(text).is_some(),
             "preset" => Preset::find(text).is_some(),
             // Any word can be the name of a site or a level.
-            "site" | "level" => self.head == self.last,
+            "site" | "level" => self.statement == self.previous,
             "bug" => crate::bugs::Bug::find(text).is_some(),
             "violated" | "violation" => SafetyProperty::find(text).is_some(),
             _ => false,
         }
     }
 
+    /// Returns true for a word that the setting before it accepts, such as `manual` after `network`.
     fn is_choice(&self, text: &str) -> bool {
-        Setting::find(self.last).is_some_and(|setting| setting.words.contains(&text))
+        Setting::find(self.previous).is_some_and(|setting| setting.words.contains(&text))
     }
 }
 
-fn starts_as_number(text: &str) -> bool {
-    text.starts_with(|c: char| c.is_ascii_digit())
+fn is_comparison(text: &str) -> bool {
+    keywords::find(COMPARISONS, text).is_some()
 }
 
 /// Returns true for a number, a term, a time, a size, a share, or a position in a log.
 fn is_number(text: &str) -> bool {
-    starts_as_number(text) || text.strip_prefix('#').is_some_and(starts_as_number)
+    starts_with_digit(text) || text.strip_prefix('#').is_some_and(starts_with_digit)
 }
 
 /// Returns true for a server, a client or a link: `S1`, `C2`, `S1->S2`, `leader-S3`.
-fn is_ends(text: &str) -> bool {
-    let is_one = |text: &str| named(text, 'S').is_some() || named(text, 'C').is_some();
-    let is_end = |text: &str| is_one(text) || matches!(text, "leader" | "follower");
-    is_one(text) || link_ends(text).is_some_and(|(from, to, _)| is_end(from) && is_end(to))
+fn is_node_or_link(text: &str) -> bool {
+    let is_node = |text: &str| named(text, 'S').is_some() || named(text, 'C').is_some();
+    let is_end = |text: &str| is_node(text) || matches!(text, "leader" | "follower");
+    is_node(text) || split_link(text).is_some_and(|link| is_end(link.from) && is_end(link.to))
 }
 
 /// Returns true for a word of a condition, and for a word between the parts of a statement.
-fn is_word(text: &str) -> bool {
+fn is_keyword(text: &str) -> bool {
     RESERVED.contains(&text)
-        || SMALL.contains(&text)
+        || MINOR_WORDS.contains(&text)
         || keywords::find(STATES, text).is_some()
         || keywords::find(FIELDS, text).is_some()
-        || matches!(text, "ok" | "failed" | "unknown" | "expired")
+        || RESULTS.contains(&text)
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! The words for values.
+//! The words for values. A row of a table has the value, its word, and its description.
 
 use super::message_kind::MessageKind;
 use super::predicate::{Compare, Field, State};
@@ -68,8 +68,15 @@ pub(crate) const COMPARISONS: &[(Compare, &str, &str)] = &[
 /// The words that follow a server in a predicate or join predicates. They cannot be keys.
 #[rustfmt::skip]
 pub(crate) const RESERVED: &[&str] = &[
-    "is", "follows", "term", "vote", "commit", "applied", "log", "last", "config", "and", "or", "not", "within",
+    "is", "follows", "term", "vote", "commit", "applied", "log", "last", "config",
+    "and", "or", "not", "within",
 ];
+
+/// The words that follow a server: the first line of [`RESERVED`].
+pub(crate) const AFTER_SERVER: &[&str] = RESERVED.split_at(9).0;
+
+/// The words after `C1 got` that are not values.
+pub(crate) const RESULTS: [&str; 4] = ["ok", "failed", "unknown", "expired"];
 
 /// Returns the value of a word.
 pub(crate) fn find<T: Copy>(table: &[(T, &str, &str)], word: &str) -> Option<T> {
@@ -78,7 +85,7 @@ pub(crate) fn find<T: Copy>(table: &[(T, &str, &str)], word: &str) -> Option<T> 
 
 /// Returns the word for a value.
 pub(crate) fn name<T: Copy + PartialEq>(table: &[(T, &'static str, &str)], value: T) -> &'static str {
-    table.iter().find(|(of, _, _)| *of == value).map(|(_, name, _)| *name).expect("the table has every value")
+    table.iter().find(|(known, _, _)| *known == value).map(|(_, name, _)| *name).expect("the table has every value")
 }
 
 pub(crate) fn names<'a, T>(table: &'a [(T, &'static str, &str)]) -> impl Iterator<Item = &'static str> + 'a {

@@ -71,18 +71,22 @@ impl MessageChoice {
         self.kind == Some(kind) && has_sender && has_receiver
     }
 
-    /// Parses the words after `point messages`.
+    /// Parses the words after `point messages`: `none`, `followed KIND [#N]` or `[first] [FATE] KIND`. The last two can
+    /// end in `[from S1 …] [to S2 …]`.
     pub(crate) fn parse(line: &mut Line<'_>) -> Result<MessageChoice> {
         if line.take_if("none") {
             return Ok(MessageChoice::default());
         }
+
         let is_followed = line.take_if("followed");
         let is_first = !is_followed && line.take_if("first");
-        let fate = FATES.iter().find(|(_, word)| !is_followed && line.take_if(word)).map(|(fate, _)| *fate);
+        let fate = if is_followed { None } else { take_fate(line) };
+
         let word = line.want("a kind of message such as \"point messages vote-reply to S1\", or \"none\"")?;
         let Some(kind) = keywords::find(KINDS, word.text) else {
             return Err(line.unknown(word, Problem::Unknown("kind of message"), keywords::names(KINDS)));
         };
+
         let followed = if is_followed { Some(line.take_nth()?.map_or(1, |(_, nth)| nth)) } else { None };
         let from = ends_after("from", line)?;
         let to = ends_after("to", line)?;
@@ -95,6 +99,7 @@ impl MessageChoice {
         let (text, to) = text.split_once(" to ").unwrap_or((text, ""));
         let (text, from) = text.split_once(" from ").unwrap_or((text, ""));
         let nth = text.split_once(" #").and_then(|(_, digits)| digits.parse().ok());
+
         Some(MessageChoice {
             kind: text.split(' ').find_map(|word| keywords::find(KINDS, word)),
             is_first: text.starts_with("first "),
@@ -106,17 +111,24 @@ impl MessageChoice {
     }
 }
 
+fn take_fate(line: &mut Line<'_>) -> Option<Fate> {
+    for (fate, word) in FATES {
+        if line.take_if(word) {
+            return Some(fate);
+        }
+    }
+    None
+}
+
 /// Parses a keyword with its servers and clients, if it is next.
 fn ends_after(keyword: &str, line: &mut Line<'_>) -> Result<Vec<End>> {
     let mut ends = Vec::new();
     if !line.take_if(keyword) {
         return Ok(ends);
     }
+
     while ends.is_empty() || line.peek().is_some_and(|word| word.text != "to") {
-        if let Some(word) = line.peek()
-            && let Some(client) = line.client_of(word, word.text)?
-        {
-            line.take();
+        if let Some(client) = line.take_client()? {
             ends.push(End::Client(client));
         } else {
             ends.push(End::Server(Who::Server(line.server()?)));
@@ -125,6 +137,7 @@ fn ends_after(keyword: &str, line: &mut Line<'_>) -> Result<Vec<End>> {
     Ok(ends)
 }
 
+/// Reads `S1` or `C1` without checking that the scenario has it.
 fn stored_end(word: &str) -> Option<End> {
     match named(word, 'S') {
         Some(number) => Some(End::Server(Who::Server(ServerId(number)))),
@@ -136,6 +149,7 @@ impl fmt::Display for MessageChoice {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("point messages")?;
         let Some(kind) = self.kind else { return f.write_str(" none") };
+
         if self.followed.is_some() {
             f.write_str(" followed")?;
         }
@@ -145,10 +159,12 @@ impl fmt::Display for MessageChoice {
         if let Some((_, word)) = FATES.iter().find(|(fate, _)| Some(*fate) == self.fate) {
             write!(f, " {word}")?;
         }
+
         write!(f, " {kind}")?;
         if let Some(nth @ 2..) = self.followed {
             write!(f, " #{nth}")?;
         }
+
         for (keyword, ends) in [(" from", &self.from), (" to", &self.to)] {
             if !ends.is_empty() {
                 f.write_str(keyword)?;

@@ -1,5 +1,14 @@
-//! The parser: from text to a scenario. It first reads the names of the servers and clients, then all lines in one
-//! pass.
+//! The parser: from text to a scenario. It first reads the names of the servers and clients (the *roster*), then all
+//! lines in one pass.
+//!
+//! ```text
+//! raft 1                the header: all lines above the first trigger
+//! servers 3
+//! at 20ms crash S1      a step: a trigger, with an optional action on its line
+//!   write x=1           more actions of that step
+//! ```
+//!
+//! The first word of a statement selects a row of `HEADER`, `TRIGGERS` or `ACTIONS`, which parses the rest.
 
 mod action;
 mod ask;
@@ -18,7 +27,7 @@ use super::ast::{Action, Predicate, Scenario, Step, Trigger};
 use super::characters::shown;
 use super::document::statements::STATEMENTS;
 use super::error::{ParseError, Problem};
-use super::lex::{CURSOR, Line, Result, Roster, Word};
+use super::lex::{Line, Result, Roster, Word};
 use super::message_choice::MessageChoice;
 use super::protocol::Protocol;
 use super::remark::ends_in_stop;
@@ -37,6 +46,7 @@ pub struct Parsed {
 /// The line numbers of the steps and actions.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lines {
+    /// For each step, the line of its trigger and the lines of its actions.
     steps: Vec<(u32, Vec<u32>)>,
 }
 
@@ -56,7 +66,9 @@ impl Lines {
     pub(crate) fn renumber(&mut self, number: impl Fn(u32) -> u32) {
         for (trigger, actions) in &mut self.steps {
             *trigger = number(*trigger);
-            actions.iter_mut().for_each(|line| *line = number(*line));
+            for line in actions {
+                *line = number(*line);
+            }
         }
     }
 
@@ -80,6 +92,10 @@ impl<P> Statement<P> {
     pub(crate) fn find<'t>(table: &'t [Statement<P>], word: &str) -> Option<&'t Statement<P>> {
         table.iter().find(|statement| statement.word == word)
     }
+
+    pub(crate) fn words(table: &[Statement<P>]) -> impl Iterator<Item = &'static str> {
+        table.iter().map(|statement| statement.word)
+    }
 }
 
 /// Returns the word and the description of each statement. An action comes before the line of the header with the same
@@ -87,8 +103,9 @@ impl<P> Statement<P> {
 pub(crate) fn statements() -> impl Iterator<Item = (&'static str, &'static str)> {
     let actions = ACTIONS.iter().map(|row| (row.word, row.does));
     let triggers = TRIGGERS.iter().map(|row| (row.word, row.does));
-    let further = STATEMENTS.iter().map(|row| (row.word, row.does));
-    actions.chain(triggers).chain(HEADER.iter().map(|row| (row.word, row.does))).chain(further)
+    let header = HEADER.iter().map(|row| (row.word, row.does));
+    let extras = STATEMENTS.iter().map(|row| (row.word, row.does));
+    actions.chain(triggers).chain(header).chain(extras)
 }
 
 pub(crate) use action::Parse as ParseAction;
@@ -154,30 +171,29 @@ pub fn mistakes(text: &str) -> Vec<ParseError> {
         Ok(opened) => opened,
         Err(mistake) => return Vec::from([mistake]),
     };
-    parse_lines(&lines(text, &names).collect::<Vec<_>>(), &names, &mut |_, _| None).err().unwrap_or_default()
+
+    let lines: Vec<_> = lines(text, &names).collect();
+    parse_lines(&lines, &names, &mut |_, _| None).err().unwrap_or_default()
 }
 
-/// A parser that sees each line first, with the index of the current step. `None` leaves the line to the scenario.
-type FurtherStatements<'a> = &'a mut dyn FnMut(Line<'_>, Option<usize>) -> Option<Result<()>>;
+/// The parser of a document's extra statements. It sees each line first, with the index of the current step, and
+/// returns `None` to leave the line to the scenario.
+type ExtrasParser<'a> = &'a mut dyn FnMut(Line<'_>, Option<usize>) -> Option<Result<()>>;
 
 /// Parses lines, and continues after a mistake as [`mistakes`] describes.
 pub(crate) fn parse_lines(
     lines: &[Line<'_>],
     names: &Roster,
-    further: FurtherStatements<'_>,
+    parse_extra: ExtrasParser<'_>,
 ) -> core::result::Result<Parsed, Vec<ParseError>> {
     let mut parser = Parser::new(names);
     let mut mistakes = Vec::new();
     for line in lines.iter().map(|line| line.with(names)) {
         let step = parser.parsed.scenario.steps.len().checked_sub(1);
-        let Err(mistake) = further(line, step).unwrap_or_else(|| parser.statement(line)) else { continue };
-        match mistake.problem {
-            // Either of the two times can be the wrong one.
-            Problem::Over(_) => parser.earliest = Time::ZERO,
-            _ => parser.pass_over(line),
-        }
-        // The line can contain a question.
-        parser.takes_reason = true;
+        let result = parse_extra(line, step).unwrap_or_else(|| parser.statement(line));
+        let Err(mistake) = result else { continue };
+        parser.recover(line, &mistake.problem);
+
         // A limit that is exceeded stays exceeded.
         let is_full = matches!(mistake.problem, Problem::TooMany(..));
         mistakes.push(mistake);
@@ -185,6 +201,7 @@ pub(crate) fn parse_lines(
             break;
         }
     }
+
     if mistakes.is_empty() { Ok(parser.parsed) } else { Err(mistakes) }
 }
 
@@ -193,6 +210,7 @@ fn text_and_roster(text: &str) -> Result<(&str, Roster)> {
     if text.len() > MAX_BYTES {
         return Err(at_start(Problem::TooBig));
     }
+
     let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
     check_characters(text)?;
     Ok((text, header::names(text)?))
@@ -202,9 +220,11 @@ fn text_and_roster(text: &str) -> Result<(&str, Roster)> {
 /// The columns of an error refer to this text.
 pub fn parse_condition(text: &str, scenario: &Scenario) -> core::result::Result<(Predicate, Option<Time>), ParseError> {
     check_characters(text)?;
+
     let Scenario { servers, learners, spares, sites, clients, .. } = scenario.clone();
     let newcomers = scenario.newcomers().into();
     let names = Roster { servers, learners, spares, newcomers, sites, clients, ..Roster::default() };
+
     let mut line = Line::new(text, 1, &names);
     let predicate = predicate::parse_watched(&mut line)?;
     let within = within(&mut line)?;
@@ -216,8 +236,8 @@ pub fn parse_condition(text: &str, scenario: &Scenario) -> core::result::Result<
 pub(crate) fn check_statement(line: Line<'_>, in_steps: bool) -> Result<()> {
     let mut parser = Parser::new(line.names);
     if in_steps {
-        parser.begin(Trigger::At(Time::ZERO), 1);
-        parser.takes_reason = true;
+        parser.begin_step(Trigger::At(Time::ZERO), 1);
+        parser.allows_because = true;
     }
     parser.statement(line)
 }
@@ -226,6 +246,7 @@ fn lines<'a>(text: &'a str, names: &'a Roster) -> impl Iterator<Item = Line<'a>>
     text.lines().zip(1..).map(|(text, number)| Line::new(text, number, names))
 }
 
+/// Returns an error at the start of the text.
 pub(crate) fn at_start(problem: Problem) -> ParseError {
     ParseError { line: 1, column: 1, found: String::new(), problem, nearest: None }
 }
@@ -239,14 +260,13 @@ fn within(line: &mut Line<'_>) -> Result<Option<Time>> {
     line.take_if("within").then(|| line.time(Time::ZERO)).transpose()
 }
 
-/// The state of the parser.
 pub(crate) struct Parser {
     parsed: Parsed,
     /// The statements that were given and may occur only once.
     given: Vec<&'static str>,
-    actions: usize,
-    /// True if the next line can have the reason for an answer.
-    takes_reason: bool,
+    action_count: usize,
+    /// True after `ask`.
+    allows_because: bool,
     /// The earliest possible time of the last step.
     earliest: Time,
 }
@@ -256,100 +276,95 @@ impl Parser {
         let Roster { servers, learners, spares, sites, clients, protocol, .. } = names.clone();
         let scenario = Scenario { protocol, servers, learners, spares, sites, clients, ..Scenario::default() };
         let parsed = Parsed { scenario, lines: Lines::default() };
-        Parser { parsed, given: Vec::new(), actions: 0, takes_reason: false, earliest: Time::ZERO }
+        Parser { parsed, given: Vec::new(), action_count: 0, allows_because: false, earliest: Time::ZERO }
     }
 
+    fn in_steps(&self) -> bool {
+        !self.parsed.scenario.steps.is_empty()
+    }
+
+    /// Parses a line. If it has two statements, the error says so.
     fn statement(&mut self, line: Line<'_>) -> Result<()> {
-        self.read_statement(line).map_err(|error| {
-            let in_steps = !self.parsed.scenario.steps.is_empty();
-            leftover::of_second_statement(&line, &error, in_steps).unwrap_or(error)
-        })
+        self.read_statement(line)
+            .map_err(|error| leftover::of_second_statement(&line, &error, self.in_steps()).unwrap_or(error))
     }
 
     fn read_statement(&mut self, mut line: Line<'_>) -> Result<()> {
         let Some(word) = line.take() else { return Ok(()) };
+
         if let Some(trigger) = Statement::find(TRIGGERS, word.text) {
-            let start = line;
-            let trigger = (trigger.parse)(&mut line)?;
-            return self.step(trigger, start, line);
-        }
-        if word.text == "point" && line.take_if("messages") {
-            return self.message_choice(word, line);
-        }
-        let header = Statement::find(HEADER, word.text);
-        let action = Statement::find(ACTIONS, word.text);
-        if self.parsed.scenario.steps.is_empty() {
-            match (header, action) {
-                (Some(statement), _) => {
-                    if self.given.contains(&statement.word) {
-                        return Err(line.error(word, Problem::Twice("the line")));
-                    }
-                    self.given.extend(header::ONCE.iter().find(|once| **once == statement.word));
-                    let known = self.parsed.scenario.settings.len();
-                    (statement.parse)(&mut self.parsed.scenario, &mut line)?;
-                    if self.parsed.scenario.protocol != Protocol::Raft
-                        && let Some(reason) = header::refused(&self.parsed.scenario, word.text, known)
-                    {
-                        return Err(line.error_from(word, Problem::OtherProtocol(reason)));
-                    }
-                }
-                (None, Some(_)) => return Err(line.error(word, Problem::BeforeSteps)),
-                (None, None) => {
-                    let words = HEADER.iter().map(|s| s.word).chain(TRIGGERS.iter().map(|s| s.word));
-                    let unknown = || line.unknown(word, Problem::Unknown("statement"), words);
-                    return Err(misplaced(&line, word, "statement", "at").unwrap_or_else(unknown));
-                }
-            }
-            return line.end();
-        }
-        match (action, header) {
-            (Some(statement), _) => self.action(statement, word, line),
-            (None, Some(_)) => {
-                // `start S1` alone means a server that is down.
-                let restarts = word.text == "start" && line.who().is_ok() && line.peek().is_none();
-                let nearest = restarts.then(|| String::from("restart"));
-                Err(ParseError { nearest, ..line.error(word, Problem::AfterHeader) })
-            }
-            (None, None) => {
-                let words = ACTIONS.iter().map(|s| s.word).chain(TRIGGERS.iter().map(|s| s.word));
-                Err(misplaced(&line, word, "action", "at")
-                    .unwrap_or_else(|| line.unknown(word, Problem::Unknown("action"), words)))
-            }
+            self.trigger_line(trigger, line)
+        } else if word.text == "point" && line.take_if("messages") {
+            self.message_choice(word, line)
+        } else if self.in_steps() {
+            self.action_line(word, line)
+        } else {
+            self.header_line(word, line)
         }
     }
 
-    /// Continues after a line with a mistake. A trigger starts a step even if it has a mistake, for the actions below
-    /// it.
-    fn pass_over(&mut self, mut line: Line<'_>) {
-        let begins = line.take().is_some_and(|word| is_trigger(word.text));
-        if begins && self.parsed.scenario.steps.is_empty() {
-            self.begin(Trigger::At(self.earliest), line.number);
+    fn header_line(&mut self, word: Word<'_>, mut line: Line<'_>) -> Result<()> {
+        let Some(statement) = Statement::find(HEADER, word.text) else {
+            if Statement::find(ACTIONS, word.text).is_some() {
+                return Err(line.error(word, Problem::BeforeSteps));
+            }
+            let words = Statement::words(HEADER).chain(Statement::words(TRIGGERS));
+            return Err(misplaced(&line, word, "statement", "at")
+                .unwrap_or_else(|| line.unknown(word, Problem::Unknown("statement"), words)));
+        };
+
+        if self.given.contains(&statement.word) {
+            return Err(line.error(word, Problem::Twice("the line")));
         }
+        if header::ONCE.contains(&statement.word) {
+            self.given.push(statement.word);
+        }
+
+        let scenario = &mut self.parsed.scenario;
+        let earlier_settings = scenario.settings.len();
+        (statement.parse)(scenario, &mut line)?;
+
+        if scenario.protocol != Protocol::Raft
+            && let Some(reason) = header::refused_by_paxos(scenario, word.text, earlier_settings)
+        {
+            return Err(line.error_from(word, Problem::OtherProtocol(reason)));
+        }
+        line.end()
     }
 
-    /// Parses the optional action after a trigger.
-    fn step(&mut self, trigger: Trigger, start: Line<'_>, mut line: Line<'_>) -> Result<()> {
+    fn action_line(&mut self, word: Word<'_>, mut line: Line<'_>) -> Result<()> {
+        if let Some(statement) = Statement::find(ACTIONS, word.text) {
+            return self.action(statement, word, line);
+        }
+
+        if Statement::find(HEADER, word.text).is_some() {
+            let means_restart = word.text == "start" && line.who().is_ok() && line.peek().is_none();
+            let nearest = means_restart.then(|| String::from("restart"));
+            return Err(ParseError { nearest, ..line.error(word, Problem::AfterHeader) });
+        }
+
+        let words = Statement::words(ACTIONS).chain(Statement::words(TRIGGERS));
+        Err(misplaced(&line, word, "action", "at")
+            .unwrap_or_else(|| line.unknown(word, Problem::Unknown("action"), words)))
+    }
+
+    /// Begins a step, and parses the optional action after its trigger.
+    fn trigger_line(&mut self, statement: &Statement<ParseTrigger>, mut line: Line<'_>) -> Result<()> {
+        let start = line;
+        let trigger = (statement.parse)(&mut line)?;
         if self.parsed.scenario.steps.len() == MAX_STEPS {
             return Err(start.error_here(Problem::TooMany("steps", MAX_STEPS)));
         }
-        self.earliest = match trigger {
-            Trigger::At(time) if time < self.earliest => {
-                return Err(start.error_here(Problem::Over(self.earliest)));
-            }
-            Trigger::At(time) => time,
-            Trigger::After(time) => self.earliest + time,
-            Trigger::When { .. } => self.earliest,
-        };
-        if self.earliest > MAX_TIME {
-            return Err(start.error_here(Problem::Times(Time::ZERO, MAX_TIME)));
-        }
-        // A condition can continue.
-        let (more, before_time): (&[&str], &str) = match trigger {
+        self.advance_earliest(&trigger).map_err(|problem| start.error_here(problem))?;
+
+        // After `when`, an unknown word may be meant to continue the condition, and a bare time to limit it.
+        let (continuations, time_keyword): (&[&str], &str) = match trigger {
             Trigger::When { within: None, .. } => (&["within", "and", "or"], "within"),
             Trigger::When { .. } => (&["and", "or"], "at"),
             _ => (&[], "at"),
         };
-        self.begin(trigger, line.number);
+        self.begin_step(trigger, line.number);
+
         let Some(word) = line.take() else { return Ok(()) };
         match Statement::find(ACTIONS, word.text) {
             Some(statement) => self.action(statement, word, line),
@@ -358,28 +373,56 @@ impl Parser {
                 Err(line.error(word, Problem::AfterHeader))
             }
             None => {
-                let words = ACTIONS.iter().map(|s| s.word).chain(more.iter().copied());
-                Err(misplaced(&line, word, "action", before_time)
+                let words = Statement::words(ACTIONS).chain(continuations.iter().copied());
+                Err(misplaced(&line, word, "action", time_keyword)
                     .unwrap_or_else(|| line.unknown(word, Problem::Unknown("action"), words)))
             }
         }
     }
 
-    fn begin(&mut self, trigger: Trigger, line: u32) {
-        self.takes_reason = false;
+    fn advance_earliest(&mut self, trigger: &Trigger) -> core::result::Result<(), Problem> {
+        self.earliest = match *trigger {
+            Trigger::At(time) if time < self.earliest => return Err(Problem::Over(self.earliest)),
+            Trigger::At(time) => time,
+            Trigger::After(time) => self.earliest + time,
+            Trigger::When { .. } => self.earliest,
+        };
+        if self.earliest > MAX_TIME { Err(Problem::Times(Time::ZERO, MAX_TIME)) } else { Ok(()) }
+    }
+
+    /// Keeps a mistake in a line from causing more in the lines below it.
+    fn recover(&mut self, line: Line<'_>, problem: &Problem) {
+        if matches!(problem, Problem::Over(_)) {
+            // Either of the two times can be the wrong one.
+            self.earliest = Time::ZERO;
+        } else if line.peek().is_some_and(|word| is_trigger(word.text)) && !self.in_steps() {
+            // The actions below a wrong trigger still need a step.
+            self.begin_step(Trigger::At(self.earliest), line.number);
+        }
+
+        // The line may contain a question.
+        self.allows_because = true;
+    }
+
+    fn begin_step(&mut self, trigger: Trigger, line: u32) {
+        self.allows_because = false;
         self.parsed.scenario.steps.push(Step { trigger, actions: Vec::new() });
         self.parsed.lines.steps.push((line, Vec::new()));
     }
 
     fn action(&mut self, statement: &Statement<action::Parse>, word: Word<'_>, mut line: Line<'_>) -> Result<()> {
-        let is_after_question = core::mem::replace(&mut self.takes_reason, word.text == "ask");
+        let is_after_question = core::mem::replace(&mut self.allows_because, word.text == "ask");
         if word.text == "because" && !is_after_question {
             return Err(line.error(word, Problem::Expected("\"ask\" on the line above")));
         }
+
         let start = line;
-        let with_duration = |error| leftover::of_duration(&start, word, &error).unwrap_or(error);
-        let actions = statement.parse.run(&mut line).map_err(with_duration)?;
-        line.end().map_err(|error| with_duration(repeated(statement, line, error)))?;
+        let explain_duration = |error| leftover::of_duration(&start, word, &error).unwrap_or(error);
+        let actions = statement.parse.run(&mut line).map_err(explain_duration)?;
+        if let Err(error) = line.end() {
+            return Err(explain_duration(leftover::of_second_server(statement, line, error)));
+        }
+
         for action in actions {
             let Scenario { protocol, bugs, .. } = &self.parsed.scenario;
             if let Some(reason) = protocol.refuses(&action, bugs) {
@@ -394,17 +437,19 @@ impl Parser {
         if !self.parsed.scenario.steps.last().is_some_and(|step| ends_in_stop(&step.actions)) {
             return Err(line.error(word, Problem::Expected("a \"stop\", \"note\" or \"ask\" above \"point messages\"")));
         }
-        self.takes_reason = false;
+
+        self.allows_because = false;
         let choice = MessageChoice::parse(&mut line)?;
         line.end()?;
         self.push(Action::point_messages(&choice), &line)
     }
 
     fn push(&mut self, action: Action, line: &Line<'_>) -> Result<()> {
-        if self.actions == MAX_ACTIONS {
+        if self.action_count == MAX_ACTIONS {
             return Err(line.error_here(Problem::TooMany("actions", MAX_ACTIONS)));
         }
-        self.actions += 1;
+
+        self.action_count += 1;
         let step = self.parsed.scenario.steps.last_mut().expect("actions come after a trigger");
         step.actions.push(action);
         let (_, lines) = self.parsed.lines.steps.last_mut().expect("every step has its lines");
@@ -413,13 +458,14 @@ impl Parser {
     }
 }
 
-/// Returns the error for a word that is right in another statement, with the word that is missing before it.
-fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, before_time: &str) -> Option<ParseError> {
+/// Returns the error for a word that is right in another statement, with the word that is missing before it: `set
+/// latency` for `latency`. `what` is the kind of word that was expected, and a bare time gets `time_keyword`.
+fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, time_keyword: &str) -> Option<ParseError> {
     let next = line.peek().map_or("", |next| next.text);
     let nearest = match word.text {
         "and" => return Some(line.error(word, Problem::Superfluous("and"))),
         "then" => return Some(line.error(word, Problem::Superfluous("then"))),
-        text if text.parse::<u64>().is_err() && parse_time(text).is_some() => format!("{before_time} {text}"),
+        text if parse_time(text).is_some() => format!("{time_keyword} {text}"),
         text @ ("safe" | "votes" | "linearizable" | "joint" | "quiet" | "violated" | "no" | "one") => {
             format!("expect {text}")
         }
@@ -433,20 +479,7 @@ fn misplaced(line: &Line<'_>, word: Word<'_>, what: &'static str, before_time: &
     Some(ParseError { nearest: Some(nearest), ..line.error(word, Problem::Unknown(what)) })
 }
 
-/// Returns the error after an action for one server. If another server follows, the error says how to write it.
-fn repeated(statement: &Statement<action::Parse>, mut line: Line<'_>, error: ParseError) -> ParseError {
-    let takes_one =
-        matches!(statement.parse, action::Parse::Who(_) | action::Parse::Each(_) | action::Parse::EachOrClient(..));
-    // The completion asks for the words that are possible at the cursor: none.
-    let is_word = line.peek().is_some_and(|word| word.text != CURSOR);
-    if takes_one && is_word && line.who().is_ok() {
-        let problem = Problem::NextLine([statement.word, &error.found].join(" "));
-        return ParseError { problem, ..error };
-    }
-    error
-}
-
-/// Returns an error for a word that is not a whole token.
-fn found(text: &str, error: ParseError) -> ParseError {
+/// Returns the same error, but quoting `text` instead of the word at its position.
+fn with_found(text: &str, error: ParseError) -> ParseError {
     ParseError { found: shown(text), ..error }
 }

@@ -1,5 +1,11 @@
 //! The canonical text of a document. Each run is formatted alone. Lines that runs have in common are then written
 //! once, and the others get an `only`.
+//!
+//! ```text
+//! run 1              run 2          document
+//! servers 3          servers 3      servers 3
+//! bug double-vote                   only 1 bug double-vote
+//! ```
 
 use alloc::format;
 use alloc::string::String;
@@ -13,6 +19,7 @@ use crate::{Action, format_action, sites};
 /// A line with the runs that have it. A trigger has the lines of its step below it.
 struct SharedLine {
     text: String,
+    /// The numbers of the runs, from 1.
     runs: Vec<usize>,
     below: Vec<SharedLine>,
 }
@@ -23,26 +30,44 @@ pub(super) fn format(runs: &[DocumentRun]) -> String {
 
 /// Returns the text of the runs before the first detour, or of those of one detour.
 fn section(runs: &[DocumentRun]) -> String {
-    let (mut head, mut steps) = (Vec::new(), Vec::new());
-    for (run, number) in runs.iter().zip(1..) {
-        let line = |text: String| SharedLine { text, runs: Vec::from([number]), below: Vec::new() };
-        merge(&mut head, header_lines(run).into_iter().map(line).collect());
-        let own = run.scenario.steps.iter().enumerate().map(|(index, step)| SharedLine {
-            below: step_lines(run, index).into_iter().map(line).collect(),
-            ..line(trigger(&step.trigger))
-        });
-        merge(&mut steps, own.collect());
-    }
-    let mut out = runs[0].extras.detour.as_ref().map_or("raft 1\n".into(), |name| format!("detour {}\n", name.value));
-    for line in head.iter().chain(&steps) {
-        out += &line.written(runs.len());
+    let mut out = match &runs[0].extras.detour {
+        Some(name) => format!("detour {}\n", name.value),
+        None => "raft 1\n".into(),
+    };
+
+    for line in &shared_lines(runs) {
+        out += &line.with_only(runs.len());
         match &line.below[..] {
+            // A single action goes on the line of its trigger, unless it needs its own `only`.
             [action] if action.runs == line.runs && !action.is_extra() => out.extend([" ", &action.text]),
-            below => below.iter().for_each(|action| out.extend(["\n  ", &action.written(line.runs.len())])),
+            actions => {
+                for action in actions {
+                    out.extend(["\n  ", &action.with_only(line.runs.len())]);
+                }
+            }
         }
         out.push('\n');
     }
     out
+}
+
+/// Returns the merged headers of these runs, followed by their merged steps.
+fn shared_lines(runs: &[DocumentRun]) -> Vec<SharedLine> {
+    let mut headers = Vec::new();
+    let mut steps = Vec::new();
+    for (run, number) in runs.iter().zip(1..) {
+        let own_line = |text: String| SharedLine { text, runs: Vec::from([number]), below: Vec::new() };
+        merge(&mut headers, header_lines(run).into_iter().map(own_line).collect());
+
+        let own_steps = run.scenario.steps.iter().enumerate().map(|(index, step)| SharedLine {
+            below: step_lines(run, index).into_iter().map(own_line).collect(),
+            ..own_line(trigger(&step.trigger))
+        });
+        merge(&mut steps, own_steps.collect());
+    }
+
+    headers.append(&mut steps);
+    headers
 }
 
 fn header_lines(run: &DocumentRun) -> Vec<String> {
@@ -68,14 +93,19 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
         won,
         teaches,
     } = &run.extras;
+
     let mut of_scenario = String::new();
     header(&run.scenario, &mut of_scenario);
     let mut lines: Vec<String> = level_name.iter().map(|name| format!("level {}", name.value)).collect();
     lines.extend(of_scenario.lines().map(String::from));
     lines.extend(labels.lines());
+
+    // The statements of a lesson.
     lines.extend(shown_parts.iter().map(|parts| [&["show"], &parts[..]].concat().join(" ")));
     lines.extend(price.iter().map(|sentence| format!("price {}", sentence.value)));
     lines.extend(control.iter().map(|_| String::from("control")));
+
+    // The statements of a level.
     lines.extend(broken_rule.iter().map(|sentence| format!("broken {}", sentence.value)));
     for OnLine { value: (client, operation), .. } in cards {
         let request = Action::Request { operation: operation.clone(), to: None, by: Some(*client) };
@@ -97,6 +127,7 @@ fn header_lines(run: &DocumentRun) -> Vec<String> {
 fn step_lines(run: &DocumentRun, step: usize) -> Vec<String> {
     let mut lines = sites::actions(&run.scenario.steps[step].actions, &run.scenario.sites);
     lines.extend(run.extras.labels.pointers.get(&run.scenario, step).map(|pointer| format!("{pointer}")));
+
     for button in run.extras.buttons.iter().map(|button| &button.value).filter(|button| button.step == step) {
         lines.push(format!("{} {}", if button.is_switch { "switch" } else { "press" }, button.words));
     }
@@ -106,7 +137,8 @@ fn step_lines(run: &DocumentRun, step: usize) -> Vec<String> {
     lines
 }
 
-/// Adds the lines of one more run. Each run keeps the order of its lines.
+/// Adds the lines of one more run. Each joins the next equal line of the earlier runs, so every run keeps its order.
+/// Between two such matches, the lines of the earlier runs come first.
 fn merge(shared: &mut Vec<SharedLine>, own: Vec<SharedLine>) {
     let mut earlier = core::mem::take(shared).into_iter();
     let mut unmatched = Vec::new();
@@ -117,23 +149,31 @@ fn merge(shared: &mut Vec<SharedLine>, own: Vec<SharedLine>) {
             unmatched.push(line);
             continue;
         };
+
         shared.extend(earlier.by_ref().take(skipped));
         shared.append(&mut unmatched);
+
         let mut same = earlier.next().expect("it was found above");
         same.runs.extend(line.runs);
         merge(&mut same.below, line.below);
         shared.push(same);
     }
+
     shared.extend(earlier.chain(unmatched));
 }
 
 impl SharedLine {
     /// Returns its text, after `only` if it is in fewer runs than the step or the document around it.
-    fn written(&self, runs_around: usize) -> String {
+    fn with_only(&self, runs_around: usize) -> String {
         if self.runs.len() == runs_around {
             return self.text.clone();
         }
-        self.runs.iter().fold(String::from("only "), |text, run| format!("{text}{run} ")) + &self.text
+
+        let mut prefix = String::from("only ");
+        for run in &self.runs {
+            prefix += &format!("{run} ");
+        }
+        prefix + &self.text
     }
 
     /// Returns true for a statement that is no action, and so cannot stand on the line of a trigger.

@@ -1,16 +1,21 @@
 //! The parser of a document. It selects the lines of each run, and gives them to the parser of scenarios together with
 //! the table of further statements.
+//!
+//! Only a lesson has several runs. Its text has *sections*: the main one, and one from each `detour` line on. A section
+//! has one run, and one more for each `switch`. Each line belongs to all runs of its section, unless it starts with
+//! `only` and their numbers.
 
 use alloc::string::String;
 use alloc::vec::Vec;
 
 use raft_core::compact;
 
-use super::{DocumentKind, DocumentRun, Extras, OnLine, PICTURE_PARTS, statements, used_names};
+use super::statements::{self, ParseExtra};
+use super::{DocumentKind, DocumentRun, Extras, OnLine, PICTURE_PARTS, used_names};
 use crate::lex::{Line, Result, Roster};
-use crate::parse::{self, at_start, is_trigger};
+use crate::parse::{self, Statement, at_start, is_trigger};
 use crate::pointer::caption_of;
-use crate::{Action, MAX_BYTES, MAX_MISTAKES, ParseError, Parsed, Problem, spelling};
+use crate::{Action, MAX_BYTES, MAX_MISTAKES, ParseError, Parsed, Problem, Scenario, spelling};
 
 /// The maximum number of runs of a lesson.
 const MAX_RUNS: usize = 9;
@@ -19,24 +24,37 @@ const MAX_RUNS: usize = 9;
 const MAX_DETOURS: usize = 4;
 const MAX_RUNS_OF_A_DETOUR: usize = 4;
 
+type OrMistakes<T> = core::result::Result<T, Vec<ParseError>>;
+
 /// Parses the runs of a text. `number` turns the number of a line into the one that the user knows.
-pub(crate) fn runs(text: &str, number: &dyn Fn(u32) -> u32) -> core::result::Result<Vec<DocumentRun>, Vec<ParseError>> {
+pub(crate) fn runs(text: &str, number: &dyn Fn(u32) -> u32) -> OrMistakes<Vec<DocumentRun>> {
     if text.len() > MAX_BYTES {
         return Err(Vec::from([at_start(Problem::TooBig)]));
     }
+
     let text = text.strip_prefix('\u{FEFF}').unwrap_or(text);
     let kind = DocumentKind::of(text);
-    let nobody = Roster::default();
-    let lines: Vec<Line<'_>> = text.lines().zip(1..).map(|(text, at)| Line::new(text, number(at), &nobody)).collect();
+    let empty_roster = Roster::default();
+    let lines: Vec<Line<'_>> =
+        text.lines().zip(1..).map(|(text, at)| Line::new(text, number(at), &empty_roster)).collect();
     lines.iter().try_for_each(|line| check_characters(*line)).map_err(|mistake| [mistake])?;
-    let is_detour = |line: &Line<'_>| kind == DocumentKind::Lesson && first_word(&after_only(*line)) == "detour";
-    let (main, detours) = lines.split_at(lines.iter().position(is_detour).unwrap_or(lines.len()));
+
+    let first_detour = if kind == DocumentKind::Lesson { lines.iter().position(is_detour) } else { None };
+    let (main, detours) = lines.split_at(first_detour.unwrap_or(lines.len()));
+
     let mut runs = section(main, kind, MAX_RUNS)?;
-    if let Some(price) = main.iter().map(|line| after_only(*line)).find(|line| first_word(line) == "price") {
+    if let Some(price) = statements_named("price", main).first() {
         return Err(Vec::from([price.error_here(Problem::Expected("the line \"detour NAME\" above a price"))]));
     }
+
     let opening = main.iter().copied().find(|line| first_word(line) == "raft");
-    for (detour, count) in detours.chunk_by(|_, next| !is_detour(next)).zip(1..) {
+    add_detours(&mut runs, opening, detours)?;
+    Ok(runs)
+}
+
+/// Parses the lines from the first `detour` on. Each detour borrows `opening`, the main section's line `raft 1`.
+fn add_detours(runs: &mut Vec<DocumentRun>, opening: Option<Line<'_>>, lines: &[Line<'_>]) -> OrMistakes<()> {
+    for (detour, count) in lines.chunk_by(|_, next| !is_detour(next)).zip(1..) {
         let mistake = |problem| Err(Vec::from([detour[0].error_here(problem)]));
         if count > MAX_DETOURS {
             return mistake(Problem::TooMany("detours", MAX_DETOURS));
@@ -44,50 +62,59 @@ pub(crate) fn runs(text: &str, number: &dyn Fn(u32) -> u32) -> core::result::Res
         if first_word(&detour[0]) == "only" {
             return mistake(Problem::Expected("\"detour\" at the start of its line"));
         }
-        let own: Vec<Line<'_>> = opening.iter().chain(detour).copied().collect();
-        let own = section(&own, kind, MAX_RUNS_OF_A_DETOUR)?;
-        if runs.iter().any(|run| run.extras.detour == own[0].extras.detour) {
+
+        let detour_lines: Vec<Line<'_>> = opening.iter().chain(detour).copied().collect();
+        let detour_runs = section(&detour_lines, DocumentKind::Lesson, MAX_RUNS_OF_A_DETOUR)?;
+
+        let name = &detour_runs[0].extras.detour;
+        if runs.iter().any(|run| run.extras.detour == *name) {
             return mistake(Problem::Twice("the line"));
         }
-        runs.extend(own);
+        runs.extend(detour_runs);
     }
-    Ok(runs)
+    Ok(())
 }
 
-/// Parses the lines before the first detour, or those of one detour.
-fn section(
-    lines: &[Line<'_>],
-    kind: DocumentKind,
-    max_runs: usize,
-) -> core::result::Result<Vec<DocumentRun>, Vec<ParseError>> {
-    let is_switch = |line: &Line<'_>| kind == DocumentKind::Lesson && first_word(line) == "switch";
-    let switches: Vec<Line<'_>> = lines.iter().map(|line| after_only(*line)).filter(is_switch).collect();
-    if let Some(line) = switches.get(max_runs - 1) {
-        return Err(Vec::from([line.error_here(Problem::TooMany("runs", max_runs))]));
+fn is_detour(line: &Line<'_>) -> bool {
+    first_word(&after_only(*line)) == "detour"
+}
+
+/// Returns the lines with this statement, each after its `only`.
+fn statements_named<'a>(word: &str, lines: &[Line<'a>]) -> Vec<Line<'a>> {
+    lines.iter().copied().map(after_only).filter(|line| first_word(line) == word).collect()
+}
+
+/// Parses each run of a section.
+fn section(lines: &[Line<'_>], kind: DocumentKind, max_runs: usize) -> OrMistakes<Vec<DocumentRun>> {
+    let is_lesson = kind == DocumentKind::Lesson;
+    let switches = if is_lesson { statements_named("switch", lines) } else { Vec::new() };
+    if let Some(surplus) = switches.get(max_runs - 1) {
+        return Err(Vec::from([surplus.error_here(Problem::TooMany("runs", max_runs))]));
     }
-    let count = switches.len() + 1;
-    let (mut runs, mut mistakes) = (Vec::new(), Vec::new());
-    for run in 1..=count {
-        let parsed = match kind {
-            DocumentKind::Lesson => parse_run(&lines_of_run(lines, run, count, &mut mistakes), kind),
-            _ => parse_run(lines, kind),
-        };
-        match parsed {
+
+    let run_count = switches.len() + 1;
+    let mut runs = Vec::new();
+    let mut mistakes = Vec::new();
+    for number in 1..=run_count {
+        let own_lines = if is_lesson { &lines_of_run(lines, number, run_count, &mut mistakes) } else { lines };
+        match parse_run(own_lines, kind) {
             Ok(run) => runs.push(run),
             Err(more) => mistakes.extend(more),
         }
     }
-    if mistakes.is_empty() {
-        if kind == DocumentKind::Lesson {
-            finish_lesson(&mut runs, &switches).map_err(|mistake| [mistake])?;
-        }
-        return Ok(runs);
+
+    if !mistakes.is_empty() {
+        // A line that several runs share has its mistake in each of them.
+        compact::sort_by_key(&mut mistakes, |mistake| mistake.line);
+        mistakes.dedup_by_key(|mistake| mistake.line);
+        mistakes.truncate(MAX_MISTAKES);
+        return Err(mistakes);
     }
-    // A line that several runs share has its mistake in each of them.
-    compact::sort_by_key(&mut mistakes, |mistake| mistake.line);
-    mistakes.dedup_by_key(|mistake| mistake.line);
-    mistakes.truncate(MAX_MISTAKES);
-    Err(mistakes)
+
+    if is_lesson {
+        finish_lesson(&mut runs, &switches).map_err(|mistake| [mistake])?;
+    }
+    Ok(runs)
 }
 
 /// Checks one line alone, for a document of any kind.
@@ -122,15 +149,18 @@ fn check_characters(line: Line<'_>) -> Result<()> {
 }
 
 /// Takes `only 1 2` if it is next, and returns these runs.
-fn take_only(line: &mut Line<'_>, count: usize) -> Result<Option<Vec<usize>>> {
+fn take_only(line: &mut Line<'_>, run_count: usize) -> Result<Option<Vec<usize>>> {
     if !line.take_if("only") {
         return Ok(None);
     }
+
     let mut runs = Vec::new();
     while let Some(word) = line.take_number() {
-        let run = line.number_of(word, word.text, "the number of a run (each \"switch\" adds one)", 1, count as u64)?;
+        let run =
+            line.number_of(word, word.text, "the number of a run (each \"switch\" adds one)", 1, run_count as u64)?;
         runs.push(run as usize);
     }
+
     if runs.is_empty() || line.here().is_none() {
         return Err(line.error_here(Problem::Expected("a run with a statement such as \"only 1 bug double-vote\"")));
     }
@@ -138,13 +168,20 @@ fn take_only(line: &mut Line<'_>, count: usize) -> Result<Option<Vec<usize>>> {
 }
 
 /// Returns the lines of a run, each after its `only`. The `only` of a trigger applies to the whole step.
-fn lines_of_run<'a>(lines: &[Line<'a>], run: usize, count: usize, mistakes: &mut Vec<ParseError>) -> Vec<Line<'a>> {
+fn lines_of_run<'a>(lines: &[Line<'a>], run: usize, run_count: usize, mistakes: &mut Vec<ParseError>) -> Vec<Line<'a>> {
     let mut own = Vec::new();
     let mut has_step = true;
     for mut line in lines.iter().copied() {
         let starts_step = is_trigger(first_word(&after_only(line)));
-        let only = take_only(&mut line, count).map_err(|mistake| mistakes.push(mistake));
-        let has_line = only.is_ok_and(|only| only.is_none_or(|runs| runs.contains(&run)));
+        let has_line = match take_only(&mut line, run_count) {
+            Ok(None) => true,
+            Ok(Some(runs)) => runs.contains(&run),
+            Err(mistake) => {
+                mistakes.push(mistake);
+                false
+            }
+        };
+
         if starts_step {
             has_step = has_line;
         }
@@ -155,57 +192,72 @@ fn lines_of_run<'a>(lines: &[Line<'a>], run: usize, count: usize, mistakes: &mut
     own
 }
 
-fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> core::result::Result<DocumentRun, Vec<ParseError>> {
-    let is_own = |line: &Line<'_>| statements::find(*line).is_some_and(|(row, _)| row.parse.kinds.contains(&kind));
+fn parse_run(lines: &[Line<'_>], kind: DocumentKind) -> OrMistakes<DocumentRun> {
+    let is_extra = |line: &Line<'_>| statements::find(*line).is_some_and(|(row, _)| row.parse.kinds.contains(&kind));
     // The further statements can stand anywhere, even above `raft 1`.
-    let opening = lines.iter().position(|line| line.peek().is_some() && !is_own(line)).unwrap_or(0);
+    let opening = lines.iter().position(|line| line.peek().is_some() && !is_extra(line)).unwrap_or(0);
     let names = parse::names_of(&lines[opening..]).map_err(|mistake| [mistake])?;
+
     let mut extras = Extras::default();
     let parsed = parse::parse_lines(lines, &names, &mut |line, step| {
         let (row, mut rest) = statements::find(line)?;
-        if row.parse.kinds.contains(&kind) {
-            return Some((row.parse.read)(&mut extras, &mut rest, step).and_then(|()| rest.end()));
+        if !row.parse.kinds.contains(&kind) {
+            return Some(Err(line.error_here(wrong_kind(row)?)));
         }
-        let problem = match row.parse.kinds {
-            [DocumentKind::Level] => Problem::Expected("the line \"level NAME\" above a statement of a level"),
-            _ if row.word == "point" => {
-                Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
-            }
-            [DocumentKind::Scenario] => Problem::Expected(
-                "no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level",
-            ),
-            _ => return None,
-        };
-        Some(Err(line.error_here(problem)))
+        Some((row.parse.read)(&mut extras, &mut rest, step).and_then(|()| rest.end()))
     });
+
     match parsed {
         Ok(Parsed { scenario, lines }) => {
-            for OnLine { line, value: (step, pointer) } in core::mem::take(&mut extras.points) {
-                if caption_of(&scenario.steps[step]).is_none() {
-                    let problem = Problem::Expected(statements::STOP_ABOVE_POINT);
-                    return Err(Vec::from([ParseError { line, found: "point".into(), ..at_start(problem) }]));
-                }
-                extras.labels.pointers.set(&scenario, step, Some(pointer));
-            }
+            attach_pointers(&mut extras, &scenario)?;
             Ok(DocumentRun { scenario, lines, extras })
         }
         Err(mistakes) => {
-            let explain = |mistake: ParseError| {
-                let line = lines.iter().find(|line| line.number == mistake.line);
-                let used_name = line.and_then(|line| used_names::correction(*line, &names, &extras.labels));
-                used_name.unwrap_or_else(|| with_suggestion(mistake, kind))
-            };
-            Err(mistakes.into_iter().map(explain).collect())
+            Err(mistakes.into_iter().map(|mistake| explain(mistake, lines, &names, &extras, kind)).collect())
         }
     }
 }
 
-/// Compares an unknown word with the further statements, too.
-fn with_suggestion(mistake: ParseError, kind: DocumentKind) -> ParseError {
+/// Returns the problem with a statement of another kind of document. `None` leaves a statement of a lesson to the
+/// parser of scenarios, which reports it as unknown.
+fn wrong_kind(row: &Statement<ParseExtra>) -> Option<Problem> {
+    Some(match row.parse.kinds {
+        [DocumentKind::Level] => Problem::Expected("the line \"level NAME\" above a statement of a level"),
+        _ if row.word == "point" => {
+            Problem::Expected("no \"point\" other than \"point messages\" in a lesson or a level")
+        }
+        [DocumentKind::Scenario] => Problem::Expected(
+            "no \"drawn\", \"starts-at-stop\", \"ends-at-stop\", \"name\" or \"first-index\" in a lesson or a level",
+        ),
+        _ => return None,
+    })
+}
+
+/// Moves the `point` lines into the labels, now that the stops are known.
+fn attach_pointers(extras: &mut Extras, scenario: &Scenario) -> OrMistakes<()> {
+    for OnLine { line, value: (step, pointer) } in core::mem::take(&mut extras.points) {
+        if caption_of(&scenario.steps[step]).is_none() {
+            let problem = Problem::Expected(statements::STOP_ABOVE_POINT);
+            return Err(Vec::from([ParseError { line, found: "point".into(), ..at_start(problem) }]));
+        }
+        extras.labels.pointers.set(scenario, step, Some(pointer));
+    }
+    Ok(())
+}
+
+/// Improves a mistake with what the parser of scenarios does not know: the `name` lines and the further statements.
+fn explain(mistake: ParseError, lines: &[Line<'_>], names: &Roster, extras: &Extras, kind: DocumentKind) -> ParseError {
+    if let Some(line) = lines.iter().find(|line| line.number == mistake.line)
+        && let Some(correction) = used_names::correction(*line, names, &extras.labels)
+    {
+        return correction;
+    }
+
     if !matches!(mistake.problem, Problem::Unknown("statement" | "action")) {
         return mistake;
     }
     match spelling::nearest(&mistake.found, statements::words(kind)).map(String::from) {
+        // The statement exists, but it must start its line.
         Some(word) if word == mistake.found => {
             ParseError { problem: Problem::NextLine(word), nearest: None, ..mistake }
         }
@@ -220,6 +272,7 @@ fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> 
         return Err(at_start(Problem::Expected("a \"stop\" of the lesson")));
     }
     check_switches(runs, switches)?;
+
     // A needless `only 1` makes a lesson, too, and leaves no other trace.
     if runs[0].extras == Extras::default() {
         runs[0].extras.shown_parts = Some(PICTURE_PARTS.into());
@@ -229,11 +282,13 @@ fn finish_lesson(runs: &mut [DocumentRun], switches: &[Line<'_>]) -> Result<()> 
 
 /// Checks that each `switch` ends a run of its own, which is not the last one.
 fn check_switches(runs: &[DocumentRun], switches: &[Line<'_>]) -> Result<()> {
-    let mut ended = Vec::from([runs.len() - 1]);
+    let mut ended = Vec::new();
     for switch in switches {
-        let has_it = |run: &usize| runs[*run].extras.buttons.iter().any(|button| button.line == switch.number);
-        match (0..runs.len()).filter(has_it).collect::<Vec<_>>()[..] {
-            [run] if !ended.contains(&run) => ended.push(run),
+        let has_switch = |run: &usize| runs[*run].extras.buttons.iter().any(|button| button.line == switch.number);
+        let owners: Vec<usize> = (0..runs.len()).filter(has_switch).collect();
+
+        match owners[..] {
+            [run] if run != runs.len() - 1 && !ended.contains(&run) => ended.push(run),
             _ => {
                 let what = "a step of the one run that this button ends (start its step with \"only\" and this run)";
                 return Err(switch.error_here(Problem::Expected(what)));

@@ -3,8 +3,8 @@
 //!
 //! A new statement needs a row here, a field of `Extras`, a line in `format.rs`, and a generator in
 //! `tests/it/documents.rs`. `Action` and `Settings` are released and cannot grow, so a new action or setting is a
-//! statement too. It also needs a new engine function for its value, which the callers of `Document::plain` must pass
-//! on.
+//! statement too. The engine runs only a `Scenario`, so such a value also needs a way to the engine. `Labels` is the
+//! example: `DocumentRun::labelled` carries it beside the scenario.
 
 use alloc::string::String;
 
@@ -39,10 +39,13 @@ const fn of_level(read: Read) -> ParseExtra {
     ParseExtra { kinds: &[DocumentKind::Level], read }
 }
 
+/// The maximum length of the name of a level or a detour.
+const MAX_LINK_NAME: usize = 40;
+
 /// The goal that only a level has.
 pub(crate) const LOST_WRITE: &str = "a saved write is lost";
 
-/// The place that a `point` line needs.
+/// The expected context of a `point` line, for errors.
 pub(super) const STOP_ABOVE_POINT: &str = "a step with a \"stop\" above \"point\"";
 
 /// All statements in the order of the reference.
@@ -52,21 +55,21 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "",
         does: "Marks a story of the whiteboard: its link opens there, and its pictures have no timers.",
         example: "drawn",
-        parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.says_drawn, true))),
+        parse: of_scenario(|extras, line, _| set_flag(&mut extras.labels.says_drawn, line)),
     },
     Statement {
         word: "starts-at-stop",
         takes: "",
         does: "The story opens at its first stop, unless it has an `about` line.",
         example: "starts-at-stop",
-        parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.starts_at_stop, true))),
+        parse: of_scenario(|extras, line, _| set_flag(&mut extras.labels.starts_at_stop, line)),
     },
     Statement {
         word: "ends-at-stop",
         takes: "",
         does: "If the last step ends with a caption and no question, the story ends there, without waiting for pending work such as a client's retry.",
         example: "ends-at-stop",
-        parse: of_scenario(|extras, line, _| once(line, core::mem::replace(&mut extras.labels.ends_at_stop, true))),
+        parse: of_scenario(|extras, line, _| set_flag(&mut extras.labels.ends_at_stop, line)),
     },
     Statement {
         word: "name",
@@ -82,7 +85,9 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         example: "first-index 9",
         parse: of_scenario(|extras, line, _| {
             let index = line.number("an index such as \"first-index 9\"", 1, MAX_LOG as u64)?;
-            once(line, extras.labels.first_index() > 1).map(|()| extras.labels.set_first_index(index))
+            once(line, extras.labels.first_index() > 1)?;
+            extras.labels.set_first_index(index);
+            Ok(())
         }),
     },
     Statement {
@@ -104,14 +109,19 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         takes: "TEXT",
         does: "The words on the button of this stop.",
         example: "press Crash S1",
-        parse: of_lesson(|extras, line, step| button(extras, line, step, false)),
+        parse: of_lesson(|extras, line, step| button(line, step).map(|button| extras.buttons.push(button))),
     },
     Statement {
         word: "switch",
         takes: "TEXT",
         does: "The button that ends this run of a lesson, and begins the next one.",
         example: "switch Ask a majority",
-        parse: of_lesson(|extras, line, step| button(extras, line, step, true)),
+        parse: of_lesson(|extras, line, step| {
+            let mut button = button(line, step)?;
+            button.value.is_switch = true;
+            extras.buttons.push(button);
+            Ok(())
+        }),
     },
     Statement {
         word: "option",
@@ -186,7 +196,7 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         example: "goal a saved write is lost",
         parse: of_level(|extras, line, _| {
             LOST_WRITE.split(' ').try_for_each(|word| line.want_word(word, "\"goal a saved write is lost\""))?;
-            once(line, core::mem::replace(&mut extras.goal_is_lost_write, true))
+            set_flag(&mut extras.goal_is_lost_write, line)
         }),
     },
     Statement {
@@ -220,7 +230,7 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
         example: "give-up",
         parse: of_level(|extras, line, _| match line.peek() {
             Some(word) => Err(line.error(word, Problem::Expected("the end of the line (write a text after \"won\")"))),
-            None => once(line, core::mem::replace(&mut extras.can_give_up, true)),
+            None => set_flag(&mut extras.can_give_up, line),
         }),
     },
     Statement {
@@ -259,12 +269,16 @@ pub(crate) const STATEMENTS: &[Statement<ParseExtra>] = &[
 /// Returns the row for a line, and the line after its first word; `None` for a line of a plain scenario.
 pub(crate) fn find(mut line: Line<'_>) -> Option<(&'static Statement<ParseExtra>, Line<'_>)> {
     let row = Statement::find(STATEMENTS, line.take()?.text)?;
+
+    // Scenarios have statements that start with `point` and `goal`, too.
     let mut ahead = line;
-    if row.word == "point" && ahead.take_if("messages") {
-        return None;
-    }
-    // `a` alone can be a key: `goal a = 1`.
-    (row.word != "goal" || ahead.take()?.text == "a" && ahead.take_if("saved")).then_some((row, line))
+    let is_extra = match row.word {
+        "point" => !ahead.take_if("messages"),
+        // `a` alone can be a key: `goal a = 1`.
+        "goal" => ahead.take()?.text == "a" && ahead.take_if("saved"),
+        _ => true,
+    };
+    is_extra.then_some((row, line))
 }
 
 /// Returns the first words of the statements that a kind of document has.
@@ -272,8 +286,15 @@ pub(crate) fn words(kind: DocumentKind) -> impl Iterator<Item = &'static str> {
     STATEMENTS.iter().filter(move |row| row.parse.kinds.contains(&kind)).map(|row| row.word)
 }
 
+/// Refuses a statement that an earlier line has given.
 fn once(line: &Line<'_>, was_given: bool) -> Result<()> {
     if was_given { Err(line.error_at_start(Problem::Twice("the line"))) } else { Ok(()) }
+}
+
+fn set_flag(flag: &mut bool, line: &Line<'_>) -> Result<()> {
+    once(line, *flag)?;
+    *flag = true;
+    Ok(())
 }
 
 fn sentence(line: &mut Line<'_>) -> Result<String> {
@@ -282,7 +303,7 @@ fn sentence(line: &mut Line<'_>) -> Result<String> {
 
 /// Takes the rest of the line. Stored lessons and levels can have control characters here, which count as spaces.
 fn text(line: &mut Line<'_>, what: &'static str) -> Result<String> {
-    let text = clean_text(&line.take_text(true, MAX_TEXT)?, MAX_TEXT);
+    let text = clean_text(&line.take_text_or_empty(MAX_TEXT)?, MAX_TEXT);
     if text.is_empty() { Err(line.error_here(Problem::Expected(what))) } else { Ok(text) }
 }
 
@@ -292,25 +313,31 @@ fn name(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()
     if extras.labels.own_name(server).is_some() {
         return Err(line.error(word, Problem::Twice("the name of")));
     }
+
     let taken = line.error_here(Problem::Twice("the name"));
-    extras.labels.set_name(server, &line.take_text(false, MAX_NAME)?).map_err(|_| taken)
+    extras.labels.set_name(server, &line.take_text(MAX_NAME)?).map_err(|_| taken)
 }
 
 fn point(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Result<()> {
     const WHAT: &str = "one target such as \"point entry 3 term 2\"";
     let step = step.ok_or_else(|| line.error_at_start(Problem::Expected(STOP_ABOVE_POINT)))?;
     once(line, extras.points.iter().any(|point| point.value.0 == step))?;
+
     let target = line.peek().ok_or_else(|| line.error_here(Problem::Expected(WHAT)))?;
     let pointer = if line.take_if("entry") {
         let index = Index(line.number(WHAT, 1, MAX_NUMBER)?);
         line.want_word("term", WHAT)?;
         Pointer::Entry(Position { index, term: Term(line.number(WHAT, 0, MAX_NUMBER)?) })
     } else if target.text.contains("->") {
-        let one = Some(select(line)?).filter(|select| select.which != Which::All);
-        Pointer::Message(one.ok_or_else(|| line.error_from(target, Problem::Expected(WHAT)))?)
+        let message = select(line)?;
+        if message.which == Which::All {
+            return Err(line.error_from(target, Problem::Expected(WHAT)));
+        }
+        Pointer::Message(message)
     } else {
         Pointer::Server(line.server()?)
     };
+
     extras.points.push(OnLine { line: line.number, value: (step, pointer) });
     Ok(())
 }
@@ -325,22 +352,23 @@ fn show(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<()
     Ok(())
 }
 
-fn button(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>, is_switch: bool) -> Result<()> {
+fn button(line: &mut Line<'_>, step: Option<usize>) -> Result<OnLine<StepButton>> {
     let step = step.ok_or_else(|| line.error_at_start(Problem::Expected("a step with a \"stop\" above a button")))?;
     let words = text(line, "the text of a button such as \"press Crash S1\"")?;
-    extras.buttons.push(OnLine { line: line.number, value: StepButton { step, words, is_switch } });
-    Ok(())
+    Ok(OnLine { line: line.number, value: StepButton { step, words, is_switch: false } })
 }
 
 fn option(extras: &mut Extras, line: &mut Line<'_>, step: Option<usize>) -> Result<()> {
     const WHAT: &str = "the name of a detour with the text of its button such as \"option deputy: Make S2 the deputy\"";
     let step = step.ok_or_else(|| line.error_at_start(Problem::Expected("a step with a \"stop\" above a button")))?;
+
     let mut before_colon = line.take_until(':');
     let detour = link_name(
         &mut before_colon,
         "a name of small letters, digits and hyphens such as \"option deputy: Make S2 the deputy\"",
     )?;
     before_colon.end().map_err(|_| before_colon.error_here(Problem::Expected(WHAT)))?;
+
     extras.options.push(OnLine { line: line.number, value: StepOption { step, detour, words: text(line, WHAT)? } });
     Ok(())
 }
@@ -355,13 +383,13 @@ fn level(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<(
     once(line, extras.level_name.replace(OnLine { line: line.number, value: name }).is_some())
 }
 
-/// Takes a name that can stand in a link.
+/// Takes a name that can be part of a URL.
 fn link_name(line: &mut Line<'_>, what: &'static str) -> Result<String> {
     let name = line.want(what)?;
-    let fits = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+    let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     // A link calls shipped levels by their numbers, too, and ends with "end".
-    let is_free = name.text.starts_with(|first: char| first.is_ascii_lowercase()) && name.text != "end";
-    if !is_free || name.text.len() > 40 || !name.text.bytes().all(fits) {
+    let is_unambiguous = name.text.starts_with(|first: char| first.is_ascii_lowercase()) && name.text != "end";
+    if !is_unambiguous || name.text.len() > MAX_LINK_NAME || !name.text.bytes().all(is_allowed) {
         return Err(line.error(name, Problem::Expected(what)));
     }
     Ok(name.text.into())
@@ -382,6 +410,7 @@ fn guide(extras: &mut Extras, line: &mut Line<'_>, _: Option<usize>) -> Result<(
     let mut before_colon = line.take_until(':');
     let action = action(&mut before_colon, WHAT)?;
     before_colon.end().map_err(|_| before_colon.error_here(Problem::Expected(WHAT)))?;
+
     extras.guide.push(OnLine { line: line.number, value: (action, text(line, WHAT)?) });
     Ok(())
 }
@@ -391,5 +420,10 @@ fn action(line: &mut Line<'_>, what: &'static str) -> Result<Action> {
     let word = line.want(what)?;
     let unknown = || line.unknown(word, Problem::Expected(what), ACTIONS.iter().map(|row| row.word));
     let mut actions = Statement::find(ACTIONS, word.text).ok_or_else(unknown)?.parse.run(line)?;
-    actions.pop().filter(|_| actions.is_empty()).ok_or_else(|| line.error_from(word, Problem::Expected(what)))
+
+    // A statement about a site can be several actions.
+    match actions.pop() {
+        Some(action) if actions.is_empty() => Ok(action),
+        _ => Err(line.error_from(word, Problem::Expected(what))),
+    }
 }

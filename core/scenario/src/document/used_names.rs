@@ -13,13 +13,13 @@ use crate::{ParseError, Problem};
 pub(super) fn correction(line: Line<'_>, roster: &Roster, labels: &Labels) -> Option<ParseError> {
     let written = line.whole();
     let mut corrected = String::new();
-    let mut first = None;
+    let mut first_name = None;
     let mut rest = written;
     while let Some(next) = rest.chars().next() {
         let starts_word = !corrected.ends_with(char::is_alphanumeric);
         let at = written.len() - rest.len();
-        if let Some((server, name)) = leading_name(rest, roster, labels).filter(|_| starts_word) {
-            first.get_or_insert((server, line.between(at, at + name.len())));
+        if starts_word && let Some((server, name)) = leading_name(rest, roster, labels) {
+            first_name.get_or_insert((server, line.between(at, at + name.len())));
             corrected += &server.to_string();
             rest = &rest[name.len()..];
         } else {
@@ -27,14 +27,20 @@ pub(super) fn correction(line: Line<'_>, roster: &Roster, labels: &Labels) -> Op
             rest = &rest[next.len_utf8()..];
         }
     }
-    let (server, word) = first?;
-    let is_valid =
-        |text| [true, false].into_iter().any(|in_steps| check_statement(Line::new(text, 1, roster), in_steps).is_ok());
-    let error = line.error(word, Problem::Expected("a server such as S1"));
-    (is_valid(&corrected) && !is_valid(written)).then(|| ParseError { nearest: Some(server.to_string()), ..error })
+
+    let (server, word) = first_name?;
+    if !is_valid(&corrected, roster) || is_valid(written, roster) {
+        return None;
+    }
+    Some(ParseError { nearest: Some(server.to_string()), ..line.error(word, Problem::Expected("a server such as S1")) })
 }
 
-/// Returns the longest name with which a text starts.
+/// Returns true if a line is valid in a step or in the header.
+fn is_valid(text: &str, roster: &Roster) -> bool {
+    [true, false].into_iter().any(|in_steps| check_statement(Line::new(text, 1, roster), in_steps).is_ok())
+}
+
+/// Returns the longest name with which a text starts, and which does not end inside a word.
 fn leading_name<'a>(text: &str, roster: &Roster, labels: &'a Labels) -> Option<(ServerId, &'a str)> {
     let servers = roster.servers.iter().chain(&roster.learners).chain(&roster.spares);
     let named = servers.filter_map(|server| Some((*server, labels.own_name(*server)?)));

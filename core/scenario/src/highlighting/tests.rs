@@ -175,7 +175,7 @@ fn statements_with_text_match_the_reference() {
     for (form, ..) in PREDICATES {
         let plain = |word: &&str| word.bytes().all(|byte| byte.is_ascii_lowercase());
         for word in form.replace(',', "").split_whitespace().filter(plain) {
-            assert!(is_word(word), "{word} of {form}");
+            assert!(is_keyword(word), "{word} of {form}");
         }
     }
 }

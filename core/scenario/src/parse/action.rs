@@ -7,16 +7,16 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 
-use super::super::ast::{Action, Heal, Reconfiguration, Select, Which, Who};
-use super::super::error::{ParseError, Problem};
-use super::super::lex::{Line, Result};
-use super::super::settings::parse::parse_set;
-use super::super::{MAX_TEXT, MAX_TITLE};
 use super::{Statement, predicate, within};
+use crate::ast::{Action, Heal, MessageKind, Reconfiguration, Select, Which, Who};
 use crate::clock::Pace;
+use crate::error::{ParseError, Problem};
 use crate::keywords;
 use crate::keywords::KINDS;
+use crate::lex::{Line, Link, Result, Word};
 use crate::operation::{ClientId, Operation, Token};
+use crate::settings::parse::parse_set;
+use crate::{MAX_TEXT, MAX_TITLE};
 
 /// The syntax after the word of an action, and the resulting action.
 pub(crate) enum Parse {
@@ -26,26 +26,26 @@ pub(crate) enum Parse {
     /// A server, each server of a site, or a client.
     EachOrClient(fn(Who) -> Action, fn(ClientId) -> Action),
     Select(fn(Select) -> Action),
-    /// A text with its maximum length. The flag allows an empty text.
-    Text(usize, bool, fn(String) -> Action),
+    /// A text with its maximum length.
+    Text(usize, fn(String) -> Action),
+    TextOrEmpty(usize, fn(String) -> Action),
     Other(fn(&mut Line<'_>) -> Result<Action>),
     Set,
 }
 
 impl Parse {
-    /// The actions: a statement about a site is one for each server, and a setting on a link one for each direction.
+    /// Parses the rest of the line. A site gives one action for each server, and a setting one for each of its scopes.
     pub(crate) fn run(&self, line: &mut Line<'_>) -> Result<Vec<Action>> {
         let action = match self {
             Parse::Who(action) => action(line.who()?),
             Parse::Each(action) => return Ok(line.who_or_site()?.into_iter().map(action).collect()),
-            Parse::EachOrClient(action, of_client) => {
-                let client = line.peek().map(|word| line.client_of(word, word.text)).transpose()?.flatten();
-                let Some(client) = client else { return Parse::Each(*action).run(line) };
-                line.take();
-                of_client(client)
-            }
+            Parse::EachOrClient(of_server, of_client) => match line.take_client()? {
+                Some(client) => of_client(client),
+                None => return Parse::Each(*of_server).run(line),
+            },
             Parse::Select(action) => action(select(line)?),
-            Parse::Text(most, may_be_empty, action) => action(line.take_text(*may_be_empty, *most)?),
+            Parse::Text(max, action) => action(line.take_text(*max)?),
+            Parse::TextOrEmpty(max, action) => action(line.take_text_or_empty(*max)?),
             Parse::Other(parse) => parse(line)?,
             Parse::Set => return Ok(parse_set(line)?.into_iter().map(Action::Set).collect()),
         };
@@ -53,6 +53,9 @@ impl Parse {
     }
 }
 
+const MAX_LOST_ENTRIES: u64 = 1_000_000;
+
+/// The syntax of a selection of messages.
 const MESSAGES: &str = "all [KIND], or S1->S2 [KIND or all] [all or #N]";
 
 /// All actions in the order of the reference.
@@ -96,9 +99,10 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         parse: Parse::Other(|line| {
             line.admit_newcomers()?;
             let voters = predicate::servers(line)?;
-            let first = *line;
+
+            let start = *line;
             let learners = if line.take_if("learners") { predicate::servers(line)? } else { Vec::new() };
-            distinct(&learners, &voters, first)?;
+            require_disjoint(&learners, &voters, start)?;
             reconfigure(Reconfiguration::Become { voters, learners }, line)
         }),
     },
@@ -182,7 +186,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         parse: Parse::Other(|line| {
             let who = line.who()?;
             line.want_word("last", "\"last\" and a number of entries")?;
-            let last = line.number("a number of entries", 1, 1_000_000)?;
+            let last = line.number("a number of entries", 1, MAX_LOST_ENTRIES)?;
             Ok(Action::Lose { who, last: u32::try_from(last).expect("no more than the bound") })
         }),
     },
@@ -206,7 +210,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         does: "Cuts a link in one direction (`->`) or both (`-`).",
         example: "cut S1->S2",
         parse: Parse::Other(|line| {
-            let (from, to, both) = line.link()?;
+            let Link { from, to, both } = line.link()?;
             Ok(Action::Cut { from, to, both })
         }),
     },
@@ -219,7 +223,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
             if line.peek().is_none() {
                 return Ok(Action::Heal(Heal::All));
             }
-            let (from, to, both) = line.link()?;
+            let Link { from, to, both } = line.link()?;
             Ok(Action::Heal(Heal::Link { from, to, both }))
         }),
     },
@@ -320,8 +324,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         does: "Compare-and-set: if the key has the first value, it gets the second.",
         example: "cas x 1 2",
         parse: Parse::Other(|line| {
-            let (key, expected, value) = (line.key()?, line.value()?, line.value()?);
-            request(Operation::Cas { key, expected, value }, line)
+            request(Operation::Cas { key: line.key()?, expected: line.value()?, value: line.value()? }, line)
         }),
     },
     Statement {
@@ -346,7 +349,7 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         parse: Parse::Other(|line| {
             let key = line.key()?;
             line.want_word("ttl", "the time to live of the lock, such as \"ttl 10s\"")?;
-            request(Operation::Lock { key, owner: ClientId(1), ttl: line.time(LEAST_TTL)? }, line)
+            request(Operation::Lock { key, owner: ClientId(1), ttl: line.time(MIN_TTL)? }, line)
         }),
     },
     Statement {
@@ -361,14 +364,14 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         takes: "TEXT",
         does: "Shows a text to the reader. Play continues.",
         example: "note S1 leads now",
-        parse: Parse::Text(MAX_TEXT, false, Action::Note),
+        parse: Parse::Text(MAX_TEXT, Action::Note),
     },
     Statement {
         word: "stop",
         takes: "[TEXT]",
         does: "Pauses play until the reader continues.",
         example: "stop Who can still win?",
-        parse: Parse::Text(MAX_TEXT, true, Action::Stop),
+        parse: Parse::TextOrEmpty(MAX_TEXT, Action::Stop),
     },
     Statement {
         word: "ask",
@@ -382,14 +385,14 @@ pub(crate) const ACTIONS: &[Statement<Parse>] = &[
         takes: "TEXT",
         does: "The reason for the right answer, on the line after `ask`. It appears after any answer, or once the run has decided the answer.",
         example: "because S1 and S2 lack a committed entry",
-        parse: Parse::Text(MAX_TEXT, false, Action::because),
+        parse: Parse::Text(MAX_TEXT, Action::because),
     },
     Statement {
         word: "mark",
         takes: "NAME",
         does: "Marks a place on the timeline.",
         example: "mark the split",
-        parse: Parse::Text(MAX_TITLE, false, Action::Mark),
+        parse: Parse::Text(MAX_TITLE, Action::Mark),
     },
     Statement {
         word: "expect",
@@ -418,18 +421,19 @@ fn reconfigure(change: Reconfiguration, line: &mut Line<'_>) -> Result<Action> {
 }
 
 /// Refuses a server of `group` that `others` have too. The group starts at `start`.
-fn distinct(group: &[Who], others: &[Who], start: Line<'_>) -> Result<()> {
+fn require_disjoint(group: &[Who], others: &[Who], start: Line<'_>) -> Result<()> {
     let Some(who) = group.iter().find(|who| others.contains(who)) else { return Ok(()) };
-    Err(super::found(&format!("{who}"), start.error_here(Problem::Twice("the server"))))
+    Err(super::with_found(&format!("{who}"), start.error_here(Problem::Twice("the server"))))
 }
 
 fn partition(line: &mut Line<'_>) -> Result<Action> {
     let mut groups: Vec<Vec<Who>> = vec![];
     loop {
-        let first = *line;
+        let start = *line;
         let group = predicate::servers(line)?;
-        distinct(&group, &groups.concat(), first)?;
+        require_disjoint(&group, &groups.concat(), start)?;
         groups.push(group);
+
         if !line.take_if("|") {
             return Ok(Action::Partition(groups));
         }
@@ -442,55 +446,58 @@ pub(crate) fn select(line: &mut Line<'_>) -> Result<Select> {
         let kind = kind(line)?;
         return Ok(Select { link: None, kind, which: Which::All });
     }
+
     let link = Some(line.route()?);
     let kind = kind(line)?;
+
     // For messages of any kind, `all` can stand for the kind, the number, or both.
-    let all = line.take_if("all");
+    let says_all = line.take_if("all");
     if let Some((word, nth)) = line.take_nth()? {
-        if all && kind.is_some() {
+        if says_all && kind.is_some() {
             return Err(line.error(word, Problem::Unclear(vec!["all".into(), word.text.into()])));
         }
         return Ok(Select { link, kind, which: Which::Nth(nth) });
     }
-    if all && kind.is_none() {
+
+    // `S1->S2 all all` means the same as `S1->S2 all`.
+    if says_all && kind.is_none() {
         line.take_if("all");
     }
-    Ok(Select { link, kind, which: if all { Which::All } else { Which::Oldest } })
+    Ok(Select { link, kind, which: if says_all { Which::All } else { Which::Oldest } })
 }
 
-fn kind(line: &mut Line<'_>) -> Result<Option<super::super::ast::MessageKind>> {
+/// Parses `[KIND]`, and leaves `all` to the caller.
+fn kind(line: &mut Line<'_>) -> Result<Option<MessageKind>> {
     let Some(word) = line.peek().filter(|word| word.text != "all") else { return Ok(None) };
     line.take();
+
     let unknown = || line.unknown(word, Problem::Unknown("kind of message"), keywords::names(KINDS));
     keywords::find(KINDS, word.text).map(Some).ok_or_else(unknown)
 }
 
 /// The shortest time to live of a key.
-const LEAST_TTL: Time = Time::millis(1);
+const MIN_TTL: Time = Time::millis(1);
 
 /// Parses `[to S1] [by C1]` in any order, and after a write also `[ttl 10s] [token KEY]`. `from` is the same as `to`.
 fn request(operation: Operation, line: &mut Line<'_>) -> Result<Action> {
-    let (mut to, mut by): (Option<Who>, Option<ClientId>) = (None, None);
-    let (mut ttl, mut token) = (None, None);
-    let writes = matches!(operation, Operation::Set { .. });
+    let mut to = None;
+    let mut by = None;
+    let mut ttl = None;
+    let mut token = None;
+
+    let is_write = matches!(operation, Operation::Set { .. });
     while let Some(word) = line.take() {
         match word.text {
-            "ttl" if writes && ttl.is_none() => ttl = Some(line.time(LEAST_TTL)?),
-            "token" if writes && token.is_none() => token = Some(Token { key: line.key()?, index: None }),
-            "ttl" | "token" if writes => return Err(line.error(word, Problem::Twice("the word"))),
+            "ttl" if is_write && ttl.is_none() => ttl = Some(line.time(MIN_TTL)?),
+            "token" if is_write && token.is_none() => token = Some(Token { key: line.key()?, index: None }),
+            "ttl" | "token" if is_write => return Err(line.error(word, Problem::Twice("the word"))),
             "to" | "from" if to.is_none() => to = Some(line.who()?),
             "by" if by.is_none() => by = Some(line.client()?),
             "to" | "from" | "by" => return Err(line.error(word, Problem::Twice("the word"))),
-            text if ["via", "on", "at", "leader"].contains(&text) || text.starts_with('S') => {
-                let place = if matches!(operation, Operation::Get { .. }) { "from" } else { "to" };
-                let is_word = ["via", "on", "at"].contains(&text);
-                let nearest = Some(if is_word { place.into() } else { format!("{place} {text}") });
-                return Err(ParseError { nearest, ..line.error(word, Problem::Leftover) });
-            }
-            _ if writes => return Err(line.unknown(word, Problem::Leftover, ["to", "from", "by", "ttl", "token"])),
-            _ => return Err(line.unknown(word, Problem::Leftover, ["to", "from", "by"])),
+            _ => return Err(unknown_clause(&operation, line, word)),
         }
     }
+
     let operation = match operation.by(by.unwrap_or(ClientId(1))) {
         Operation::Set { key, value } if ttl.is_some() || token.is_some() => {
             Operation::SetWith { key, value, ttl, token }
@@ -498,4 +505,18 @@ fn request(operation: Operation, line: &mut Line<'_>) -> Result<Action> {
         other => other,
     };
     Ok(Action::Request { operation, to, by })
+}
+
+/// Returns the error for a word that a request cannot have. It suggests `to` for `via`, and `to S1` for `S1`.
+fn unknown_clause(operation: &Operation, line: &Line<'_>, word: Word<'_>) -> ParseError {
+    let preposition = if operation.is_read() { "from" } else { "to" };
+    let is_write = matches!(operation, Operation::Set { .. });
+
+    let nearest = match word.text {
+        "via" | "on" | "at" => preposition.into(),
+        text if text == "leader" || text.starts_with('S') => format!("{preposition} {text}"),
+        _ if is_write => return line.unknown(word, Problem::Leftover, ["to", "from", "by", "ttl", "token"]),
+        _ => return line.unknown(word, Problem::Leftover, ["to", "from", "by"]),
+    };
+    ParseError { nearest: Some(nearest), ..line.error(word, Problem::Leftover) }
 }

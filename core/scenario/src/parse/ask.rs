@@ -5,27 +5,29 @@ use alloc::boxed::Box;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use super::super::ast::Action;
-use super::super::error::Problem;
-use super::super::lex::{Line, Result};
-use super::super::quiz::{Answer, Answers, Quiz, is_plain};
-use super::super::{MAX_ANSWER, MAX_ANSWERS, MAX_TEXT, MAX_TITLE};
 use super::predicate;
+use crate::ast::Action;
+use crate::error::Problem;
+use crate::lex::{Line, Result};
+use crate::quiz::{Answer, Answers, Quiz, is_plain};
+use crate::{MAX_ANSWER, MAX_ANSWERS, MAX_TEXT, MAX_TITLE};
 
-/// Parses the text after the word.
+/// Parses the text after `ask`.
 pub(super) fn ask(line: &mut Line<'_>) -> Result<Action> {
-    let all = line.take_if("all");
-    let order = !all && line.take_if("order");
-    let is_text = !all && !order && line.take_if("text");
+    let is_all = line.take_if("all");
+    let is_order = !is_all && line.take_if("order");
+    let is_text = !is_all && !is_order && line.take_if("text");
+
     let question = match line.take_quoted(MAX_TITLE)? {
         Some(question) if !question.is_empty() => question,
         _ => return Err(line.error_here(Problem::Expected("a question in \"quotation marks\""))),
     };
+
     let answers = if is_text {
-        Answers::Text(if line.take_if("=") { line.take_text(false, MAX_TEXT)? } else { String::new() })
-    } else if order {
+        Answers::Text(if line.take_if("=") { line.take_text(MAX_TEXT)? } else { String::new() })
+    } else if is_order {
         Answers::Order(in_order(line)?)
-    } else if all {
+    } else if is_all {
         Answers::All(choice(line)?)
     } else if line.take_if("=") {
         Answers::Run(Box::new(predicate::parse_watched(line)?))
@@ -38,42 +40,45 @@ pub(super) fn ask(line: &mut Line<'_>) -> Result<Action> {
 /// Parses a choice of answers. The correct ones have parentheses.
 fn choice(line: &mut Line<'_>) -> Result<Vec<Answer>> {
     let mut answers: Vec<Answer> = Vec::new();
-    let mut right = false;
-    let first = *line;
+    let mut in_parentheses = false;
+    let start = *line;
     loop {
-        if !right && line.take_sign('(') {
-            right = true;
-        } else if right && line.take_sign(')') {
-            right = false;
-        } else if !one_more(line, &mut answers, right)? {
+        if !in_parentheses && line.take_sign('(') {
+            in_parentheses = true;
+        } else if in_parentheses && line.take_sign(')') {
+            in_parentheses = false;
+        } else if !push_answer(line, &mut answers, in_parentheses)? {
             break;
         }
     }
-    if right {
+
+    if in_parentheses {
         return Err(line.error_here(Problem::Expected("a closing \")\" after the right answers")));
     }
     if answers.len() < 2 {
         return Err(line.error_here(Problem::Expected("a second answer such as \"No\"")));
     }
     if !answers.iter().any(|answer| answer.right) {
-        return Err(first.error_here(Problem::Expected("the right answers in parentheses")));
+        return Err(start.error_here(Problem::Expected("the right answers in parentheses")));
     }
     Ok(answers)
 }
 
-/// Parses answers that must be put in this order.
+/// Parses answers that must be put in this order. They have no parentheses and no conditions.
 fn in_order(line: &mut Line<'_>) -> Result<Vec<Answer>> {
+    let each_is_right = true;
     let mut answers: Vec<Answer> = Vec::new();
     loop {
-        let here = *line;
-        let marked = line.take_sign('(');
-        if !marked && !one_more(line, &mut answers, true)? {
+        let start = *line;
+        let has_parenthesis = line.take_sign('(');
+        if !has_parenthesis && !push_answer(line, &mut answers, each_is_right)? {
             break;
         }
-        if marked || answers.iter().any(|answer| answer.so.is_some()) {
-            return Err(here.error_here(Problem::Expected("answers in their right order, without parentheses")));
+        if has_parenthesis || answers.iter().any(|answer| answer.so.is_some()) {
+            return Err(start.error_here(Problem::Expected("answers in their right order, without parentheses")));
         }
     }
+
     if answers.len() < 2 {
         return Err(line.error_here(Problem::Expected("a second answer such as \"No\"")));
     }
@@ -81,17 +86,19 @@ fn in_order(line: &mut Line<'_>) -> Result<Vec<Answer>> {
 }
 
 /// Adds the next answer with its optional condition. Returns false at the end of the line.
-fn one_more(line: &mut Line<'_>, answers: &mut Vec<Answer>, right: bool) -> Result<bool> {
-    let here = *line;
+fn push_answer(line: &mut Line<'_>, answers: &mut Vec<Answer>, right: bool) -> Result<bool> {
+    let start = *line;
     let Some(text) = answer(line)? else { return Ok(false) };
+
     if answers.iter().any(|answer| answer.text == text) {
-        return Err(super::found(&text, here.error_here(Problem::Twice("the answer"))));
+        return Err(super::with_found(&text, start.error_here(Problem::Twice("the answer"))));
     }
     if answers.len() == MAX_ANSWERS {
-        return Err(here.error_here(Problem::TooMany("answers", MAX_ANSWERS)));
+        return Err(start.error_here(Problem::TooMany("answers", MAX_ANSWERS)));
     }
-    let so = line.take_braced(|line| predicate::parse_watched(line).map(Box::new))?;
-    answers.push(Answer { text, right, so });
+
+    let condition = line.take_braced(|line| predicate::parse_watched(line).map(Box::new))?;
+    answers.push(Answer { text, right, so: condition });
     Ok(true)
 }
 
@@ -104,6 +111,7 @@ fn answer(line: &mut Line<'_>) -> Result<Option<String>> {
             Ok(Some(quoted))
         };
     }
+
     if line.peek().is_none() {
         return Ok(None);
     }

@@ -1,4 +1,7 @@
 //! The parser of the header: servers and clients, initial settings, and initial disks.
+//!
+//! The header is read twice. Any line may name a server that a later line defines, so [`names`] first collects the
+//! roster. Then the rows of [`HEADER`] parse each line in order.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -6,22 +9,25 @@ use alloc::vec::Vec;
 use raft_core::compact;
 use raft_core::{Index, ServerId, Term};
 
-use super::super::ast::{Goal, Scenario, Site, Start};
-use super::super::error::Problem;
-use super::super::lex::{Line, Result, Roster, Word};
-use super::super::presets::{PRESETS, Preset};
-use super::super::protocol::Protocol;
-use super::super::settings::parse::parse_set;
-use super::super::two_protocols::FIXED_MEMBERS;
-use super::super::units::named;
-use super::super::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_TEXT, MAX_TITLE, MAX_WORD};
-use super::{Statement, at_start, found, is_trigger, lines, predicate, within};
+use super::{Statement, at_start, is_trigger, lines, predicate, with_found, within};
+use crate::ast::{Goal, Scenario, Site, Start};
 use crate::budget::Budget;
 use crate::bugs::Bug;
+use crate::error::Problem;
+use crate::lex::{Line, Result, Roster, Word};
 use crate::operation::Operation;
+use crate::presets::{PRESETS, Preset};
+use crate::protocol::Protocol;
+use crate::settings::parse::parse_set;
+use crate::two_protocols::FIXED_MEMBERS;
+use crate::units::named;
+use crate::{MAX_CLIENTS, MAX_GOALS, MAX_LOG, MAX_NUMBER, MAX_SERVERS, MAX_TEXT, MAX_TITLE, MAX_WORD};
 use crate::{budget, rule};
 
 type ParseHeader = fn(&mut Scenario, &mut Line<'_>) -> Result<()>;
+
+/// The maximum length of a language code.
+const MAX_LANG: usize = 35;
 
 /// The statements that may occur only once, beside those that [`names`] reads.
 pub(super) const ONCE: [&str; 8] = ["raft", "title", "author", "lang", "protocol", "seed", "preset", "allow"];
@@ -40,21 +46,21 @@ pub(crate) const HEADER: &[Statement<ParseHeader>] = &[
         takes: "TEXT",
         does: "The title, on one line.",
         example: "title A leader counts only entries of its own term",
-        parse: |scenario, line| line.take_text(false, MAX_TITLE).map(|title| scenario.title = title),
+        parse: |scenario, line| line.take_text(MAX_TITLE).map(|title| scenario.title = title),
     },
     Statement {
         word: "about",
         takes: "TEXT",
         does: "The description. Repeat this line for more paragraphs.",
         example: "about Figure 8 of the paper.",
-        parse: |scenario, line| line.take_text(false, MAX_TEXT).map(|about| scenario.about.push(about)),
+        parse: |scenario, line| line.take_text(MAX_TEXT).map(|about| scenario.about.push(about)),
     },
     Statement {
         word: "author",
         takes: "TEXT",
         does: "The author.",
         example: "author A. Reader",
-        parse: |scenario, line| line.take_text(false, MAX_TITLE).map(|author| scenario.author = Some(author)),
+        parse: |scenario, line| line.take_text(MAX_TITLE).map(|author| scenario.author = Some(author)),
     },
     Statement { word: "lang", takes: "CODE", does: "The language of the texts.", example: "lang pt-BR", parse: lang },
     Statement {
@@ -165,12 +171,14 @@ fn protocol(line: &mut Line<'_>) -> Result<Protocol> {
     Protocol::find(word.text).ok_or_else(|| line.unknown(word, Problem::Unknown("protocol"), Protocol::NAMES))
 }
 
-/// Returns the reason why Multi-Paxos has no such line. Before the line, the scenario had `known` settings.
-pub(super) fn refused(scenario: &Scenario, word: &str, known: usize) -> Option<&'static str> {
+/// Returns the reason why Multi-Paxos cannot have the line that was just parsed, which starts with `word`.
+/// `earlier_settings` is the number of settings before that line.
+pub(super) fn refused_by_paxos(scenario: &Scenario, word: &str, earlier_settings: usize) -> Option<&'static str> {
     const RULES: &str = "only the rules of Raft are expressions";
-    let settings = match word {
-        "set" => &scenario.settings[known..],
-        "preset" => &scenario.settings[..scenario.settings.len() - known],
+    let new_settings = match word {
+        "set" => &scenario.settings[earlier_settings..],
+        // A preset inserts its settings at the front.
+        "preset" => &scenario.settings[..scenario.settings.len() - earlier_settings],
         "learners" | "spares" => return Some(FIXED_MEMBERS),
         "rule" => return Some(RULES),
         "goal" if !scenario.rules_to_write.is_empty() => return Some(RULES),
@@ -179,7 +187,7 @@ pub(super) fn refused(scenario: &Scenario, word: &str, known: usize) -> Option<&
         }
         _ => &[],
     };
-    settings.iter().find_map(|set| scenario.protocol.refuses_setting(&set.change))
+    new_settings.iter().find_map(|set| scenario.protocol.refuses_setting(&set.change))
 }
 
 fn goal(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
@@ -189,6 +197,7 @@ fn goal(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     if line.take_if("rule") {
         return rule_to_write(scenario, line);
     }
+
     let predicate = predicate::parse_watched(line)?;
     let within = within(line)?;
     scenario.goals.push(Goal { predicate, within });
@@ -199,7 +208,9 @@ fn goal(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
 fn rule_to_write(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let name = line.peek();
     let rule = rule::name(line)?;
-    if let Some(name) = name.filter(|_| scenario.rules_to_write.contains(&rule)) {
+    if let Some(name) = name
+        && scenario.rules_to_write.contains(&rule)
+    {
         return Err(line.error(name, Problem::Twice("the rule")));
     }
     scenario.rules_to_write.push(rule);
@@ -210,6 +221,7 @@ fn preset(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let word = line.want("a preset such as etcd-3.6")?;
     let unknown = || line.unknown(word, Problem::Unknown("preset"), PRESETS.iter().map(|preset| preset.name));
     let preset = Preset::find(word.text).ok_or_else(unknown)?;
+
     scenario.preset = Some(preset.name);
     scenario.settings.splice(0..0, preset.sets());
     Ok(())
@@ -223,8 +235,9 @@ fn allow(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
         let word = line.want(budget::LIMIT)?;
         let kind = word.text.trim_end_matches(',');
         if !budget.limit(kind, count as u16) {
-            return Err(found(kind, line.unknown(word, Problem::Unknown("limit"), Budget::words())));
+            return Err(with_found(kind, line.unknown(word, Problem::Unknown("limit"), Budget::words())));
         }
+
         if line.peek().is_none() {
             scenario.allow = Some(budget);
             return Ok(());
@@ -237,6 +250,7 @@ fn bug(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let is_own = |bug: &Bug| Protocol::of_bug(*bug) == scenario.protocol;
     let own_bugs = Bug::of_both_protocols().filter(is_own).map(Bug::name);
     let bug = Bug::find(word.text).ok_or_else(|| line.unknown(word, Problem::Unknown("bug"), own_bugs))?;
+
     if !is_own(&bug) {
         let reason = if bug.is_of_paxos() { "it needs \"protocol multi-paxos\"" } else { "it is a bug of Raft" };
         return Err(line.error(word, Problem::OtherProtocol(reason)));
@@ -244,6 +258,7 @@ fn bug(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     if scenario.bugs.contains(&bug) {
         return Err(line.error(word, Problem::Twice("the bug")));
     }
+
     scenario.bugs.push(bug);
     Ok(())
 }
@@ -251,7 +266,9 @@ fn bug(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
 fn rule(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     let name = line.peek();
     let edited = rule::edited_rule(line)?;
-    if let Some(name) = name.filter(|_| scenario.rules.iter().any(|other| other.rule == edited.rule)) {
+    if let Some(name) = name
+        && scenario.rules.iter().any(|other| other.rule == edited.rule)
+    {
         return Err(line.error(name, Problem::Twice("the rule")));
     }
     scenario.rules.push(edited);
@@ -273,10 +290,10 @@ pub(crate) fn names(text: &str) -> Result<Roster> {
 pub(crate) fn names_of(lines: &[Line<'_>]) -> Result<Roster> {
     let statements = || lines.iter().copied().filter_map(|mut line| Some((line.take()?, line)));
     let Some((word, mut line)) = statements().next() else { return Err(at_start(Problem::Opening)) };
-    opening(word, &mut line)?;
+    check_opening(word, &mut line)?;
+
     let header = || statements().take_while(|(word, _)| !is_trigger(word.text));
-    let usual = Scenario::default();
-    let mut names = Roster { servers: usual.servers, clients: usual.clients, ..Roster::default() };
+    let mut names = default_roster();
     let mut given = Vec::new();
     // Each group of lines needs the names of the group before it.
     for group in [&["servers", "clients"][..], &["protocol", "learners", "spares"], &["site"]] {
@@ -288,8 +305,8 @@ pub(crate) fn names_of(lines: &[Line<'_>]) -> Result<Roster> {
                 _ if given.contains(&word.text) => return Err(line.error(word, Problem::Twice("the line"))),
                 "servers" => names.servers = parse_servers(&mut line)?,
                 "clients" => names.clients = last_number(&mut line, "the number of clients", MAX_CLIENTS)?,
-                "learners" => names.learners = others(&mut line, &names)?,
-                _ => names.spares = others(&mut line, &names)?,
+                "learners" => names.learners = new_servers(&mut line, &names)?,
+                _ => names.spares = new_servers(&mut line, &names)?,
             }
             given.push(word.text);
         }
@@ -297,29 +314,33 @@ pub(crate) fn names_of(lines: &[Line<'_>]) -> Result<Roster> {
     Ok(names)
 }
 
-/// `east S1 S2`
+/// Returns the roster of a scenario that defines no servers or clients.
+pub(super) fn default_roster() -> Roster {
+    let Scenario { servers, clients, .. } = Scenario::default();
+    Roster { servers, clients, ..Roster::default() }
+}
+
+/// Parses `east S1 S2`.
 fn site(line: &mut Line<'_>, names: &Roster) -> Result<Site> {
     const WHAT: &str = "the name of a site: letters, digits and \"_\", such as east";
     let name = line.want(WHAT)?;
-    let is_plain =
-        name.text.starts_with(char::is_alphabetic) && name.text.chars().all(|c| c.is_alphanumeric() || c == '_');
-    let means_more = ["leader", "follower", "all", "majority", "none"].contains(&name.text)
-        || named(name.text, 'S').or(named(name.text, 'C')).is_some();
-    if !is_plain || means_more || name.text.chars().count() > MAX_WORD {
+    if !is_site_name(name.text) {
         return Err(line.error(name, Problem::Expected(WHAT)));
     }
     if names.sites.iter().any(|site| site.name == name.text) {
         return Err(line.error(name, Problem::Twice("the site")));
     }
+
     let mut servers = Vec::new();
     loop {
         let (word, server) = line.new_server()?;
-        if !names.have(server) {
+        if !names.has_server(server) {
             return Err(line.error(word, Problem::NoServer(server)));
         }
         if servers.contains(&server) || names.sites.iter().any(|site| site.servers.contains(&server)) {
             return Err(line.error(word, Problem::Twice("the server")));
         }
+
         servers.push(server);
         if line.peek().is_none() {
             compact::sort(&mut servers);
@@ -328,32 +349,41 @@ fn site(line: &mut Line<'_>, names: &Roster) -> Result<Site> {
     }
 }
 
+fn is_site_name(text: &str) -> bool {
+    let is_identifier = text.starts_with(char::is_alphabetic) && text.chars().all(|c| c.is_alphanumeric() || c == '_');
+    let is_keyword = ["leader", "follower", "all", "majority", "none"].contains(&text);
+    let is_server_or_client = named(text, 'S').is_some() || named(text, 'C').is_some();
+    is_identifier && !is_keyword && !is_server_or_client && text.chars().count() <= MAX_WORD
+}
+
 /// Parses servers that are not `known` yet: `S6 S7`.
-fn others(line: &mut Line<'_>, known: &Roster) -> Result<Vec<ServerId>> {
-    let mut more = Vec::new();
+fn new_servers(line: &mut Line<'_>, known: &Roster) -> Result<Vec<ServerId>> {
+    let mut servers = Vec::new();
     loop {
         let (word, server) = line.new_server()?;
-        if more.contains(&server) || known.have(server) {
+        if servers.contains(&server) || known.has_server(server) {
             return Err(line.error(word, Problem::Twice("the server")));
         }
-        if known.count() + more.len() == MAX_SERVERS {
+        if known.count() + servers.len() == MAX_SERVERS {
             return Err(line.error(word, Problem::TooMany("servers", MAX_SERVERS)));
         }
-        more.push(server);
+
+        servers.push(server);
         if line.peek().is_none() {
-            compact::sort(&mut more);
-            return Ok(more);
+            compact::sort(&mut servers);
+            return Ok(servers);
         }
     }
 }
 
-fn opening(word: Word<'_>, line: &mut Line<'_>) -> Result<()> {
+fn check_opening(word: Word<'_>, line: &mut Line<'_>) -> Result<()> {
     if word.text != "raft" {
         return Err(line.error(word, Problem::Opening));
     }
+
     let version = line.want("the version, as in \"raft 1\",")?;
     if version.text != "1" {
-        return Err(found(&alloc::format!("raft {}", version.text), line.error(version, Problem::Version)));
+        return Err(with_found(&alloc::format!("raft {}", version.text), line.error(version, Problem::Version)));
     }
     line.end()
 }
@@ -361,36 +391,41 @@ fn opening(word: Word<'_>, line: &mut Line<'_>) -> Result<()> {
 /// Parses `5` or `S1 S2 S4`.
 fn parse_servers(line: &mut Line<'_>) -> Result<Vec<ServerId>> {
     if line.peek().is_some_and(|word| word.text.starts_with('S')) {
-        return others(line, &Roster::default());
+        return new_servers(line, &Roster::default());
     }
     last_number(line, "the number of servers", MAX_SERVERS as u32).map(Scenario::first_servers)
 }
 
-/// Reads a number from 1 to `most`, which ends the line.
-fn last_number(line: &mut Line<'_>, what: &'static str, most: u32) -> Result<u32> {
-    let count = line.number(what, 1, most.into())?;
+/// Reads a number from 1 to `max`, which ends the line.
+fn last_number(line: &mut Line<'_>, what: &'static str, max: u32) -> Result<u32> {
+    let count = line.number(what, 1, max.into())?;
     line.end().map(|()| count as u32)
 }
 
 fn lang(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
     const WHAT: &str = "the code of a language such as en or pt-BR";
     let word = line.want(WHAT)?;
-    let fits = word.text.len() <= 35 && word.text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
-    if !fits {
+    let has_valid_characters = word.text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    if word.text.len() > MAX_LANG || !has_valid_characters {
         return Err(line.error(word, Problem::Expected(WHAT)));
     }
+
     scenario.lang = Some(String::from(word.text));
     Ok(())
 }
 
 fn start(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
-    let here = *line;
+    let at_server = *line;
     let server = line.server()?;
     if scenario.starts.iter().any(|start| start.server == server) {
-        return Err(here.error_here(Problem::Twice("the start of")));
+        return Err(at_server.error_here(Problem::Twice("the start of")));
     }
+
+    // The parts come in any order, so the term and the commit index are checked against the log afterwards.
     let mut start = Start { server, term: Term(0), vote: None, log: Vec::new(), commit: Index(0) };
-    let (mut term, mut commit, mut given) = (None, None, Vec::new());
+    let mut term = None;
+    let mut commit = None;
+    let mut given = Vec::new();
     while let Some(word) = line.take() {
         if given.contains(&word.text) {
             return Err(line.error(word, Problem::Twice("the word")));
@@ -407,17 +442,20 @@ fn start(scenario: &mut Scenario, line: &mut Line<'_>) -> Result<()> {
             }
         }
     }
+
     let last = start.log.last().map_or(Term(0), |(term, _)| *term);
     start.term = term.unwrap_or(last);
     if start.term < last {
-        return Err(found(&alloc::format!("{last}"), here.error_here(Problem::TermAbove)));
+        return Err(with_found(&alloc::format!("{last}"), at_server.error_here(Problem::TermAbove)));
     }
-    if let Some((here, index)) = commit {
+
+    if let Some((at_commit, index)) = commit {
         if index > start.log.len() as u64 {
-            return Err(here.error_here(Problem::CommitAbove(start.log.len())));
+            return Err(at_commit.error_here(Problem::CommitAbove(start.log.len())));
         }
         start.commit = Index(index);
     }
+
     scenario.starts.push(start);
     Ok(())
 }
@@ -427,31 +465,40 @@ fn log(scenario: &Scenario, line: &mut Line<'_>, start: &mut Start) -> Result<()
     if line.take_if("none") {
         return Ok(());
     }
-    let of_others: usize = scenario.starts.iter().map(|start| start.log.len()).sum();
-    let mut last = Term(1);
+
+    let entries_of_others: usize = scenario.starts.iter().map(|start| start.log.len()).sum();
+    let mut previous_term = Term(1);
     while let Some(word) = line.take_number() {
-        if of_others + start.log.len() == MAX_LOG {
+        if entries_of_others + start.log.len() == MAX_LOG {
             return Err(line.error(word, Problem::TooMany("entries", MAX_LOG)));
         }
-        let (number, key) = word.text.split_once(':').map_or((word.text, None), |(number, key)| (number, Some(key)));
+
+        let (number, key) = match word.text.split_once(':') {
+            Some((number, key)) => (number, Some(key)),
+            None => (word.text, None),
+        };
         let term = Term(line.number_of(word, number, "a term", 1, MAX_NUMBER)?);
-        if term < last {
+        if term < previous_term {
             return Err(line.error(word, Problem::TermOrder));
         }
-        last = term;
+        previous_term = term;
+
         let write = key.map(|key| write(line, word, key)).transpose()?;
         start.log.push((term, write));
     }
     Ok(())
 }
 
+/// Parses the write of an entry such as `2:x=1`. A word ends at `=`, so `word` is `2:x`, and `=1` is next.
 fn write(line: &mut Line<'_>, word: Word<'_>, key: &str) -> Result<Operation> {
     let key = line.key_of(word, key)?;
+
     // In `1:x 2:y=1` and `1:x= 2:y=1`, the mistake is in the first entry, although only the second one shows it.
     let incomplete = |line: &Line<'_>| line.error_from(word, Problem::Expected("a write such as 2:x=1"));
     if !line.take_if("=") {
         return Err(incomplete(line));
     }
+
     let before_value = *line;
     let value = line.value()?;
     if value.contains(':') && line.peek().is_some_and(|next| next.text == "=") {

@@ -3,24 +3,41 @@
 use alloc::format;
 use alloc::string::String;
 
-use super::{ACTIONS, HEADER, Statement, is_trigger};
+use super::{ACTIONS, HEADER, ParseAction, Statement, is_trigger};
 use crate::characters::shown;
 use crate::error::{ParseError, Problem};
-use crate::lex::{Line, Word};
+use crate::lex::{CURSOR, Line, Word};
 use crate::parse_time;
 
-/// Corrects an error at a second statement, if the next line may have that statement.
+/// Corrects an error at a second statement, as in `crash S1 and heal`, if the next line may have that statement.
 pub(super) fn of_second_statement(line: &Line<'_>, error: &ParseError, in_steps: bool) -> Option<ParseError> {
     if error.problem != Problem::Leftover || error.nearest.is_some() {
         return None;
     }
+
     let (start, _) = line.whole().char_indices().nth(error.column as usize - 1)?;
-    let rest = &line.whole()[start..];
-    let rest = ["and ", "then "].iter().fold(rest, |rest, filler| rest.strip_prefix(filler).unwrap_or(rest).trim());
+    let mut rest = &line.whole()[start..];
+    for filler in ["and ", "then "] {
+        rest = rest.strip_prefix(filler).unwrap_or(rest).trim();
+    }
+
     let first = rest.split_whitespace().next()?;
     let is_allowed =
         if in_steps { Statement::find(ACTIONS, first).is_some() } else { Statement::find(HEADER, first).is_some() };
     (is_allowed || is_trigger(first)).then(|| ParseError { problem: Problem::NextLine(shown(rest)), ..error.clone() })
+}
+
+/// Corrects an error at a second server, as in `crash S1 S2`. Returns any other error as it is.
+pub(super) fn of_second_server(action: &Statement<ParseAction>, mut line: Line<'_>, error: ParseError) -> ParseError {
+    let takes_one = matches!(action.parse, ParseAction::Who(_) | ParseAction::Each(_) | ParseAction::EachOrClient(..));
+    // At the cursor, `who` would make the completion offer servers.
+    let is_word = line.peek().is_some_and(|word| word.text != CURSOR);
+
+    if takes_one && is_word && line.who().is_ok() {
+        let problem = Problem::NextLine([action.word, &error.found].join(" "));
+        return ParseError { problem, ..error };
+    }
+    error
 }
 
 /// Corrects an error at the duration of a fault, as in `pause S1 for 500ms`: it names the step that ends the fault.
@@ -28,6 +45,7 @@ pub(super) fn of_duration(line: &Line<'_>, action: Word<'_>, error: &ParseError)
     if error.found != "for" {
         return None;
     }
+
     let (target, rest) = line.whole()[action.at + action.text.len()..].split_once(" for ")?;
     let duration = rest.split_whitespace().next().filter(|word| parse_time(word).is_some())?;
     let end = match action.text {
@@ -38,12 +56,14 @@ pub(super) fn of_duration(line: &Line<'_>, action: Word<'_>, error: &ParseError)
         "isolate" | "partition" => String::from("heal"),
         _ => return None,
     };
+
     // The role can belong to another server by the time that the fault ends.
     if end.contains("leader") || end.contains("follower") {
         return Some(
             line.error_here(Problem::Expected("a name such as S1, with which a later step can end this fault")),
         );
     }
+
     let problem = Problem::NextLine(format!("after {duration} {end}"));
     Some(ParseError { found: shown(&format!("for {duration}")), problem, nearest: None, ..*error })
 }

@@ -8,14 +8,18 @@ use alloc::vec::Vec;
 use raft_core::compact;
 use raft_core::{Index, Position, Term, Time};
 
-use super::super::error::{ParseError, Problem};
-use super::super::lex::{Line, Result, Word};
-use super::super::nodes::Who;
-use super::super::predicate::{Compare, Got, On, Predicate, State, all_of, any_of};
-use super::super::{MAX_CONDITIONS, MAX_LOG, MAX_NUMBER, MAX_SERVERS};
+use crate::error::{ParseError, Problem};
 use crate::keywords;
-use crate::keywords::{COMPARISONS, FIELDS, STATES};
+use crate::keywords::{AFTER_SERVER, COMPARISONS, FIELDS, STATES};
+use crate::lex::{Line, Result, Word};
+use crate::nodes::Who;
+use crate::operation::ClientId;
+use crate::predicate::{Compare, Got, On, Predicate, State, all_of, any_of};
 use crate::property::SafetyProperty;
+use crate::{MAX_CONDITIONS, MAX_LOG, MAX_NUMBER, MAX_SERVERS};
+
+/// The description of a condition in errors.
+const A_CONDITION: &str = "a condition such as \"S1 is leader\"";
 
 /// All forms of a condition, each with its meaning and an example.
 pub(crate) const PREDICATES: &[(&str, &str, &str)] = &[
@@ -95,19 +99,24 @@ const STARTS: &[&str] = &[
 
 /// Parses a predicate and returns its normal form, see [`Predicate`].
 pub(super) fn parse(line: &mut Line<'_>) -> Result<Predicate> {
-    let (mut choices, mut conditions, mut count) = (Vec::new(), Vec::new(), 0);
+    // `conditions` are joined by `and`, and become one of the `alternatives` at each `or`.
+    let mut alternatives = Vec::new();
+    let mut conditions = Vec::new();
+    let mut count = 0;
     loop {
         if count == MAX_CONDITIONS {
             return Err(line.error_here(Problem::TooMany("conditions", MAX_CONDITIONS)));
         }
         count += 1;
+
         conditions.push(literal(line)?);
         if line.take_if("and") {
             continue;
         }
-        choices.push(all_of(core::mem::take(&mut conditions)));
+
+        alternatives.push(all_of(core::mem::take(&mut conditions)));
         if !line.take_if("or") {
-            return Ok(any_of(choices));
+            return Ok(any_of(alternatives));
         }
     }
 }
@@ -125,14 +134,14 @@ fn literal(line: &mut Line<'_>) -> Result<Predicate> {
     while line.take_if("not") {
         negated = !negated;
     }
+
     let condition = condition(line)?;
     Ok(if negated { Predicate::Not(Box::new(condition)) } else { condition })
 }
 
 fn condition(line: &mut Line<'_>) -> Result<Predicate> {
-    const WHAT: &str = "a condition such as \"S1 is leader\"";
     let start = *line;
-    let word = line.want(WHAT)?;
+    let word = line.want(A_CONDITION)?;
     match word.text {
         "no" => leader_word(line).map(|()| Predicate::NoLeader),
         "one" => leader_word(line).map(|()| Predicate::OneLeader),
@@ -143,93 +152,106 @@ fn condition(line: &mut Line<'_>) -> Result<Predicate> {
         "violated" | "violation" => violated(line),
         "commit" => commit_on(line),
         "votes" => votes(line),
-        "leader" if !goes_on(line) => some_leader(line),
+        "leader" if !leader_is_subject(line) => some_leader(line),
         "leader" if leader_is_server(line) => {
             line.take();
             Ok(Predicate::LeaderIs(line.who()?))
         }
         _ => {
             if let Some(client) = line.client_of(word, word.text)? {
-                if line.take_if("holds") {
-                    return line.key().map(|key| Predicate::Holds(client, key));
-                }
-                return got(line).map(|got| Predicate::Got(client, got));
+                return of_client(line, client);
             }
+
             *line = start;
             match line.take_who()? {
                 Some(who) => of_server(line, who),
-                None if word.text.starts_with('(') => {
-                    Err(line.error(word, Problem::Expected("a condition without parentheses")))
-                }
-                None => Err(incomplete(line, word, WHAT).unwrap_or_else(|| {
-                    let error = line.unknown(word, Problem::Expected(WHAT), STARTS.iter().copied());
-                    if error.nearest.is_none() { without_server(*line, word, error) } else { error }
-                })),
+                None => Err(unknown_condition(line, word)),
             }
         }
     }
 }
 
-/// Returns the error for a condition whose first word is missing.
-fn incomplete(line: &Line<'_>, word: Word<'_>, what: &'static str) -> Option<ParseError> {
-    let nearest = if SafetyProperty::find(word.text).is_some() {
-        format!("violated {}", word.text)
-    } else if keywords::RESERVED.iter().take(9).any(|of_server| *of_server == word.text) {
-        // `term S1` has the words in the wrong order.
-        let server = line.peek().filter(|next| next.text.starts_with('S')).map_or("leader", |next| next.text);
-        format!("{server} {}", word.text)
-    } else {
-        return None;
-    };
-    Some(ParseError { nearest: Some(nearest), ..line.error(word, Problem::Expected(what)) })
+/// Returns the error for the next word, which starts no condition, with a guess at what was meant.
+fn unknown_condition(line: &Line<'_>, word: Word<'_>) -> ParseError {
+    if word.text.starts_with('(') {
+        return line.error(word, Problem::Expected("a condition without parentheses"));
+    }
+
+    // The first word of the condition may be missing.
+    let suggest = |nearest| ParseError { nearest: Some(nearest), ..line.error(word, Problem::Expected(A_CONDITION)) };
+    if SafetyProperty::find(word.text).is_some() {
+        return suggest(format!("violated {}", word.text));
+    }
+    if AFTER_SERVER.contains(&word.text) {
+        return suggest(format!("{} {}", Who::Leader, word.text));
+    }
+
+    // Otherwise the word is misspelt, or a key.
+    let error = line.unknown(word, Problem::Expected(A_CONDITION), STARTS.iter().copied());
+    if error.nearest.is_none() { without_server(*line, word, error) } else { error }
 }
 
 /// Returns the error of a key without a server, with the right form: `S1 x` for `x`, or `S2 x = 1` for `x = 1 on S2`.
 fn without_server(mut line: Line<'_>, key: Word<'_>, error: ParseError) -> ParseError {
-    line.take();
-    let compares = line.take().is_some_and(|word| keywords::find(COMPARISONS, word.text).is_some());
-    if !compares || line.take().is_none() {
+    let _key = line.take();
+    let compares_with_value = line.take().is_some_and(is_comparison) && line.take().is_some();
+    if !compares_with_value {
         return error;
     }
+
     let condition = line.since(key.at);
-    if line.peek().is_some_and(|word| word.text == "on") {
-        line.take();
-        let all = line.take_if("all").then(|| line.names.servers.iter().map(|id| Who::Server(*id)).collect());
-        if let Some(servers) = all.or_else(|| servers(&mut line).ok()) {
-            let conditions: Vec<_> = servers.iter().map(|who| format!("{who} {}", condition.text)).collect();
-            return ParseError {
-                nearest: Some(conditions.join(" and ")),
-                ..line.error(line.since(key.at), error.problem)
-            };
-        }
+    let Some(servers) = servers_after_on(&mut line) else {
+        return ParseError { nearest: Some(format!("S1 {}", key.text)), ..error };
+    };
+
+    let conditions: Vec<_> = servers.iter().map(|who| format!("{who} {}", condition.text)).collect();
+    ParseError { nearest: Some(conditions.join(" and ")), ..line.error(line.since(key.at), error.problem) }
+}
+
+/// Parses `on all` or `on S1 S2`.
+fn servers_after_on(line: &mut Line<'_>) -> Option<Vec<Who>> {
+    if line.take()?.text != "on" {
+        return None;
     }
-    ParseError { nearest: Some(format!("S1 {}", key.text)), ..error }
+    if line.take_if("all") {
+        return Some(line.names.servers.iter().map(|id| Who::Server(*id)).collect());
+    }
+    servers(line).ok()
+}
+
+fn is_comparison(word: Word<'_>) -> bool {
+    keywords::find(COMPARISONS, word.text).is_some()
 }
 
 /// Returns the condition that there is a leader. A server after it lacks the word `is`.
 fn some_leader(line: &Line<'_>) -> Result<Predicate> {
-    let server = line.peek().filter(|word| word.text.starts_with('S'));
-    server.map_or(Ok(Predicate::SomeLeader), |word| {
-        let nearest = Some(format!("is {}", word.text));
-        Err(ParseError { nearest, ..line.error(word, Problem::Expected("\"is\"")) })
-    })
+    match line.peek() {
+        Some(server) if server.text.starts_with('S') => {
+            let nearest = Some(format!("is {}", server.text));
+            Err(ParseError { nearest, ..line.error(server, Problem::Expected("\"is\"")) })
+        }
+        _ => Ok(Predicate::SomeLeader),
+    }
 }
 
-/// Returns true if the words after `leader` belong to the condition, and not to an action.
-fn goes_on(line: &Line<'_>) -> bool {
+/// Returns true if the words after `leader` are about it, as in `leader term = 2` and unlike in `when leader crash S1`.
+fn leader_is_subject(line: &Line<'_>) -> bool {
     let mut line = *line;
     let Some(word) = line.take() else { return false };
-    line.looks_for(word.text, keywords::RESERVED.iter().copied().take(9));
-    let joins = ["and", "or", "not", "within"].contains(&word.text);
-    let compared = line.peek().is_some_and(|word| keywords::find(COMPARISONS, word.text).is_some());
-    !joins && (compared || keywords::RESERVED.contains(&word.text))
+    line.looks_for(word.text, AFTER_SERVER.iter().copied());
+
+    let is_key = line.peek().is_some_and(is_comparison) && !keywords::RESERVED.contains(&word.text);
+    is_key || AFTER_SERVER.contains(&word.text)
 }
 
 /// Returns true if the next words are `is S1`, and not `is down`.
 fn leader_is_server(line: &Line<'_>) -> bool {
     let mut line = *line;
-    let is = line.take_if("is");
-    let Some(word) = line.peek().filter(|_| is) else { return false };
+    if !line.take_if("is") {
+        return false;
+    }
+
+    let Some(word) = line.peek() else { return false };
     line.looks_for_server(word.text);
     word.text.starts_with('S')
 }
@@ -242,14 +264,15 @@ fn leader_word(line: &mut Line<'_>) -> Result<()> {
     }
 }
 
+/// Parses the rest of a condition that starts with a server.
 fn of_server(line: &mut Line<'_>, who: Who) -> Result<Predicate> {
     const WHAT: &str =
         "\"is\", \"follows\", \"term\", \"vote\", \"log\", \"last\", \"commit\", \"applied\", \"config\" or a key";
     let word = line.want(WHAT)?;
     if let Some(field) = keywords::find(FIELDS, word.text) {
-        let (compare, value) = (line.compare()?, line.count("a number")?);
-        return Ok(Predicate::Number { who, field, compare, value });
+        return Ok(Predicate::Number { who, field, compare: line.compare()?, value: line.count("a number")? });
     }
+
     match word.text {
         "is" => state(line).map(|state| Predicate::Is(who, state)),
         "follows" => line.who().map(|leader| Predicate::Follows(who, leader)),
@@ -260,19 +283,23 @@ fn of_server(line: &mut Line<'_>, who: Who) -> Result<Predicate> {
         }
         "log" => Ok(Predicate::Log(who, line.compare()?, terms(line)?)),
         "last" => Ok(Predicate::Last(who, line.compare()?, position(line)?)),
-        "config" => {
-            let compare = line.equals()?;
-            let voters = servers(line)?;
-            let is_joint = line.take_if("+");
-            if is_joint && line.peek().is_some_and(|word| word.text == "none") {
-                return Err(line.error_here(Problem::Superfluous("+ none")));
-            }
-            let outgoing = if is_joint { servers(line)? } else { Vec::new() };
-            Ok(Predicate::Config { who, compare, voters, outgoing })
-        }
-        _ if line.peek().is_some_and(|next| keywords::find(COMPARISONS, next.text).is_some()) => value(line, who, word),
-        _ => Err(line.unknown(word, Problem::Expected(WHAT), keywords::RESERVED.iter().copied().take(9))),
+        "config" => config(line, who),
+        _ if line.peek().is_some_and(is_comparison) => value(line, who, word),
+        _ => Err(line.unknown(word, Problem::Expected(WHAT), AFTER_SERVER.iter().copied())),
     }
+}
+
+/// Parses `= S1 S2 [+ S3 S4]`.
+fn config(line: &mut Line<'_>, who: Who) -> Result<Predicate> {
+    let compare = line.equals()?;
+    let voters = servers(line)?;
+
+    let is_joint = line.take_if("+");
+    if is_joint && line.peek().is_some_and(|word| word.text == "none") {
+        return Err(line.error_here(Problem::Superfluous("+ none")));
+    }
+    let outgoing = if is_joint { servers(line)? } else { Vec::new() };
+    Ok(Predicate::Config { who, compare, voters, outgoing })
 }
 
 fn value(line: &mut Line<'_>, who: Who, word: Word<'_>) -> Result<Predicate> {
@@ -293,6 +320,7 @@ fn terms(line: &mut Line<'_>) -> Result<Vec<Term>> {
     if line.take_if("none") {
         return Ok(Vec::new());
     }
+
     let word = line.want("the terms of a log, or \"none\"")?;
     let mut terms = vec![line.term_of(word, word.text)?];
     while let Some(word) = line.take_number() {
@@ -308,14 +336,16 @@ fn terms(line: &mut Line<'_>) -> Result<Vec<Term>> {
 fn votes(line: &mut Line<'_>) -> Result<Predicate> {
     const WHAT: &str = "a number of votes";
     let compare = line.equals()?;
-    let most = MAX_SERVERS as u64;
-    let mut votes = vec![line.number(WHAT, 1, most)?];
+
+    let max_votes = MAX_SERVERS as u64;
+    let mut votes = vec![line.number(WHAT, 1, max_votes)?];
     while let Some(word) = line.take_number() {
         if votes.len() == MAX_SERVERS {
             return Err(line.error(word, Problem::TooMany("candidates", MAX_SERVERS)));
         }
-        votes.push(line.number_of(word, word.text, WHAT, 1, most)?);
+        votes.push(line.number_of(word, word.text, WHAT, 1, max_votes)?);
     }
+
     compact::sort_by(&mut votes, |a, b| b.cmp(a));
     Ok(Predicate::Votes(compare, votes))
 }
@@ -332,11 +362,14 @@ fn position(line: &mut Line<'_>) -> Result<Position> {
 fn commit_on(line: &mut Line<'_>) -> Result<Predicate> {
     let compare: Compare = line.compare()?;
     let index = Index(line.count("an index")?);
+
     line.want_word("on", "\"on all\", \"on majority\" or \"on S1 S2\"")?;
-    let on = match () {
-        () if line.take_if("all") => On::All,
-        () if line.take_if("majority") => On::Majority,
-        () => On::Servers(servers(line)?),
+    let on = if line.take_if("all") {
+        On::All
+    } else if line.take_if("majority") {
+        On::Majority
+    } else {
+        On::Servers(servers(line)?)
     };
     Ok(Predicate::CommitOn { compare, index, on })
 }
@@ -352,6 +385,7 @@ pub(super) fn servers(line: &mut Line<'_>) -> Result<Vec<Who>> {
         if more.is_empty() {
             break;
         }
+
         if more.iter().any(|who| servers.contains(who)) {
             return Err(line.error(word, Problem::Twice("the server")));
         }
@@ -360,23 +394,36 @@ pub(super) fn servers(line: &mut Line<'_>) -> Result<Vec<Who>> {
     Ok(servers)
 }
 
+/// Parses the rest of a condition that starts with a client.
+fn of_client(line: &mut Line<'_>, client: ClientId) -> Result<Predicate> {
+    if line.take_if("holds") {
+        Ok(Predicate::Holds(client, line.key()?))
+    } else {
+        Ok(Predicate::Got(client, got(line)?))
+    }
+}
+
 fn got(line: &mut Line<'_>) -> Result<Got> {
     const WHAT: &str = "\"got\" or \"holds\"";
     let word = line.want(WHAT)?;
     if word.text != "got" {
         return Err(line.unknown(word, Problem::Expected(WHAT), ["got", "holds"]));
     }
-    line.looks_for(line.peek().map_or("", |word| word.text), ["ok", "failed", "unknown", "expired"]);
+
+    line.looks_for(line.peek().map_or("", |word| word.text), keywords::RESULTS);
+    // `within` could be a value, but `C1 got within 1s` lacks its result.
     let mut rest = *line;
     if rest.take_if("within") && rest.time(Time::ZERO).is_ok() {
         return Err(line.error_here(Problem::Expected("a result such as ok")));
     }
-    Ok(match line.value()? {
-        value if &*value == "ok" => Got::Ok,
-        value if &*value == "failed" => Got::Failed,
-        value if &*value == "unknown" => Got::Unknown,
-        value if &*value == "expired" => Got::Expired,
-        value => Got::Value(value),
+
+    let value = line.value()?;
+    Ok(match &*value {
+        "ok" => Got::Ok,
+        "failed" => Got::Failed,
+        "unknown" => Got::Unknown,
+        "expired" => Got::Expired,
+        _ => Got::Value(value),
     })
 }
 

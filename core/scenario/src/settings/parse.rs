@@ -8,15 +8,15 @@ use raft_core::Time;
 
 use super::{Change, Scope, Scopes, Set, Setting, TABLE, Takes};
 use crate::error::{ParseError, Problem};
-use crate::lex::{Line, Result, Roster, link_ends};
+use crate::lex::{Line, Link, Result, Roster, split_link};
 use crate::sites;
 use crate::units::Bytes;
 
 impl Setting {
     /// Parses a value of this setting, such as `50ms`.
     pub fn read(&self, value: &str) -> core::result::Result<Change, ParseError> {
-        let nobody = Roster::default();
-        let mut line = Line::new(value, 1, &nobody);
+        let empty_roster = Roster::default();
+        let mut line = Line::new(value, 1, &empty_roster);
         let change = self.takes.parse(&mut line)?;
         line.end()?;
         Ok(change)
@@ -95,14 +95,17 @@ pub(crate) fn parse_set(line: &mut Line<'_>) -> Result<Vec<Set>> {
     let Some(setting) = Setting::find(word.text) else {
         return Err(line.unknown(word, Problem::Unknown("setting"), TABLE.iter().map(|setting| setting.name)));
     };
+
     line.looks_for(line.peek().map_or("", |word| word.text), [setting.default]);
     let changes = values(setting, line)?;
     let scopes = if line.take_if("on") { scopes(setting, line)? } else { Vec::from([Scope::All]) };
+
     let all = changes.iter().flat_map(|change| scopes.iter().map(|on| Set { change: change.clone(), on: *on }));
     Ok(all.collect())
 }
 
-/// A time that has more to say than one value: a range, and a rare long time.
+/// Parses a value. Two settings have a long form, which stands for several: `fsync 1ms..5ms rarely 1s` sets `fsync`,
+/// `fsync-jitter` and `fsync-slow`, and `latency 5ms rarely 1s` also sets `latency-slow`.
 fn values(setting: &Setting, line: &mut Line<'_>) -> Result<Vec<Change>> {
     let is_range = line.peek().is_some_and(|word| word.text.contains(".."));
     let mut changes = match setting.name {
@@ -112,6 +115,7 @@ fn values(setting: &Setting, line: &mut Line<'_>) -> Result<Vec<Change>> {
         }
         _ => Vec::from([setting.takes.parse(line)?]),
     };
+
     let slow = match setting.name {
         "fsync" => Change::FsyncSlow,
         "latency" => Change::LatencySlow,
@@ -129,20 +133,22 @@ fn scopes(setting: &Setting, line: &mut Line<'_>) -> Result<Vec<Scope>> {
         Scopes::Links => "a link such as S1->S2",
         Scopes::Servers | Scopes::AllOnly => "a server such as S3",
     })?;
-    let refused = || line.error(word, Problem::NoScope(setting.scopes.describe()));
-    let Some((from, to, both)) = link_ends(word.text) else {
-        let scopes = match (line.site(word.text), line.servers_of(word, word.text)?) {
-            (Some(site), _) => sites::inside(site, setting.scopes),
-            (None, Some(one)) if setting.scopes == Scopes::Servers => sites::inside(&one, setting.scopes),
-            _ => Vec::new(),
+    let wrong_scope = || line.error(word, Problem::NoScope(setting.scopes.describe()));
+
+    // `S1->S2` or `east-west`. A role such as `leader` has no servers here.
+    if let Some(Link { from, to, both }) = split_link(word.text) {
+        let senders = line.servers_of(word, from)?;
+        let receivers = line.servers_of(word, to)?;
+        let (Some(senders), Some(receivers), Scopes::Links) = (senders, receivers, setting.scopes) else {
+            return Err(wrong_scope());
         };
-        return if scopes.is_empty() { Err(refused()) } else { Ok(scopes) };
-    };
-    match (line.servers_of(word, from)?, line.servers_of(word, to)?) {
-        (Some(from), Some(to)) if setting.scopes == Scopes::Links => {
-            let links = sites::links(&from, &to, both);
-            if links.is_empty() { Err(line.error(word, Problem::NoLink)) } else { Ok(links) }
-        }
-        _ => Err(refused()),
+
+        let links = sites::links(&senders, &receivers, both);
+        return if links.is_empty() { Err(line.error(word, Problem::NoLink)) } else { Ok(links) };
     }
+
+    // `S3` or `east`. A single server has no links inside it.
+    let servers = line.servers_of(word, word.text)?.unwrap_or_default();
+    let scopes = sites::inside(&servers, setting.scopes);
+    if scopes.is_empty() { Err(wrong_scope()) } else { Ok(scopes) }
 }
