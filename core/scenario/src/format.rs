@@ -13,7 +13,7 @@ use super::ast::{
 };
 use super::characters::is_forbidden;
 use super::keywords::{COMPARISONS, FIELDS, KINDS, STATES};
-use super::quiz::{Answers, Quiz, is_plain};
+use super::quiz::{Answer, Answers, Quiz, is_plain};
 use super::text::Text;
 use super::{MAX_ANSWER, MAX_TEXT, MAX_TITLE, Remark};
 use super::{keywords, sites};
@@ -29,102 +29,128 @@ pub fn format(scenario: &Scenario) -> String {
 pub(crate) fn with_labels(scenario: &Scenario, lines: &[String], pointers: &Pointers) -> String {
     let mut out = String::from("raft 1\n");
     header(scenario, &mut out);
-    lines.iter().for_each(|line| out.extend([line, "\n"]));
+    for line in lines {
+        out.extend([line, "\n"]);
+    }
+
     for (index, step) in scenario.steps.iter().enumerate() {
         out.push_str(&self::step(step, &scenario.sites, pointers.get(scenario, index)));
     }
     out
 }
 
+/// Writes the header without its line `raft 1`.
 pub(crate) fn header(scenario: &Scenario, out: &mut String) {
-    let usual = Scenario::default();
+    let default = Scenario::default();
+    description_lines(scenario, out);
+    cluster_lines(scenario, &default, out);
+    setup_lines(scenario, &default, out);
+    exercise_lines(scenario, out);
+}
+
+fn description_lines(scenario: &Scenario, out: &mut String) {
     if !scenario.title.is_empty() {
-        line(out, format_args!("title {}", clean_text(&scenario.title, MAX_TITLE)));
+        push_line(out, format_args!("title {}", clean_text(&scenario.title, MAX_TITLE)));
     }
     for about in &scenario.about {
-        line(out, format_args!("about {}", clean_text(about, MAX_TEXT)));
+        push_line(out, format_args!("about {}", clean_text(about, MAX_TEXT)));
     }
     if let Some(author) = &scenario.author {
-        line(out, format_args!("author {}", clean_text(author, MAX_TITLE)));
+        push_line(out, format_args!("author {}", clean_text(author, MAX_TITLE)));
     }
     if let Some(lang) = &scenario.lang {
-        line(out, format_args!("lang {lang}"));
+        push_line(out, format_args!("lang {lang}"));
     }
-    if scenario.protocol != usual.protocol {
-        line(out, format_args!("protocol {}", scenario.protocol.name()));
+}
+
+fn cluster_lines(scenario: &Scenario, default: &Scenario, out: &mut String) {
+    if scenario.protocol != default.protocol {
+        push_line(out, format_args!("protocol {}", scenario.protocol.name()));
     }
-    if scenario.servers != usual.servers {
+
+    if scenario.servers != default.servers {
         let count = scenario.servers.len() as u32;
         if scenario.servers == Scenario::first_servers(count) {
-            line(out, format_args!("servers {count}"));
+            push_line(out, format_args!("servers {count}"));
         } else {
-            line(out, format_args!("servers{}", Spaced(&scenario.servers)));
+            push_line(out, format_args!("servers{}", Spaced(&scenario.servers)));
         }
     }
     for (word, others) in [("learners", &scenario.learners), ("spares", &scenario.spares)] {
         if !others.is_empty() {
-            line(out, format_args!("{word}{}", Spaced(others)));
+            push_line(out, format_args!("{word}{}", Spaced(others)));
         }
     }
+
     for site in &scenario.sites {
-        line(out, format_args!("site {}{}", site.name, Spaced(&site.servers)));
+        push_line(out, format_args!("site {}{}", site.name, Spaced(&site.servers)));
     }
-    if scenario.clients != usual.clients {
-        line(out, format_args!("clients {}", scenario.clients));
+    if scenario.clients != default.clients {
+        push_line(out, format_args!("clients {}", scenario.clients));
     }
-    if scenario.seed != usual.seed {
-        line(out, format_args!("seed {}", scenario.seed));
+}
+
+fn setup_lines(scenario: &Scenario, default: &Scenario, out: &mut String) {
+    if scenario.seed != default.seed {
+        push_line(out, format_args!("seed {}", scenario.seed));
     }
+
     let (preset, settings) = scenario.beside_preset();
     if let Some(preset) = preset {
-        line(out, format_args!("preset {}", preset.name));
+        push_line(out, format_args!("preset {}", preset.name));
     }
     for set in sites::sets(settings, &scenario.sites) {
-        line(out, format_args!("set {set}"));
+        push_line(out, format_args!("set {set}"));
     }
+
     for bug in &scenario.bugs {
-        line(out, format_args!("bug {}", bug.name()));
+        push_line(out, format_args!("bug {}", bug.name()));
     }
     for edited in &scenario.rules {
-        line(out, format_args!("rule {edited}"));
+        push_line(out, format_args!("rule {edited}"));
     }
     for start in &scenario.starts {
         self::start(start, out);
     }
+}
+
+fn exercise_lines(scenario: &Scenario, out: &mut String) {
     for Goal { predicate, within } in &scenario.goals {
-        line(out, format_args!("goal {}", awaited(predicate, within)));
+        push_line(out, format_args!("goal {}", awaited(predicate, within)));
     }
     for rule in &scenario.rules_to_write {
-        line(out, format_args!("goal rule {}", rule.name()));
+        push_line(out, format_args!("goal rule {}", rule.name()));
     }
     if let Some(budget) = &scenario.allow {
-        line(out, format_args!("allow {}", budget.brief()));
+        push_line(out, format_args!("allow {}", budget.brief()));
     }
 }
 
-fn line(out: &mut String, text: core::fmt::Arguments<'_>) {
+fn push_line(out: &mut String, text: core::fmt::Arguments<'_>) {
     writeln!(out, "{text}").expect("a string takes all");
 }
 
 fn start(start: &Start, out: &mut String) {
-    put(out, format_args!("start {} term {}{}", start.server, start.term, clause("vote", &start.vote)));
+    push_text(out, format_args!("start {} term {}{}", start.server, start.term, clause("vote", &start.vote)));
+
     if !start.log.is_empty() {
         out.push_str(" log");
     }
     for (term, write) in &start.log {
         match write {
-            Some(Operation::Set { key, value }) => put(out, format_args!(" {term}:{key}={value}")),
+            Some(Operation::Set { key, value }) => push_text(out, format_args!(" {term}:{key}={value}")),
             // Reads and compare-and-sets change nothing, so an initial disk does not contain them.
-            _ => put(out, format_args!(" {term}")),
+            _ => push_text(out, format_args!(" {term}")),
         }
     }
+
     if start.commit.0 > 0 {
-        put(out, format_args!(" commit {}", start.commit));
+        push_text(out, format_args!(" commit {}", start.commit));
     }
     out.push('\n');
 }
 
-fn put(out: &mut String, text: core::fmt::Arguments<'_>) {
+fn push_text(out: &mut String, text: core::fmt::Arguments<'_>) {
     out.write_fmt(text).expect("a string takes all");
 }
 
@@ -135,8 +161,8 @@ pub fn format_step(step: &Step) -> String {
 
 pub(crate) fn trigger(trigger: &Trigger) -> String {
     match trigger {
-        Trigger::At(time) => alloc::format!("at {}", moment(*time)),
-        Trigger::After(time) => alloc::format!("after {}", moment(*time)),
+        Trigger::At(time) => alloc::format!("at {}", trigger_time(*time)),
+        Trigger::After(time) => alloc::format!("after {}", trigger_time(*time)),
         Trigger::When { predicate, within } => alloc::format!("when {}", awaited(predicate, within)),
     }
 }
@@ -145,20 +171,22 @@ fn step(step: &Step, sites: &[Site], pointer: Option<&Pointer>) -> String {
     let mut out = trigger(&step.trigger);
     let mut actions = sites::actions(&step.actions, sites);
     actions.extend(pointer.map(Pointer::to_string));
+
     if let [action] = actions.as_slice() {
-        line(&mut out, format_args!(" {action}"));
+        push_line(&mut out, format_args!(" {action}"));
         return out;
     }
+
     out.push('\n');
     for action in actions {
-        line(&mut out, format_args!("  {action}"));
+        push_line(&mut out, format_args!("  {action}"));
     }
     out
 }
 
-/// Returns a time, in microseconds if it is not a whole number of milliseconds: `1234567us` is shorter than
-/// `1234.567ms`, and a recorded run has such a time on every line.
-fn moment(time: Time) -> String {
+/// Returns a time, in microseconds if it needs their last digit: `1234567us` is shorter than `1234.567ms`, and a
+/// recorded run has such a time on every line.
+fn trigger_time(time: Time) -> String {
     if time.0.is_multiple_of(10) { time.to_string() } else { alloc::format!("{}us", time.0) }
 }
 
@@ -208,6 +236,7 @@ pub fn format_action(action: &Action) -> String {
         Action::Duplicate(select) => f!("duplicate {select}"),
         Action::Settle(servers) => f!("settle{}", Spaced(servers)),
         Action::Request { operation, to, by } => {
+            // An operation prints its own word, except for a write.
             let (word, preposition) = match operation {
                 Operation::Set { .. } | Operation::SetWith { .. } => ("write ", "to"),
                 Operation::Get { .. } => ("", "from"),
@@ -262,7 +291,8 @@ pub fn format_predicate(predicate: &Predicate) -> String {
 fn condition(predicate: &Predicate) -> String {
     use alloc::format as f;
     let joined = |parts: &[Predicate], by| parts.iter().map(condition).collect::<Vec<_>>().join(by);
-    let compared = |compare: &Compare| keywords::name(COMPARISONS, *compare);
+    let sign = |compare: &Compare| keywords::name(COMPARISONS, *compare);
+
     match predicate {
         Predicate::And(parts) => joined(parts, " and "),
         Predicate::Or(parts) => joined(parts, " or "),
@@ -274,27 +304,27 @@ fn condition(predicate: &Predicate) -> String {
         Predicate::LeaderIs(who) => f!("leader is {who}"),
         Predicate::Follows(who, leader) => f!("{who} follows {leader}"),
         Predicate::Number { who, field, compare, value } => {
-            f!("{who} {} {} {value}", keywords::name(FIELDS, *field), compared(compare))
+            f!("{who} {} {} {value}", keywords::name(FIELDS, *field), sign(compare))
         }
-        Predicate::Vote(who, compare, Some(vote)) => f!("{who} vote {} {vote}", compared(compare)),
-        Predicate::Vote(who, compare, None) => f!("{who} vote {} none", compared(compare)),
-        Predicate::Votes(compare, votes) => f!("votes {}{}", compared(compare), Spaced(votes)),
-        Predicate::Log(who, compare, terms) if terms.is_empty() => f!("{who} log {} none", compared(compare)),
-        Predicate::Log(who, compare, terms) => f!("{who} log {}{}", compared(compare), Spaced(terms)),
-        Predicate::Last(who, compare, position) => f!("{who} last {} {position}", compared(compare)),
+        Predicate::Vote(who, compare, Some(vote)) => f!("{who} vote {} {vote}", sign(compare)),
+        Predicate::Vote(who, compare, None) => f!("{who} vote {} none", sign(compare)),
+        Predicate::Votes(compare, votes) => f!("votes {}{}", sign(compare), Spaced(votes)),
+        Predicate::Log(who, compare, terms) if terms.is_empty() => f!("{who} log {} none", sign(compare)),
+        Predicate::Log(who, compare, terms) => f!("{who} log {}{}", sign(compare), Spaced(terms)),
+        Predicate::Last(who, compare, position) => f!("{who} last {} {position}", sign(compare)),
         Predicate::Config { who, compare, voters, outgoing } => {
-            f!("{who} config {}{}{}", compared(compare), Spaced(voters), list("+", outgoing))
+            f!("{who} config {}{}{}", sign(compare), Spaced(voters), list("+", outgoing))
         }
         Predicate::Joint => String::from("joint"),
         Predicate::CommitOn { compare, index, on } => {
-            let compare = compared(compare);
+            let compare = sign(compare);
             match on {
                 On::All => f!("commit {compare} {index} on all"),
                 On::Majority => f!("commit {compare} {index} on majority"),
                 On::Servers(servers) => f!("commit {compare} {index} on{}", Spaced(servers)),
             }
         }
-        Predicate::Value { who, key, compare, value } => f!("{who} {key} {} {value}", compared(compare)),
+        Predicate::Value { who, key, compare, value } => f!("{who} {key} {} {value}", sign(compare)),
         Predicate::Got(client, Got::Ok) => f!("{client} got ok"),
         Predicate::Got(client, Got::Failed) => f!("{client} got failed"),
         Predicate::Got(client, Got::Expired) => f!("{client} got expired"),
@@ -304,7 +334,7 @@ fn condition(predicate: &Predicate) -> String {
         Predicate::Quiet => String::from("quiet"),
         Predicate::Safe => String::from("safe"),
         Predicate::Linearizable => String::from("linearizable"),
-        Predicate::Violated(promise) => f!("violated {}", promise.name()),
+        Predicate::Violated(property) => f!("violated {}", property.name()),
     }
 }
 
@@ -336,6 +366,7 @@ impl core::fmt::Display for Select {
         if let Some(kind) = self.kind {
             write!(f, " {kind}")?;
         }
+
         match (self.which, self.link) {
             (Which::Oldest, _) | (_, None) => Ok(()),
             (Which::All, _) => f.write_str(" all"),
@@ -353,39 +384,47 @@ impl core::fmt::Display for Quiz {
             Answers::Choice(_) | Answers::Run(_) => {}
         }
         write!(f, "\"{}\"", quotable(&self.question, MAX_TITLE))?;
-        if let Answers::Run(predicate) = &self.answers {
-            return write!(f, " = {}", format_predicate(predicate));
-        }
-        if let Answers::Text(answer) = &self.answers {
-            let answer = clean_text(answer, MAX_TEXT);
-            return if answer.is_empty() { Ok(()) } else { write!(f, " = {answer}") };
-        }
-        let marks = !matches!(self.answers, Answers::Order(_));
-        let mut inside = false;
-        for answer in self.answers.listed() {
-            let right = answer.right && marks;
-            if inside && !right {
-                f.write_str(")")?;
-            }
-            f.write_str(if right && !inside { " (" } else { " " })?;
-            inside = right;
-            let text = quotable(&answer.text, MAX_ANSWER);
-            if !text.is_empty() && text.chars().all(is_plain) {
-                f.write_str(&text)?;
-            } else {
-                write!(f, "\"{text}\"")?;
-            }
-            if let Some(so) = answer.so.as_ref().filter(|_| marks) {
-                write!(f, " {{{}}}", format_predicate(so))?;
+
+        match &self.answers {
+            Answers::Choice(answers) | Answers::All(answers) => write_choice(f, answers),
+            Answers::Order(answers) => answers.iter().try_for_each(|answer| write!(f, " {}", answer_text(answer))),
+            Answers::Run(predicate) => write!(f, " = {}", format_predicate(predicate)),
+            Answers::Text(answer) => {
+                let answer = clean_text(answer, MAX_TEXT);
+                if answer.is_empty() { Ok(()) } else { write!(f, " = {answer}") }
             }
         }
-        if inside { f.write_str(")") } else { Ok(()) }
     }
 }
 
+/// Writes ` S1 {S1 is leader} (S2 S3)`. Adjacent right answers share their parentheses.
+fn write_choice(f: &mut core::fmt::Formatter<'_>, answers: &[Answer]) -> core::fmt::Result {
+    let mut in_parentheses = false;
+    for answer in answers {
+        if in_parentheses && !answer.right {
+            f.write_str(")")?;
+        }
+        f.write_str(if answer.right && !in_parentheses { " (" } else { " " })?;
+        in_parentheses = answer.right;
+
+        f.write_str(&answer_text(answer))?;
+        if let Some(condition) = &answer.so {
+            write!(f, " {{{}}}", format_predicate(condition))?;
+        }
+    }
+
+    if in_parentheses { f.write_str(")") } else { Ok(()) }
+}
+
+/// Returns the text of an answer, in quotation marks unless it is one plain word.
+fn answer_text(answer: &Answer) -> String {
+    let text = quotable(&answer.text, MAX_ANSWER);
+    if !text.is_empty() && text.chars().all(is_plain) { text } else { alloc::format!("\"{text}\"") }
+}
+
 /// Returns a text that can be put in quotation marks.
-fn quotable(text: &str, most: usize) -> String {
-    clean_text(&text.replace('"', "”"), most)
+fn quotable(text: &str, max: usize) -> String {
+    clean_text(&text.replace('"', "”"), max)
 }
 
 /// Items with a space before each.

@@ -11,13 +11,21 @@ use raft_core::ServerId;
 
 use super::ast::{Action, Scope, Set, Site, Who};
 use super::format::format_action;
+use super::remark::ends_in_stop;
 use super::settings::Scopes;
 
 /// Returns the directed links from some servers to others, and back where `both` is true.
 pub(crate) fn links(from: &[ServerId], to: &[ServerId], both: bool) -> Vec<Scope> {
-    let pairs = from.iter().flat_map(|from| to.iter().map(move |to| (*from, *to))).filter(|(from, to)| from != to);
-    let ways = |(from, to)| [Some(Scope::Link { from, to }), both.then_some(Scope::Link { from: to, to: from })];
-    pairs.flat_map(ways).flatten().collect()
+    let mut links = Vec::new();
+    for &sender in from {
+        for &receiver in to.iter().filter(|receiver| **receiver != sender) {
+            links.push(Scope::Link { from: sender, to: receiver });
+            if both {
+                links.push(Scope::Link { from: receiver, to: sender });
+            }
+        }
+    }
+    links
 }
 
 /// Returns what `on east` means for a setting: the servers of the site, or the links between them.
@@ -29,62 +37,93 @@ pub(crate) fn inside(site: &[ServerId], scopes: Scopes) -> Vec<Scope> {
     }
 }
 
+/// A word after `on` that names sites, such as `east` or `east-west`.
+struct Shorthand {
+    word: String,
+    /// The scopes to which the parser expands the word, in its order.
+    scopes: Vec<Scope>,
+}
+
+impl Shorthand {
+    /// Returns each site, and then each pair of sites in both forms of a link.
+    fn all(sites: &[Site], scopes: Scopes) -> Vec<Shorthand> {
+        let mut all = Vec::new();
+        for site in sites {
+            all.push(Shorthand { word: site.name.clone(), scopes: inside(&site.servers, scopes) });
+        }
+
+        for (sign, both) in [("-", true), ("->", false)] {
+            for from in sites {
+                for to in sites.iter().filter(|to| *to != from) {
+                    let word = format!("{}{sign}{}", from.name, to.name);
+                    all.push(Shorthand { word, scopes: links(&from.servers, &to.servers, both) });
+                }
+            }
+        }
+        all
+    }
+
+    /// Returns true if it has several scopes, and `sets` starts with the same change for each of them.
+    fn abbreviates(&self, sets: &[Set]) -> bool {
+        (2..=sets.len()).contains(&self.scopes.len())
+            && self.scopes.iter().zip(sets).all(|(scope, set)| set.on == *scope && set.change == sets[0].change)
+    }
+}
+
 /// Returns the text of each setting: one line for those that a site has in common.
 pub(crate) fn sets(sets: &[Set], sites: &[Site]) -> Vec<String> {
     let mut lines = Vec::new();
     let mut rest = sets;
     while let Some(first) = rest.first() {
-        let scopes = first.change.setting().scopes;
-        let of_one = sites.iter().map(|site| (site.name.clone(), inside(&site.servers, scopes)));
-        let pairs = || sites.iter().flat_map(|from| sites.iter().map(move |to| (from, to))).filter(|(a, b)| a != b);
-        let of_two = [("-", true), ("->", false)].into_iter().flat_map(|(sign, both)| {
-            let on = move |(from, to): (&Site, &Site)| {
-                (format!("{}{sign}{}", from.name, to.name), links(&from.servers, &to.servers, both))
-            };
-            pairs().map(on)
-        });
-        let fits = |(_, means): &(String, Vec<Scope>)| {
-            let same = |(scope, set): (&Scope, &Set)| set.on == *scope && set.change == first.change;
-            means.len() > 1 && means.len() <= rest.len() && means.iter().zip(rest).all(same)
-        };
-        let longest = of_one.chain(of_two).filter(fits).max_by_key(|(_, means)| means.len());
-        let (line, length) = match longest {
-            Some((on, means)) => (format!("{} {} on {on}", first.change.name(), first.change), means.len()),
+        let shorthands = Shorthand::all(sites, first.change.setting().scopes);
+        let usable = shorthands.iter().filter(|shorthand| shorthand.abbreviates(rest));
+        let (line, count) = match usable.max_by_key(|shorthand| shorthand.scopes.len()) {
+            Some(Shorthand { word: on, scopes }) => {
+                (format!("{} {} on {on}", first.change.name(), first.change), scopes.len())
+            }
             None => (first.to_string(), 1),
         };
+
         lines.push(line);
-        rest = &rest[length..];
+        rest = &rest[count..];
     }
     lines
 }
 
-/// Returns the text of each action: one line for those that all servers of a site have in common. A program can have
-/// removed a question: then its reason is left out, because only a question can have one. The same holds for a caption
-/// and its choice of messages.
+/// Returns the text of each action: one line for those that all servers of a site have in common.
 pub(crate) fn actions(actions: &[Action], sites: &[Site]) -> Vec<String> {
     let mut lines = Vec::new();
-    let mut rest = actions;
-    let mut is_asked = false;
-    while let Some(first) = rest.first() {
-        let is_after_question = core::mem::replace(&mut is_asked, matches!(first, Action::Ask(_)));
-        let before = &actions[..actions.len() - rest.len()];
-        let lacks_stop = first.chooses_messages() && !crate::remark::ends_in_stop(before);
-        if lacks_stop || first.reason().is_some() && !is_after_question {
-            rest = &rest[1..];
-            continue;
-        }
-        let set = |action: &Action| if let Action::Set(set) = action { Some(set.clone()) } else { None };
-        let settings: Vec<Set> = rest.iter().map_while(set).collect();
-        if !settings.is_empty() {
+    let mut index = 0;
+    while let Some(action) = actions.get(index) {
+        let (before, rest) = actions.split_at(index);
+
+        if is_orphan(action, before) {
+            index += 1;
+        } else if matches!(action, Action::Set(_)) {
+            let settings: Vec<Set> = rest.iter().map_while(setting_of).collect();
             lines.extend(sets(&settings, sites).into_iter().map(|text| format!("set {text}")));
-            rest = &rest[settings.len()..];
-            continue;
+            index += settings.len();
+        } else if let Some((line, count)) = of_site(action, rest, sites) {
+            lines.push(line);
+            index += count;
+        } else {
+            lines.push(with_sites(action, sites));
+            index += 1;
         }
-        let (text, same) = of_site(first, rest, sites).unwrap_or_else(|| (with_sites(first, sites), 1));
-        lines.push(text);
-        rest = &rest[same..];
     }
     lines
+}
+
+/// Returns true for a choice of messages without its stop, or a reason without its question. A program that removes
+/// actions can leave these behind, and the parser would refuse them.
+fn is_orphan(action: &Action, before: &[Action]) -> bool {
+    let lacks_stop = action.chooses_messages() && !ends_in_stop(before);
+    let lacks_question = action.reason().is_some() && !matches!(before.last(), Some(Action::Ask(_)));
+    lacks_stop || lacks_question
+}
+
+fn setting_of(action: &Action) -> Option<Set> {
+    if let Action::Set(set) = action { Some(set.clone()) } else { None }
 }
 
 /// Returns `crash east`, and the number of its actions, if the next actions crash all servers of a site.
@@ -97,11 +136,12 @@ fn of_site(first: &Action, rest: &[Action], sites: &[Site]) -> Option<(String, u
         Action::Wipe(_) => Action::Wipe,
         _ => return None,
     };
-    let fits = |site: &&Site| {
-        let all = site.servers.iter().map(|id| action(Who::Server(*id)));
-        site.servers.len() > 1 && site.servers.len() <= rest.len() && all.zip(rest).all(|(one, other)| one == *other)
-    };
-    let site = sites.iter().find(fits)?;
+
+    let site = sites.iter().find(|site| {
+        (2..=rest.len()).contains(&site.servers.len())
+            && site.servers.iter().zip(rest).all(|(id, next)| *next == action(Who::Server(*id)))
+    })?;
+
     let text = format_action(first);
     let (word, _) = text.split_once(' ')?;
     Some((format!("{word} {}", site.name), site.servers.len()))
@@ -118,14 +158,14 @@ fn group_of(group: &[Who], sites: &[Site]) -> String {
     let mut words = Vec::new();
     let mut rest = group;
     while let Some(first) = rest.first() {
-        let whole = |site: &&Site| {
-            let all = site.servers.iter().map(|id| Who::Server(*id));
-            site.servers.len() <= rest.len() && all.zip(rest).all(|(one, other)| one == *other)
-        };
-        let (word, length) = match sites.iter().find(whole) {
+        let leading_site = sites.iter().find(|site| {
+            site.servers.len() <= rest.len() && site.servers.iter().zip(rest).all(|(id, who)| *who == Who::Server(*id))
+        });
+        let (word, length) = match leading_site {
             Some(site) => (site.name.clone(), site.servers.len()),
             None => (first.to_string(), 1),
         };
+
         words.push(word);
         rest = &rest[length..];
     }
