@@ -287,11 +287,12 @@ impl Scenario {
     /// Returns the writes on its disks, and the requests of its steps.
     #[doc(hidden)]
     pub fn operations(&self) -> impl DoubleEndedIterator<Item = &Operation> {
-        let given = self.starts.iter().flat_map(|start| &start.log).filter_map(|(_, write)| write.as_ref());
-        let actions = self.steps.iter().flat_map(|step| &step.actions);
-        given.chain(
-            actions.filter_map(|it| if let Action::Request { operation, .. } = it { Some(operation) } else { None }),
-        )
+        let on_disks = self.starts.iter().flat_map(|start| &start.log).filter_map(|(_, write)| write.as_ref());
+        let requested = self.steps.iter().flat_map(|step| &step.actions).filter_map(|action| match action {
+            Action::Request { operation, .. } => Some(operation),
+            _ => None,
+        });
+        on_disks.chain(requested)
     }
 
     /// Guesses whether a text without the line `drawn` comes from the whiteboard: it has stops, its network is manual,
@@ -312,7 +313,9 @@ impl Scenario {
     pub fn newcomers(&self) -> Vec<ServerId> {
         let mut newcomers = Vec::new();
         for id in self.steps.iter().flat_map(|step| &step.actions).flat_map(Action::joining_servers) {
-            if [&self.servers, &self.learners, &self.spares, &newcomers].iter().all(|known| !known.contains(&id)) {
+            let is_known =
+                [&self.servers, &self.learners, &self.spares, &newcomers].iter().any(|ids| ids.contains(&id));
+            if !is_known {
                 newcomers.push(id);
             }
         }

@@ -38,18 +38,25 @@ pub enum Fault {
     Step,
 }
 
-/// The singular, the plural and the default limit of each kind.
-const KINDS: [(&str, &str, u16); 10] = [
-    ("crash", "crashes", 3),
-    ("pause", "pauses", 1),
-    ("drop", "drops", 6),
-    ("duplicate", "duplicates", 3),
-    ("partition", "partitions", 3),
-    ("clock", "clocks", 2),
-    ("change", "changes", 4),
-    ("request", "requests", 12),
-    ("loss", "losses", 0),
-    ("step", "steps", 100),
+/// The words and the default limit of a [`Fault`].
+struct Kind {
+    singular: &'static str,
+    plural: &'static str,
+    default_limit: u16,
+}
+
+/// All kinds, in the order of [`Fault`], which indexes this table and a [`Budget`].
+const KINDS: [Kind; 10] = [
+    Kind { singular: "crash", plural: "crashes", default_limit: 3 },
+    Kind { singular: "pause", plural: "pauses", default_limit: 1 },
+    Kind { singular: "drop", plural: "drops", default_limit: 6 },
+    Kind { singular: "duplicate", plural: "duplicates", default_limit: 3 },
+    Kind { singular: "partition", plural: "partitions", default_limit: 3 },
+    Kind { singular: "clock", plural: "clocks", default_limit: 2 },
+    Kind { singular: "change", plural: "changes", default_limit: 4 },
+    Kind { singular: "request", plural: "requests", default_limit: 12 },
+    Kind { singular: "loss", plural: "losses", default_limit: 0 },
+    Kind { singular: "step", plural: "steps", default_limit: 100 },
 ];
 
 /// The kinds that are not faults. They keep their default limits if a budget does not name them.
@@ -67,7 +74,7 @@ pub struct Budget([u16; KINDS.len()]);
 
 impl Default for Budget {
     fn default() -> Budget {
-        Budget(KINDS.map(|(_, _, usual)| usual))
+        Budget(KINDS.map(|kind| kind.default_limit))
     }
 }
 
@@ -84,6 +91,7 @@ impl Budget {
                 Some(_) if !word.is_empty() => return Err(mistake(count, Problem::Bounds("a number", 0, MOST))),
                 _ => return Err(mistake(part, Problem::Expected(LIMIT))),
             };
+
             if !budget.limit(word, count) {
                 return Err(mistake(word, Problem::Unknown("limit")));
             }
@@ -95,17 +103,17 @@ impl Budget {
     pub fn faultless() -> Budget {
         let mut budget = Budget([0; KINDS.len()]);
         for kind in NO_FAULTS {
-            budget.0[kind as usize] = KINDS[kind as usize].2;
+            budget.0[kind as usize] = KINDS[kind as usize].default_limit;
         }
         budget
     }
 
-    /// Returns the limits for a solution of an exercise. Actions that are no faults have no limit, unless the exercise names
-    /// them.
+    /// Returns the limits for a solution of an exercise. Actions that are no faults have no limit, unless the exercise
+    /// names them.
     #[doc(hidden)]
     pub fn of_exercise(mut self) -> Budget {
         for kind in NO_FAULTS {
-            if self.left(kind) == KINDS[kind as usize].2 {
+            if self.left(kind) == KINDS[kind as usize].default_limit {
                 self.0[kind as usize] = MOST as u16;
             }
         }
@@ -114,13 +122,16 @@ impl Budget {
 
     /// Sets the limit for a word such as `crashes`. Returns false for an unknown word.
     pub fn limit(&mut self, word: &str, count: u16) -> bool {
-        let place = KINDS.iter().position(|(one, many, _)| [*one, *many].contains(&word));
-        place.map(|place| self.0[place] = count).is_some()
+        let Some(index) = KINDS.iter().position(|kind| word == kind.singular || word == kind.plural) else {
+            return false;
+        };
+        self.0[index] = count;
+        true
     }
 
     /// Returns the words for all kinds.
     pub fn words() -> impl Iterator<Item = &'static str> {
-        KINDS.iter().map(|(_, many, _)| *many)
+        KINDS.iter().map(|kind| kind.plural)
     }
 
     /// Returns the shortest text that is parsed as the same budget: `2 crashes, 0 requests`.
@@ -131,8 +142,8 @@ impl Budget {
 
     /// Returns the limits that `other` does not have, in words.
     fn limits_unlike(&self, other: &Budget) -> Vec<String> {
-        let places = (0..KINDS.len()).filter(|place| self.0[*place] != other.0[*place]);
-        places.map(|place| counted(place, self.0[place])).collect()
+        let differing = (0..KINDS.len()).filter(|index| self.0[*index] != other.0[*index]);
+        differing.map(|index| counted(index, self.0[index])).collect()
     }
 
     /// Returns the remaining number of a kind.
@@ -142,26 +153,30 @@ impl Budget {
 
     /// Uses one of a kind and one step. Returns false if the budget does not allow it. `None` uses only a step.
     pub(crate) fn take(&mut self, kind: Option<Fault>) -> bool {
-        let fits = self.left(Fault::Step) > 0 && kind.is_none_or(|kind| self.left(kind) > 0);
-        if fits {
-            self.0[Fault::Step as usize] -= 1;
-            if let Some(kind) = kind {
-                self.0[kind as usize] -= 1;
-            }
+        if self.left(Fault::Step) == 0 || kind.is_some_and(|kind| self.left(kind) == 0) {
+            return false;
         }
-        fits
+
+        self.0[Fault::Step as usize] -= 1;
+        if let Some(kind) = kind {
+            self.0[kind as usize] -= 1;
+        }
+        true
     }
 }
 
 fn mistake(found: &str, problem: Problem) -> String {
-    let nearest = nearest(found, Budget::words()).filter(|_| matches!(problem, Problem::Unknown(_))).map(String::from);
+    let nearest = match problem {
+        Problem::Unknown(_) => nearest(found, Budget::words()).map(String::from),
+        _ => None,
+    };
     ParseError { line: 1, column: 1, found: shown(found), problem, nearest }.text().into()
 }
 
 /// `1 crash`, `2 crashes`
-fn counted(place: usize, count: u16) -> String {
-    let (one, many, _) = KINDS[place];
-    format!("{count} {}", if count == 1 { one } else { many })
+fn counted(index: usize, count: u16) -> String {
+    let Kind { singular, plural, .. } = KINDS[index];
+    format!("{count} {}", if count == 1 { singular } else { plural })
 }
 
 impl Fault {

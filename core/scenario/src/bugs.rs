@@ -16,7 +16,7 @@ pub(crate) use self::paxos_bugs::{EDITS_MEMBERS, RETURNS_WITHOUT_DISK};
 use super::markdown::rows;
 use super::property::SafetyProperty;
 
-/// A bug of [`TABLE`], by its place there. The bugs of Multi-Paxos follow.
+/// A bug of [`TABLE`], by its index there. The bugs of Multi-Paxos follow.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Bug(u8);
 
@@ -78,7 +78,7 @@ pub enum HostMistake {
 }
 
 impl Row {
-    /// The line that has the same effect, as after the word `rule`. A mistake of the host has none.
+    /// Returns the line that has the same effect, as after the word `rule`. A mistake of the host has none.
     pub fn as_rule(&self) -> Option<&'static str> {
         match self.change {
             Change::Rule(line) => Some(line),
@@ -564,6 +564,7 @@ pub fn reference() -> String {
         let violates = breaks.map_or("liveness", SafetyProperty::name);
         [format!("`{name}`"), rule.into(), instead.into(), line, violates.into(), section.into(), seen.into()]
     };
+
     let head = ["`bug`", "The rule", "Instead", "The same as a `rule`", "Violates", "Paper", "Known from"];
     rows(head, TABLE.iter().map(cells))
 }

@@ -2,6 +2,9 @@
 
 use alloc::string::{String, ToString};
 
+/// The maximum number of characters that a message quotes.
+const MAX_SHOWN: usize = 60;
+
 /// Returns true for characters that no text may contain: those that control a terminal, and those that reorder or hide
 /// the text around them. Tabs are white space. The joiners U+200C and U+200D are allowed, because Persian and emoji
 /// need them.
@@ -27,10 +30,9 @@ pub fn reads_right_to_left(text: &str) -> bool {
     if !text.contains(is_right_to_left) {
         return false;
     }
-    let is_identifier = |word: &str| {
-        word.is_ascii() && word.bytes().skip(1).any(|c| c.is_ascii_digit() || c.is_ascii_uppercase() || c == b'=')
-    };
+
     let words = text.split(' ').filter(|word| word.contains(char::is_alphabetic) && !is_identifier(word));
+    // Each word votes 1 for right to left, or -1 against it.
     let mut votes = words.map(|word| if word.contains(is_right_to_left) { 1 } else { -1 });
     match votes.clone().sum::<i32>() {
         0 => votes.next() == Some(1),
@@ -38,18 +40,25 @@ pub fn reads_right_to_left(text: &str) -> bool {
     }
 }
 
+fn is_identifier(word: &str) -> bool {
+    word.is_ascii() && word.bytes().skip(1).any(|c| c.is_ascii_digit() || c.is_ascii_uppercase() || c == b'=')
+}
+
 /// Gives a line the direction of its paragraph, for a format without a `dir` attribute.
 #[doc(hidden)]
 pub fn in_direction_of(paragraph: &str, line: &str) -> String {
+    // RIGHT-TO-LEFT EMBEDDING, and the POP DIRECTIONAL FORMATTING that ends it.
     if reads_right_to_left(paragraph) { ["\u{202B}", line, "\u{202C}"].concat() } else { line.into() }
 }
 
 /// Returns the output of a program without its colours and cursor movements (ECMA-48, §5.4). Each other forbidden
 /// character becomes U+FFFD, and the ends of lines stay.
 pub fn without_escape_codes(text: &str) -> String {
-    let (mut plain, mut rest) = (String::with_capacity(text.len()), text.chars().peekable());
+    let mut plain = String::with_capacity(text.len());
+    let mut rest = text.chars().peekable();
     while let Some(c) = rest.next() {
         match c {
+            // A sequence such as `ESC [ 1;31 m` has parameters, and then one final character.
             '\u{1b}' if rest.next_if_eq(&'[').is_some() => {
                 while rest.next_if(|c| matches!(c, ' '..='?')).is_some() {}
                 rest.next_if(|c| matches!(c, '@'..='~'));
@@ -65,10 +74,11 @@ pub fn without_escape_codes(text: &str) -> String {
 /// Returns a piece of unknown text for a message: at most 60 characters, without invisible ones.
 pub fn shown(text: &str) -> String {
     let visible = |c: &char| !is_forbidden(*c) && *c != '\t';
-    if text.chars().nth(60).is_none() && text.chars().all(|c| visible(&c)) {
+    if text.chars().nth(MAX_SHOWN).is_none() && text.chars().all(|c| visible(&c)) {
         return text.to_string();
     }
-    let mut short: String = text.chars().filter(visible).take(59).collect();
+
+    let mut short: String = text.chars().filter(visible).take(MAX_SHOWN - 1).collect();
     short.push('…');
     short
 }

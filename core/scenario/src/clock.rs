@@ -26,11 +26,13 @@ impl Pace {
 
     /// Parses `x1.5`, with at most two decimals.
     pub fn parse(text: &str) -> Option<Pace> {
-        let (whole, part) = text.strip_prefix('x').map(|text| text.split_once('.').unwrap_or((text, "0")))?;
+        let factor = text.strip_prefix('x')?;
+        let (whole, fraction) = factor.split_once('.').unwrap_or((factor, "0"));
+
         let digits = |text: &str| number(text).and_then(|n| u32::try_from(n).ok());
-        let hundredths = match part.len() {
-            1 => digits(part)? * 10,
-            2 => digits(part)?,
+        let hundredths = match fraction.len() {
+            1 => digits(fraction)? * 10,
+            2 => digits(fraction)?,
             _ => return None,
         };
         Pace::percent(digits(whole)?.checked_mul(100)?.checked_add(hundredths)?)
@@ -44,8 +46,8 @@ impl Pace {
 
     /// Returns the time that a clock with the speed `other` needs for what this clock measures in `length`.
     #[doc(hidden)]
-    pub fn instead_of(self, before: Pace, length: Time) -> Time {
-        Time(length.0.saturating_mul(self.0.into()) / u64::from(before.0))
+    pub fn instead_of(self, other: Pace, length: Time) -> Time {
+        Time(length.0.saturating_mul(self.0.into()) / u64::from(other.0))
     }
 }
 
@@ -54,8 +56,8 @@ impl fmt::Display for Pace {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match (self.0 / 100, self.0 % 100) {
             (whole, 0) => write!(f, "x{whole}"),
-            (whole, part) if part % 10 == 0 => write!(f, "x{whole}.{}", part / 10),
-            (whole, part) => write!(f, "x{whole}.{part:02}"),
+            (whole, fraction) if fraction % 10 == 0 => write!(f, "x{whole}.{}", fraction / 10),
+            (whole, fraction) => write!(f, "x{whole}.{fraction:02}"),
         }
     }
 }

@@ -21,6 +21,7 @@ pub struct Scoped {
 /// The settings of one direction of a link, or of one server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Override {
+    /// A copy of the global settings, with the overrides applied.
     settings: Settings,
     /// The names of the overridden settings.
     own: SortedSet<&'static str>,
@@ -37,24 +38,29 @@ impl Scoped {
     /// Returns the defaults with these changes.
     pub fn new(sets: &[Set]) -> Scoped {
         let mut scoped = Scoped::default();
-        sets.iter().for_each(|set| scoped.apply(set));
+        for set in sets {
+            scoped.apply(set);
+        }
         scoped
     }
 
     /// Applies a change. Ignores it if the setting has no such scope.
     pub fn apply(&mut self, set: &Set) {
-        let follows = || Override { settings: self.all.clone(), own: SortedSet::default() };
+        let copy_global = || Override { settings: self.all.clone(), own: SortedSet::default() };
         match (set.on, set.change.setting().scopes) {
             (Scope::All, _) => {
                 self.all.apply(&set.change);
-                for one in self.links.values_mut().chain(self.servers.values_mut()) {
-                    if !one.own.contains(set.change.name()) {
-                        one.settings.apply(&set.change);
+
+                for scoped in self.links.values_mut().chain(self.servers.values_mut()) {
+                    if !scoped.own.contains(set.change.name()) {
+                        scoped.settings.apply(&set.change);
                     }
                 }
             }
-            (Scope::Link { from, to }, Scopes::Links) => self.links.get_or_insert_with((from, to), follows).set(set),
-            (Scope::Server(server), Scopes::Servers) => self.servers.get_or_insert_with(server, follows).set(set),
+            (Scope::Link { from, to }, Scopes::Links) => {
+                self.links.get_or_insert_with((from, to), copy_global).set(set)
+            }
+            (Scope::Server(server), Scopes::Servers) => self.servers.get_or_insert_with(server, copy_global).set(set),
             (Scope::Link { .. } | Scope::Server(_), _) => {}
         }
     }
@@ -66,7 +72,7 @@ impl Scoped {
 
     /// Returns the settings for messages from one server to another.
     pub fn of_link(&self, from: ServerId, to: ServerId) -> &Settings {
-        self.links.get(&(from, to)).map_or(&self.all, |one| &one.settings)
+        self.links.get(&(from, to)).map_or(&self.all, |scoped| &scoped.settings)
     }
 
     /// Returns the links with settings of their own, each from its sender to its receiver.
@@ -77,7 +83,7 @@ impl Scoped {
 
     /// Returns the settings of a server.
     pub fn of_server(&self, server: ServerId) -> &Settings {
-        self.servers.get(&server).map_or(&self.all, |one| &one.settings)
+        self.servers.get(&server).map_or(&self.all, |scoped| &scoped.settings)
     }
 
     /// Returns the travel time of a message from one server to another.
@@ -140,7 +146,7 @@ impl Scoped {
         match (self.all.sessions, self.all.sessions_kept) {
             (false, _) => Sessions::Off,
             (true, 0) => Sessions::All,
-            (true, few) => Sessions::Latest(u16::try_from(few).unwrap_or(u16::MAX)),
+            (true, count) => Sessions::Latest(u16::try_from(count).unwrap_or(u16::MAX)),
         }
     }
 

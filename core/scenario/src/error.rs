@@ -125,6 +125,7 @@ impl ParseError {
         if let Some(word) = &self.nearest {
             return text!("{mistake}; did you mean \"{word}\"?", mistake, word = Text::verbatim(word));
         }
+
         match self.problem.correction(&self.found) {
             Some(correction) => text!("{mistake}: {correction}", mistake, correction),
             None => mistake,
@@ -239,7 +240,6 @@ impl Problem {
             Problem::Reserved => "choose another key".into(),
             Problem::TermOrder => "terms in a log never decrease".into(),
             Problem::TermAbove => "the term of the server must be at least as high".into(),
-
             Problem::CommitAbove(length) => text!("the log has {length} entries", length),
             _ => return None,
         })

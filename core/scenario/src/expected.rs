@@ -16,20 +16,21 @@ impl Scenario {
             Action::Expect { predicate, .. } => Some(predicate),
             _ => None,
         });
+
         // A rule that the reader must write is wrong at first.
         !self.rules_to_write.is_empty()
-            || goals.chain(triggers).chain(expected).any(|predicate| asks_for(predicate, property, true))
+            || goals.chain(triggers).chain(expected).any(|predicate| can_cause(predicate, property, true))
     }
 }
 
-/// Returns true if the violation can make a predicate, or its negation, true.
-fn asks_for(predicate: &Predicate, property: SafetyProperty, holds: bool) -> bool {
+/// Returns true if a violation of `property` can give a predicate the `wanted` truth value.
+fn can_cause(predicate: &Predicate, property: SafetyProperty, wanted: bool) -> bool {
     match predicate {
-        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().any(|part| asks_for(part, property, holds)),
-        Predicate::Not(inner) => asks_for(inner, property, !holds),
-        Predicate::Violated(named) => holds && *named == property,
-        Predicate::Safe => !holds && property != SafetyProperty::Linearizability,
-        Predicate::Linearizable => !holds && property == SafetyProperty::Linearizability,
+        Predicate::And(parts) | Predicate::Or(parts) => parts.iter().any(|part| can_cause(part, property, wanted)),
+        Predicate::Not(inner) => can_cause(inner, property, !wanted),
+        Predicate::Violated(named) => wanted && *named == property,
+        Predicate::Safe => !wanted && property != SafetyProperty::Linearizability,
+        Predicate::Linearizable => !wanted && property == SafetyProperty::Linearizability,
         _ => false,
     }
 }

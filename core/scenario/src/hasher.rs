@@ -2,15 +2,19 @@
 
 use core::hash::{Hash, Hasher};
 
-/// FNV-1a over 64-bit words. `usize` and `isize` are widened, so that 32-bit wasm and 64-bit native code give the same
-/// hash.
+const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
+const SPLITMIX_MULTIPLIER: u64 = 0xbf58_476d_1ce4_e5b9;
+
+/// A variant of FNV-1a over 64-bit words. `usize` and `isize` are widened, so that 32-bit wasm and 64-bit native code
+/// give the same hash.
 #[derive(Clone, Debug)]
 pub struct Digest(u64);
 
 impl Digest {
     #[doc(hidden)]
     pub fn new() -> Digest {
-        Digest(0xcbf2_9ce4_8422_2325)
+        Digest(FNV_OFFSET_BASIS)
     }
 
     /// Returns the digest of a value with all its fields. Another version of the code may give another digest.
@@ -22,19 +26,23 @@ impl Digest {
 
     #[doc(hidden)]
     pub fn word(&mut self, word: u64) {
-        self.0 = (self.0 ^ word).wrapping_mul(0x0000_0100_0000_01b3).rotate_left(23);
+        // A product carries changes only to higher bits. The rotation brings them back to the low ones.
+        self.0 = (self.0 ^ word).wrapping_mul(FNV_PRIME).rotate_left(23);
     }
 }
 
 impl Hasher for Digest {
     fn finish(&self) -> u64 {
-        let z = (self.0 ^ (self.0 >> 32)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-        z ^ (z >> 29)
+        // One round of xorshift and multiplication spreads the last word over all bits.
+        let mixed = (self.0 ^ (self.0 >> 32)).wrapping_mul(SPLITMIX_MULTIPLIER);
+        mixed ^ (mixed >> 29)
     }
 
     fn write(&mut self, bytes: &[u8]) {
         self.word(bytes.len() as u64);
-        bytes.iter().for_each(|byte| self.word(u64::from(*byte)));
+        for byte in bytes {
+            self.word(u64::from(*byte));
+        }
     }
 
     fn write_u8(&mut self, n: u8) {

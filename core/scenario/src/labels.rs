@@ -51,7 +51,7 @@ impl Labelled {
         self.labels.is_drawn(&self.scenario)
     }
 
-    /// Returns true if a reader begins at the first stop, because the story says so or is drawn, and has no introduction.
+    /// Returns true if a reader begins at the first stop: the story says so or is drawn, and has no introduction.
     #[doc(hidden)]
     pub fn opens_at_first_stop(&self) -> bool {
         (self.labels.starts_at_stop || self.is_drawn()) && self.scenario.about.is_empty()
@@ -73,8 +73,11 @@ impl Labelled {
     pub fn reworded(&self, scenario: Scenario) -> Labelled {
         let mut variant = self.with_scenario(scenario);
         if variant.scenario.steps.len() == self.scenario.steps.len() {
+            // A pointer is stored under its caption, so each one has to be set again.
             Arc::make_mut(&mut variant.labels).pointers = Pointers::NONE;
-            (0..self.scenario.steps.len()).for_each(|step| variant.set_pointer(step, self.pointer(step).cloned()));
+            for step in 0..self.scenario.steps.len() {
+                variant.set_pointer(step, self.pointer(step).cloned());
+            }
         }
         variant
     }
@@ -100,6 +103,7 @@ impl Labelled {
 pub struct Labels {
     /// In the order of the servers. No two names are equal.
     names: Vec<(ServerId, String)>,
+    /// The number of entries before [`Labels::first_index`].
     hidden_entries: u64,
     /// True if the text has the line `drawn`.
     pub says_drawn: bool,
@@ -138,6 +142,7 @@ impl Labels {
         if self.names.iter().any(|(id, other)| *id != server && *other == name) {
             return Err(text!("another server has the name \"{name}\"", name = Text::verbatim(&name)));
         }
+
         self.names.retain(|(id, _)| *id != server);
         if !name.is_empty() && name != server.to_string() {
             self.names.insert(self.names.partition_point(|(id, _)| *id < server), (server, name));
@@ -163,11 +168,16 @@ impl Labels {
     /// Returns a list such as `S1, S2` with these names; `None` for any other text, such as a statement.
     fn renamed(&self, list: &str) -> Option<String> {
         let is_separator = |c: char| " ,–|".contains(c);
-        let rename = |piece: &str| match piece.trim_end_matches(is_separator) {
-            "" => Some(piece.into()),
-            word => Some(self.name(ServerId(units::named(word, 'S')?)) + &piece[word.len()..]),
-        };
-        list.split_inclusive(is_separator).map(rename).collect()
+
+        let mut renamed = String::new();
+        for piece in list.split_inclusive(is_separator) {
+            let (word, separator) = piece.split_at(piece.trim_end_matches(is_separator).len());
+            if !word.is_empty() {
+                renamed += &self.name(ServerId(units::named(word, 'S')?));
+            }
+            renamed += separator;
+        }
+        Some(renamed)
     }
 
     /// Returns the canonical text of a scenario with these labels.
@@ -175,6 +185,7 @@ impl Labels {
         crate::format::with_labels(scenario, &self.lines(), &self.pointers)
     }
 
+    /// Returns its statements in the header, which are all but `point`.
     pub(crate) fn lines(&self) -> Vec<String> {
         let names = self.names.iter().map(|(server, name)| format!("name {server} {name}"));
         let first_index = (self.hidden_entries > 0).then(|| format!("first-index {}", self.first_index()));

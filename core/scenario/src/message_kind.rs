@@ -49,16 +49,22 @@ impl MessageKind {
         if let Some(kind) = MessageKind::all().find(|known| known.word() == name) {
             return kind;
         }
+
         let name = name.to_ascii_lowercase();
         let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-        let is_reply = has(&["repl", "resp", "ack", "result"]);
-        let [request, reply] = match () {
-            () if has(&["prevote", "pre_vote", "pre-vote"]) => [MessageKind::PreVote, MessageKind::PreVoteReply],
-            () if has(&["vote", "elect"]) => [MessageKind::Vote, MessageKind::VoteReply],
-            () if has(&["heart", "beat"]) => [MessageKind::Heartbeat, MessageKind::HeartbeatReply],
-            () if has(&["snap"]) => [MessageKind::Snapshot, MessageKind::SnapshotReply],
-            () => [MessageKind::Append, MessageKind::AppendReply],
+        let (request, reply) = if has(&["prevote", "pre_vote", "pre-vote"]) {
+            (MessageKind::PreVote, MessageKind::PreVoteReply)
+        } else if has(&["vote", "elect"]) {
+            (MessageKind::Vote, MessageKind::VoteReply)
+        } else if has(&["heart", "beat"]) {
+            (MessageKind::Heartbeat, MessageKind::HeartbeatReply)
+        } else if has(&["snap"]) {
+            (MessageKind::Snapshot, MessageKind::SnapshotReply)
+        } else {
+            (MessageKind::Append, MessageKind::AppendReply)
         };
+
+        let is_reply = has(&["repl", "resp", "ack", "result"]);
         if is_reply { reply } else { request }
     }
 }

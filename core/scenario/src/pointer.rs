@@ -30,10 +30,13 @@ impl fmt::Display for Pointer {
     }
 }
 
-/// The pointers of a story. Each is filed under its stop's caption and the number of equal captions before it, so it
-/// stays with the stop in all variants and branches of the run.
+/// The pointers of a story, sorted by their keys.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Pointers(Vec<((String, usize), Pointer)>);
+pub struct Pointers(Vec<(StopKey, Pointer)>);
+
+/// A stop's caption, and the number of equal captions before it. Unlike the index of its step, this stays the same in
+/// all variants and branches of the run.
+type StopKey = (String, usize);
 
 impl Pointers {
     /// The pointers of a story without any.
@@ -44,23 +47,26 @@ impl Pointers {
         if self.0.is_empty() {
             return None;
         }
+
         let key = key_of(scenario, step)?;
-        self.0.iter().find(|(own, _)| *own == key).map(|(_, pointer)| pointer)
+        self.0.iter().find(|(stored, _)| *stored == key).map(|(_, pointer)| pointer)
     }
 
     /// Sets or removes the pointer of a step. A step without a stop takes none.
     pub fn set(&mut self, scenario: &Scenario, step: usize, pointer: Option<Pointer>) {
         let Some(key) = key_of(scenario, step) else { return };
-        self.0.retain(|(own, _)| *own != key);
+
+        self.0.retain(|(stored, _)| *stored != key);
         if let Some(pointer) = pointer {
-            self.0.insert(self.0.partition_point(|(own, _)| *own < key), (key, pointer));
+            self.0.insert(self.0.partition_point(|(stored, _)| *stored < key), (key, pointer));
         }
     }
 }
 
-fn key_of(scenario: &Scenario, step: usize) -> Option<(String, usize)> {
+fn key_of(scenario: &Scenario, step: usize) -> Option<StopKey> {
     let caption = caption_of(scenario.steps.get(step)?)?;
-    Some((caption.into(), scenario.steps[..step].iter().filter(|it| caption_of(it) == Some(caption)).count()))
+    let repeats = scenario.steps[..step].iter().filter(|earlier| caption_of(earlier) == Some(caption)).count();
+    Some((caption.into(), repeats))
 }
 
 /// Returns the text of a step's first `stop`.

@@ -221,6 +221,7 @@ impl Predicate {
 }
 
 /// Returns the disjunctive normal form: a list of alternatives, each a list of conditions that must all hold.
+/// `negated` asks for that of `not predicate`, in which `and` and `or` swap their roles (De Morgan's laws).
 fn alternatives(predicate: &Predicate, negated: bool) -> Vec<Vec<Predicate>> {
     match predicate {
         Predicate::Not(inner) => alternatives(inner, !negated),
@@ -236,18 +237,22 @@ fn alternatives(predicate: &Predicate, negated: bool) -> Vec<Vec<Predicate>> {
 
 /// Distributes `and` over `or`: `(a or b) and c` becomes `a and c or b and c`.
 fn product(parts: &[Predicate], negated: bool) -> Vec<Vec<Predicate>> {
-    parts.iter().fold(vec![vec![]], |so_far, part| {
-        let more = alternatives(part, negated);
-        so_far
-            .iter()
-            .flat_map(|left| more.iter().map(move |right| [left.as_slice(), right.as_slice()].concat()))
-            .collect()
-    })
+    let mut combinations: Vec<Vec<Predicate>> = vec![vec![]];
+    for part in parts {
+        let choices = alternatives(part, negated);
+        for combination in core::mem::take(&mut combinations) {
+            for choice in &choices {
+                combinations.push([combination.as_slice(), choice.as_slice()].concat());
+            }
+        }
+    }
+    combinations
 }
 
 /// Joins predicates by `and`. Without predicates, the result always holds.
 pub(crate) fn all_of(mut parts: Vec<Predicate>) -> Predicate {
     match parts.len() {
+        // The language has no constants, so `true` is `quiet or not quiet`.
         0 => Predicate::Or(vec![Predicate::Quiet, Predicate::Not(Box::new(Predicate::Quiet))]),
         1 => parts.remove(0),
         _ => Predicate::And(parts),

@@ -108,19 +108,23 @@ impl Preset {
 
     /// Returns its settings.
     pub fn sets(&self) -> Vec<Set> {
-        let nobody = Roster::default();
-        let read = |text: &&str| parse_set(&mut Line::new(text, 1, &nobody)).expect("a preset has valid settings");
+        let empty_roster = Roster::default();
+        let read =
+            |text: &&str| parse_set(&mut Line::new(text, 1, &empty_roster)).expect("a preset has valid settings");
         self.settings.iter().flat_map(read).collect()
     }
 }
 
 impl Scenario {
-    /// Returns the settings that the scenario adds to its preset, and the preset if all its settings are there.
+    /// Returns the preset and the settings after its own. If the settings no longer start with those of the preset,
+    /// returns no preset and all settings.
     pub(crate) fn beside_preset(&self) -> (Option<&'static Preset>, &[Set]) {
-        let all = self.settings.as_slice();
-        let preset = self.preset.and_then(Preset::find);
-        let rest = preset.and_then(|preset| all.strip_prefix(preset.sets().as_slice()));
-        rest.map_or((None, all), |rest| (preset, rest))
+        if let Some(preset) = self.preset.and_then(Preset::find)
+            && let Some(added) = self.settings.strip_prefix(preset.sets().as_slice())
+        {
+            return (Some(preset), added);
+        }
+        (None, &self.settings)
     }
 }
 

@@ -37,7 +37,7 @@ impl SafetyProperty {
 
     /// Returns its name in scenarios.
     pub fn name(self) -> &'static str {
-        SafetyProperty::ALL.iter().find(|(promise, _)| *promise == self).map_or("", |(_, name)| name)
+        SafetyProperty::ALL.iter().find(|(property, _)| *property == self).map_or("", |(_, name)| name)
     }
 
     pub(crate) fn find(name: &str) -> Option<SafetyProperty> {

@@ -28,7 +28,7 @@ pub enum Answers {
     /// `= PREDICATE`: yes or no. The answer is yes if the condition becomes true before the next stop or question, or
     /// before the end of the script.
     Run(Box<Predicate>),
-    /// `ask text "…" = ANSWER`: the reader writes the answer. Without `=` there is no answer yet, and the text is empty.
+    /// `ask text "…" = ANSWER`: the reader writes the answer. Without `=` there is none yet, and the text is empty.
     Text(String),
 }
 
@@ -58,7 +58,8 @@ impl Scenario {
     pub fn reason(&self, quiz: &Quiz) -> Option<&str> {
         let asks = |action: &Action| matches!(action, Action::Ask(asked) if **asked == *quiz);
         let mut pairs = self.steps.iter().flat_map(|step| step.actions.windows(2));
-        pairs.find(|pair| asks(&pair[0]))?[1].reason()
+        let after_question = &pairs.find(|pair| asks(&pair[0]))?[1];
+        after_question.reason()
     }
 }
 

@@ -14,8 +14,10 @@ use crate::property::SafetyProperty;
 
 /// Returns all tables as Markdown, each with its name in the reference.
 pub fn tables() -> Vec<(&'static str, String)> {
-    let added = document::statements::STATEMENTS;
-    let (of_stories, of_lessons) = added.split_at(added.iter().take_while(|it| it.word != "show").count());
+    // `show` is the first statement that only lessons or levels have.
+    let extras = document::statements::STATEMENTS;
+    let (of_stories, of_lessons) = extras.split_at(extras.iter().take_while(|row| row.word != "show").count());
+
     [
         ("header", statements(HEADER)),
         ("triggers", statements(TRIGGERS)),
@@ -29,17 +31,17 @@ pub fn tables() -> Vec<(&'static str, String)> {
         ("settings", settings()),
         ("rules", rule::table::reference()),
         ("presets", presets()),
-        ("caps", caps()),
+        ("caps", limits()),
         ("reserved", list(RESERVED)),
     ]
     .into()
 }
 
-/// Returns an example line for every statement: header, triggers, actions.
+/// Returns an example of each form in three lists: the header, triggers and actions, and conditions.
 pub fn examples() -> (Vec<&'static str>, Vec<&'static str>, Vec<&'static str>) {
     let of_predicates = PREDICATES.iter().map(|(_, _, example)| *example).collect();
-    let actions = TRIGGERS.iter().map(|s| s.example).chain(ACTIONS.iter().map(|s| s.example)).collect();
-    (HEADER.iter().map(|s| s.example).collect(), actions, of_predicates)
+    let actions = TRIGGERS.iter().map(|row| row.example).chain(ACTIONS.iter().map(|row| row.example)).collect();
+    (HEADER.iter().map(|row| row.example).collect(), actions, of_predicates)
 }
 
 /// Returns the description of each word, one per line. An action has priority over other tables.
@@ -49,12 +51,19 @@ pub fn explained() -> String {
     let settings = TABLE.iter().map(|row| ("setting", (row.name, row.does)));
     let kinds = KINDS.iter().map(|(_, name, means)| ("kind", (*name, *means)));
     let states = STATES.iter().map(|(_, name, means)| ("state", (*name, *means)));
+
     let all = statements.chain(settings).chain(kinds).chain(states);
     all.map(|(table, (word, means))| format!("{table} {word}: {means}\n")).collect()
 }
 
 fn statements<P>(table: &[Statement<P>]) -> String {
-    let row = |s: &Statement<P>| [code(format!("{} {}", s.word, s.takes).trim_end()), s.does.into(), code(s.example)];
+    let row = |statement: &Statement<P>| {
+        [
+            code(format!("{} {}", statement.word, statement.takes).trim_end()),
+            statement.does.into(),
+            code(statement.example),
+        ]
+    };
     rows(["Statement", "Meaning", "Example"], table.iter().map(row))
 }
 
@@ -64,13 +73,19 @@ fn predicates() -> String {
 }
 
 fn settings() -> String {
-    let row = |s: &settings::Setting| {
-        let scope = match s.scopes {
+    let row = |setting: &settings::Setting| {
+        let scope = match setting.scopes {
             Scopes::AllOnly => "",
             Scopes::Links => "link",
             Scopes::Servers => "server",
         };
-        [code(s.name), s.takes.describe(), code(s.default), scope.into(), with_section(s.does, s.section)]
+        [
+            code(setting.name),
+            setting.takes.describe(),
+            code(setting.default),
+            scope.into(),
+            with_section(setting.does, setting.section),
+        ]
     };
     rows(["Setting", "Value", "Default", "Also per", "Meaning"], TABLE.iter().map(row))
 }
@@ -83,8 +98,8 @@ fn presets() -> String {
     rows(["Preset", "System", "Settings", "Source"], presets::PRESETS.iter().map(row))
 }
 
-fn caps() -> String {
-    let caps = [
+fn limits() -> String {
+    let limits = [
         ("Scenario text", format!("{} KiB", MAX_BYTES / 1024)),
         ("Servers", format!("{MAX_SERVERS}")),
         ("Clients", format!("{MAX_CLIENTS}")),
@@ -105,7 +120,8 @@ fn caps() -> String {
         ),
         ("Simulated time", format!("{} hours", MAX_TIME.0 / Time::seconds(3_600).0)),
     ];
-    rows(["What", "At most"], caps.into_iter().map(|(what, most)| [what.into(), most]))
+
+    rows(["What", "At most"], limits.into_iter().map(|(what, max)| [what.into(), max]))
 }
 
 fn list(words: &[&str]) -> String {

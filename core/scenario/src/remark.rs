@@ -110,16 +110,21 @@ impl Scenario {
     pub fn with_caption(&self, step: usize, action: usize, text: Option<String>) -> Scenario {
         let mut edited = self.clone();
         let Some(Step { actions, .. }) = edited.steps.get_mut(step) else { return edited };
-        let Some(caption) = actions.get_mut(action).filter(|it| it.caption().is_some()) else { return edited };
+        let Some(caption) = actions.get_mut(action).filter(|action| action.caption().is_some()) else { return edited };
+
         if let Some(text) = text {
             *caption = if matches!(caption, Action::Stop(_)) { Action::Stop(text) } else { Action::Note(text) };
             return edited;
         }
+
+        // Cut the step at the caption, and put back what followed it.
         for later in actions.split_off(action).into_iter().skip(1) {
-            if !later.chooses_messages() || ends_in_stop(actions) {
+            let has_lost_its_stop = later.chooses_messages() && !ends_in_stop(actions);
+            if !has_lost_its_stop {
                 actions.push(later);
             }
         }
+
         if actions.is_empty() && !self.can_delay_next(step) {
             edited.steps.remove(step);
         }

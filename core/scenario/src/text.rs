@@ -1,7 +1,7 @@
 //! Sentences that can be translated: a template and its arguments.
 //!
 //! The text of a sentence is English. Another language looks the template up in a table and fills in the same
-//! arguments.
+//! arguments. A *gap* is a name in braces. The arguments are in the order in which their gaps first occur.
 //!
 //! ```
 //! use raft_core::{ServerId, Term};
@@ -82,6 +82,7 @@ impl Text {
         if sentences.len() == 1 {
             return sentences.remove(0);
         }
+
         let english = sentences.iter().map(Text::as_str).collect::<Vec<_>>().join(" ");
         Text { english: Cow::Owned(english), form: Form::Sentences(sentences.into()) }
     }
@@ -120,12 +121,13 @@ impl Text {
     #[doc(hidden)]
     #[must_use]
     pub fn replacing_verbatim(&self, replace: &dyn Fn(&str) -> Option<Text>) -> Text {
-        let all = |parts: &[Text]| parts.iter().map(|part| part.replacing_verbatim(replace)).collect::<Vec<_>>();
+        let replace_all =
+            |parts: &[Text]| parts.iter().map(|part| part.replacing_verbatim(replace)).collect::<Vec<_>>();
         match &self.form {
             Form::Words | Form::Template(OWN_NAME, _) => self.clone(),
             Form::Verbatim => replace(self).unwrap_or_else(|| self.clone()),
-            Form::Template(template, arguments) => filled(template, all(arguments).into()),
-            Form::Sentences(sentences) => Text::sentences(all(sentences)),
+            Form::Template(template, arguments) => filled(template, replace_all(arguments).into()),
+            Form::Sentences(sentences) => Text::sentences(replace_all(sentences)),
             Form::Capital(clause) => clause.replacing_verbatim(replace).capital(),
         }
     }
@@ -152,7 +154,7 @@ impl Text {
 /// Returns the text with a capital letter at its start; `None` if it already has one.
 pub fn capital(text: &str) -> Option<String> {
     let first = text.chars().next().filter(|first| first.is_lowercase())?;
-    // A first visit of the page then does without the table of all capital letters.
+    // With this ASCII path, a first visit of the page does without the table of all capital letters.
     let mut capital =
         if first.is_ascii() { String::from(first.to_ascii_uppercase()) } else { first.to_uppercase().collect() };
     capital.push_str(&text[first.len_utf8()..]);
@@ -165,14 +167,14 @@ fn filled(template: &'static str, arguments: Box<[Text]>) -> Text {
     for piece in pieces(template) {
         english.push_str(match piece {
             Piece::Words(words) => words,
-            Piece::Gap(name) => arguments.get(place_of(name, &mut gaps)).map_or("", Text::as_str),
+            Piece::Gap(name) => arguments.get(argument_index(name, &mut gaps)).map_or("", Text::as_str),
         });
     }
     Text { english: Cow::Owned(english), form: Form::Template(template, arguments) }
 }
 
-/// Returns the place of a gap's argument. `gaps` has the names so far, and gets a new one.
-fn place_of<'a>(name: &'a str, gaps: &mut Vec<&'a str>) -> usize {
+/// Returns the index of a gap's argument. `gaps` has the names so far, and gets a new one.
+fn argument_index<'a>(name: &'a str, gaps: &mut Vec<&'a str>) -> usize {
     gaps.iter().position(|known| *known == name).unwrap_or_else(|| {
         gaps.push(name);
         gaps.len() - 1
@@ -190,6 +192,7 @@ pub enum Piece<'a> {
 
 /// Returns the parts of a template in order.
 pub fn pieces(template: &str) -> impl Iterator<Item = Piece<'_>> {
+    // Each part but the first follows a `{`, so it has the form `name}words`.
     template
         .split('{')
         .enumerate()
@@ -204,46 +207,64 @@ pub fn pieces(template: &str) -> impl Iterator<Item = Piece<'_>> {
 /// Returns the argument for a gap. A name that occurs twice has one argument.
 pub fn argument<'a>(template: &str, arguments: &'a [Text], name: &str) -> Option<&'a Text> {
     let mut gaps = Vec::new();
-    let place = pieces(template).find_map(|piece| match piece {
-        Piece::Gap(gap) => Some(place_of(gap, &mut gaps)).filter(|_| gap == name),
-        Piece::Words(_) => None,
-    });
-    arguments.get(place?)
+    for piece in pieces(template) {
+        let Piece::Gap(gap) = piece else { continue };
+        let index = argument_index(gap, &mut gaps);
+        if gap == name {
+            return arguments.get(index);
+        }
+    }
+    None
 }
 
 /// Returns true if these are the names of the gaps of a template, in order. A name can occur twice.
 pub const fn names(template: &str, names: &[&str]) -> bool {
-    let template = template.as_bytes();
-    let (mut at, mut known) = (0, 0);
-    while at < template.len() {
-        if template[at] != b'{' {
-            at += 1;
-            continue;
-        }
-        let start = at + 1;
-        while at < template.len() && template[at] != b'}' {
-            at += 1;
-        }
-        let mut place = 0;
-        while place < names.len() && !is(template, start, at, names[place].as_bytes()) {
-            place += 1;
-        }
-        if at == template.len() || place == names.len() || place > known {
-            return false;
-        }
-        if place == known {
-            known += 1;
+    let mut rest = template.as_bytes();
+    let mut used_names = 0;
+    while let Some((_, after_brace)) = split_once(rest, b'{') {
+        let Some((gap, after_gap)) = split_once(after_brace, b'}') else { return false };
+        rest = after_gap;
+
+        // A gap repeats an earlier name, or has the next one.
+        match position(names, gap) {
+            Some(index) if index < used_names => {}
+            Some(index) if index == used_names => used_names += 1,
+            _ => return false,
         }
     }
-    known == names.len()
+    used_names == names.len()
 }
 
-const fn is(template: &[u8], start: usize, end: usize, name: &[u8]) -> bool {
-    let mut letter = 0;
-    while letter < name.len() && start + letter < end && template[start + letter] == name[letter] {
-        letter += 1;
+// `names` runs at compile time, where the standard versions of the next three functions are not available.
+
+const fn split_once(bytes: &[u8], separator: u8) -> Option<(&[u8], &[u8])> {
+    let mut index = 0;
+    while index < bytes.len() {
+        if bytes[index] == separator {
+            return Some((bytes.split_at(index).0, bytes.split_at(index + 1).1));
+        }
+        index += 1;
     }
-    letter == name.len() && start + letter == end
+    None
+}
+
+const fn position(names: &[&str], name: &[u8]) -> Option<usize> {
+    let mut index = 0;
+    while index < names.len() {
+        if are_equal(names[index].as_bytes(), name) {
+            return Some(index);
+        }
+        index += 1;
+    }
+    None
+}
+
+const fn are_equal(a: &[u8], b: &[u8]) -> bool {
+    let mut index = 0;
+    while index < a.len() && index < b.len() && a[index] == b[index] {
+        index += 1;
+    }
+    index == a.len() && index == b.len()
 }
 
 impl Deref for Text {

@@ -1,6 +1,6 @@
 //! The statements that only one protocol has, and one scenario for both.
 
-use raft_core::{Backtrack, ServerId};
+use raft_core::Backtrack;
 
 use super::ast::{Action, Change, Reads, Reconfiguration, Replication, Scenario, Set, Start};
 use super::protocol::Protocol;
@@ -38,13 +38,13 @@ impl Protocol {
 }
 
 fn refused_by_paxos(action: &Action, bugs: &[Bug]) -> Option<&'static str> {
-    let has = |name| bugs.iter().any(|bug| bug.name() == name);
+    let has_bug = |name| bugs.iter().any(|bug| bug.name() == name);
     match action {
         Action::Set(set) => Protocol::MultiPaxos.refuses_setting(&set.change),
         Action::Transfer { .. } => Some("Multi-Paxos needs no transfer, because any server can win after \"timeout\""),
-        Action::Reconfigure { change: Reconfiguration::Remove(_), .. } if has(EDITS_MEMBERS) => None,
+        Action::Reconfigure { change: Reconfiguration::Remove(_), .. } if has_bug(EDITS_MEMBERS) => None,
         Action::Reconfigure { .. } | Action::ForceNewCluster(_) => Some(FIXED_MEMBERS),
-        Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) if !has(RETURNS_WITHOUT_DISK) => {
+        Action::Wipe(_) | Action::Lose { .. } | Action::ForgetVote(_) if !has_bug(RETURNS_WITHOUT_DISK) => {
             Some("a server of Multi-Paxos that has lost data must never return, so it can only \"crash\"")
         }
         _ => None,
@@ -52,23 +52,30 @@ fn refused_by_paxos(action: &Action, bugs: &[Bug]) -> Option<&'static str> {
 }
 
 impl Scenario {
-    /// Gives the disks at the start the terms that Multi-Paxos would have: the leader that sent the last entry of a log has
+    /// Gives the initial disks the terms that Multi-Paxos would have: the leader that sent the last entry of a log has
     /// given the earlier ones its term, and no server uses a term again.
     fn start_as_paxos(&mut self) {
-        let Some(term) = self.starts.iter().map(|start| start.term).max() else { return };
-        let of = |server: &ServerId| {
-            let given = self.starts.iter().find(|start| start.server == *server);
+        let Some(highest_term) = self.starts.iter().map(|start| start.term).max() else { return };
+
+        let raft_starts = core::mem::take(&mut self.starts);
+        for &server in &self.servers {
+            let given = raft_starts.iter().find(|start| start.server == server);
             let (mut log, commit) = given.map(|start| (start.log.clone(), start.commit)).unwrap_or_default();
-            let last = log.last().map_or(term, |(last, _)| *last);
-            log.iter_mut().for_each(|(own, _)| *own = last);
-            Start { server: *server, term, vote: None, log, commit }
-        };
-        self.starts = self.servers.iter().map(of).collect();
+
+            if let Some(&(last_term, _)) = log.last() {
+                for (term, _) in &mut log {
+                    *term = last_term;
+                }
+            }
+            self.starts.push(Start { server, term: highest_term, vote: None, log, commit });
+        }
     }
 
     /// Removes the texts, expectations and goals, which the author wrote for one protocol.
     pub fn forget_texts(&mut self) {
-        (self.title, self.about, self.goals) = Default::default();
+        self.title.clear();
+        self.about.clear();
+        self.goals.clear();
         for step in &mut self.steps {
             step.actions.retain(|action| !action.is_remark());
         }
@@ -80,6 +87,7 @@ impl Scenario {
         if (self.protocol, protocol) == (Protocol::Raft, Protocol::MultiPaxos) {
             scenario.start_as_paxos();
         }
+
         scenario.settings.retain_mut(make_common);
         for step in &mut scenario.steps {
             step.actions.retain_mut(|action| if let Action::Set(set) = action { make_common(set) } else { true });

@@ -8,17 +8,21 @@ use raft_core::Time;
 
 use super::MAX_TIME;
 
+/// The maximum number of digits in the name of a server or a client. Such a number always fits a `u32`.
+const MAX_NAME_DIGITS: usize = 9;
+
 /// Returns the number in `S3` or `C2`.
 #[doc(hidden)]
 pub fn named(text: &str, letter: char) -> Option<u32> {
-    let digits = text.strip_prefix(letter).filter(|digits| digits.len() <= 9 && !digits.starts_with('0'))?;
+    let digits =
+        text.strip_prefix(letter).filter(|digits| digits.len() <= MAX_NAME_DIGITS && !digits.starts_with('0'))?;
     number(digits)?.try_into().ok()
 }
 
 /// Parses a number that has only decimal digits.
 #[doc(hidden)]
 pub fn number(text: &str) -> Option<u64> {
-    text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok()).flatten()
+    if text.bytes().all(|byte| byte.is_ascii_digit()) { text.parse().ok() } else { None }
 }
 
 /// The reason why a word is not a time.
@@ -33,32 +37,39 @@ pub enum NoTime {
 /// Parses `250us`, `20ms`, `1.5s`.
 #[doc(hidden)]
 pub fn time(text: &str) -> core::result::Result<Time, NoTime> {
-    let unit = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(NoTime::Other)?;
-    let (amount, unit) = text.split_at(unit);
+    let unit_start = text.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or(NoTime::Other)?;
+    let (amount, unit) = text.split_at(unit_start);
+    // The number of decimal places down to one microsecond.
     let decimals = match unit {
         "us" => 0,
         "ms" => 3,
         "s" => 6,
         _ => return Err(NoTime::Other),
     };
-    let (whole, part) = match amount.split_once('.') {
+
+    let (whole, fraction) = match amount.split_once('.') {
         Some((_, "")) => return Err(NoTime::Other),
-        Some((whole, part)) => (whole, part.trim_end_matches('0')),
+        Some((whole, fraction)) => (whole, fraction.trim_end_matches('0')),
         None => (amount, ""),
     };
-    if whole.is_empty() || part.contains('.') {
+    if whole.is_empty() || fraction.contains('.') {
         return Err(NoTime::Other);
     }
-    if part.len() > decimals {
+    if fraction.len() > decimals {
         return Err(NoTime::TooFine);
     }
-    let scale = |n: u64, places: usize| n.checked_mul(10u64.pow(places as u32));
-    let whole = number(whole).and_then(|n| scale(n, decimals)).ok_or(NoTime::TooLong)?;
-    let part = number(part).and_then(|n| scale(n, decimals - part.len())).unwrap_or(0);
-    whole.checked_add(part).filter(|us| *us <= MAX_TIME.0).map(Time).ok_or(NoTime::TooLong)
+
+    // `1.5s` is 1 × 10⁶ + 5 × 10⁵ microseconds.
+    let shifted = |digits: &str, places: usize| number(digits)?.checked_mul(10u64.pow(places as u32));
+    let whole_micros = shifted(whole, decimals).ok_or(NoTime::TooLong)?;
+    let fraction_micros = shifted(fraction, decimals - fraction.len()).unwrap_or(0);
+    match whole_micros.checked_add(fraction_micros) {
+        Some(micros) if micros <= MAX_TIME.0 => Ok(Time(micros)),
+        _ => Err(NoTime::TooLong),
+    }
 }
 
-/// Formats a length of time for a reader, shorter than it is exact: `231 ms`, `1.5 s`.
+/// Formats a length of time for a reader, rounded down: `231 ms`, `1.5 s`.
 pub fn length(time: Time) -> String {
     match time.0 {
         us if us < 1_000 => format!("{us} µs"),
@@ -75,9 +86,11 @@ pub(crate) const BYTE_UNITS: [(u32, &str); 5] =
 /// Multiplies a number such as `12.5` by a factor; `None` unless the product is whole.
 #[doc(hidden)]
 pub fn scaled(amount: &str, factor: u64) -> Option<u64> {
-    let (whole, part) = amount.split_once('.').unwrap_or((amount, ""));
-    let divisor = 10u64.checked_pow(part.len().try_into().ok()?)?;
-    let product = number(&[whole, part].concat())?.checked_mul(factor)?;
+    // `12.5` is 125 / 10.
+    let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
+    let divisor = 10u64.checked_pow(fraction.len().try_into().ok()?)?;
+    let product = number(&[whole, fraction].concat())?.checked_mul(factor)?;
+
     product.is_multiple_of(divisor).then_some(product / divisor)
 }
 
@@ -124,10 +137,15 @@ pub struct Speed {
 impl Speed {
     /// Returns a ratio; `None` outside 1/1000 to 100, or if a part is above a million.
     pub fn new(numerator: u32, denominator: u32) -> Option<Speed> {
-        let (n, d) = (u64::from(numerator), u64::from(denominator));
-        let fits = n > 0 && d > 0 && n.max(d) <= 1_000_000 && n * 1_000 >= d && n <= d * 100;
+        let (simulated, real) = (u64::from(numerator), u64::from(denominator));
+        let has_valid_parts = simulated > 0 && real > 0 && simulated.max(real) <= 1_000_000;
+        let is_in_range = simulated * 1_000 >= real && simulated <= real * 100;
+        if !has_valid_parts || !is_in_range {
+            return None;
+        }
+
         let divisor = gcd(numerator, denominator);
-        fits.then(|| Speed { numerator: numerator / divisor, denominator: denominator / divisor })
+        Some(Speed { numerator: numerator / divisor, denominator: denominator / divisor })
     }
 
     /// Returns the simulated part.
@@ -142,13 +160,20 @@ impl Speed {
 
     /// Parses `1/20`, `2` or `0.5`, with at most three decimals.
     pub fn parse(text: &str) -> Option<Speed> {
-        let small = |text: &str| number(text).and_then(|n| u32::try_from(n).ok());
+        let digits = |text: &str| number(text).and_then(|n| u32::try_from(n).ok());
         if let Some((numerator, denominator)) = text.split_once('/') {
-            return Speed::new(small(numerator)?, small(denominator)?);
+            return Speed::new(digits(numerator)?, digits(denominator)?);
         }
-        let (whole, part) = text.split_once('.').unwrap_or((text, "0"));
-        let scale = 10u32.pow(u32::try_from(part.len()).ok().filter(|places| *places <= 3)?);
-        Speed::new(small(whole)?.checked_mul(scale)?.checked_add(small(part)?)?, scale)
+
+        let (whole, fraction) = text.split_once('.').unwrap_or((text, "0"));
+        let denominator = match fraction.len() {
+            1 => 10,
+            2 => 100,
+            3 => 1_000,
+            _ => return None,
+        };
+        let numerator = digits(whole)?.checked_mul(denominator)?.checked_add(digits(fraction)?)?;
+        Speed::new(numerator, denominator)
     }
 }
 
@@ -162,5 +187,5 @@ impl fmt::Display for Speed {
 }
 
 fn gcd(a: u32, b: u32) -> u32 {
-    if b == 0 { a.max(1) } else { gcd(b, a % b) }
+    if b == 0 { a } else { gcd(b, a % b) }
 }

@@ -37,7 +37,7 @@ impl History {
 
 /// The servers of a scenario: the Raft of this project, or programs with these answers.
 ///
-/// A scenario's text does not contain them. They are equal if both are answers of programs: equal inputs have equal ones.
+/// A scenario's text does not contain them. They are only a cache, so comparisons and hashes ignore its contents.
 #[derive(Clone, Default)]
 pub struct Answers {
     /// `None` for the Raft of this project.

@@ -18,8 +18,8 @@ use crate::value::Value;
 #[doc(hidden)]
 pub const OF_RUN: [&str; 2] = ["run", "step"];
 
-/// The most characters of a message without a type.
-const MOST_SHOWN: usize = 60;
+/// The maximum number of characters shown of a message without a type.
+const MAX_SHOWN: usize = 60;
 
 /// An input for a server's program.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -82,7 +82,7 @@ impl Input {
 
 /// Returns the type of a message, or its beginning if it has none.
 pub fn kind(body: &str) -> String {
-    type_of(body).unwrap_or_else(|| body.chars().take(MOST_SHOWN).collect())
+    type_of(body).unwrap_or_else(|| body.chars().take(MAX_SHOWN).collect())
 }
 
 /// Returns the field `type` of a message.

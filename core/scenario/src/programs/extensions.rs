@@ -1,6 +1,6 @@
 //! The parts of the contract for programs that keep their own time, and what a step shows to a person.
 //!
-//! The types of [`contract`](super::contract) are released and do not grow, so these types stand beside and around them.
+//! The types of [`contract`](super::contract) are released and do not grow, so these types wrap or accompany them.
 //! A wake-up is the timer [`WAKE`], and a timeout is the timer [`ELECTION`].
 
 use alloc::sync::Arc;
@@ -67,7 +67,7 @@ pub struct ExtendedAnswer {
     pub wake: Option<Time>,
     /// The program's own log lines of this step. They may differ between two runs.
     pub printed: Vec<Arc<str>>,
-    /// The program's own variables that this step has changed, each with its name and its new value. No check reads them.
+    /// The program's own variables that this step has changed, each with its name and new value. No check reads them.
     pub fields: Vec<(Arc<str>, Arc<str>)>,
     /// The places in the program's code that changed a field or caused an effect, in their order. Each one follows the
     /// name of the field, or the type of the effect in parentheses.

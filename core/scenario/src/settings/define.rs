@@ -89,7 +89,8 @@ pub enum Scopes {
     Servers,
 }
 
-/// Generates the types and tables from the rows.
+/// Generates the types and tables from the rows. The macros below handle the parts that depend on a row's `takes` or
+/// `default`. `concat!($($title)?)` is an optional text, or else "".
 macro_rules! settings {
     ($($name:literal {
         change: $change:ident($type:ty),
@@ -143,7 +144,7 @@ macro_rules! settings {
             /// Applies a change.
             pub fn apply(&mut self, change: &Change) {
                 match change {
-                    $(Change::$change(value) => self.$field = in_force!($kind value),)+
+                    $(Change::$change(value) => self.$field = stored!($kind value),)+
                 }
             }
 
@@ -183,6 +184,7 @@ macro_rules! settings {
     };
 }
 
+/// Generates a [`Takes`]: `Batch Count(1, 10)` becomes `Takes::Count(1, 10, Change::Batch)`.
 macro_rules! takes {
     ($change:ident OneOf [$($word:literal = $value:expr),+]) => {
         Takes::OneOf(&[$(($word, Change::$change($value))),+])
@@ -190,6 +192,7 @@ macro_rules! takes {
     ($change:ident $kind:ident $(($($limit:expr),+))?) => { Takes::$kind($($($limit,)+)? Change::$change) };
 }
 
+/// Generates [`Setting::words`].
 macro_rules! words {
     (Switch) => { &["off", "on"] };
     ($kind:ident $($word:literal),*) => { &[$($word),*] };
@@ -204,7 +207,7 @@ macro_rules! scopes {
     };
 }
 
-/// Generates a default as text and as a value.
+/// Generates a default as text or as a value: `text 50 ms` is `"50ms"`, and `value 50 ms` is `Time::millis(50)`.
 macro_rules! default {
     (text $from:literal ms..$to:literal ms) => {
         concat!($from, "ms..", $to, "ms")
@@ -253,8 +256,8 @@ macro_rules! default {
     };
 }
 
-/// Generates the type of a stored value. Random values are drawn from a range.
-macro_rules! in_force {
+/// Generates the value that `Settings` stores. A range is never empty, because random values are drawn from it.
+macro_rules! stored {
     (Span $range:ident) => {
         $range.start..$range.end.max($range.start + Time(1))
     };
@@ -263,6 +266,7 @@ macro_rules! in_force {
     };
 }
 
+/// Generates the [`Value`] by which a change is printed.
 macro_rules! value {
     (OneOf $value:ident) => {{
         _ = $value;
@@ -303,7 +307,7 @@ impl Setting {
     /// Returns the change to a word. `word` is the position of the word.
     pub fn choice(&self, word: usize) -> Option<Change> {
         match self.takes {
-            Takes::Switch(change) => (word < 2).then(|| change(word == 1)),
+            Takes::Switch(change) => [false, true].get(word).map(|is_on| change(*is_on)),
             Takes::OneOf(words) => words.get(word).map(|(_, change)| change.clone()),
             _ => None,
         }
