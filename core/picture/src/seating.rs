@@ -1,7 +1,18 @@
-//! The places in a picture: of the servers, the clients, the messages and the logs.
+//! The layout of a picture: the positions of the servers, the clients, the messages and the logs.
 //!
 //! Each server has a row. Where there is room, the servers move out of their rows' heads onto a ring, so that each
-//! pair has its own line.
+//! pair has its own line. This gives three layouts:
+//!
+//! ```text
+//! straight rows           ring beside logs          ring without logs
+//! ┌─ (S1) words  log           (S1) words  log               (S1) words
+//! ├─ (S2) words  log      (S2)      words  log
+//! └─ (S3) words  log           (S3) words  log      words (S2)  (S3) words
+//! ```
+//!
+//! A server is a *disc*, or a flat *pill* in a low row. Its *words* are its role, its term and a note. Messages travel
+//! as *tokens* in the *lane*. A partition divides the servers into *islands* with *walls* between them, and the *foot*
+//! under an island's rows has the facts of the cluster. The *key* is the legend.
 
 mod heights;
 mod widths;
@@ -26,7 +37,7 @@ pub(crate) use clients::ClientPlace;
 use reserved::Reserved;
 use widths::LogRoom;
 
-/// The size of a picture, and the places in it.
+/// The size of a picture, and the positions in it.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct Seating {
@@ -89,11 +100,11 @@ pub struct Seating {
     pub(crate) has_term_line: bool,
     /// The room for mechanisms beside the logs.
     pub(crate) reserved: Reserved,
-    /// The height of the line that explains the signs, if there is one.
+    /// The y of the line that explains the signs, if there is one.
     pub(crate) key: Option<f64>,
 }
 
-/// The place of a server.
+/// The position of a server.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Seat {
@@ -180,7 +191,7 @@ const TWO_LINES: f64 = 32.0;
 const LARGE_WORDS: f64 = 15.0;
 
 impl Seating {
-    /// Returns the places for a moment.
+    /// Lays out a moment.
     pub fn of(moment: &Moment<'_>, view: &View<'_>) -> Seating {
         let mut seating = match view.arrangement {
             Arrangement::Ring => Seating::round(moment, view),
@@ -201,7 +212,7 @@ impl Seating {
         }
     }
 
-    /// Returns the places of the servers on a ring beside their logs, if both have room.
+    /// Puts the servers on a ring beside their logs, if both have room.
     fn ring_beside_logs(moment: &Moment<'_>, view: &View<'_>) -> Option<Seating> {
         let seats = seat_count(moment, view);
         let can_fit = if view.insists_on_ring {
@@ -212,6 +223,7 @@ impl Seating {
         if view.arrangement != Arrangement::Rows || view.is_board || seats < 3 || !can_fit {
             return None;
         }
+
         // The clients move aside before the logs fold, and above the servers before the ring goes.
         let choices = [
             (ClientPlace::Column, LogRoom::Whole),
@@ -220,38 +232,48 @@ impl Seating {
             (ClientPlace::Above, LogRoom::Readable),
             (ClientPlace::Above, LogRoom::Folded),
         ];
-        choices.into_iter().find_map(|(place, logs)| {
-            if !clients::allows(place, moment, view) || logs == LogRoom::Folded && !view.insists_on_ring {
-                return None;
+        for (client_place, log_room) in choices {
+            let accepts_logs = log_room != LogRoom::Folded || view.insists_on_ring;
+            if !clients::allows(client_place, moment, view) || !accepts_logs {
+                continue;
             }
-            let mut seating = Seating { is_spread: true, ..Seating::blank(view, place) };
+
+            let mut seating = Seating { is_spread: true, ..Seating::blank(view, client_place) };
             let rows = seating.divide_height(moment, view);
             let overhang = seating.size_discs(moment, view, &rows);
             seating.size_servers(moment, view);
-            let room = seating.reserve_ring(moment, view, logs)?;
-            seating.stack(moment, rows, overhang);
-            seating.spread_beside_logs(room, seats);
-            Some(seating)
-        })
+
+            if let Some(ring_room) = seating.reserve_ring(moment, view, log_room) {
+                seating.stack(moment, rows, overhang);
+                seating.spread_beside_logs(ring_room, seats);
+                return Some(seating);
+            }
+        }
+        None
     }
 
-    /// Returns the places of the servers above each other.
+    /// Puts the servers above each other, with a column of clients if the logs can spare its width.
     fn straight_rows(moment: &Moment<'_>, view: &View<'_>) -> Seating {
-        let lined_up = |place| {
-            let mut seating = Seating::blank(view, place);
-            seating.is_compact = widths::has_long_logs_on_phone(moment, view);
-            let rows = seating.divide_height(moment, view);
-            let overhang = seating.size_discs(moment, view, &rows);
-            seating.size_servers(moment, view);
-            seating.stack(moment, rows, overhang);
-            seating.line_up(moment, view);
-            seating
-        };
-        let has_column = view.width >= TIGHT && clients::allows(ClientPlace::Column, moment, view);
-        let beside = has_column.then(|| lined_up(ClientPlace::Column));
-        beside
-            .filter(|it| view.is_board || it.has_room_for_logs(moment, view))
-            .unwrap_or_else(|| lined_up(ClientPlace::Above))
+        if view.width >= TIGHT && clients::allows(ClientPlace::Column, moment, view) {
+            let seating = Seating::straight_rows_with(ClientPlace::Column, moment, view);
+            if view.is_board || seating.has_room_for_logs(moment, view) {
+                return seating;
+            }
+        }
+        Seating::straight_rows_with(ClientPlace::Above, moment, view)
+    }
+
+    fn straight_rows_with(client_place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> Seating {
+        let mut seating = Seating::blank(view, client_place);
+        seating.is_compact = widths::has_long_logs_on_phone(moment, view);
+
+        let rows = seating.divide_height(moment, view);
+        let overhang = seating.size_discs(moment, view, &rows);
+        seating.size_servers(moment, view);
+
+        seating.stack(moment, rows, overhang);
+        seating.line_up(moment, view);
+        seating
     }
 
     /// Adds the next island. The first one reaches the top of the picture, and the last one its bottom.
@@ -303,34 +325,37 @@ impl Seating {
         if self.word_size < LARGE_WORDS { 6.0 } else { 12.0 }
     }
 
-    /// Returns the place of a server.
+    /// Returns the seat of a server.
     pub fn seat(&self, id: ServerId) -> Option<&Seat> {
         self.servers.iter().find(|seat| seat.id == id)
     }
 
-    /// Returns the height of the middle of the wall right above a server, if there is one.
+    /// Returns the y of the middle of the wall right above a server, if there is one.
     pub fn wall_above(&self, id: ServerId) -> Option<f64> {
         let island = self.islands.iter().skip(1).find(|island| island.servers.first() == Some(&id))?;
         Some(island.top - WALL / 2.0)
     }
 
-    /// Returns the area of the server at a place.
+    /// Returns the area of a server's disc or pill.
     pub fn body(&self, seat: &Seat) -> Rect {
         Rect::around(seat.at, 2.0 * self.half.x, 2.0 * self.half.y)
     }
 
     /// Returns the room for the words of a server.
     pub(crate) fn words_area(&self, seat: &Seat) -> Rect {
-        let down = seat.lift * (self.half.y + self.words.y / 2.0);
-        Rect::around(seat.at.plus(seat.side * (seat.to_words + self.words.x / 2.0), down), self.words.x, self.words.y)
+        let dx = seat.side * (seat.to_words + self.words.x / 2.0);
+        let dy = seat.lift * (self.half.y + self.words.y / 2.0);
+        Rect::around(seat.at.plus(dx, dy), self.words.x, self.words.y)
     }
 
     /// Returns the area of a server with its words, and in rows with its log.
     pub fn with_words_and_log(&self, seat: &Seat) -> Rect {
-        let (body, words) = (self.body(seat), self.words_area(seat));
+        let body = self.body(seat);
         if self.arrangement != Arrangement::Ring {
             return Rect { right: self.logs.1, ..body };
         }
+
+        let words = self.words_area(seat);
         Rect {
             left: body.left.min(words.left),
             top: if seat.lift < 0.0 { words.top } else { body.top },

@@ -1,6 +1,11 @@
-//! The places of the clients: in the row of their server, in the free corners of the ring, or above the servers.
+//! The positions of the clients' cards: in the row of their server, in the free corners of the ring, or above the
+//! servers.
+//!
+//! Beside the servers, each card has a [`Wish`]. The cards take their positions in turn, each as near to its wish as
+//! the earlier ones allow.
 
 use alloc::vec::Vec;
+use core::ops::RangeInclusive;
 
 use raft_sim_engine::world::kv_store::ClientId;
 
@@ -23,11 +28,23 @@ pub(crate) enum ClientPlace {
     Above,
 }
 
+/// The preferred position of a card beside the servers.
+struct Wish {
+    /// The card's index in [`Seating::clients`].
+    card: usize,
+    /// The y of its middle.
+    y: f64,
+}
+
 /// The distance of a card from the left edge.
 const MARGIN: f64 = 8.0;
 
-/// The least and the greatest width of a card beside the servers.
-const CARD_WIDTHS: (f64, f64) = (132.0, 200.0);
+/// The width that the margins take from a line of cards above the servers.
+const STRIP_MARGINS: f64 = 12.0;
+
+/// The limits for the width of a card beside the servers.
+const MIN_CARD_WIDTH: f64 = 132.0;
+const MAX_CARD_WIDTH: f64 = 200.0;
 
 /// The width of a picture from which the cards beside the servers are large.
 const WIDE: f64 = 1_150.0;
@@ -35,20 +52,27 @@ const WIDE: f64 = 1_150.0;
 /// The height of a card with one line.
 const LOW_CARD: f64 = 28.0;
 
-/// The heights of a small and of a large card with two lines.
-const HIGH_CARDS: (f64, f64) = (42.0, 54.0);
+/// The heights of a card with two lines.
+const SMALL_CARD: f64 = 42.0;
+const LARGE_CARD: f64 = 54.0;
 
 /// The space between two cards.
 const GAP: f64 = 6.0;
 
-/// The least and the greatest width of a card above the servers.
-const LOW_CARD_WIDTHS: (f64, f64) = (170.0, 280.0);
+/// The limits for the width of a card above the servers.
+const MIN_STRIP_CARD_WIDTH: f64 = 170.0;
+const MAX_STRIP_CARD_WIDTH: f64 = 280.0;
 
 /// The width in which the heading can name an exchange and its sender.
 const NARROWEST_HEADING: f64 = 180.0;
 
-/// The height that a column leaves to the heading and the key.
-const AROUND_COLUMN: f64 = 58.0;
+/// The height that a column leaves to the heading.
+pub(super) const ABOVE_COLUMN: f64 = 32.0;
+
+/// The height that a column leaves to the key.
+pub(super) const UNDER_COLUMN: f64 = 26.0;
+
+const AROUND_COLUMN: f64 = ABOVE_COLUMN + UNDER_COLUMN;
 
 /// The length that a client's line needs to carry a token.
 pub(super) const ROOM_FOR_TOKEN: f64 = 52.0;
@@ -64,6 +88,7 @@ pub(super) fn card_count(moment: &Moment<'_>, view: &View<'_>) -> usize {
     if view.arrangement == Arrangement::Logs {
         return 0;
     }
+
     let count = cards(moment, view, SANDBOX_CARDS).len();
     // Under a heavy load, the charts need the height more than a client who may never ask.
     let expects_requests = count > 0 || (view.arrangement == Arrangement::Rows && !moment.is_heavy_load);
@@ -81,24 +106,32 @@ pub(super) fn allows(place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -
     let count = card_count(moment, view);
     // The editor of the whiteboard cannot know its later clients.
     let can_be_beside = count > 0 && (!view.is_whiteboard || view.extent.is_known());
-    let lowest_card = if view.width >= WIDE { LOW_CARD } else { HIGH_CARDS.0 };
+    let lowest_card = if view.width >= WIDE { LOW_CARD } else { SMALL_CARD };
+
     match place {
         ClientPlace::Above => true,
         ClientPlace::Corners => can_be_beside && count <= 2,
         ClientPlace::Column if view.is_board && view.width < WIDE => false,
-        ClientPlace::Column => can_be_beside && count as f64 * (lowest_card + GAP) + AROUND_COLUMN <= view.height,
+        ClientPlace::Column => can_be_beside && column_height(count, lowest_card) <= view.height,
     }
 }
 
-fn per_line(width: f64) -> usize {
-    (((width - 12.0) / (LOW_CARD_WIDTHS.0 + GAP)) as usize).max(1)
+/// Returns the height of a picture that has just enough room for a column of cards.
+fn column_height(count: usize, card_height: f64) -> f64 {
+    count as f64 * (card_height + GAP) + AROUND_COLUMN
+}
+
+fn cards_per_line(width: f64) -> usize {
+    (((width - STRIP_MARGINS) / (MIN_STRIP_CARD_WIDTH + GAP)) as usize).max(1)
 }
 
 /// Returns the right edge of the cards beside the servers.
 pub(super) fn right_of_cards(view: &View<'_>) -> f64 {
     // Up to the width of the viewer, the logs need every pixel that the requests do not.
+    let beyond_viewer = view.width - 880.0;
+    // A request needs its padding and 8 px for each letter.
     let for_request = (56.0 + 8.0 * view.extent.longest_request as f64).min(152.0);
-    MARGIN + bounded(CARD_WIDTHS.0 + (view.width - 880.0) / 4.0, CARD_WIDTHS.0.max(for_request), CARD_WIDTHS.1)
+    MARGIN + bounded(MIN_CARD_WIDTH + beyond_viewer / 4.0, MIN_CARD_WIDTH.max(for_request), MAX_CARD_WIDTH)
 }
 
 impl Seating {
@@ -117,23 +150,24 @@ impl Seating {
         if self.client_place != ClientPlace::Above {
             return 0.0;
         }
+
         let awaits_client =
             view.is_whiteboard && view.arrangement != Arrangement::Logs && self.width >= ROOMY_WHITEBOARD;
         let count = card_count(moment, view).max(usize::from(awaits_client));
-        count.div_ceil(per_line(self.width)) as f64 * (LOW_CARD + GAP)
+        count.div_ceil(cards_per_line(self.width)) as f64 * (LOW_CARD + GAP)
     }
 
     /// Returns true if the heading has no room right of the cards above the servers.
     pub(super) fn cards_fill_their_line(&self, moment: &Moment<'_>, view: &View<'_>) -> bool {
-        let cards = card_count(moment, view) as f64 * (LOW_CARD_WIDTHS.0 + GAP);
-        self.client_place == ClientPlace::Above && cards + NARROWEST_HEADING + 16.0 > self.width
+        let cards_width = card_count(moment, view) as f64 * (MIN_STRIP_CARD_WIDTH + GAP);
+        self.client_place == ClientPlace::Above && cards_width + NARROWEST_HEADING + 2.0 * MARGIN > self.width
     }
 
-    fn room_for_cards(&self) -> usize {
+    fn max_sandbox_cards(&self) -> usize {
         if self.client_place != ClientPlace::Column {
             return SANDBOX_CARDS;
         }
-        (((self.height - AROUND_COLUMN) / (HIGH_CARDS.0 + GAP)) as usize).clamp(SANDBOX_CARDS, SANDBOX_COLUMN)
+        (((self.height - AROUND_COLUMN) / (SMALL_CARD + GAP)) as usize).clamp(SANDBOX_CARDS, SANDBOX_COLUMN)
     }
 
     /// Returns the client whose card shows this one.
@@ -141,14 +175,16 @@ impl Seating {
         self.shared_cards.iter().find(|(other, _)| *other == client).map_or(client, |(_, owner)| *owner)
     }
 
-    /// Gives each visible client its card, and the heading its place.
+    /// Gives each visible client its card, and the heading its position.
     pub(super) fn seat_clients(&mut self, moment: &Moment<'_>, view: &View<'_>) {
-        let cards = cards(moment, view, self.room_for_cards());
+        let cards = cards(moment, view, self.max_sandbox_cards());
         for Card { owner, others, .. } in &cards {
             self.shared_cards.extend(others.iter().map(|other| (other.id, owner.id)));
         }
+
         let clients: Vec<_> = cards.iter().map(|card| card.owner).collect();
         self.clients = clients.iter().map(|client| (client.id, Rect::default())).collect();
+
         self.heading = point(12.0, 18.0);
         match self.client_place {
             ClientPlace::Column => self.seat_in_column(&self.wishes(moment, &clients)),
@@ -157,90 +193,120 @@ impl Seating {
         }
     }
 
-    /// Returns each client's position among the clients, with the height at which it would like to be. Those that have
-    /// asked a server come first.
-    fn wishes(&self, moment: &Moment<'_>, clients: &[&ClientState<'_>]) -> Vec<(usize, f64)> {
+    /// Returns a wish for each client. Those that have asked a server come first.
+    fn wishes(&self, moment: &Moment<'_>, clients: &[&ClientState<'_>]) -> Vec<Wish> {
         // The next request goes to the leader. Further idle clients have no reason to follow it around.
         let mut next_server = moment.leader().or(moment.servers.first()).map(|server| server.id);
+
         let mut wishes = Vec::new();
         for has_asked in [true, false] {
-            for (n, client) in clients.iter().enumerate().filter(|(_, client)| client.asked.is_some() == has_asked) {
-                let seat = client.asked.or_else(|| next_server.take()).and_then(|id| self.seat(id));
-                wishes.push((n, seat.map_or(self.rows_bottom(), |seat| self.height_of_card_for(seat))));
+            for (card, client) in clients.iter().enumerate() {
+                if client.asked.is_some() != has_asked {
+                    continue;
+                }
+                let server = if has_asked { client.asked } else { next_server.take() };
+                let seat = server.and_then(|id| self.seat(id));
+                wishes.push(Wish { card, y: seat.map_or(self.rows_bottom(), |seat| self.card_y_for(seat)) });
             }
         }
         wishes
     }
 
-    /// Puts each client at its height, or as near to it as the others allow.
-    fn seat_in_column(&mut self, wishes: &[(usize, f64)]) {
-        let needed = |card: f64| wishes.len() as f64 * (card + GAP) + AROUND_COLUMN;
-        let height = if self.width >= WIDE && needed(HIGH_CARDS.1) <= self.height {
-            HIGH_CARDS.1
-        } else if needed(HIGH_CARDS.0) <= self.height {
-            HIGH_CARDS.0
+    fn seat_in_column(&mut self, wishes: &[Wish]) {
+        let height = if self.width >= WIDE && column_height(wishes.len(), LARGE_CARD) <= self.height {
+            LARGE_CARD
+        } else if column_height(wishes.len(), SMALL_CARD) <= self.height {
+            SMALL_CARD
         } else {
             LOW_CARD
         };
-        let (first, last) = (32.0 + height / 2.0, self.height - 26.0 - height / 2.0);
+        let step = height + GAP;
+        let min_y = ABOVE_COLUMN + height / 2.0;
+        let max_y = self.height - UNDER_COLUMN - height / 2.0;
+
         let mut middles = Vec::new();
-        for (_, wish) in wishes {
-            middles.extend(self.free_height(bounded(*wish, first, last), &middles, height + GAP, (first, last)));
+        for wish in wishes {
+            if let Some(y) = self.nearest_free_y(bounded(wish.y, min_y, max_y), &middles, step, min_y..=max_y) {
+                middles.push(y);
+            }
         }
-        for (seated, (n, _)) in wishes.iter().enumerate() {
-            // The gaps of a crowded column can be too small for the last cards.
-            let y = if middles.len() == wishes.len() { middles[seated] } else { first + *n as f64 * (height + GAP) };
-            self.clients[*n].1 = Rect::new(MARGIN, y - height / 2.0, self.right_of_cards, y + height / 2.0);
+
+        // The gaps of a crowded column can be too small for the last cards. All are then stacked from the top.
+        let all_fit = middles.len() == wishes.len();
+        for (n, wish) in wishes.iter().enumerate() {
+            let y = if all_fit { middles[n] } else { min_y + wish.card as f64 * step };
+            self.clients[wish.card].1 = Rect::new(MARGIN, y - height / 2.0, self.right_of_cards, y + height / 2.0);
         }
     }
 
-    /// Returns the height nearest to a wish that is a step away from those that are taken, if possible in its island.
-    fn free_height(&self, wish: f64, taken: &[f64], step: f64, (first, last): (f64, f64)) -> Option<f64> {
-        let heights = [wish].into_iter().chain(taken.iter().flat_map(|y| [y + step, y - step]));
-        let heights = heights.chain(self.servers.iter().map(|seat| seat.at.y));
-        let is_on_wall = |y: f64| self.islands.iter().skip(1).any(|it| (it.top - WALL / 2.0 - y).abs() < step / 2.0);
-        let is_free = |y: &f64| (first..=last).contains(y) && taken.iter().all(|other| (other - y).abs() > step - 0.1);
-        let island = |y: f64| self.islands.iter().position(|island| (island.top..island.bottom).contains(&y));
-        heights.filter(is_free).min_by_key(|y| (island(*y) != island(wish), is_on_wall(*y), (y - wish).abs() as u32))
+    /// Returns a y within `limits` that is at least a `step` away from those that are taken.
+    fn nearest_free_y(&self, wish: f64, taken: &[f64], step: f64, limits: RangeInclusive<f64>) -> Option<f64> {
+        let next_to_cards = taken.iter().flat_map(|y| [y + step, y - step]);
+        let level_with_servers = self.servers.iter().map(|seat| seat.at.y);
+        let candidates = [wish].into_iter().chain(next_to_cards).chain(level_with_servers);
+
+        let tolerance = 0.1;
+        let is_free = |y: &f64| limits.contains(y) && taken.iter().all(|other| (other - y).abs() > step - tolerance);
+
+        // The island matters most, and the distance least.
+        candidates.filter(is_free).min_by_key(|&y| {
+            let leaves_island = self.island_at(y) != self.island_at(wish);
+            let mut walls = self.islands.iter().skip(1).map(|island| island.top - WALL / 2.0);
+            let is_on_wall = walls.any(|wall| (wall - y).abs() < step / 2.0);
+            (leaves_island, is_on_wall, (y - wish).abs() as u32)
+        })
+    }
+
+    fn island_at(&self, y: f64) -> Option<usize> {
+        self.islands.iter().position(|island| (island.top..island.bottom).contains(&y))
     }
 
     /// Puts the clients beside the first and the last row. A single one takes the corner that is nearer to its server.
-    fn seat_in_corners(&mut self, wishes: &[(usize, f64)], view: &View<'_>) {
-        let half = HIGH_CARDS.0 / 2.0;
+    fn seat_in_corners(&mut self, wishes: &[Wish], view: &View<'_>) {
+        let half = SMALL_CARD / 2.0;
         let missing_rows = view.extent.servers.saturating_sub(self.servers.len()) as f64;
         let inset = (self.pitch / 2.0).max(self.half.y);
+
         // A card moves away from the server in the next row, as far as the heading and the key allow.
-        let upper = (self.rows_top() + inset - 6.0).max(32.0 + half);
-        let lower = (self.rows_bottom() + missing_rows * self.pitch - inset + 6.0).min(self.height - 24.0 - half);
+        let nudge = 6.0;
+        let upper = (self.rows_top() + inset - nudge).max(ABOVE_COLUMN + half);
+        let lower = (self.rows_bottom() + missing_rows * self.pitch - inset + nudge).min(self.height - 24.0 - half);
+
         let is_first_above = match wishes {
-            [(_, one), (_, other)] => one <= other,
-            _ => wishes.iter().all(|(_, y)| *y <= (upper + lower + self.pitch) / 2.0),
+            [first, second] => first.y <= second.y,
+            _ => wishes.iter().all(|wish| wish.y <= (upper + lower + self.pitch) / 2.0),
         };
-        for ((n, _), middle) in wishes.iter().zip(if is_first_above { [upper, lower] } else { [lower, upper] }) {
-            self.clients[*n].1 = Rect::new(MARGIN, middle - half, self.right_of_cards, middle + half);
+        let middles = if is_first_above { [upper, lower] } else { [lower, upper] };
+        for (wish, y) in wishes.iter().zip(middles) {
+            self.clients[wish.card].1 = Rect::new(MARGIN, y - half, self.right_of_cards, y + half);
         }
     }
 
     /// Puts the clients side by side. The heading is above or beside them, so that their lines do not cross it.
     fn seat_above(&mut self, moment: &Moment<'_>, view: &View<'_>) {
         let count = if view.is_sandbox { self.clients.len() } else { card_count(moment, view) };
-        let columns = per_line(self.width).min(count).max(1);
+        let columns = cards_per_line(self.width).min(count).max(1);
+        let strip_width = self.width - STRIP_MARGINS;
+
         // An attempt and a waiting time need more room.
-        let widest =
-            LOW_CARD_WIDTHS.1 + if moment.mechanisms.set.is_empty() || view.is_whiteboard { GAP } else { 110.0 };
-        let mut width = ((self.width - 12.0) / columns as f64).min(widest);
+        let is_plain = moment.mechanisms.set.is_empty() || view.is_whiteboard;
+        let max_width = MAX_STRIP_CARD_WIDTH + if is_plain { GAP } else { 110.0 };
+        let mut width = (strip_width / columns as f64).min(max_width);
+
         let mut top = 7.0;
         if view.is_board {
-            // A board has no such lines.
+            // The clients of a board have no lines, so the heading goes under them.
             self.heading.y += self.strip_height(moment, view);
         } else if self.has_own_heading {
             top += 25.0;
         } else if count > 0 {
+            // The cards shrink, so that the heading fits on their right.
             let wanted = if count == 1 { self.width * 0.48 } else { NARROWEST_HEADING + 10.0 };
-            let for_heading = wanted.min(self.width - 12.0 - count as f64 * (LOW_CARD_WIDTHS.0 + GAP));
-            width = width.min((self.width - 12.0 - for_heading) / count as f64);
+            let for_heading = wanted.min(strip_width - count as f64 * (MIN_STRIP_CARD_WIDTH + GAP));
+            width = width.min((strip_width - for_heading) / count as f64);
             self.heading = point(count as f64 * width + 10.0, top + LOW_CARD / 2.0);
         }
+
         for (n, (_, card)) in self.clients.iter_mut().enumerate() {
             let corner = point(MARGIN + (n % columns) as f64 * width, top + (n / columns) as f64 * (LOW_CARD + GAP));
             *card = Rect::new(0.0, 0.0, width - GAP, LOW_CARD).moved(corner);

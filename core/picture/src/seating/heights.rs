@@ -1,5 +1,8 @@
 //! The division of the height. From the top: the clients, the heading, the rows of each island with a foot for the
 //! facts of the cluster, the leases and the key.
+//!
+//! Everything but the rows is the [`Frame`]. It starts as low as possible, and gets its optional lines one by one while
+//! the rows stay readable. The rows share the rest, and their height decides the size of the servers.
 
 use alloc::vec::Vec;
 
@@ -61,8 +64,10 @@ const KEY_BESIDE_FACTS: f64 = 1_100.0;
 /// The heights of everything but the rows.
 #[derive(Clone, Copy)]
 pub(super) struct Frame {
+    /// The height above the first row.
     pub head: f64,
     has_own_heading: bool,
+    /// The height under the rows of an island.
     pub foot: f64,
     leases: f64,
     key: f64,
@@ -93,6 +98,14 @@ impl Frame {
     fn height(self) -> f64 {
         self.height_with(self.islands).max(self.height_with(self.islands.min(2)))
     }
+
+    fn row_height(self, view: &View<'_>, rows: f64) -> f64 {
+        (view.height - self.height()) / rows
+    }
+
+    fn with_own_heading(self) -> Frame {
+        Frame { head: self.head + OWN_HEADING, has_own_heading: true, ..self }
+    }
 }
 
 /// The part of the division that is the same with and without a ring.
@@ -112,42 +125,53 @@ impl Seating {
         let frame = self.frame(moment, view, groups.len());
         let rows = row_count(moment, view, frame.islands);
         self.has_own_heading = frame.has_own_heading;
-        // A low row has its words in one line, for which a tight picture has no room.
-        let has_two_lines = match self.arrangement {
-            Arrangement::Ring => round::per_level(moment, view) == 2,
-            _ => self.width < TIGHT,
-        };
-        let lowest_row = match self.arrangement {
-            _ if !has_two_lines => 24.0,
-            Arrangement::Ring => 36.0,
-            _ => 34.0,
-        };
         self.has_term_line = frame.has_term_line;
+
+        // Rows without room make the picture higher than the view.
         self.under = board::under_rows(view, view.height - frame.height(), rows);
-        self.height = view.height.max(frame.height() + rows * (lowest_row + self.under));
+        self.height = view.height.max(frame.height() + rows * (self.min_row_height(moment, view) + self.under));
         if view.has_key && (frame.key > 0.0 || self.has_key_in_foot(frame)) {
             self.key = Some(self.height - 15.0);
         }
+
         let room = self.height - frame.height() - rows * self.under;
-        self.pitch = (room / rows).min(self.highest_row(moment, view));
+        self.pitch = (room / rows).min(self.max_row_height(moment, view));
         Rows { groups, frame, count: rows, room }
     }
 
     /// Returns the smallest frame, with as many extras as leave the rows readable.
     fn frame(&self, moment: &Moment<'_>, view: &View<'_>, islands: usize) -> Frame {
+        let mut frame = self.smallest_frame(moment, view, islands);
+        let rows = row_count(moment, view, frame.islands);
+
+        // The clients above a ring without logs share the line of the heading if they can.
+        let strip = self.strip_height(moment, view);
+        let can_share_line = !self.cards_fill_their_line(moment, view);
+        let is_wide_ring = self.arrangement == Arrangement::Ring && self.width >= CARDS_BESIDE_HEADING;
+        if is_wide_ring && strip > 0.0 && can_share_line {
+            frame.head = strip + 14.0;
+            frame.has_own_heading = false;
+        } else {
+            frame.head += strip;
+        }
+
+        let readable_row = self.readable_row(view, frame, frame.row_height(view, rows));
+
+        // The heading must not be in the way of the clients' lines, and has no room left of compact logs.
+        if self.shows_messages_in_rows(view) && (!can_share_line || self.is_compact) {
+            frame = frame.with_own_heading();
+        }
+
+        self.add_extras(moment, view, frame, rows, readable_row)
+    }
+
+    /// Returns a frame without clients and extras.
+    fn smallest_frame(&self, moment: &Moment<'_>, view: &View<'_>, islands: usize) -> Frame {
         let has_rows = self.arrangement != Arrangement::Ring;
         let islands = islands.max(view.extent.islands).max(1);
-        let (low_foot, high_foot) = match (has_rows, view.is_whiteboard) {
-            // The facts of a drawn story appear only when an entry is lost.
-            (_, true) if view.extent.is_known() => (26.0, 26.0),
-            (_, true) if !view.has_facts => (20.0, 20.0),
-            (true, _) => (26.0, 48.0),
-            (false, _) if islands > 1 => (20.0, 24.0),
-            (false, _) => (10.0, 10.0),
-        };
-        let strip = self.strip_height(moment, view);
-        let mut frame = Frame {
-            head: strip + HEAD,
+        let (low_foot, _) = self.foot_heights(view, islands);
+        Frame {
+            head: HEAD,
             has_own_heading: !has_rows,
             foot: low_foot,
             leases: reserved::lease_height(moment, view),
@@ -155,47 +179,88 @@ impl Seating {
             islands,
             saves_feet: view.extent.islands > 2 && has_rows,
             has_term_line: false,
-        };
-        let can_share_line = !self.cards_fill_their_line(moment, view);
-        if !has_rows && strip > 0.0 && can_share_line && self.width >= CARDS_BESIDE_HEADING {
-            frame.head = strip + 14.0;
-            frame.has_own_heading = false;
         }
-        let row_height = |frame: Frame| (view.height - frame.height()) / row_count(moment, view, islands);
+    }
+
+    /// Returns the height of a low foot and of a high one.
+    fn foot_heights(&self, view: &View<'_>, islands: usize) -> (f64, f64) {
+        match self.arrangement {
+            // The facts of a drawn story appear only when an entry is lost.
+            _ if view.is_whiteboard && view.extent.is_known() => (26.0, 26.0),
+            _ if view.is_whiteboard && !view.has_facts => (20.0, 20.0),
+            Arrangement::Ring if islands > 1 => (20.0, 24.0),
+            Arrangement::Ring => (10.0, 10.0),
+            _ => (26.0, 48.0),
+        }
+    }
+
+    /// Returns the height that the extras must leave to a row, which has `row_height` without them.
+    fn readable_row(&self, view: &View<'_>, frame: Frame, row_height: f64) -> f64 {
         // A pill is wider than a disc, and would take its room from the messages of a phone. A few moments with many
         // walls must not cost a story its discs either.
         let has_narrow_lane = self.width < TIGHT && self.shows_messages_in_rows(view) && !self.is_compact;
-        let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height(frame) >= DISC_ROW;
-        let lowest_row = if keeps_discs { DISC_ROW } else { READABLE_ROW };
-        // The heading must not be in the way of the clients' lines, and has no room left of compact logs.
-        if self.shows_messages_in_rows(view) && (!can_share_line || self.is_compact) {
-            frame.head += OWN_HEADING;
-            frame.has_own_heading = true;
-        }
+        let keeps_discs = (has_narrow_lane || frame.saves_feet) && row_height >= DISC_ROW;
+        if keeps_discs { DISC_ROW } else { READABLE_ROW }
+    }
+
+    /// Adds each extra that fits, in this order: the terms, a high foot, the key, and a line for the heading.
+    fn add_extras(
+        &self,
+        moment: &Moment<'_>,
+        view: &View<'_>,
+        mut frame: Frame,
+        rows: f64,
+        readable_row: f64,
+    ) -> Frame {
+        let row_height = |frame: Frame| frame.row_height(view, rows);
+
         // Rows that are too low for two lines anyway gain the most if their entries need no term.
         let with_terms = Frame { head: frame.head + TERM_LINE, has_term_line: true, ..frame };
         let has_flat_entries = row_height(frame) < TWO_LINE_ENTRY_ROW && self.width >= TIGHT;
-        let lowest_with_terms = if has_flat_entries { TWO_LINE_WORDS_ROW } else { lowest_row };
-        if view.shares_terms(moment) && row_height(with_terms) >= lowest_with_terms {
+        let min_row_with_terms = if has_flat_entries { TWO_LINE_WORDS_ROW } else { readable_row };
+        if view.shares_terms(moment) && row_height(with_terms) >= min_row_with_terms {
             frame = with_terms;
         }
-        // Only the counts of rails need a second line. The other facts get one where the rows can spare it.
-        let high_row = row_height(Frame { foot: high_foot, ..frame });
-        let needs_high_foot = !has_rows || reserved::counts_on_rails(moment);
-        // The chapters before terms teach the word "majority", so a side has its size under its count.
-        let teaches_sides = islands > 1 && !moment.parts.has(RaftPart::Terms) && !view.is_board;
-        let can_spare = (teaches_sides && high_row >= DISC_ROW) || (islands == 1 && high_row >= DISC_ROW + 8.0);
-        if (needs_high_foot && high_row >= lowest_row) || can_spare {
-            frame.foot = high_foot;
+
+        let (_, high_foot) = self.foot_heights(view, frame.islands);
+        let with_high_foot = Frame { foot: high_foot, ..frame };
+        if let Some(min_row) = self.min_row_with_high_foot(moment, view, frame.islands, readable_row)
+            && row_height(with_high_foot) >= min_row
+        {
+            frame = with_high_foot;
         }
-        if view.has_key && !self.has_key_in_foot(frame) && row_height(Frame { key: KEY, ..frame }) >= lowest_row {
-            frame.key = KEY;
+
+        let with_key = Frame { key: KEY, ..frame };
+        if view.has_key && !self.has_key_in_foot(frame) && row_height(with_key) >= readable_row {
+            frame = with_key;
         }
-        let with_own_heading = Frame { head: frame.head + OWN_HEADING, has_own_heading: true, ..frame };
+
+        let with_own_heading = frame.with_own_heading();
         if self.shows_messages_in_rows(view) && !frame.has_own_heading && row_height(with_own_heading) >= DISC_ROW {
-            return with_own_heading;
+            frame = with_own_heading;
         }
         frame
+    }
+
+    /// Returns the height that a high foot must leave to a row; `None` if the foot stays low in any case.
+    fn min_row_with_high_foot(
+        &self,
+        moment: &Moment<'_>,
+        view: &View<'_>,
+        islands: usize,
+        readable_row: f64,
+    ) -> Option<f64> {
+        // Under rows, only the counts of rails need a second line. The other facts get one where the rows can spare it.
+        if self.arrangement == Arrangement::Ring || reserved::counts_on_rails(moment) {
+            return Some(readable_row);
+        }
+        if islands == 1 {
+            return Some(DISC_ROW + 8.0);
+        }
+
+        // The chapters before terms teach the word "majority", so a side has its size under its count.
+        let teaches_sides = !moment.parts.has(RaftPart::Terms) && !view.is_board;
+        teaches_sides.then_some(DISC_ROW)
     }
 
     /// Returns true if the key stands in the last foot, left of the logs.
@@ -208,7 +273,16 @@ impl Seating {
         self.width >= WIDE && self.arrangement != Arrangement::Ring && !moment.parts.has(RaftPart::Logs)
     }
 
-    fn highest_row(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+    fn min_row_height(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+        // The lowest row has its words in one line, for which two servers abreast and a tight picture have no room.
+        match self.arrangement {
+            Arrangement::Ring if round::per_level(moment, view) == 2 => 36.0,
+            Arrangement::Rows | Arrangement::Logs if self.width < TIGHT => 34.0,
+            _ => 24.0,
+        }
+    }
+
+    fn max_row_height(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
         if self.arrangement == Arrangement::Logs {
             70.0
         } else if view.is_whiteboard {
@@ -235,32 +309,34 @@ impl Seating {
         }
     }
 
-    /// Sets the shape and the height of a server, and returns the part of it that is above its row.
+    /// Sets the shape and the height of a server, and returns its overhang: the part of it that is above its row.
     pub(super) fn size_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) -> f64 {
         if self.is_compact {
             self.is_round = true;
             self.half.y = COMPACT_DISC;
             return 0.0;
         }
+
         let Rows { frame, count: rows, room, .. } = *rows;
         let islands = frame.islands as f64;
         let gap = if self.is_bare(moment) { self.pitch / 12.0 } else { 3.0 };
         let mut radius = self.pitch / 2.0 - gap;
         if self.is_spread && rows > islands && self.can_stagger(rows) {
-            // The overhang takes height from the logs.
+            // The overhang takes height from the logs, so it only serves to reach the smallest disc. The room holds a
+            // step between each two rows of an island, and one radius at both its ends.
             let overhanging = (room / ((rows - islands) / RING_DISC + 2.0 * islands)).min(SMALLEST_DISC);
             radius = radius.max(overhanging).min(self.width / (rows + 7.0));
         }
+
         // A disc leaves more room for the logs than a pill, and a whiteboard seldom has values in it.
         self.is_round = radius >= smallest_disc(view);
-        self.half.y = if self.is_round {
-            radius.min(self.largest_radius(moment, view))
-        } else {
-            (self.pitch / 2.0 - 1.5).min(16.0)
-        };
+        self.half.y =
+            if self.is_round { radius.min(self.largest_radius(moment, view)) } else { pill_half_height(self.pitch) };
         if 2.0 * self.half.y <= self.pitch {
             return 0.0;
         }
+
+        // The rows move together to make room for the overhang at both ends of each island.
         self.pitch = (room - 2.0 * islands * self.half.y) / (rows - islands);
         self.half.y - self.pitch / 2.0
     }
@@ -275,11 +351,14 @@ impl Seating {
         let Rows { groups, frame, count: rows, .. } = rows;
         let islands = groups.len().max(1);
         let used = frame.height_with(islands) + rows * (self.pitch + self.under) + 2.0 * islands as f64 * overhang;
+
         self.servers = moment.servers.iter().map(|server| Seat::of(server.id)).collect();
         let count = groups.len();
         let largest = (0..count).max_by_key(|island| groups[*island].len());
+        // The rows are centred in the spare height.
         let mut y = frame.head + (self.height - used) / 2.0;
         let mut row = 0;
+
         for (island, servers) in groups.into_iter().enumerate() {
             let rows_top = y;
             y += overhang;
@@ -292,6 +371,7 @@ impl Seating {
                 y += self.pitch + self.under;
                 row += 1;
             }
+
             let rows_bottom = y + overhang;
             let has_foot = !frame.has_one_foot(count) || largest == Some(island);
             let foot = if has_foot { frame.foot } else { NO_FOOT };
@@ -304,6 +384,10 @@ impl Seating {
 /// Returns the radius below which a server is a pill.
 pub(super) fn smallest_disc(view: &View<'_>) -> f64 {
     if view.is_whiteboard { COMPACT_DISC } else { SMALLEST_DISC }
+}
+
+pub(super) fn pill_half_height(row_height: f64) -> f64 {
+    (row_height / 2.0 - 1.5).min(16.0)
 }
 
 fn row_count(moment: &Moment<'_>, view: &View<'_>, islands: usize) -> f64 {

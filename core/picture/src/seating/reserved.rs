@@ -1,4 +1,7 @@
 //! The room for mechanisms. It depends on the run and not on the moment, so nothing moves when one appears.
+//!
+//! A row has, from the left: the server's words, the *rails* that count quorums, a *tray* with the term and the vote on
+//! the disk, the log, and a *remark*.
 
 use crate::mechanisms::Mechanism;
 use crate::moment::{Moment, RaftPart};
@@ -40,19 +43,22 @@ impl Reserved {
         if set.is_empty() || view.is_whiteboard || !moment.parts.has(RaftPart::Logs) {
             return Reserved::default();
         }
-        let mut left = room - NARROWEST_LOGS;
+
         let is_roomy = room >= ROOMY_LOGS;
-        let mut take = |is_wanted: bool, width: f64| {
-            let taken = if is_wanted && width <= left { width } else { 0.0 };
-            left -= taken;
-            taken
-        };
         let margin = if is_roomy { 10.0 } else { 0.0 };
-        let rails = match set.has(Mechanism::Voters) {
-            true => take(true, 2.0 * RAIL + margin),
-            false => take(set.has(Mechanism::Reads) || set.has(Mechanism::CheckQuorum), RAIL + margin),
+        let wanted_rails = if set.has(Mechanism::Voters) {
+            2.0 * RAIL + margin
+        } else if set.has(Mechanism::Reads) || set.has(Mechanism::CheckQuorum) {
+            RAIL + margin
+        } else {
+            0.0
         };
-        let trays = take(set.has(Mechanism::Durability), view.smallest() * 5.5 + margin / 2.0);
+        let wanted_trays = if set.has(Mechanism::Durability) { view.smallest() * 5.5 + margin / 2.0 } else { 0.0 };
+
+        // Each gets its whole width or nothing.
+        let spare = room - NARROWEST_LOGS;
+        let rails = if wanted_rails <= spare { wanted_rails } else { 0.0 };
+        let trays = if wanted_trays <= spare - rails { wanted_trays } else { 0.0 };
         Reserved { rails, trays, remarks: if is_roomy { 140.0 } else { Reserved::SHORT_REMARK } }
     }
 
@@ -76,7 +82,8 @@ pub fn counts_on_rails(moment: &Moment<'_>) -> bool {
 /// Returns the number of bars for leases: one for each server, or only the two that decide.
 pub fn lease_rows(moment: &Moment<'_>, view: &View<'_>) -> usize {
     let servers = moment.servers.len();
-    if servers <= 3 || servers <= 5 && view.height >= HEIGHT_FOR_FIVE_LEASES { servers } else { 2 }
+    let max_rows = if view.height >= HEIGHT_FOR_FIVE_LEASES { 5 } else { 3 };
+    if servers <= max_rows { servers } else { 2 }
 }
 
 /// Returns the height for the leases, under the rows or the ring.

@@ -1,13 +1,23 @@
 //! The ring without logs: a regular polygon whose servers are in reading order, two on each level. A wall passes
 //! between two levels. The ring becomes an ellipse only where a circle has no room for the servers and their words.
+//!
+//! ```text
+//!         (S1)            a level of one, at a pole
+//!    (S2)      (S3)       a level of two
+//!      (S4)  (S5)
+//! ```
+//!
+//! The *depth* of a level is its distance from the first one. The *reach* is the greatest distance that a server may
+//! have from the ring's vertical axis. The *backdrop* is the disc behind a ring without walls.
 
 use alloc::vec::Vec;
 use core::f64::consts::{FRAC_PI_2, PI};
+use core::ops::Range;
 
 use raft_core::ServerId;
 
 use super::clients::{self, ClientPlace};
-use super::heights::{Rows, SMALLEST_DISC, TWO_ABREAST, smallest_disc};
+use super::heights::{Rows, SMALLEST_DISC, TWO_ABREAST, pill_half_height, smallest_disc};
 use super::{Island, Seat, Seating, TIGHT, seat_count};
 use crate::geometry::{Rect, bounded, mix, point};
 use crate::moment::Moment;
@@ -40,8 +50,25 @@ const AMPLE_RING: f64 = 400.0;
 /// The ratio of width to height below which a ring is stretched to an ellipse.
 const NARROW_RING: f64 = 0.7;
 
+/// A lower limit for a sine that is used as a divisor.
+const MIN_SINE: f64 = 0.1;
+
 /// The most servers that a phone shows as large discs.
 const MAX_LARGE_ON_PHONE: f64 = 5.0;
+
+/// The radius of a ring with only one level, which its height does not determine.
+const FLAT_RING_RADIUS: f64 = 130.0;
+
+/// The further distance between the levels of a narrow ring.
+const NARROW_RING_STRETCH: f64 = 36.0;
+
+/// The position of the words of the servers.
+#[derive(Clone, Copy, PartialEq)]
+enum Words {
+    Beside,
+    /// Above or under each server beside which they do not fit.
+    Lifted,
+}
 
 /// One or two servers at the same height.
 struct Level {
@@ -53,30 +80,37 @@ struct Level {
     cosine: f64,
 }
 
-/// The heights between which a ring has room.
+/// The limits of a ring.
 struct Room {
-    /// The highest place of the first level.
-    first: f64,
-    /// The lowest place of the last level.
-    last: f64,
-    /// The limits of the disc behind the servers, which reaches beyond a level of two.
-    disc: (f64, f64),
+    /// The least y of the first level.
+    top: f64,
+    /// The greatest y of the last level.
+    bottom: f64,
+    reach: f64,
+    has_backdrop: bool,
+    /// The limits of the backdrop, which extends beyond a first or last level of two.
+    backdrop_top: f64,
+    backdrop_bottom: f64,
 }
 
 impl Room {
     fn height(&self) -> f64 {
-        self.last - self.first
+        self.bottom - self.top
     }
 
-    /// Returns the radius of the largest disc, if the first level has this cosine.
-    fn largest_disc(&self, first_cosine: f64) -> f64 {
-        ((self.disc.1 - self.first) / (1.0 + first_cosine)).min((self.disc.1 - self.disc.0) / 2.0)
+    /// Returns the radius of the largest backdrop.
+    fn largest_backdrop(&self, first: &Level) -> f64 {
+        let under_first_level = (self.backdrop_bottom - self.top) / (1.0 + first.cosine);
+        under_first_level.min((self.backdrop_bottom - self.backdrop_top) / 2.0)
     }
 
-    /// Returns the place of the first level that centres a ring, whose disc reaches this far above and under its levels.
-    fn top_of(&self, height: f64, above: f64, under: f64) -> f64 {
-        let (highest, lowest) = (self.first.max(self.disc.0 + above), self.last.min(self.disc.1 - under) - height);
-        bounded((highest + lowest) / 2.0, self.first, self.last - height)
+    /// Returns the y of the first level that centres the ring. `height` is the depth of the last level.
+    fn centred_top(&self, levels: &[Level], height: f64, radius_y: f64) -> f64 {
+        let backdrop_beyond =
+            |level: &Level| if self.has_backdrop { radius_y * (1.0 - level.cosine.abs()) } else { 0.0 };
+        let min_y = self.top.max(self.backdrop_top + backdrop_beyond(&levels[0]));
+        let max_y = self.bottom.min(self.backdrop_bottom - backdrop_beyond(&levels[levels.len() - 1])) - height;
+        bounded((min_y + max_y) / 2.0, self.top, self.bottom - height)
     }
 }
 
@@ -94,20 +128,10 @@ pub(super) fn level_count(moment: &Moment<'_>, view: &View<'_>, islands: usize) 
 }
 
 impl Seating {
-    /// Returns the places of the servers on a ring without logs.
+    /// Puts the servers on a ring without logs.
     pub(super) fn round(moment: &Moment<'_>, view: &View<'_>) -> Seating {
-        let sized = |place| {
-            let mut seating = Seating { is_spread: true, ring: 1.0, ..Seating::blank(view, place) };
-            let rows = seating.divide_height(moment, view);
-            seating.size_ring_discs(moment, view, &rows);
-            seating.size_servers(moment, view);
-            (seating, rows)
-        };
-        let leaves_ring = |(seating, rows): &(Seating, Rows)| {
-            seating.is_round && 2.0 * seating.reach_with_words_beside() >= ROUND_ENOUGH * rows.room.min(AMPLE_RING)
-        };
-        let beside = clients::allows(ClientPlace::Column, moment, view).then(|| sized(ClientPlace::Column));
-        let (mut seating, rows) = beside.filter(leaves_ring).unwrap_or_else(|| sized(ClientPlace::Above));
+        let (mut seating, rows) = Seating::sized_beside_column(moment, view)
+            .unwrap_or_else(|| Seating::sized_for_ring(ClientPlace::Above, moment, view));
         let per_level = per_level(moment, view);
         let levels = levels(&rows.groups, per_level);
         seating.servers = moment.servers.iter().map(|server| Seat::of(server.id)).collect();
@@ -115,29 +139,55 @@ impl Seating {
         if levels.is_empty() {
             return seating;
         }
+
         // On a phone, words beside the servers would leave a narrow ellipse.
-        if seating.width < TIGHT && seating.is_round && per_level == 2 && rows.groups.len() == 1 && levels.len() > 1 {
+        let is_polygon = per_level == 2 && rows.groups.len() == 1 && levels.len() > 1;
+        if seating.width < TIGHT && seating.is_round && is_polygon {
             let mut lifted = seating.clone();
             lifted.words.y = lifted.words.y.min(LIFTED_WORDS);
-            lifted.spread_levels(&levels, &rows, true);
+            lifted.spread_levels(&levels, &rows, Words::Lifted);
             if lifted.has_room_for_words() {
                 return lifted;
             }
         }
-        seating.spread_levels(&levels, &rows, false);
+
+        seating.spread_levels(&levels, &rows, Words::Beside);
         seating
+    }
+
+    /// Returns the sizes with a column of clients, unless that column would leave too narrow a ring.
+    fn sized_beside_column(moment: &Moment<'_>, view: &View<'_>) -> Option<(Seating, Rows)> {
+        if !clients::allows(ClientPlace::Column, moment, view) {
+            return None;
+        }
+
+        let (seating, rows) = Seating::sized_for_ring(ClientPlace::Column, moment, view);
+        let is_wide_enough = 2.0 * seating.reach_with_words_beside() >= ROUND_ENOUGH * rows.room.min(AMPLE_RING);
+        (seating.is_round && is_wide_enough).then_some((seating, rows))
+    }
+
+    /// Returns a seating with sizes, but without positions.
+    fn sized_for_ring(client_place: ClientPlace, moment: &Moment<'_>, view: &View<'_>) -> (Seating, Rows) {
+        let mut seating = Seating { is_spread: true, ring: 1.0, ..Seating::blank(view, client_place) };
+        let rows = seating.divide_height(moment, view);
+        seating.size_ring_discs(moment, view, &rows);
+        seating.size_servers(moment, view);
+        (seating, rows)
     }
 
     /// Sets the shape and the height of a server, for the moment of the run with the most walls.
     fn size_ring_discs(&mut self, moment: &Moment<'_>, view: &View<'_>, rows: &Rows) {
-        let (seats, islands) = (seat_count(moment, view) as f64, rows.frame.islands as f64);
+        let seats = seat_count(moment, view) as f64;
+        let islands = rows.frame.islands as f64;
         let per_level = per_level(moment, view) as f64;
         let steps = rows.count - islands;
+
         // Single servers take turns on the two sides, so their discs can be higher than their levels.
         let is_staggered = per_level == 1.0 && self.can_stagger(seats);
         let radii_per_step = if is_staggered { CLOSE_SPACING } else { WIDE_SPACING };
-        let fitting = (rows.room / (steps * radii_per_step + 2.0 * islands)).min(self.width / (seats + 5.0));
-        self.is_round = fitting >= smallest_disc(view);
+        let fitting_radius = (rows.room / (steps * radii_per_step + 2.0 * islands)).min(self.width / (seats + 5.0));
+
+        self.is_round = fitting_radius >= smallest_disc(view);
         self.half.y = if self.is_round {
             // Smaller discs leave longer lines for the messages.
             let largest = match self.width < TIGHT {
@@ -145,10 +195,11 @@ impl Seating {
                 true => 29.0,
                 false => 46.0,
             };
-            bounded(rows.room / (seats + 5.0), SMALLEST_DISC, largest).min(fitting)
+            bounded(rows.room / (seats + 5.0), SMALLEST_DISC, largest).min(fitting_radius)
         } else {
-            (rows.room / rows.count / 2.0 - 1.5).min(16.0)
+            pill_half_height(rows.room / rows.count)
         };
+
         let step = if steps > 0.0 { (rows.room - 2.0 * islands * self.half.y) / steps } else { rows.room };
         self.pitch = step / per_level;
     }
@@ -158,131 +209,177 @@ impl Seating {
         (self.width - self.client_column()) / 2.0 - self.half.x - self.word_gap() - self.words.x - 4.0
     }
 
-    /// Puts the levels on the largest ring that has room. With `lifts_words`, words go above or under their server
-    /// where they do not fit beside it.
-    fn spread_levels(&mut self, levels: &[Level], rows: &Rows, lifts_words: bool) {
-        let room = self.room_for_levels(levels, rows, lifts_words);
-        let (first, last) = (levels[0].cosine, levels[levels.len() - 1].cosine);
-        let span = (first - last).max(0.001);
-        let has_disc = rows.groups.len() == 1 && self.servers.len() > 2;
-        let reach = if lifts_words { self.width / 2.0 - BESIDE_LIFTED_WORDS } else { self.reach_with_words_beside() };
-        let mut radius = if levels.len() > 1 { room.height() / span } else { 130.0 };
-        if has_disc {
-            radius = radius.min(room.largest_disc(first)).min(self.lane / 2.0 - 4.0);
-        }
-        radius = radius.min(reach / levels.iter().map(|level| sine(level.cosine)).fold(0.1, f64::max));
+    /// Puts the levels on the largest ring that has room. It starts as a circle, and is then stretched until the levels
+    /// have their distance and the tokens their lines.
+    fn spread_levels(&mut self, levels: &[Level], rows: &Rows, words: Words) {
+        let room = self.room_for_levels(levels, rows, words);
+        let radius = self.largest_circle(levels, &room);
 
-        // The lines of a narrow ring get their length from its height.
-        let is_narrow = !lifts_words && 2.0 * reach < room.height() * NARROW_RING;
-        let least_step = self.least_step(levels) + if is_narrow { 36.0 } else { 0.0 };
-        let gap = 2.0 * self.half.y + rows.frame.divider();
-        let walls = rows.groups.len() - 1;
-        let lowest = (levels.len() - 1 - walls) as f64 * least_step + walls as f64 * gap.max(least_step);
-        let lowest = if is_narrow { lowest.max(NARROW_RING * room.height()) } else { lowest };
-        let height = if levels.len() > 1 { (radius * span).max(lowest).min(room.height()) } else { 0.0 };
-        let depths = self.depths(levels, height, gap);
-        let half_height = height / span;
+        let height = if levels.len() > 1 {
+            let min_height = self.min_ring_height(levels, rows, &room, words);
+            (radius * height_in_radii(levels)).max(min_height).min(room.height())
+        } else {
+            0.0
+        };
+        let depths = self.depths(levels, rows, height);
+        let radius_y = height / height_in_radii(levels);
 
         // Levels that have moved stay on the circle. Between walls, the ring is no circle anyway.
-        let is_on_circle = has_disc && has_pairs(levels);
-        let across = |n: usize| sine(if is_on_circle { first - depths[n] / half_height } else { levels[n].cosine });
-        let widest = (0..levels.len()).map(across).fold(0.1, f64::max);
-        let half_side = sine(cosine(PI / self.servers.len().max(2) as f64));
-        let for_tokens = (self.half.x + SHORTEST_LINE / 2.0) / half_side;
-        let half_width = bounded(radius.max(for_tokens), 0.0, reach / widest);
+        let is_on_circle = room.has_backdrop && has_pairs(levels);
+        let first_cosine = levels[0].cosine;
+        let sine_of =
+            |n: usize| sine(if is_on_circle { first_cosine - depths[n] / radius_y } else { levels[n].cosine });
+        let max_sine = (0..levels.len()).map(sine_of).fold(MIN_SINE, f64::max);
+        let radius_x = bounded(radius.max(self.radius_for_tokens()), 0.0, room.reach / max_sine);
 
-        let beyond = |cosine: f64| if has_disc { half_height * (1.0 - cosine.abs()) } else { 0.0 };
-        let top = room.top_of(height, beyond(first), beyond(last));
-        // The ring keeps the middle of the picture unless the clients need it.
-        let after_clients =
-            self.client_column() + self.lane / 2.0 - self.reach_with_words_beside() + half_width * widest;
-        let middle = if self.client_column() > 0.0 { after_clients.max(self.width / 2.0) } else { self.width / 2.0 };
-        self.oval = Rect::around(point(middle, top + half_height * first), 2.0 * half_width, 2.0 * half_height);
+        let top = room.centred_top(levels, height, radius_y);
+        let centre = point(self.ring_axis(radius_x * max_sine), top + radius_y * first_cosine);
+        self.oval = Rect::around(centre, 2.0 * radius_x, 2.0 * radius_y);
+
         for (n, level) in levels.iter().enumerate() {
-            self.seat_level(level, top + depths[n], half_width * across(n), lifts_words);
+            self.seat_level(level, top + depths[n], radius_x * sine_of(n), words);
         }
-        let steps = levels.windows(2).zip(depths.windows(2)).filter(|(pair, _)| pair[0].island == pair[1].island);
-        let step = steps.map(|(_, depths)| depths[1] - depths[0]).next().unwrap_or(2.0 * self.half.y + 4.0);
-        self.pitch = if has_pairs(levels) { step / 2.0 } else { step };
+        self.pitch = self.ring_pitch(levels, &depths);
         self.surround_islands(rows);
     }
 
-    fn room_for_levels(&self, levels: &[Level], rows: &Rows, lifts_words: bool) -> Room {
+    fn room_for_levels(&self, levels: &[Level], rows: &Rows, words: Words) -> Room {
+        let is_lifted = words == Words::Lifted;
         let margin =
-            |level: &Level| self.half.y + if lifts_words && level.servers.len() == 2 { self.words.y } else { 0.0 };
+            |level: &Level| self.half.y + if is_lifted && level.servers.len() == 2 { self.words.y } else { 0.0 };
         let under_rows = rows.frame.height_with(1) - rows.frame.head;
+
         Room {
-            first: rows.frame.head + margin(&levels[0]),
-            last: self.height - under_rows - margin(&levels[levels.len() - 1]),
-            // The disc may go behind the heading and the key.
-            disc: (rows.frame.head - 22.0, self.height - 4.0),
+            top: rows.frame.head + margin(&levels[0]),
+            bottom: self.height - under_rows - margin(&levels[levels.len() - 1]),
+            reach: if is_lifted { self.width / 2.0 - BESIDE_LIFTED_WORDS } else { self.reach_with_words_beside() },
+            has_backdrop: rows.groups.len() == 1 && self.servers.len() > 2,
+            // The backdrop may go behind the heading and the key.
+            backdrop_top: rows.frame.head - 22.0,
+            backdrop_bottom: self.height - 4.0,
         }
     }
 
+    /// Returns the radius of the largest circle whose servers and backdrop have room.
+    fn largest_circle(&self, levels: &[Level], room: &Room) -> f64 {
+        let mut radius = if levels.len() > 1 { room.height() / height_in_radii(levels) } else { FLAT_RING_RADIUS };
+        if room.has_backdrop {
+            radius = radius.min(room.largest_backdrop(&levels[0])).min(self.lane / 2.0 - 4.0);
+        }
+
+        let max_sine = levels.iter().map(|level| sine(level.cosine)).fold(MIN_SINE, f64::max);
+        radius.min(room.reach / max_sine)
+    }
+
+    /// Returns the distance that the last level needs from the first.
+    fn min_ring_height(&self, levels: &[Level], rows: &Rows, room: &Room, words: Words) -> f64 {
+        // The lines of a narrow ring get their length from its height.
+        let is_narrow = words == Words::Beside && 2.0 * room.reach < room.height() * NARROW_RING;
+        let step = self.min_step(levels) + if is_narrow { NARROW_RING_STRETCH } else { 0.0 };
+
+        let walls = rows.groups.len() - 1;
+        let plain_steps = levels.len() - 1 - walls;
+        let height = plain_steps as f64 * step + walls as f64 * self.min_step_across_wall(rows).max(step);
+        if is_narrow { height.max(NARROW_RING * room.height()) } else { height }
+    }
+
+    /// Returns the radius from which the line between two neighbours has room for a token.
+    fn radius_for_tokens(&self) -> f64 {
+        // Half a side of a regular polygon with n corners is sin(π/n) radii long.
+        let half_side = sine(cosine(PI / self.servers.len().max(2) as f64));
+        (self.half.x + SHORTEST_LINE / 2.0) / half_side
+    }
+
+    /// Returns the x of the ring's centre, which keeps the middle of the picture unless the clients need it.
+    fn ring_axis(&self, half_width: f64) -> f64 {
+        let after_clients = self.client_column() + self.lane / 2.0 - self.reach_with_words_beside() + half_width;
+        if self.client_column() > 0.0 { after_clients.max(self.width / 2.0) } else { self.width / 2.0 }
+    }
+
+    /// Returns the height per server, measured between the first two levels that have no wall between them.
+    fn ring_pitch(&self, levels: &[Level], depths: &[f64]) -> f64 {
+        let step = match levels.windows(2).position(|pair| pair[0].island == pair[1].island) {
+            Some(n) => depths[n + 1] - depths[n],
+            None => 2.0 * self.half.y + 4.0,
+        };
+        if has_pairs(levels) { step / 2.0 } else { step }
+    }
+
     /// Returns the distance that two levels need for their servers and words.
-    fn least_step(&self, levels: &[Level]) -> f64 {
+    fn min_step(&self, levels: &[Level]) -> f64 {
         (2.0 * self.half.y + 4.0).max(self.words.y + 2.0) * if has_pairs(levels) { 1.0 } else { 0.75 }
     }
 
-    /// Returns the distance of each level from the first, in a ring of this height. Two levels with a wall between
-    /// them are at least `gap` apart.
-    fn depths(&self, levels: &[Level], height: f64, gap: f64) -> Vec<f64> {
+    fn min_step_across_wall(&self, rows: &Rows) -> f64 {
+        2.0 * self.half.y + rows.frame.divider()
+    }
+
+    /// Returns the depth of each level in a ring of this height.
+    fn depths(&self, levels: &[Level], rows: &Rows, height: f64) -> Vec<f64> {
         let (first, last) = (&levels[0], &levels[levels.len() - 1]);
-        let even = height / (levels.len() - 1).max(1) as f64;
-        if last.island > 0 || !has_pairs(levels) {
-            let across_wall = even.max(gap);
-            let steps = (levels.len() - 1 - last.island).max(1);
-            let step = (height - last.island as f64 * across_wall) / steps as f64;
+        let even_step = height / (levels.len() - 1).max(1) as f64;
+
+        // A ring with walls or without pairs has equal steps, after the walls have taken theirs.
+        let walls = last.island;
+        if walls > 0 || !has_pairs(levels) {
+            let across_wall = even_step.max(self.min_step_across_wall(rows));
+            let plain_steps = (levels.len() - 1 - walls).max(1);
+            let step = (height - walls as f64 * across_wall) / plain_steps as f64;
             let depth =
                 |(n, level): (usize, &Level)| (n - level.island) as f64 * step + level.island as f64 * across_wall;
             return levels.iter().enumerate().map(depth).collect();
         }
-        let regular = |level: &Level| height * (first.cosine - level.cosine) / (first.cosine - last.cosine).max(0.001);
-        // Near the poles, the levels of a polygon are close together. They spread out as far as they must.
-        let closest = levels.get(1).map_or(even, regular);
-        let evenness = bounded((self.least_step(levels) - closest) / (even - closest).max(0.1), 0.0, 1.0);
-        levels.iter().enumerate().map(|(n, level)| mix(regular(level), n as f64 * even, evenness)).collect()
+
+        // Near the poles, the levels of a polygon are close together. They move towards even steps as far as they must.
+        let polygon_depth = |level: &Level| height * (first.cosine - level.cosine) / height_in_radii(levels);
+        let first_step = levels.get(1).map_or(even_step, polygon_depth);
+        let evenness = bounded((self.min_step(levels) - first_step) / (even_step - first_step).max(0.1), 0.0, 1.0);
+        levels.iter().enumerate().map(|(n, level)| mix(polygon_depth(level), n as f64 * even_step, evenness)).collect()
     }
 
-    /// Puts the servers of a level at a height, and at a distance from the ring's axis.
-    fn seat_level(&mut self, level: &Level, y: f64, across: f64, lifts_words: bool) {
+    fn seat_level(&mut self, level: &Level, y: f64, from_axis: f64, words: Words) {
         let is_pair = level.servers.len() == 2;
-        let across = if is_pair { across.max(self.half.x + 5.0) } else { across };
-        let is_lifted = lifts_words && across > self.reach_with_words_beside();
-        let (centre, words) = (self.oval.centre(), self.words.x);
+        let from_axis = if is_pair { from_axis.max(self.half.x + 5.0) } else { from_axis };
+        let is_lifted = words == Words::Lifted && from_axis > self.reach_with_words_beside();
+        let centre = self.oval.centre();
         let to_words = self.half.x + self.word_gap();
+
         for (n, id) in level.servers.iter().enumerate() {
             let Some(seat) = self.servers.iter_mut().find(|seat| seat.id == *id) else { continue };
             let is_right = if is_pair { n == 1 } else { level.before.is_multiple_of(2) };
             seat.side = if is_right { 1.0 } else { -1.0 };
-            seat.at = point(centre.x + seat.side * across, y);
+            seat.at = point(centre.x + seat.side * from_axis, y);
             seat.row = level.before + n;
             seat.island = level.island;
             seat.to_words = to_words;
+
             if is_lifted {
-                seat.lift = if y <= centre.y { -1.0 } else { 1.0 };
-                // Above a server, they move outwards, away from the words of the first server.
-                let to_edge = if y <= centre.y && level.before == 1 { centre.x - across } else { BESIDE_LIFTED_WORDS };
-                seat.to_words = (to_edge - 4.0 - words).min(6.0);
+                let is_above = y <= centre.y;
+                seat.lift = if is_above { -1.0 } else { 1.0 };
+                // Words above the second level move outwards, away from those of the first server.
+                let to_edge = if is_above && level.before == 1 { centre.x - from_axis } else { BESIDE_LIFTED_WORDS };
+                seat.to_words = (to_edge - 4.0 - self.words.x).min(6.0);
             }
         }
     }
 
     /// Sets the areas of the islands. A wall runs halfway between two of them.
     fn surround_islands(&mut self, rows: &Rows) {
-        let height_of = |id: Option<&ServerId>| id.and_then(|id| self.seat(*id)).map_or(0.0, |seat| seat.at.y);
-        let edges = |servers: &Vec<ServerId>| {
-            (height_of(servers.first()) - self.half.y, height_of(servers.last()) + self.half.y)
-        };
-        let mut edges: Vec<(f64, f64)> = rows.groups.iter().map(edges).collect();
-        for n in 1..edges.len() {
-            let spare = edges[n].0 - edges[n - 1].1 - rows.frame.divider();
+        let y_of = |id: Option<&ServerId>| id.and_then(|id| self.seat(*id)).map_or(0.0, |seat| seat.at.y);
+        let span_of = |servers: &Vec<ServerId>| y_of(servers.first()) - self.half.y..y_of(servers.last()) + self.half.y;
+        let mut spans: Vec<Range<f64>> = rows.groups.iter().map(span_of).collect();
+
+        // Two neighbours grow towards each other until only the divider is between them.
+        for n in 1..spans.len() {
+            let spare = spans[n].start - spans[n - 1].end - rows.frame.divider();
             let above_wall = ((spare - rows.frame.foot) / 2.0).max(0.0);
-            edges[n - 1].1 += above_wall;
-            edges[n].0 -= spare - above_wall;
+            spans[n - 1].end += above_wall;
+            spans[n].start -= spare - above_wall;
         }
-        for (n, (servers, (top, bottom))) in rows.groups.iter().zip(edges).enumerate() {
-            self.add_island(Island::around(servers.clone(), top, bottom, rows.frame.foot), n + 1 == rows.groups.len());
+
+        for (n, (servers, span)) in rows.groups.iter().zip(spans).enumerate() {
+            let is_last = n + 1 == rows.groups.len();
+            self.add_island(Island::around(servers.clone(), span.start, span.end, rows.frame.foot), is_last);
         }
     }
 
@@ -307,11 +404,13 @@ fn levels(islands: &[Vec<ServerId>], per_level: usize) -> Vec<Level> {
         // A server that is left over takes a pole if it can: the upper one in the first island, or else the lower one.
         let (at_pole, others) = servers.split_at(if island == 0 { servers.len() % per_level } else { 0 });
         for servers in at_pole.chunks(1).chain(others.chunks(per_level)) {
-            let is_at_pole = per_level == 2 && servers.len() == 1 && (before == 0 || before + 1 == count);
-            let cosine = match is_at_pole {
-                true if before == 0 => 1.0,
-                true => -1.0,
-                false => cosine(PI * (before as f64 + servers.len() as f64 / 2.0) / count as f64),
+            let is_left_over = per_level == 2 && servers.len() == 1;
+            let cosine = if is_left_over && before == 0 {
+                1.0
+            } else if is_left_over && before + 1 == count {
+                -1.0
+            } else {
+                cosine(PI * (before as f64 + servers.len() as f64 / 2.0) / count as f64)
             };
             levels.push(Level { island, servers: servers.to_vec(), before, cosine });
             before += servers.len();
@@ -320,12 +419,18 @@ fn levels(islands: &[Vec<ServerId>], per_level: usize) -> Vec<Level> {
     levels
 }
 
+/// Returns the distance from the first level to the last on a circle of radius 1. It is never 0.
+fn height_in_radii(levels: &[Level]) -> f64 {
+    (levels[0].cosine - levels[levels.len() - 1].cosine).max(0.001)
+}
+
 fn has_pairs(levels: &[Level]) -> bool {
     levels.iter().any(|level| level.servers.len() == 2)
 }
 
 /// Returns the cosine of an angle from 0 to π. This series is exact enough, and much less code than that of `libm`.
 fn cosine(angle: f64) -> f64 {
+    // The Taylor series of sin x, in Horner's form: x (1 - x²/(2·3) (1 - x²/(4·5) (…))).
     let x = FRAC_PI_2 - angle;
     x * [72.0, 42.0, 20.0, 6.0].into_iter().fold(1.0, |rest, divisor| 1.0 - x * x / divisor * rest)
 }

@@ -64,6 +64,7 @@ impl Seating {
         if !self.has_ring_beside_logs() {
             return None;
         }
+
         let centre = area.centre();
         let is_in_row = |seat: &&Seat| (centre.y - seat.at.y).abs() < area.height() / 2.0 + HALF_WORDS;
         let is_near = |seat: &&Seat| seat.at.x < centre.x && seat.at.x + seat.to_words - area.right < NEAR_WORDS;
@@ -74,6 +75,7 @@ impl Seating {
         // The line of a client in another row runs down beside the column.
         let first = FIRST_TRUNK + if self.client_column() > 0.0 { TRUNK_GAP } else { 0.0 };
         let x = self.client_column() + (first + TRUNK_GAP * track.trunk as f64).min(self.lane - 20.0);
+
         let start = self.left_of(asker, track.at_asker);
         let end = self.left_of(asked, track.aside);
         Curve::through(&[start, point(x, start.y), point(x, end.y), end])
@@ -87,6 +89,7 @@ impl Seating {
     fn across_ring(&self, from: &Seat, to: &Seat) -> Curve {
         let mut line = Curve::through(&[self.rim(from, to.at), self.rim(to, from.at)]);
         let middle = from.at.towards(to.at, 0.5);
+
         for pull in [0.3, 0.6, 1.0] {
             if self.servers.iter().all(|seat| seat.id == from.id || seat.id == to.id || self.passes(line, seat)) {
                 break;
@@ -101,7 +104,11 @@ impl Seating {
     fn moved_aside(&self, line: Curve, distance: f64) -> Curve {
         let moved = line.beside(distance);
         let overhang = moved.at(0.0).y.max(moved.end().y) + DOT_ROOM - self.height;
-        if overhang > 0.0 { line.beside(distance - overhang.min(distance.abs()).copysign(distance)) } else { moved }
+        if overhang > 0.0 {
+            let excess = overhang.min(distance.abs()).copysign(distance);
+            return line.beside(distance - excess);
+        }
+        moved
     }
 
     /// Returns true if a line does not touch a server.
@@ -114,12 +121,12 @@ impl Seating {
 
     /// Returns the point just outside a server in the direction of another point.
     pub(super) fn rim(&self, seat: &Seat, towards: Point) -> Point {
-        let heading = seat.at.heading(towards);
+        let direction = seat.at.heading(towards);
         let reach = if self.is_round {
             self.half.y + CLEAR
         } else {
-            ((self.half.x + CLEAR) / heading.x.abs()).min((self.half.y + CLEAR) / heading.y.abs())
+            ((self.half.x + CLEAR) / direction.x.abs()).min((self.half.y + CLEAR) / direction.y.abs())
         };
-        seat.at.plus(heading.x * reach, heading.y * reach)
+        seat.at.plus(direction.x * reach, direction.y * reach)
     }
 }

@@ -1,4 +1,4 @@
-//! The places on the way from one seating to another.
+//! The animation from one seating to another. A *share* is its progress, from 0 at the earlier seating to 1.
 
 use super::{Island, Seating};
 use crate::geometry::{Rect, mix, point};
@@ -7,22 +7,30 @@ use crate::view::Arrangement;
 /// The share of a slide after which the rows have parted, so that a new wall can appear between them.
 const PARTED: f64 = 0.8;
 
+/// The greatest sideways detour of a server that passes another one, in half widths of a server.
+const SWERVE: f64 = 2.6;
+
 impl Seating {
-    /// Returns true if a picture with these places can slide to the others: it has the same size and the same servers,
-    /// and they or the clients of a story are somewhere else.
+    /// Returns true if this seating can slide to another: it has the same width and the same servers, and they or the
+    /// clients of a story are somewhere else.
     pub fn slides_to(&self, other: &Seating) -> bool {
-        let servers = || self.servers.iter().zip(&other.servers);
-        let has_moved_client = || {
-            let mut clients = self.clients.iter().zip(&other.clients);
-            clients.any(|(here, there)| here.0 == there.0 && here.1.centre().distance(there.1.centre()) > 1.0)
-        };
-        (self.width, self.servers.len()) == (other.width, other.servers.len())
-            && servers().all(|(here, there)| here.id == there.id)
-            && (servers().any(|(here, there)| here.at.distance(there.at) > 1.0)
-                || (other.clients_slide && has_moved_client()))
+        let mut seats = self.servers.iter().zip(&other.servers);
+        let has_same_servers =
+            self.servers.len() == other.servers.len() && seats.clone().all(|(here, there)| here.id == there.id);
+        if self.width != other.width || !has_same_servers {
+            return false;
+        }
+
+        let has_moved_server = seats.any(|(here, there)| here.at.distance(there.at) > 1.0);
+        has_moved_server || (other.clients_slide && self.has_moved_client(other))
     }
 
-    /// Returns the places at a share of the slide from earlier places to these.
+    fn has_moved_client(&self, other: &Seating) -> bool {
+        let mut cards = self.clients.iter().zip(&other.clients);
+        cards.any(|((id, here), (other_id, there))| id == other_id && here.centre().distance(there.centre()) > 1.0)
+    }
+
+    /// Returns the seating at a share of the slide from an earlier one to this one.
     #[must_use]
     pub fn slid_from(mut self, earlier: &Seating, share: f64) -> Seating {
         let share = self.slide_walls(earlier, share);
@@ -34,9 +42,11 @@ impl Seating {
                 }
             }
         }
+
         let (from, to) = (earlier.oval, self.oval);
         let size = point(from.width(), from.height()).towards(point(to.width(), to.height()), share);
         self.oval = Rect::around(from.centre().towards(to.centre(), share), size.x, size.y);
+
         self.ring = mix(earlier.ring, self.ring, share);
         self.lane = mix(earlier.lane, self.lane, share);
         if self.arrangement == earlier.arrangement {
@@ -54,6 +64,7 @@ impl Seating {
         let walls = self.islands.len().saturating_sub(1);
         let has_new_wall = (0..walls).any(|n| self.same_wall(n, earlier).is_none());
         let moved = if has_new_wall { (share / PARTED).min(1.0) } else { share };
+
         for n in 0..walls {
             if let Some(before) = self.same_wall(n, earlier) {
                 let shift = (before.bottom - self.islands[n].bottom) * (1.0 - moved);
@@ -75,20 +86,25 @@ impl Seating {
     }
 
     fn slide_servers(&mut self, earlier: &Seating, share: f64) {
+        // A parabola that is 0 at both ends of the slide, and 1 in its middle.
         let midway = 4.0 * share * (1.0 - share);
         for (seat, before) in self.servers.iter_mut().zip(&earlier.servers) {
             // Words on the left end at their distance, so they start about their width further out.
-            let turned = if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
-            seat.to_words = mix(turned, seat.to_words, share);
+            let start_to_words =
+                if before.side == seat.side { before.to_words } else { -before.to_words - 0.7 * self.words.x };
+            seat.to_words = mix(start_to_words, seat.to_words, share);
             seat.lift = mix(before.lift, seat.lift, share);
+
             // A server that moves up takes the inside of the ring, so that it passes one that moves down.
             let rises = self.is_spread && seat.row < before.row;
             let inwards = (self.oval.centre().x - mix(before.at.x, seat.at.x, 0.5)).signum();
-            let swerve = if rises { inwards * midway * 2.6 * self.half.x } else { 0.0 };
+            let swerve = if rises { inwards * midway * SWERVE * self.half.x } else { 0.0 };
+
             if seat.row != before.row {
                 self.crossing = midway;
             }
             seat.at = before.at.towards(seat.at, share).plus(swerve, 0.0);
+            // The words of a row do not swerve with their server.
             if self.arrangement != Arrangement::Ring {
                 seat.to_words -= swerve;
             }

@@ -1,5 +1,9 @@
 //! The division of the width. From the left: the clients, the ring or the lane of messages, the words of the servers,
 //! and the logs. It depends on the run and not on the moment, so a growing log moves no server.
+//!
+//! Each part first gets its minimum. The logs then get the width that they *want*, and the ring or the lane grows into
+//! the rest. Logs without room *fold*, which hides some columns. The *head* of a row has the server's name and words,
+//! and the *span* of a ring is the distance from its leftmost server to its rightmost one.
 
 use raft_core::{RoleName, Term};
 use raft_sim_engine::world::node_host::Condition;
@@ -15,6 +19,18 @@ use crate::view::{Arrangement, View};
 
 /// The further width for the words of mechanisms beside a server, such as "nextIndex 10".
 const LONGER_WORDS: f64 = 18.0;
+
+/// The width of the sign before "leader".
+const ROLE_SIGN: f64 = 17.0;
+
+/// The most width that an author's note claims beside a server.
+const MAX_NOTE_WIDTH: f64 = 110.0;
+
+/// The width of a column where there is enough room.
+const COMFORTABLE_ENTRY: f64 = 56.0;
+
+/// The least width of a column whose entries the author has put on the disks.
+const GIVEN_ENTRY: f64 = 41.0;
 
 /// The width of a column whose entries show their content.
 const READABLE_ENTRY: f64 = 48.0;
@@ -54,7 +70,7 @@ pub(super) enum LogRoom {
     Folded,
 }
 
-/// The place of a ring beside the logs.
+/// The position of a ring beside the logs.
 #[derive(Clone, Copy)]
 pub(super) struct RingRoom {
     /// The middle of its leftmost server.
@@ -68,49 +84,70 @@ pub(super) struct RingRoom {
 impl Seating {
     /// Sets the width of a server and the room for its words, which fits every role.
     pub(super) fn size_servers(&mut self, moment: &Moment<'_>, view: &View<'_>) {
-        let has_rows = self.arrangement != Arrangement::Ring;
-        self.half.x = if self.is_round {
+        self.half.x = self.server_half_width();
+        self.word_size = if self.has_large_words(view) { LARGE_WORDS } else { view.smallest() };
+        self.words.y = match self.arrangement {
+            Arrangement::Ring => bounded(2.0 * self.pitch - 4.0, 33.0, 2.0 * self.half.y + 14.0),
+            _ => self.pitch - 1.0,
+        };
+
+        if !self.is_compact {
+            self.words.x = self.width_for_words(moment, view);
+            self.name_width = self.width_for_names(moment, view);
+        }
+    }
+
+    fn server_half_width(&self) -> f64 {
+        if self.is_round {
             self.half.y
         } else if self.width < TIGHT || self.has_ring_beside_logs() {
             40.0
-        } else if !has_rows && self.width < MEDIUM {
+        } else if self.arrangement == Arrangement::Ring && self.width < MEDIUM {
             48.0
         } else {
             52.0
-        };
-        let width_for_large_words = match (has_rows, view.is_whiteboard) {
-            (false, _) => MEDIUM,
-            (true, true) => 700.0,
-            (true, false) => 800.0,
-        };
-        let has_high_rows = if has_rows { 2.0 * self.half.y + 6.0 <= self.pitch } else { self.half.y >= LARGE_DISC };
-        let is_large = self.is_round && has_high_rows && self.width_without_clients() >= width_for_large_words;
-        self.word_size = if is_large { LARGE_WORDS } else { view.smallest() };
-        self.words.y =
-            if has_rows { self.pitch - 1.0 } else { bounded(2.0 * self.pitch - 4.0, 33.0, 2.0 * self.half.y + 14.0) };
+        }
+    }
 
-        if self.is_compact {
-            return;
+    fn has_large_words(&self, view: &View<'_>) -> bool {
+        let min_width = match self.arrangement {
+            Arrangement::Ring => MEDIUM,
+            _ if view.is_whiteboard => 700.0,
+            _ => 800.0,
+        };
+        let is_high_enough = match self.arrangement {
+            Arrangement::Ring => self.half.y >= LARGE_DISC,
+            _ => 2.0 * self.half.y + 6.0 <= self.pitch,
+        };
+        self.is_round && is_high_enough && self.width_without_clients() >= min_width
+    }
+
+    fn width_for_words(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
+        let role_width = |role| Font::bold(self.word_size).width(&view.say(text::role(role, Condition::Up)));
+        // The least width is that of a high term, or of five pips.
+        let min_width = self.word_size * 5.5;
+        let mut width = role_width(RoleName::Candidate).max(role_width(RoleName::Leader) + ROLE_SIGN).max(min_width);
+        for (_, note) in view.server_notes {
+            width = width.max(Font::regular(self.word_size).width(note).min(MAX_NOTE_WIDTH));
         }
-        let role = |role| Font::bold(self.word_size).width(&view.say(text::role(role, Condition::Up)));
-        let notes = view.server_notes.iter().map(|(_, note)| Font::regular(self.word_size).width(note).min(110.0));
-        // A sign stands before "leader" and "paused". The least width is that of a high term, or of five pips.
-        let roles = role(RoleName::Candidate).max(role(RoleName::Leader) + 17.0).max(self.word_size * 5.5);
-        self.words.x = notes.fold(roles, f64::max);
+
         if self.has_one_line() {
-            self.words.x += TERM_COLUMN;
+            width += TERM_COLUMN;
         }
-        if has_rows && self.width >= MEDIUM && !moment.mechanisms.set.is_empty() && !view.is_whiteboard {
-            self.words.x += LONGER_WORDS;
+        let has_mechanisms = !moment.mechanisms.set.is_empty() && !view.is_whiteboard;
+        if has_mechanisms && self.arrangement != Arrangement::Ring && self.width >= MEDIUM {
+            width += LONGER_WORDS;
         }
-        self.name_width = self.width_for_names(moment, view);
+        width
     }
 
     /// A row starts with its server's name only if the server is too small for the name.
     fn width_for_names(&self, moment: &Moment<'_>, view: &View<'_>) -> f64 {
-        let names = moment.servers.iter().map(|it| view.name_of(it));
+        let names = moment.servers.iter().map(|server| view.name_of(server));
         let longest = names.map(|name| Font::bold(self.word_size).width(&name)).fold(0.0, f64::max);
-        let is_cut = longest > if self.is_round { 1.5 * self.half.x } else { 0.8 * self.half.x };
+        let room_in_server = if self.is_round { 1.5 * self.half.x } else { 0.8 * self.half.x };
+        let is_cut = longest > room_in_server;
+
         let least_width = if view.is_board { ROOMY } else { NAMES_BESIDE_LOGS };
         let has_room = self.arrangement != Arrangement::Ring && self.width >= least_width;
         if is_cut && (has_room || self.has_ring_beside_logs()) { longest.min(self.width / 7.0) + 8.0 } else { 0.0 }
@@ -135,6 +172,7 @@ impl Seating {
         if !moment.parts.has(RaftPart::Logs) {
             return self.width * 0.28;
         }
+
         let entries = expected_entries(moment, view);
         if self.is_compact {
             // The last nextIndex has its flag after the longest log.
@@ -147,13 +185,18 @@ impl Seating {
                 _ => PHONE_LOGS,
             };
         }
-        entries.clamp(3, 12) as f64 * 56.0 + self.reserved.remarks
+        entries.clamp(3, 12) as f64 * COMFORTABLE_ENTRY + self.reserved.remarks
     }
 
     /// Returns true if the logs of straight rows can spare the width of the clients' column.
     pub(super) fn has_room_for_logs(&self, moment: &Moment<'_>, view: &View<'_>) -> bool {
         let needed = self.needed_for_logs(moment, view, LogRoom::Whole);
-        self.reserved.has_all_of(Reserved::of(moment, view, f64::MAX)) && self.logs.1 - self.logs.0 >= needed
+        self.has_all_mechanisms(moment, view) && self.logs.1 - self.logs.0 >= needed
+    }
+
+    /// Returns true if no mechanism is left out for lack of width.
+    fn has_all_mechanisms(&self, moment: &Moment<'_>, view: &View<'_>) -> bool {
+        self.reserved.has_all_of(Reserved::of(moment, view, f64::MAX))
     }
 
     /// Returns the least width for the content of all entries and a short remark. Long logs fold in any case.
@@ -179,54 +222,78 @@ impl Seating {
         if moment.given_term == Term(0) {
             return 0.0;
         }
+
         let last = if view.extent.is_known() { view.final_index } else { longest_given_log(moment) };
         let entries = (last + 1).saturating_sub(view.labels.first_index());
-        entries as f64 * 41.0 + self.reserved.remarks.min(Reserved::SHORT_REMARK)
+        entries as f64 * GIVEN_ENTRY + self.reserved.remarks.min(Reserved::SHORT_REMARK)
     }
 
     /// Makes room for a ring left of the rows; `None` if the ring and the logs do not both fit.
     pub(super) fn reserve_ring(&mut self, moment: &Moment<'_>, view: &View<'_>, logs: LogRoom) -> Option<RingRoom> {
         let seats = seat_count(moment, view);
+        let (min_span, max_span) = self.span_limits(seats, logs);
+        let leftmost = self.leftmost_in_ring(seats, min_span);
+
         // Two of three servers are at the ring's right edge, with their line and the tokens on it.
         let beside_line = if seats == 3 { HALF_TOKEN + self.width / 50.0 } else { 0.0 };
         let to_head = (self.half.x + self.word_gap() + 4.0).max(beside_line);
-        let (narrowest, widest) = match seats {
+
+        let available = self.right_edge() - leftmost - to_head - self.head_width();
+        self.reserved = Reserved::of(moment, view, available - min_span);
+        if logs != LogRoom::Folded && !self.has_all_mechanisms(moment, view) {
+            return None;
+        }
+
+        let for_ring_and_logs = available - self.reserved.before_logs();
+        let needed = self.needed_for_logs(moment, view, logs);
+        if for_ring_and_logs < min_span + needed {
+            return None;
+        }
+
+        // The ring takes a third of the spare width even from long logs, which can fold. Clients beside it have
+        // taken enough, so then only what whole logs leave is spare, and it goes to the clients' lines first.
+        let has_clients_beside = self.client_place != ClientPlace::Above;
+        let for_logs = if has_clients_beside { self.width_of_whole_logs(moment, view) } else { needed };
+        let spare = (for_ring_and_logs - min_span - for_logs).max(0.0);
+        let for_client_lines = if has_clients_beside { (spare * 0.7).min(40.0) } else { 0.0 };
+        let fair_span = min_span + (spare - for_client_lines) / 3.0;
+
+        let left_by_logs = for_ring_and_logs - for_client_lines - self.wanted_for_logs(moment, view);
+        let span = left_by_logs.max(fair_span).min(max_span);
+        let leftmost = leftmost + for_client_lines;
+        Some(RingRoom { leftmost, span, head: leftmost + span + to_head })
+    }
+
+    /// Returns the least and the greatest span of a ring.
+    fn span_limits(&self, seats: usize, logs: LogRoom) -> (f64, f64) {
+        let (mut min_span, max_span) = match seats {
             ..=3 => (125.0, 240.0),
             4 | 5 => (195.0, 360.0),
             _ => (250.0, 400.0),
         };
-        // Larger servers need a larger ring for the same lines.
-        let narrowest = narrowest + 2.0 * (self.half.x - 26.0).max(0.0);
-        let narrowest = if logs == LogRoom::Folded { narrowest * 0.8 } else { narrowest };
+
+        // The table is for a radius of 26. Larger servers need a larger ring for the same lines.
+        min_span += 2.0 * (self.half.x - 26.0).max(0.0);
+        if logs == LogRoom::Folded {
+            min_span *= 0.8;
+        }
+        (min_span, max_span)
+    }
+
+    /// Returns the least x of the leftmost server that leaves room for the clients.
+    fn leftmost_in_ring(&self, seats: usize, span: f64) -> f64 {
         let clear_of_cards = self.right_of_cards + ROOM_FOR_TOKEN + self.half.x;
-        let leftmost = match self.client_place {
+        match self.client_place {
             ClientPlace::Column => clear_of_cards + 4.0,
             ClientPlace::Corners => {
                 // The second row can reach under a card if it is high enough.
                 let is_under_card = self.pitch >= self.half.y + 26.0;
-                let least = self.half.x + if is_under_card { 68.0 } else { self.right_of_cards + 4.0 };
-                (clear_of_cards - narrowest * across_ring(seats - 1, seats)).max(least)
+                let for_second_row = self.half.x + if is_under_card { 68.0 } else { self.right_of_cards + 4.0 };
+                let for_last_row = clear_of_cards - span * across_ring(seats - 1, seats);
+                for_last_row.max(for_second_row)
             }
             ClientPlace::Above => self.half.x + 12.0,
-        };
-        let shared = self.right_edge() - leftmost - to_head - self.head_width();
-        self.reserved = Reserved::of(moment, view, shared - narrowest);
-        let has_all_mechanisms = self.reserved.has_all_of(Reserved::of(moment, view, f64::MAX));
-        let shared = shared - self.reserved.before_logs();
-        let needed = self.needed_for_logs(moment, view, logs);
-        if !has_all_mechanisms && logs != LogRoom::Folded || shared < narrowest + needed {
-            return None;
         }
-        // The ring takes a third of the spare width even from long logs, which can fold. Clients beside it have
-        // taken enough.
-        let is_above = self.client_place == ClientPlace::Above;
-        let for_logs = if is_above { needed } else { self.width_of_whole_logs(moment, view) };
-        let spare = (shared - narrowest - for_logs).max(0.0);
-        let for_lines = if is_above { 0.0 } else { (spare * 0.7).min(40.0) };
-        let fair = narrowest + (spare - for_lines) / 3.0;
-        let span = (shared - for_lines - self.wanted_for_logs(moment, view)).max(fair).min(widest);
-        let leftmost = leftmost + for_lines;
-        Some(RingRoom { leftmost, span, head: leftmost + span + to_head })
     }
 
     /// Puts the servers on a ring left of their rows.
@@ -235,6 +302,7 @@ impl Seating {
             seat.at.x = leftmost + span * across_ring(seat.row, seats);
             seat.to_words = head + self.name_width - seat.at.x;
         }
+
         self.logs = (head + self.head_width() + self.reserved.before_logs(), self.right_edge());
         self.oval = Rect::new(leftmost, self.rows_top(), leftmost + span, self.rows_bottom());
         self.lane = head - self.client_column();
@@ -245,21 +313,16 @@ impl Seating {
         let has_messages = self.shows_messages_in_rows(view);
         let left = if has_messages { self.client_column() } else { self.client_column().max(8.0) };
         self.buttons = self.buttons_width(view);
-        self.lane = match (has_messages, self.width < TIGHT) {
-            _ if view.is_board => self.inbox_width(view, self.client_column()),
-            (true, true) if self.is_compact => 50.0,
-            (true, true) => 62.0,
-            (true, false) => 108.0,
-            (false, true) => 0.0,
-            (false, false) => 6.0,
-        };
+        self.lane = self.min_lane_width(view);
+
         let server_width = 2.0 * self.half.x + self.word_gap() + self.head_width();
-        let shared = self.right_edge() - left - server_width;
-        self.reserved = Reserved::of(moment, view, shared - self.lane);
+        let available = self.right_edge() - left - server_width;
+        self.reserved = Reserved::of(moment, view, available - self.lane);
         if has_messages {
-            let spare = shared - self.reserved.before_logs() - self.wanted_for_logs(moment, view);
+            let spare = available - self.reserved.before_logs() - self.wanted_for_logs(moment, view);
             self.lane = bounded(spare, self.lane, if view.has_wide_lane { 260.0 } else { 200.0 });
         }
+
         let x = left + self.lane + self.half.x;
         let to_words = self.half.x + self.word_gap() + self.name_width;
         for seat in &mut self.servers {
@@ -269,6 +332,21 @@ impl Seating {
         self.logs = (left + self.lane + server_width + self.reserved.before_logs(), self.right_edge());
         self.oval = Rect::new(x, self.rows_top(), x, self.height);
     }
+
+    fn min_lane_width(&self, view: &View<'_>) -> f64 {
+        if view.is_board {
+            return self.inbox_width(view);
+        }
+
+        let is_tight = self.width < TIGHT;
+        match (self.shows_messages_in_rows(view), is_tight) {
+            (true, true) if self.is_compact => 50.0,
+            (true, true) => 62.0,
+            (true, false) => 108.0,
+            (false, true) => 0.0,
+            (false, false) => 6.0,
+        }
+    }
 }
 
 /// Returns true if a phone has no room for words beside the logs that an author has given. A run with clients keeps its
@@ -276,10 +354,11 @@ impl Seating {
 pub(super) fn has_long_logs_on_phone(moment: &Moment<'_>, view: &View<'_>) -> bool {
     let is_edited = view.is_board || view.is_whiteboard && !view.extent.is_known();
     let has_clients = !moment.clients.is_empty() || view.extent.clients > 0;
-    if view.width >= TIGHT || moment.given_term == Term(0) || is_edited || has_clients || !view.server_notes.is_empty()
-    {
+    let has_given_logs = moment.given_term != Term(0);
+    if view.width >= TIGHT || !has_given_logs || is_edited || has_clients || !view.server_notes.is_empty() {
         return false;
     }
+
     let entries = (expected_entries(moment, view) + 1).saturating_sub(view.labels.first_index());
     moment.parts.has(RaftPart::Logs) && entries as f64 * BARE_ENTRY > PHONE_LOGS
 }
@@ -297,14 +376,17 @@ fn longest_given_log(moment: &Moment<'_>) -> u64 {
     counts.max().unwrap_or(0) as u64
 }
 
-/// Returns the place of a row's server in a ring beside logs, from 0 at its left edge to 1 at its right one.
+/// Returns the x of a row's server in a ring beside logs, from 0 at its left edge to 1 at its right one.
 fn across_ring(row: usize, rows: usize) -> f64 {
     // The rows go right and left in turn. Two parabolas bulge more than an ellipse, so a line along one side passes
     // the server between its ends.
     let from_middle = |row: usize| {
-        let height = 2.0 * row as f64 / (rows - 1) as f64 - 1.0;
-        (1.0 - 0.8 * height * height) * if row.is_multiple_of(2) { 1.0 } else { -1.0 }
+        // From -1 in the first row to 1 in the last.
+        let y = 2.0 * row as f64 / (rows - 1) as f64 - 1.0;
+        let side = if row.is_multiple_of(2) { 1.0 } else { -1.0 };
+        (1.0 - 0.8 * y * y) * side
     };
+
     let (left, right) = (0..rows).map(from_middle).fold((0.0, 0.0), |(left, right), x| (x.min(left), x.max(right)));
     (from_middle(row) - left) / (right - left)
 }
