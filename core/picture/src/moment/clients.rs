@@ -13,14 +13,17 @@ use super::{ClientState, Moment};
 
 pub(super) fn client_state<'a>(moment: &Moment<'_>, client: &'a Client, records: &[Record]) -> ClientState<'a> {
     let call = client.last_call();
+    let result = call.and_then(|call| call.result.as_ref());
     let asked = asked_server(client, records);
     let is_wronged = is_wronged(moment, client, asked);
-    let has_doubled_write = violations(moment).iter().any(|it| matches!(it.clash, Conflict::DoneTwice { .. }));
+    let has_doubled_write =
+        violations(moment).iter().any(|violation| matches!(violation.clash, Conflict::DoneTwice { .. }));
+
     ClientState {
         id: client.id,
         operation: call.map(|call| &call.operation),
-        verdict: call.and_then(|call| call.result.as_ref()).map(|(_, verdict)| verdict),
-        ended: call.and_then(|call| call.result.as_ref()).map(|(ended, _)| *ended),
+        verdict: result.map(|(_, verdict)| verdict),
+        ended: result.map(|(ended, _)| *ended),
         open_request: call.zip(client.waits_for()).and_then(|(call, attempt)| attempt.open.then_some(call.serial)),
         asked,
         is_paused: client.is_paused(),
@@ -36,8 +39,11 @@ pub(super) fn read_result<'a>(world: &World, answer: &'a Flight) -> Option<ReadR
     };
     let Place::Client(reader) = answer.to else { return None };
     let call = world.client(reader)?.last_call().filter(|call| call.serial == *serial)?;
-    let is_about_it = |it: &Violation| it.at >= call.invoked && is_stale_answer(it, reader, answer.from.server());
-    Some(ReadResult { value: value.as_deref(), is_stale: world.checker().violations().iter().any(is_about_it) })
+
+    let is_about_answer = |violation: &Violation| {
+        violation.at >= call.invoked && is_stale_answer(violation, reader, answer.from.server())
+    };
+    Some(ReadResult { value: value.as_deref(), is_stale: world.checker().violations().iter().any(is_about_answer) })
 }
 
 fn violations<'a>(moment: &Moment<'a>) -> &'a [Violation] {
@@ -49,6 +55,7 @@ fn asked_server(client: &Client, records: &[Record]) -> Option<ServerId> {
     if let Some(attempt) = client.waits_for() {
         return Some(attempt.asked);
     }
+
     // An idle client would have all records searched in vain.
     client.last_call()?;
     records.iter().rev().find_map(|record| match record.what {
@@ -63,7 +70,9 @@ fn is_wronged(moment: &Moment<'_>, client: &Client, asked: Option<ServerId>) -> 
     match &call.result {
         Some((ended, Verdict::Ok(Outcome::Value(_)))) => {
             let is_during_call = |at: Time| (call.invoked..=*ended).contains(&at);
-            violations(moment).iter().any(|it| is_during_call(it.at) && is_stale_answer(it, client.id, asked))
+            violations(moment)
+                .iter()
+                .any(|violation| is_during_call(violation.at) && is_stale_answer(violation, client.id, asked))
         }
         Some((_, Verdict::Ok(Outcome::Done | Outcome::Token(_)))) => is_write_lost(moment, client.id, call.serial),
         _ => false,
@@ -78,7 +87,7 @@ fn is_stale_answer(violation: &Violation, reader: ClientId, asked: Option<Server
 
 /// Returns true if a committed write is lost, and no retry has put it into a log again.
 fn is_write_lost(moment: &Moment<'_>, client: ClientId, serial: u64) -> bool {
-    let is_its = |entry: &Entry| Request::is_in(entry, client, serial);
-    moment.lost().any(|(_, entry)| is_its(entry))
-        && !moment.servers.iter().filter_map(|server| server.log).any(|log| log.iter().any(is_its))
+    let is_the_write = |entry: &Entry| Request::is_in(entry, client, serial);
+    moment.lost().any(|(_, entry)| is_the_write(entry))
+        && !moment.servers.iter().filter_map(|server| server.log).any(|log| log.iter().any(is_the_write))
 }

@@ -1,4 +1,4 @@
-//! The place at which logs fork.
+//! The index at which logs fork.
 
 use raft_core::{Index, Log, Position};
 use raft_sim_scenario::Protocol;
@@ -14,6 +14,8 @@ pub fn first_conflict(one: &Log, other: &Log) -> Option<Index> {
     if first > last || !differs(last) {
         return None;
     }
+
+    // A binary search, in which the logs always differ at `last`.
     while first < last {
         let middle = first + (last - first) / 2;
         if differs(middle) { last = middle } else { first = middle + 1 }
@@ -34,6 +36,7 @@ impl Moment<'_> {
         if self.protocol != Protocol::Raft {
             return None;
         }
+
         let logs = || self.servers.iter().filter_map(|server| server.log);
         let pairs = logs().enumerate().flat_map(|(n, one)| logs().take(n).map(move |other| (one, other)));
         let conflict = pairs.filter_map(|(one, other)| first_conflict(one, other)).min();

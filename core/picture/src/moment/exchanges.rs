@@ -1,5 +1,7 @@
 //! The facts about messages that only the latest records know: which request a reply answers, when a link was cut, and
 //! what has just arrived.
+//!
+//! The records are sorted by time. A *share* is the part of its way that a message has covered, from 0 to 1.
 
 use alloc::vec::Vec;
 
@@ -27,28 +29,43 @@ impl Moment<'_> {
         // In a crowd, no single message can be followed, and a search for each would slow the frames down.
         let searched = if flights.len() > EXCHANGE_RECORDS { &[] } else { records };
         for (message, flight) in self.messages.iter_mut().zip(flights) {
-            let since_sent = &searched[searched.partition_point(|record| record.at < flight.sent)..];
-            let is_on_wire = flight.lost.is_none() && flight.held.is_none() && !flight.waited;
-            if is_on_wire && world.network().is_cut(flight.from, flight.to) {
-                message.cut_at = Some(share_at_cut(flight, since_sent));
-            }
-            if was_held_halfway(flight, since_sent) {
-                message.share = after_waiting(message.share);
-                message.cut_at = message.cut_at.map(after_waiting);
-            }
-            message.is_repeat = is_repeat(world, &flight.trip(), since_sent);
-            if let Some(index) = message.acknowledged
-                && let Some(is_routine) = answers_heartbeat(world, flight, index, searched)
-            {
-                message.is_routine = is_routine;
-            }
+            add_recorded_facts(message, world, flight, searched);
         }
+
         let flight_time = world.settings().all().latency.end;
         self.latest_request = latest_request(world, records, Time(flight_time.0 * REQUEST_STAYS));
         if !self.has_load && self.protocol == Protocol::Raft {
-            self.checks = unanswered_checks(within(world, records, flight_time));
+            self.checks = unanswered_checks(recent_records(world, records, flight_time));
         }
     }
+}
+
+fn add_recorded_facts(message: &mut MessageState<'_>, world: &World, flight: &Flight, records: &[Record]) {
+    let since_sent = records_since(records, flight.sent);
+
+    let is_on_wire = flight.lost.is_none() && flight.held.is_none() && !flight.waited;
+    if is_on_wire && world.network().is_cut(flight.from, flight.to) {
+        message.cut_at = Some(share_at_cut(flight, since_sent));
+    }
+    if was_held_halfway(flight, since_sent) {
+        message.share = after_waiting(message.share);
+        message.cut_at = message.cut_at.map(after_waiting);
+    }
+
+    message.is_repeat = is_repeat(world, &flight.trip(), since_sent);
+    if let Some(index) = message.acknowledged
+        && let Some(is_routine) = answers_heartbeat(world, flight, index, records)
+    {
+        message.is_routine = is_routine;
+    }
+}
+
+fn records_since(records: &[Record], time: Time) -> &[Record] {
+    &records[records.partition_point(|record| record.at < time)..]
+}
+
+fn releases(record: &Record, message: u64) -> bool {
+    matches!(record.what, What::Released(trip) if trip.id == message)
 }
 
 impl ConsistencyCheck {
@@ -57,6 +74,7 @@ impl ConsistencyCheck {
         let (arrival, later) = records.split_first()?;
         let What::Arrived(trip) = &arrival.what else { return None };
         let server = trip.to.server()?;
+
         let is_effect = |record: &&Record| record.event == arrival.event && record.what.ended_trip().is_none();
         for record in later.iter().take_while(is_effect) {
             let What::Decided(_, note) = &record.what else { continue };
@@ -83,12 +101,15 @@ pub fn is_repeat(world: &World, trip: &Trip, records: &[Record]) -> bool {
     if trip.kind != MessageKind::Append || !is_recorded {
         return false;
     }
-    let since_sent = &records[records.partition_point(|record| record.at < trip.sent)..];
-    let then = since_sent.iter().take_while(|record| record.at == trip.sent);
-    let mut causes = then.filter(|record| record.what.subject() == Some(trip.from)).peekable();
-    let is_of_timer = causes.peek().is_some() && causes.all(|record| matches!(record.what, What::Heartbeats(_)));
+
+    let since_sent = records_since(records, trip.sent);
+    let when_sent = since_sent.iter().take_while(|record| record.at == trip.sent);
+    let mut of_sender = when_sent.filter(|record| record.what.subject() == Some(trip.from)).peekable();
+    let sent_only_heartbeats =
+        of_sender.peek().is_some() && of_sender.all(|record| matches!(record.what, What::Heartbeats(_)));
+
     // A release shifts the time of sending, which can then meet a heartbeat by chance.
-    is_of_timer && !since_sent.iter().any(|record| matches!(record.what, What::Released(it) if it.id == trip.id))
+    sent_only_heartbeats && !since_sent.iter().any(|record| releases(record, trip.id))
 }
 
 /// Returns the share of its flight that a message had covered when its link was cut.
@@ -106,9 +127,8 @@ fn share_at_cut(flight: &Flight, since_sent: &[Record]) -> f64 {
 /// the user holds in flight stays where it is.
 fn was_held_halfway(flight: &Flight, since_sent: &[Record]) -> bool {
     let halfway = flight.sent + Time(flight.due.since(flight.sent).0 / 2);
-    let later = &since_sent[since_sent.partition_point(|record| record.at < halfway)..];
-    let mut then = later.iter().take_while(|record| record.at == halfway);
-    flight.held == Some(halfway) || then.any(|it| matches!(it.what, What::Released(trip) if trip.id == flight.id))
+    let mut at_halfway = records_since(since_sent, halfway).iter().take_while(|record| record.at == halfway);
+    flight.held == Some(halfway) || at_halfway.any(|record| releases(record, flight.id))
 }
 
 /// Maps the second half of a flight to the way from the waiting place to the receiver.
@@ -121,16 +141,20 @@ fn answers_heartbeat(world: &World, reply: &Flight, index: Index, records: &[Rec
     let earlier = &records[..records.partition_point(|record| record.at <= reply.sent)];
     // A reply can wait for the disk write in progress and then for its own, so a heartbeat can arrive in between.
     let disk_wait = Time(2 * world.settings().fsync(reply.from.server()?).0);
+
     let mut has_heartbeat = false;
     for record in earlier.iter().rev().take(EXCHANGE_RECORDS) {
         if has_heartbeat && reply.sent.since(record.at) > disk_wait {
             break;
         }
+
         let What::Arrived(trip) = &record.what else { continue };
         let is_on_link = trip.from == reply.to && trip.to == reply.from;
-        if !is_on_link || trip.id > reply.id || trip.gist.last().index != index {
+        let can_be_request = is_on_link && trip.id <= reply.id && trip.gist.last().index == index;
+        if !can_be_request {
             continue;
         }
+
         if is_heartbeat(trip) {
             has_heartbeat = true;
         } else if matches!(trip.kind, MessageKind::Append | MessageKind::Stream | MessageKind::Snapshot) {
@@ -144,28 +168,32 @@ fn is_heartbeat(trip: &Trip) -> bool {
     trip.kind == MessageKind::Heartbeat || (trip.kind == MessageKind::Stream && trip.gist.first().is_none())
 }
 
-/// Returns the records of the last span of time. A script can do much in no time, so a new turn of events ends it too.
-fn within<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
+/// Returns the records of the last span of time. A script can do much in no time, so they also start after the latest
+/// crash or start of an election.
+fn recent_records<'r>(world: &World, records: &'r [Record], span: Time) -> &'r [Record] {
     let is_current = |record: &&Record| {
-        let is_new_turn = matches!(record.what, What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }));
-        world.now().since(record.at) <= span && !is_new_turn
+        let changes_subject = matches!(record.what, What::Crashed(..) | What::Decided(_, Note::Campaigns { .. }));
+        world.now().since(record.at) <= span && !changes_subject
     };
     let count = records.iter().rev().take(EXCHANGE_RECORDS).take_while(is_current).count();
     &records[records.len() - count..]
 }
 
+/// Rebuilds the latest request between servers that has arrived within `span` and is no heartbeat.
 fn latest_request(world: &World, records: &[Record], span: Time) -> Option<MessageState<'static>> {
-    let trip = within(world, records, span).iter().rev().find_map(|record| {
+    let trip = recent_records(world, records, span).iter().rev().find_map(|record| {
         let What::Arrived(trip) = &record.what else { return None };
         // The messages of clients and of programs have no term.
         let is_of_raft = trip.gist.term().0 > 0;
         (is_of_raft && request_of(trip.kind) == trip.kind && !is_heartbeat(trip)).then_some(trip)
     })?;
+
     let last = trip.gist.last();
     let mut request = MessageState::new(trip.id, trip.kind, trip.from, trip.to);
     request.term = trip.gist.term();
     request.has_ended = true;
     request.is_repeat = is_repeat(world, trip, records);
+
     if let Some(first) = trip.gist.first() {
         request.load = Load::Range(first, last.index);
         let log = world.server(trip.from.server()?)?.log();
@@ -183,11 +211,11 @@ fn latest_request(world: &World, records: &[Record], span: Time) -> Option<Messa
 /// Returns the latest check of each server, unless its reply has reached the leader.
 fn unanswered_checks(records: &[Record]) -> Vec<ConsistencyCheck> {
     let mut open: Vec<(ConsistencyCheck, Time)> = Vec::new();
-    for (place, record) in records.iter().enumerate() {
+    for (index, record) in records.iter().enumerate() {
         let What::Arrived(trip) = &record.what else { continue };
         if matches!(trip.kind, MessageKind::AppendReply | MessageKind::StreamAck) {
-            open.retain(|(check, made)| Place::Server(check.server) != trip.from || trip.sent < *made);
-        } else if let Some(check) = ConsistencyCheck::of(&records[place..]) {
+            open.retain(|(check, checked_at)| Place::Server(check.server) != trip.from || trip.sent < *checked_at);
+        } else if let Some(check) = ConsistencyCheck::of(&records[index..]) {
             open.retain(|(earlier, _)| earlier.server != check.server);
             open.push((check, record.at));
         }

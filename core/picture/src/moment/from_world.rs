@@ -20,14 +20,17 @@ use crate::mechanisms::replication::link_speed;
 use crate::mechanisms::votes::electoral_view;
 use crate::mechanisms::{Mechanism, MechanismSet, Mechanisms};
 
-/// The number of latest records in which a client's last request is looked for.
-const RECENT: usize = 4_000;
+/// The number of latest records that a moment reads.
+const MAX_RECORDS: usize = 4_000;
 
 /// The number of latest entries in which a key is looked for.
 const SEARCHED_FOR_KEY: usize = 8;
 
 /// The time of a disk write below which no disk is slow.
 const SLOW_WRITE: Time = Time::millis(10);
+
+/// A slow disk takes at least this many times as long as another one.
+const SLOW_DISK_FACTOR: u64 = 4;
 
 /// The number of heartbeats for which a replaced entry is visible.
 const REPLACED_STAYS: u64 = 2;
@@ -36,10 +39,11 @@ impl<'a> Moment<'a> {
     /// Returns the present moment of a world. `records` are its latest events, which show what was replaced a moment
     /// ago, and whom a client has asked.
     pub fn of(world: &'a World, records: &[Record]) -> Moment<'a> {
-        let records = &records[records.len().saturating_sub(RECENT)..];
+        let records = &records[records.len().saturating_sub(MAX_RECORDS)..];
         let leader = world.leader().and_then(|id| world.server(id)).and_then(Server::view);
         let settings = world.settings();
         let flights = world.flights();
+
         let mut moment = Moment {
             protocol: world.protocol(),
             servers: world.servers().iter().map(|server| server_state(world, server, leader.as_ref())).collect(),
@@ -62,6 +66,7 @@ impl<'a> Moment<'a> {
             has_sent_snapshot: has_sent_snapshot(world),
             ..Moment::default()
         };
+
         moment.clients = world.clients().iter().map(|client| client_state(&moment, client, records)).collect();
         moment.blocked_streams = moment.streams.iter().copied().filter(|stream| is_blocked(world, *stream)).collect();
         moment.add_replaced(world, records);
@@ -79,11 +84,13 @@ impl<'a> Moment<'a> {
     /// Adds mechanisms. Of the records, it needs those with a [`lasting_key`](crate::mechanisms::lasting_key).
     #[doc(hidden)]
     pub fn show_mechanisms(&mut self, world: &World, records: &[Record], set: MechanismSet) {
-        self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(RECENT)..], set);
+        self.mechanisms = Mechanisms::of(world, &records[records.len().saturating_sub(MAX_RECORDS)..], set);
+
         let shows_link_speeds = set.has(Mechanism::Windows) || !self.sites.is_empty();
         for server in &mut self.servers {
             let vote = self.mechanisms.election.votes.iter().find(|(id, _)| *id == server.id);
             server.vote = server.vote.or(vote.map(|(_, vote)| *vote));
+
             server.link_speed = None;
             if shows_link_speeds && let Some(leader) = world.leader() {
                 let links = [(leader, server.id), (server.id, leader)];
@@ -91,6 +98,7 @@ impl<'a> Moment<'a> {
                 server.link_speed = slow_link.map(|(from, to)| link_speed(world, from, to));
             }
         }
+
         for (server, disk) in self.servers.iter_mut().zip(&self.mechanisms.disks) {
             server.durable = disk.last;
             server.write_time = server.has_slow_disk.then(|| world.settings().fsync(server.id));
@@ -107,7 +115,9 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn hide_mechanisms(&mut self) {
         self.mechanisms = Mechanisms::default();
-        self.servers.iter_mut().for_each(|server| server.vote = None);
+        for server in &mut self.servers {
+            server.vote = None;
+        }
     }
 
     /// Leaves out all mechanisms but the votes of a new leader, without which an election never shows its majority.
@@ -121,25 +131,30 @@ impl<'a> Moment<'a> {
     /// Leaves out the picture's own verdicts, which would answer an open question.
     #[doc(hidden)]
     pub fn hide_verdicts(&mut self) {
-        self.clients.iter_mut().for_each(|client| client.is_wronged = false);
+        for client in &mut self.clients {
+            client.is_wronged = false;
+        }
         self.mechanisms.hide_verdicts();
         self.checks.clear();
     }
 
+    /// Gives each server the entries of its latest truncation, while they are still visible.
     fn add_replaced(&mut self, world: &'a World, records: &[Record]) {
         let now = world.now();
         let settings = world.settings().all();
-        let stays = Time(settings.heartbeat.0 * REPLACED_STAYS);
+        let visible_for = Time(settings.heartbeat.0 * REPLACED_STAYS);
         // In a story without time, a replaced entry stays until the next move.
         let last_move = if now == Time::ZERO { records.iter().rfind(|record| !record.what.is_text()) } else { None };
+
         for record in records.iter().rev() {
-            if now.since(record.at) >= stays || last_move.is_some_and(|last| record.event < last.event) {
-                break;
-            }
+            let has_expired = now.since(record.at) >= visible_for;
+            let is_of_earlier_move = last_move.is_some_and(|last| record.event < last.event);
             // A script can hold several elections within one heartbeat.
-            if matches!(record.what, What::Decided(_, Note::Campaigns { .. })) {
+            let starts_election = matches!(record.what, What::Decided(_, Note::Campaigns { .. }));
+            if has_expired || is_of_earlier_move || starts_election {
                 break;
             }
+
             let What::Decided(id, Note::Truncates { from, last, .. }) = record.what else { continue };
             let Some(server) = self.servers.iter_mut().find(|server| server.id == id) else { continue };
             // A faulty server removes entries that its leader sends again.
@@ -177,7 +192,11 @@ fn logged_key(world: &World) -> Option<&str> {
     let log = world.servers().iter().map(Server::log).max_by_key(|log| log.last())?;
     let mut last_indexes = (0..=log.last_index().0).rev().take(SEARCHED_FOR_KEY);
     let logged = last_indexes.find_map(|index| key_of(log.entry(Index(index))?));
-    logged.or_else(|| world.servers().iter().find_map(|server| Some(server.store()?.iter().next()?.0)))
+    logged.or_else(|| {
+        let mut stores = world.servers().iter().filter_map(Server::store);
+        let (key, _) = stores.find_map(|store| store.iter().next())?;
+        Some(key)
+    })
 }
 
 fn key_of(entry: &Entry) -> Option<&str> {
@@ -191,15 +210,16 @@ fn key_of(entry: &Entry) -> Option<&str> {
 
 fn server_state<'a>(world: &'a World, server: &'a Server, leader: Option<&View<'_>>) -> ServerState<'a> {
     let view = server.view();
-    let longest = world.settings().all().election_timeout.end;
+    let longest_timeout = world.settings().all().election_timeout.end;
     let progress = leader.and_then(|leader| leader.followers.iter().find(|progress| progress.server == server.id));
     let reports_log = server.log().last_index() > Index(0) || !world.hides_log(server.id);
+
     ServerState {
         role: view.as_ref().map_or(RoleName::Follower, |view| view.role),
         condition: server.condition(),
         term: server.term(),
         store: server.store(),
-        timer: server.election_timer().map(|(_, due)| share(due.since(world.now()), longest)),
+        timer: server.election_timer().map(|(_, due)| share(due.since(world.now()), longest_timeout)),
         votes: view.as_ref().and_then(|view| counted_votes(world, server, view.role)),
         members: view.as_ref().map(|view| view.members),
         pace: (server.pace() != Pace::TRUE).then(|| server.pace().to_string()),
@@ -229,14 +249,14 @@ fn has_sent_snapshot(world: &World) -> bool {
 
 fn has_slow_disk(world: &World, id: ServerId) -> bool {
     let write_time = |id| world.settings().fsync(id).0;
-    write_time(id) >= SLOW_WRITE.0 && world.ids().any(|other| 4 * write_time(other) <= write_time(id))
+    write_time(id) >= SLOW_WRITE.0 && world.ids().any(|other| SLOW_DISK_FACTOR * write_time(other) <= write_time(id))
 }
 
 /// Returns the streams that both ends consider open.
 fn streams(world: &World, leader: &View<'_>) -> Vec<(ServerId, ServerId)> {
     let follows = |id: ServerId| {
-        let end = world.server(id).and_then(Server::view);
-        end.is_some_and(|end| end.leader == Some(leader.id) && end.stream.is_some())
+        let view = world.server(id).and_then(Server::view);
+        view.is_some_and(|view| view.leader == Some(leader.id) && view.stream.is_some())
     };
     let open = leader.followers.iter().filter(|to| matches!(to.state, State::Stream { .. }) && follows(to.server));
     open.map(|progress| (leader.id, progress.server)).collect()
@@ -258,8 +278,10 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
     if whole > Time::ZERO {
         state.share = share(passed, whole);
     }
+
     state.is_held = flight.held.is_some();
     state.is_lost = flight.lost.is_some();
+
     match &flight.parcel {
         Parcel::Raft(envelope) => {
             state.term = envelope.term;
@@ -279,6 +301,7 @@ pub(crate) fn message_state<'a>(world: &World, flight: &'a Flight) -> MessageSta
             state.read = read_result(world, flight);
         }
     }
+
     if let Some(vote) = &flight.vote {
         state.load = Load::Entries(vote.first, &vote.entries);
     }
@@ -303,6 +326,7 @@ fn describe<'a>(state: &mut MessageState<'a>, message: &'a Message, world: &Worl
             let receiver = state.to.server().and_then(|id| world.server(id)).and_then(Server::view);
             let followers = receiver.map_or(&[][..], |view| view.followers);
             let known = followers.iter().find(|progress| state.from.server() == Some(progress.server));
+
             state.agrees = Some(true);
             state.acknowledged = Some(*matched);
             // This is a guess, for a reply whose request is not in the records.

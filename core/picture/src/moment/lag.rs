@@ -41,12 +41,13 @@ impl Moment<'_> {
 
     pub(crate) fn lag(&self, server: &ServerState<'_>) -> Lag {
         let most_up_to_date = self.servers.iter().max_by_key(|other| other.last());
-        let Some(model) = self.leader().or(most_up_to_date) else { return Lag::Behind(0) };
-        let last = model.last().index.0;
-        if model.id == server.id && server.leads() {
+        let Some(reference) = self.leader().or(most_up_to_date) else { return Lag::Behind(0) };
+
+        let last = reference.last().index.0;
+        if reference.id == server.id && server.leads() {
             Lag::Waiting(last.saturating_sub(server.commit.0))
         } else {
-            Lag::Behind(last - self.last_shared(server, model))
+            Lag::Behind(last - self.last_shared(server, reference))
         }
     }
 
@@ -57,10 +58,13 @@ impl Moment<'_> {
         if self.protocol != Protocol::Raft {
             return high;
         }
+
         let term = |server: &ServerState<'_>, index| {
             let in_snapshot = || Some(self.history?.committed_entry(index)?.term);
             server.log?.term(index).or_else(in_snapshot)
         };
+
+        // A binary search, in which an unknown term counts as agreement.
         let mut low = 0;
         while low < high {
             let middle = high - (high - low) / 2;

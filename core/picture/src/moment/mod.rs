@@ -282,10 +282,12 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn read_labelled(&mut self, scenario: &'a Scenario, labels: &Labels) {
         self.sites = &scenario.sites;
+
         // Bars and flows would hide the subject of such a story. Its words alone may say that there is no snapshot.
         if self.has_sent_snapshot && captions_name(scenario, Mechanism::Snapshots) {
             self.is_heavy_load = false;
         }
+
         if !self.has_requests(scenario) {
             self.clients.clear();
             self.hide_values();
@@ -307,7 +309,10 @@ impl<'a> Moment<'a> {
     fn show_as_drawn(&mut self) {
         // Without time, no timer runs and a lost message never disappears.
         self.messages.retain(|message| !message.is_lost);
-        self.servers.iter_mut().for_each(|server| server.timer = None);
+        for server in &mut self.servers {
+            server.timer = None;
+        }
+
         // A later write must not change the earlier stops.
         self.clients.retain(has_request);
         if self.clients.is_empty() && self.servers.iter().all(|server| server.store.is_none_or(has_no_keys)) {
@@ -377,7 +382,8 @@ fn has_no_keys(store: &Store) -> bool {
 
 /// Returns true if a link is much slower than the network in general: it has twice the latency, or less bandwidth.
 pub fn is_slow_link(settings: &Scoped, from: ServerId, to: ServerId) -> bool {
-    let (link, usual) = (settings.of_link(from, to), settings.all());
+    let link = settings.of_link(from, to);
+    let usual = settings.all();
     let is_narrow = link.bandwidth != 0 && (usual.bandwidth == 0 || link.bandwidth < usual.bandwidth);
     is_narrow || link.latency.start.0 >= 2 * usual.latency.end.0.max(1)
 }
@@ -386,14 +392,16 @@ pub fn is_slow_link(settings: &Scoped, from: ServerId, to: ServerId) -> bool {
 /// servers keep the order of `servers`.
 pub fn sides(cuts: &[(ServerId, ServerId)], servers: &[ServerId]) -> Vec<Vec<ServerId>> {
     let is_open = |a: ServerId, b: ServerId| !(cuts.contains(&(a, b)) && cuts.contains(&(b, a)));
-    let mut left = servers.to_vec();
+    let mut unassigned = servers.to_vec();
     let mut sides = Vec::new();
-    while !left.is_empty() {
-        let mut side = Vec::from([left.remove(0)]);
+
+    while !unassigned.is_empty() {
+        // A breadth-first search, in which `side` is also the queue.
+        let mut side = Vec::from([unassigned.remove(0)]);
         let mut next = 0;
         while let Some(&server) = side.get(next) {
-            side.extend(left.iter().filter(|other| is_open(server, **other)));
-            left.retain(|other| !side.contains(other));
+            side.extend(unassigned.iter().filter(|other| is_open(server, **other)));
+            unassigned.retain(|other| !side.contains(other));
             next += 1;
         }
         sides.push(servers.iter().copied().filter(|server| side.contains(server)).collect());

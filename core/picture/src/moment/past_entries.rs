@@ -8,7 +8,7 @@ use raft_core::{Entry, Index, Log, Membership, Payload};
 use super::{Moment, ServerState};
 
 /// The number of latest entries among which a configuration is looked for.
-const SEARCHED: u64 = 256;
+const SEARCHED_ENTRIES: u64 = 256;
 
 impl ServerState<'_> {
     /// Returns the last index of its log, or of the entries that it has just removed if that is higher.
@@ -22,6 +22,8 @@ impl Moment<'_> {
     /// Returns the entries that a server has removed a moment ago, in order; none unless all of them are known.
     pub(crate) fn removed_entries(&self, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
         let Some((replaced, history)) = server.replaced.zip(self.past_logs) else { return Vec::new() };
+
+        // The history lists the old log backwards, from its last entry.
         let mut removed = Vec::new();
         for (at, payload) in history.overwritten_log(server.id) {
             if at.index < replaced.at.index {
@@ -46,16 +48,19 @@ impl Moment<'_> {
 
     fn members_before_in<'m>(&'m self, log: &'m Log, members: &Arc<Membership>) -> Option<&'m Membership> {
         let last = log.last_index().0;
-        let first = last.saturating_sub(SEARCHED) + 1;
-        let mut is_found = false;
+        let first = last.saturating_sub(SEARCHED_ENTRIES) + 1;
+
+        let mut has_passed_entry = false;
         for index in (first..=last).rev() {
             let Payload::Membership(other) = &log.entry(Index(index))?.payload else { continue };
-            if is_found {
+            if has_passed_entry {
                 return Some(other);
             }
             // A log can have equal configurations, but only the copies of one entry share their allocation.
-            is_found = Arc::ptr_eq(other, members);
+            has_passed_entry = Arc::ptr_eq(other, members);
         }
-        if is_found && first == 1 { self.members_at_start } else { None }
+
+        // No earlier configuration was found, which proves something only if the search has covered the whole log.
+        if has_passed_entry && first == 1 { self.members_at_start } else { None }
     }
 }

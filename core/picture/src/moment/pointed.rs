@@ -21,7 +21,9 @@ impl Pointed {
     pub fn of(world: &World, pointer: &Pointer) -> Option<Pointed> {
         match pointer {
             Pointer::Server(id) => world.server(*id).map(|_| Pointed::Server(*id)),
-            Pointer::Entry(at) => world.servers().iter().any(|it| it.log().holds(*at)).then_some(Pointed::Entry(*at)),
+            Pointer::Entry(at) => {
+                world.servers().iter().any(|server| server.log().holds(*at)).then_some(Pointed::Entry(*at))
+            }
             Pointer::Message(select) => world.one_selected(select).ok().map(Pointed::Message),
             _ => None,
         }

@@ -83,15 +83,18 @@ impl ShownParts {
 
     pub(crate) fn has_message(self, message: &MessageState<'_>) -> bool {
         let is_between_servers = message.from.server().and(message.to.server()).is_some();
-        let needs = match (request_of(message.kind), message.agrees) {
-            _ if !is_between_servers => return true,
+        if !is_between_servers {
+            return true;
+        }
+
+        let needed_part = match (request_of(message.kind), message.agrees) {
             (MessageKind::Vote | MessageKind::PreVote, _) => RaftPart::Counts,
             (_, Some(false)) => RaftPart::Logs,
             _ if message.is_routine => RaftPart::Timers,
             (_, Some(true)) => RaftPart::Counts,
             (_, None) => RaftPart::Copies,
         };
-        self.has(needs)
+        self.has(needed_part)
     }
 }
 
@@ -104,6 +107,7 @@ impl Moment<'_> {
         self.parts = parts;
         // A lesson explains single entries and messages, and introduces neither bars nor flows.
         self.is_heavy_load = false;
+
         self.messages.retain(|message| parts.has_message(message));
         self.latest_request.take_if(|request| !parts.has_message(request));
         if !parts.has(RaftPart::Names) {
@@ -111,6 +115,7 @@ impl Moment<'_> {
         }
         self.tucked_away.retain(|message| parts.has_message(message));
         self.other_messages = self.tucked_away.len();
+
         for server in &mut self.servers {
             if !parts.has(RaftPart::Timers) {
                 server.timer = None;
@@ -121,11 +126,21 @@ impl Moment<'_> {
                 server.votes = None;
             }
         }
+
         if !parts.has(RaftPart::Terms) {
-            self.servers.iter_mut().for_each(|server| server.term = ONE_COLOUR);
-            let messages = self.messages.iter_mut().chain(&mut self.tucked_away).chain(&mut self.latest_request);
-            let between_servers = messages.filter(|message| message.term > Term(0));
-            between_servers.for_each(|message| message.term = ONE_COLOUR);
+            self.hide_terms();
+        }
+    }
+
+    fn hide_terms(&mut self) {
+        for server in &mut self.servers {
+            server.term = ONE_COLOUR;
+        }
+        for message in self.messages.iter_mut().chain(&mut self.tucked_away).chain(&mut self.latest_request) {
+            // The messages of clients have no term, and keep their colour.
+            if message.term > Term(0) {
+                message.term = ONE_COLOUR;
+            }
         }
     }
 }

@@ -39,20 +39,28 @@ impl Counted {
     /// Counts the voters that agree on something.
     pub fn of(members: &Membership, rules: &RuleTable, agrees: &dyn Fn(ServerId) -> bool) -> Counted {
         let count = |set: &[ServerId]| {
-            let (have, need) = (set.iter().filter(|id| agrees(**id)).count(), rules.majority(set.len()));
+            let have = set.iter().filter(|id| agrees(**id)).count();
+            let need = rules.majority(set.len());
             Tally { have, need, of: set.len(), agreed: have >= need }
         };
-        let (voters, old) = (count(&members.voters), members.is_joint().then(|| count(&members.outgoing)));
+
+        let voters = count(&members.voters);
+        let old = members.is_joint().then(|| count(&members.outgoing));
         let agreed = old.map_or(voters.agreed, |old| rules.joint_agreement(voters.agreed, old.agreed));
         Counted { voters, old, agreed }
     }
 }
 
+/// Returns true if a majority agrees by the rules of the paper, whatever those of the run are.
+fn is_majority(members: &Membership, agrees: &dyn Fn(ServerId) -> bool) -> bool {
+    Counted::of(members, &RuleTable::PAPER, agrees).agreed
+}
+
 /// The number of latest committed entries among which a lost one is looked for.
-const SEARCHED: u64 = 64;
+const SEARCHED_ENTRIES: u64 = 64;
 
 impl Moment<'_> {
-    /// Returns true if two entries at one index are the same. In Multi-Paxos, an entry gets a new term from each leader.
+    /// Returns true if two entries at one index are the same. In Multi-Paxos, each leader gives an entry a new term.
     fn is_same(&self, one: &Entry, other: &Entry) -> bool {
         let is_hole = one.term == Term(0) || other.term == Term(0);
         let terms_may_differ = self.protocol == Protocol::MultiPaxos && !is_hole;
@@ -81,20 +89,16 @@ impl Moment<'_> {
             if is_committed { self.has(server, index, entry) } else { server.entry(index.0) == Some(entry) }
         };
         let stores = |id| self.server(id).is_some_and(|server| server.durable >= index && has(server));
-        let is_majority = |agrees: &dyn Fn(ServerId) -> bool| Counted::of(members, &RuleTable::PAPER, agrees).agreed;
-        let can_win = |rival: &ServerState<'_>| {
-            let votes = |id| self.server(id).is_some_and(|voter| voter.last() <= rival.last());
-            members.votes(rival.id) && !has(rival) && is_majority(&votes)
-        };
         let copies = Counted::of(members, self.rules.unwrap_or(&RuleTable::PAPER), &stores);
+
         let standing = if is_committed {
             Standing::Committed
         } else if !copies.agreed {
             let is_of_old_term = self.parts.has(RaftPart::Commits) && self.is_over(entry.term);
             if is_of_old_term { Standing::FewOfOldTerm } else { Standing::Few }
-        } else if !is_majority(&stores) {
+        } else if !is_majority(members, &stores) {
             Standing::Enough
-        } else if self.protocol == Protocol::Raft && self.servers.iter().any(can_win) {
+        } else if self.protocol == Protocol::Raft && self.can_elect_without(members, index, entry) {
             Standing::Replaceable
         } else {
             Standing::OnMajority
@@ -102,9 +106,18 @@ impl Moment<'_> {
         (copies, standing)
     }
 
+    /// Returns true if a voter lacks an entry, but its log is up to date enough for a majority of votes (§5.4.1).
+    fn can_elect_without(&self, members: &Membership, index: Index, entry: &Entry) -> bool {
+        self.servers.iter().any(|rival| {
+            let would_vote = |id| self.server(id).is_some_and(|voter| voter.last() <= rival.last());
+            members.votes(rival.id) && rival.entry(index.0) != Some(entry) && is_majority(members, &would_vote)
+        })
+    }
+
     /// Returns true if a later term has begun, and no server leads this one any more.
     fn is_over(&self, term: Term) -> bool {
-        self.servers.iter().any(|it| it.term > term) && !self.servers.iter().any(|it| it.term == term && it.leads())
+        self.servers.iter().any(|server| server.term > term)
+            && !self.servers.iter().any(|server| server.term == term && server.leads())
     }
 
     /// Returns true if the logs surely have the property Log Matching, and so terms that never decrease.
@@ -122,9 +135,10 @@ impl Moment<'_> {
     pub(crate) fn lost(&self) -> impl Iterator<Item = (Position, &Entry)> {
         let last = self.history.map_or(0, |history| history.committed().0);
         // By Log Matching, a log with the last committed entry has all others.
-        let is_whole = self.has_matching_logs() && !self.is_lost(Index(last));
-        let first = if is_whole { last } else { last.saturating_sub(SEARCHED) };
-        (first + 1..last + 1).map(Index).filter(|index| self.is_lost(*index)).filter_map(|index| {
+        let is_nothing_lost = self.has_matching_logs() && !self.is_lost(Index(last));
+        let last_skipped = if is_nothing_lost { last } else { last.saturating_sub(SEARCHED_ENTRIES) };
+
+        (last_skipped + 1..last + 1).map(Index).filter(|index| self.is_lost(*index)).filter_map(|index| {
             let entry = self.history?.committed_entry(index)?;
             Some((Position { term: entry.term, index }, entry))
         })

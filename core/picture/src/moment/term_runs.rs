@@ -48,14 +48,15 @@ impl Moment<'_> {
     /// Returns the term at an index, unless two servers have different entries there or one has just removed its own.
     fn agreed_term(&self, index: u64) -> Option<Term> {
         let mut replaced = self.servers.iter().filter_map(|server| server.replaced);
-        if replaced.any(|it| (it.at.index.0..it.at.index.0 + it.count).contains(&index)) {
+        if replaced.any(|removed| (removed.at.index.0..removed.at.index.0 + removed.count).contains(&index)) {
             return None;
         }
+
         let mut entries = self.servers.iter().filter_map(|server| server.entry(index));
         let first = entries.next()?;
         // By Log Matching, the term tells the content, which can be large.
-        let is_told_by_term = self.has_matching_logs();
-        let agrees = entries.all(|other| other.term == first.term && (is_told_by_term || other == first));
+        let term_implies_content = self.has_matching_logs();
+        let agrees = entries.all(|other| other.term == first.term && (term_implies_content || other == first));
         let is_hole = first.term == Term(0);
         (agrees && !is_hole).then_some(first.term)
     }

@@ -1,7 +1,7 @@
 //! The number of messages that a load keeps in flight.
 //!
-//! It is estimated from the settings. A count would change with each event, and the picture would flicker between single
-//! messages and flows.
+//! It is estimated from the settings. A count would change with each event, and the picture would flicker between
+//! single messages and flows.
 
 use raft_core::ServerId;
 use raft_sim_engine::world::World;
@@ -27,6 +27,7 @@ fn in_flight(world: &World, leader: ServerId, follower: ServerId) -> u64 {
         range.start.0.midpoint(range.end.0)
     };
     let round_trip = mean_latency(leader, follower) + mean_latency(follower, leader);
+
     let all = settings.all();
     let window = if all.replication == Replication::StopAndWait { 1 } else { u64::from(all.window) };
     // A backlog without a load fills the window.
