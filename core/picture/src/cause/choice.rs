@@ -1,7 +1,11 @@
 //! The messages among which a stop chooses, and the meaning of `point messages`.
+//!
+//! A [`Candidate`] is such a message, and not a server in an election. A choice starts with all that match the author's
+//! words, narrows them down with [`prefer`], and keeps one for each pair of asker and partner.
 
 use alloc::vec::Vec;
 
+use raft_core::Position;
 use raft_sim_engine::world::World;
 use raft_sim_scenario::{Fate, MessageChoice, MessageKind};
 
@@ -47,15 +51,19 @@ impl<'a> Candidates<'a> {
         if choice.fate == Some(Fate::InFlight) && !choice.is_first {
             return self.add_all_in_flight(choice, cause);
         }
-        let mut chosen: Vec<&Candidate<'_>> = self.all.iter().filter(|it| is_chosen(&it.message, choice)).collect();
-        prefer(&mut chosen, &|it| it.period > Period::BeforeStop);
-        prefer(&mut chosen, &|it| !it.message.is_routine);
+
+        let mut chosen: Vec<&Candidate<'_>> =
+            self.all.iter().filter(|candidate| is_chosen(&candidate.message, choice)).collect();
+        prefer(&mut chosen, &|candidate| candidate.period > Period::BeforeStop);
+        prefer(&mut chosen, &|candidate| !candidate.message.is_routine);
         if choice.is_first {
-            prefer(&mut chosen, &|it| it.message.has_ended);
+            prefer(&mut chosen, &|candidate| candidate.message.has_ended);
+            // The last of each pair is then the earliest.
             chosen.reverse();
         } else {
-            prefer(&mut chosen, &|it| !self.past.is_outdated(&it.message));
+            prefer(&mut chosen, &|candidate| !self.past.is_outdated(&candidate.message));
         }
+
         self.add_last_of_each_pair(&chosen, cause);
         choice.kind.is_none() || !chosen.is_empty()
     }
@@ -84,34 +92,47 @@ impl<'a> Candidates<'a> {
                 continue;
             }
             pairs.push(pair);
+
             if cause.has(message.id) {
                 continue;
             }
             match *ended {
                 Some(ended) => cause.ended.push(ended.clone()),
                 None => {
-                    let queue = chosen.iter().rev().map(|it| &it.message).filter(|it| is_queued_with(it, message));
-                    queue.take(MAX_QUEUE).for_each(|it| cause.add_flight(it.id));
+                    let latest_first = chosen.iter().rev().map(|candidate| &candidate.message);
+                    for queued in latest_first.filter(|other| is_queued_with(other, message)).take(MAX_QUEUE) {
+                        cause.add_flight(queued.id);
+                    }
                 }
             }
-            if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply)
-                && !self.past.is_outdated(message)
-                && let Some(last) = self.request_before(message).and_then(|request| request.position)
-            {
+            if let Some(last) = self.last_entry_voted_on(message) {
                 cause.last_entries.push((message.to, last));
             }
         }
     }
 
-    fn request_before(&self, reply: &MessageState<'_>) -> Option<&MessageState<'a>> {
-        let mut earlier = self.all.iter().map(|it| &it.message).filter(|it| it.has_ended && it.id < reply.id);
-        earlier.rfind(|it| it.kind == request_of(reply.kind) && it.from == reply.to && it.to == reply.from)
+    /// Returns the last entry that the request before a vote or pre-vote names, unless a later election has begun.
+    fn last_entry_voted_on(&self, reply: &MessageState<'_>) -> Option<Position> {
+        let is_vote = matches!(reply.kind, MessageKind::VoteReply | MessageKind::PreVoteReply);
+        if !is_vote || self.past.is_outdated(reply) {
+            return None;
+        }
+
+        let request = self.all.iter().map(|candidate| &candidate.message).rfind(|request| {
+            let is_earlier = request.has_ended && request.id < reply.id;
+            let is_on_link = request.from == reply.to && request.to == reply.from;
+            is_earlier && is_on_link && request.kind == request_of(reply.kind)
+        })?;
+        request.position
     }
 }
 
+/// Returns true if `one` is still on its way, and has the link, the look and the fate of `other`.
 fn is_queued_with(one: &MessageState<'_>, other: &MessageState<'_>) -> bool {
-    let queue = |it: &MessageState<'_>| (it.from, it.to, it.kind, it.term, it.agrees, it.is_held, it.is_lost);
-    !one.has_ended && queue(one) == queue(other)
+    let has_same_link = one.from == other.from && one.to == other.to;
+    let has_same_look = one.kind == other.kind && one.term == other.term && one.agrees == other.agrees;
+    let has_same_fate = one.is_held == other.is_held && one.is_lost == other.is_lost;
+    !one.has_ended && has_same_link && has_same_look && has_same_fate
 }
 
 fn is_chosen(message: &MessageState<'_>, choice: &MessageChoice) -> bool {

@@ -11,7 +11,7 @@ mod guess;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-use raft_core::Position;
+use raft_core::{Position, ServerId};
 use raft_sim_engine::world::World;
 use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_scenario::MessageKind;
@@ -29,7 +29,7 @@ pub struct Cause {
     in_flight: Vec<u64>,
     /// The last entries of the candidates. A vote does not repeat them.
     last_entries: Vec<(Place, Position)>,
-    /// True if the author has chosen whatever was in flight. These messages keep the look that they had in the sandbox.
+    /// True if the author has chosen whatever was in flight. These messages keep their look from the sandbox.
     has_all_flights: bool,
 }
 
@@ -74,6 +74,11 @@ impl Cause {
     pub fn ended_flight(&self, id: u64) -> Option<&Flight> {
         self.ended.iter().map(|message| &*message.flight).find(|flight| flight.id == id)
     }
+
+    fn last_entry_of(&self, candidate: Place) -> Option<Position> {
+        let (_, position) = self.last_entries.iter().rfind(|(other, _)| *other == candidate)?;
+        Some(*position)
+    }
 }
 
 impl<'a> Moment<'a> {
@@ -84,25 +89,31 @@ impl<'a> Moment<'a> {
         for message in &cause.ended {
             self.insert_message(message.state(world));
         }
-        let has_news = self.messages.iter().any(|message| !message.is_routine);
+        self.mark_cause(cause);
+
+        // The heading and the checks must not speak of messages that the stop hides.
+        let is_as_in_sandbox = cause.has_all_flights && cause.ended.is_empty() && self.tucked_away.is_empty();
+        if !is_as_in_sandbox {
+            self.latest_request = None;
+            self.checks.retain(|check| self.messages.iter().any(|message| checker_of(message) == Some(check.server)));
+        }
+    }
+
+    /// Gives the visible messages, which all belong to the cause, their look.
+    fn mark_cause(&mut self, cause: &Cause) {
+        let are_all_routine = self.messages.iter().all(|message| message.is_routine);
         for message in &mut self.messages {
             if cause.has_all_flights && !message.has_ended {
                 message.is_as_in_sandbox = true;
-                message.is_named = !(has_news && message.is_routine);
+                message.is_named = are_all_routine || !message.is_routine;
                 continue;
             }
+
             message.is_cause = true;
             if matches!(message.kind, MessageKind::VoteReply | MessageKind::PreVoteReply) {
-                let last = cause.last_entries.iter().rfind(|(candidate, _)| *candidate == message.to);
-                message.position = last.map(|(_, position)| *position);
+                message.position = cause.last_entry_of(message.to);
             }
         }
-        let is_as_in_sandbox = cause.has_all_flights && cause.ended.is_empty() && self.tucked_away.is_empty();
-        if is_as_in_sandbox {
-            return;
-        }
-        self.latest_request = None;
-        self.checks.retain(|check| self.messages.iter().any(|it| checker_of(it) == Some(Place::Server(check.server))));
     }
 
     /// Adds a message that has just reached its receiver.
@@ -111,6 +122,7 @@ impl<'a> Moment<'a> {
         let mut state = message_state(world, flight);
         // The leader knows by now what a reply has told it, so each one would pass for that of a heartbeat.
         state.is_routine &= !state.is_reply();
+
         self.messages.retain(|message| message.id != flight.id);
         self.insert_message(MessageState { share: 1.0, has_ended: true, is_held: false, cut_at: None, ..state });
     }
@@ -119,7 +131,8 @@ impl<'a> Moment<'a> {
     #[doc(hidden)]
     pub fn single_out(&mut self, id: u64) {
         let Some(followed) = self.messages.iter().find(|message| message.id == id) else { return };
-        self.checks.retain(|check| checker_of(followed) == Some(Place::Server(check.server)));
+        self.checks.retain(|check| checker_of(followed) == Some(check.server));
+
         for message in &mut self.messages {
             message.is_followed = message.id == id;
             message.is_cause = message.is_followed;
@@ -147,18 +160,23 @@ impl<'a> Moment<'a> {
     }
 
     /// Returns the messages that the small panel of a figure draws as arrows on one line: the one that the stop points
-    /// at, or else those of its cause that have the same name and the same asker.
+    /// at, or else the largest group in its cause that has the same name and the same asker.
     pub(crate) fn figure_arrows(&self) -> Vec<&MessageState<'a>> {
         let mut arrows: Vec<_> = self.messages.iter().collect();
         if let Some(Pointed::Message(id)) = self.pointed {
-            arrows.retain(|it| it.id == id);
+            arrows.retain(|message| message.id == id);
             return arrows;
         }
-        arrows.retain(|it| it.is_subject() && !it.is_lost && request_of(it.kind) != MessageKind::Request);
-        let sort = |it: &MessageState<'_>| (it.kind, it.agrees, it.asker());
-        let count = |of: &&MessageState<'_>| arrows.iter().filter(|it| sort(it) == sort(of)).count();
-        let commonest = arrows.iter().copied().max_by_key(count).map(sort);
-        arrows.retain(|it| Some(sort(it)) == commonest);
+
+        arrows.retain(|message| {
+            message.is_subject() && !message.is_lost && request_of(message.kind) != MessageKind::Request
+        });
+
+        let group_of = |message: &MessageState<'_>| (message.kind, message.agrees, message.asker());
+        let group_size =
+            |member: &&MessageState<'_>| arrows.iter().filter(|other| group_of(other) == group_of(member)).count();
+        let largest_group = arrows.iter().copied().max_by_key(group_size).map(group_of);
+        arrows.retain(|message| Some(group_of(message)) == largest_group);
         arrows
     }
 
@@ -175,12 +193,13 @@ impl<'a> Moment<'a> {
 }
 
 /// Returns the follower that has made the consistency check of this message's exchange.
-fn checker_of(message: &MessageState<'_>) -> Option<Place> {
+fn checker_of(message: &MessageState<'_>) -> Option<ServerId> {
     if !matches!(request_of(message.kind), MessageKind::Append | MessageKind::Heartbeat | MessageKind::Stream) {
         return None;
     }
     if message.is_reply() {
-        return Some(message.from);
+        return message.from.server();
     }
-    (message.has_ended && !message.is_lost).then_some(message.to)
+    let has_arrived = message.has_ended && !message.is_lost;
+    if has_arrived { message.to.server() } else { None }
 }

@@ -34,7 +34,9 @@ struct Round {
 pub struct PastMessages {
     pub(super) ended: Vec<(EndedMessage, Period)>,
     rounds: Vec<Round>,
+    /// The number of the first message after the previous stop.
     first_since_stop: u64,
+    /// The number of the first message of [`Period::Latest`].
     first_of_latest: u64,
     /// The winner of an election in the latest period.
     pub(super) winner: Option<ServerId>,
@@ -47,6 +49,7 @@ impl PastMessages {
     /// the messages that its records name.
     pub fn add(&mut self, world: &World, records: &[Record], flights: &[Arc<Flight>], first_sent: u64) {
         let has_progress = records.iter().any(|record| matches!(record.what, What::Decided(_, Note::Matches { .. })));
+
         for Record { what, .. } in records {
             match what {
                 What::Arrived(trip) | What::Waits(trip) | What::Lost(trip, _) => {
@@ -74,7 +77,7 @@ impl PastMessages {
                 | What::Paused(_)
                 | What::Cut(_)
                 | What::Partitioned(_)
-                | What::Healed(_) => self.age(Period::SinceStop, first_sent),
+                | What::Healed(_) => self.start_period(Period::SinceStop, first_sent),
                 _ => {}
             }
         }
@@ -83,10 +86,11 @@ impl PastMessages {
     /// Begins the way to the next stop.
     pub fn pass_stop(&mut self, world: &World) {
         self.first_since_stop = world.flights_sent() + 1;
-        self.age(Period::BeforeStop, self.first_since_stop);
+        self.start_period(Period::BeforeStop, self.first_since_stop);
     }
 
-    fn age(&mut self, at_most: Period, next_message: u64) {
+    /// Begins a new latest period. The messages that have ended move back to `at_most`, unless they are older.
+    fn start_period(&mut self, at_most: Period, next_message: u64) {
         for (_, period) in &mut self.ended {
             *period = at_most.min(*period);
         }
@@ -95,18 +99,18 @@ impl PastMessages {
         self.committer = None;
     }
 
+    /// Adds a message, and forgets the others of its sort except the first one since the previous stop.
     fn keep(&mut self, new: EndedMessage) {
-        let link = |it: &EndedMessage| (it.flight.from, it.flight.to);
-        let sort = |it: &EndedMessage| (it.flight.kind(), it.is_lost, it.is_refusal, it.is_routine);
         let mut has_first = false;
         self.ended.retain(|(old, period)| {
             // A message that has waited at a paused server ends a second time.
             if old.flight.id == new.flight.id {
                 return false;
             }
-            if link(old) != link(&new) || sort(old) != sort(&new) {
+            if !is_same_sort(old, &new) {
                 return true;
             }
+
             let is_first = !has_first && *period > Period::BeforeStop;
             has_first |= is_first;
             is_first
@@ -119,6 +123,7 @@ impl PastMessages {
         if flight.kind() != MessageKind::Append || flight.held.is_some() {
             return false;
         }
+
         let arrived = self.ended.iter().filter(|(message, period)| *period == Period::Latest && !message.is_lost);
         let mut trips = arrived.map(|(message, _)| message.flight.trip());
         trips.any(|trip| trip.from == flight.from && trip.to == flight.to && trip.gist == flight.trip().gist)
@@ -141,4 +146,13 @@ impl PastMessages {
         let mut rounds = self.rounds.iter().filter(|round| round.is_pre_vote == is_pre_vote);
         rounds.any(|round| Place::Server(round.candidate) == asker && message.id < round.first_message)
     }
+}
+
+/// Returns true if two messages have the same link, kind and outcome.
+fn is_same_sort(one: &EndedMessage, other: &EndedMessage) -> bool {
+    (one.flight.from, one.flight.to) == (other.flight.from, other.flight.to)
+        && one.flight.kind() == other.flight.kind()
+        && one.is_lost == other.is_lost
+        && one.is_refusal == other.is_refusal
+        && one.is_routine == other.is_routine
 }
