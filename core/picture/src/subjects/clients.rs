@@ -33,12 +33,14 @@ pub fn cards<'m>(moment: &'m Moment<'m>, view: &View<'_>, room: usize) -> Vec<Ca
     if view.arrangement == Arrangement::Logs {
         return Vec::new();
     }
+
     let card = |owner| Card { owner, others: Vec::new(), is_subject: is_subject(owner, moment, view) };
     let mut cards: Vec<Card<'m>> = moment.clients.iter().map(card).collect();
     cards.retain(|card| view.has_idle_clients || card.is_subject || card.owner.operation.is_some());
+
     if view.is_sandbox {
         cards.retain(|card| card.is_subject || !is_superseded(card.owner, moment));
-        share(&mut cards, &|client, _| matches!(state(client), State::Unanswered | State::Failed));
+        merge_cards(&mut cards, &|client, _| matches!(state(client), State::Unanswered | State::Failed));
         fit(&mut cards, room);
     }
     cards
@@ -64,9 +66,9 @@ fn is_subject(client: &ClientState<'_>, moment: &Moment<'_>, view: &View<'_>) ->
 /// Returns true if a client has its answer, and another one has a later answer of the same kind.
 fn is_superseded(client: &ClientState<'_>, moment: &Moment<'_>) -> bool {
     // Answers can overtake each other, and the caption names the write whose value the leader has.
-    let age = |it: &ClientState<'_>| (has_present_value(it, moment), it.ended, it.id);
+    let recency = |client: &ClientState<'_>| (has_present_value(client, moment), client.ended, client.id);
     matches!(state(client), State::Saved | State::Answered)
-        && moment.clients.iter().any(|other| state(other) == state(client) && age(other) > age(client))
+        && moment.clients.iter().any(|other| state(other) == state(client) && recency(other) > recency(client))
 }
 
 fn has_present_value(client: &ClientState<'_>, moment: &Moment<'_>) -> bool {
@@ -74,28 +76,31 @@ fn has_present_value(client: &ClientState<'_>, moment: &Moment<'_>) -> bool {
     moment.leader().and_then(|leader| leader.store?.value(key)) == Some(&**value)
 }
 
-/// Gives up the least important details until the cards have room.
+/// Gives up details until the cards have room. It merges the clients that wait for the same server, then drops the
+/// finished ones from the oldest, and at last merges all that still wait.
 fn fit(cards: &mut Vec<Card<'_>>, room: usize) {
     if cards.len() > room {
-        share(cards, &|client, other| state(client) == State::Waiting && client.asked == other.asked);
+        merge_cards(cards, &|client, other| state(client) == State::Waiting && client.asked == other.asked);
     }
+
     while cards.len() > room {
         let finished = (0..cards.len()).filter(|n| !cards[*n].is_subject && cards[*n].owner.verdict.is_some());
         let Some(oldest) = finished.min_by_key(|n| cards[*n].owner.ended) else {
-            return share(cards, &|_, _| true);
+            merge_cards(cards, &|_, _| true);
+            return;
         };
         cards.remove(oldest);
     }
 }
 
 /// Joins the cards of clients that are in the same state and meet a condition.
-fn share(cards: &mut Vec<Card<'_>>, belong_together: &dyn Fn(&ClientState<'_>, &ClientState<'_>) -> bool) {
+fn merge_cards(cards: &mut Vec<Card<'_>>, belong_together: &dyn Fn(&ClientState<'_>, &ClientState<'_>) -> bool) {
     for card in core::mem::take(cards) {
-        let takes = |earlier: &&mut Card<'_>| {
+        let can_merge = |earlier: &&mut Card<'_>| {
             let are_alike = state(earlier.owner) == state(card.owner) && belong_together(earlier.owner, card.owner);
             are_alike && !earlier.is_subject && !card.is_subject
         };
-        match cards.iter_mut().find(takes) {
+        match cards.iter_mut().find(can_merge) {
             Some(earlier) => earlier.others.extend([card.owner].into_iter().chain(card.others)),
             None => cards.push(card),
         }

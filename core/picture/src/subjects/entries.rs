@@ -10,7 +10,7 @@ use crate::moment::{ClientState, ServerState, Wait};
 use crate::text;
 
 /// The number of latest entries among which a value is looked for.
-const SEARCHED: u64 = 32;
+const SEARCHED_ENTRIES: u64 = 32;
 
 /// The mention of a lesson's stop that names no single entry.
 pub(super) const WHOLE_LOGS: Mention = Mention::Entries(1, u64::MAX, None);
@@ -31,6 +31,19 @@ impl<'s> Held<'s> {
     }
 }
 
+/// Returns the latest entry of a server that a mention names.
+fn latest_named<'s>(server: &'s ServerState<'s>, mention: &Mention) -> Option<Held<'s>> {
+    let (from, to) = match *mention {
+        Mention::Entries(from, to, _) => (from, to),
+        _ => (0, u64::MAX),
+    };
+    let last = server.last().index.0.min(to);
+    let first = last.saturating_sub(SEARCHED_ENTRIES).max(from);
+
+    let mut entries = (first..=last).rev().filter_map(|index| Held::of(server, index));
+    entries.find(|held| mention.names_entry(held.at, &text::caption(held.entry)))
+}
+
 pub(super) fn is_about_entries(mention: &Mention) -> bool {
     matches!(mention, Mention::Value(_) | Mention::Entries(..)) && *mention != WHOLE_LOGS
 }
@@ -43,6 +56,7 @@ impl<'s> Subjects<'s> {
         if view.mentions.is_empty() || view.mentions.contains(&WHOLE_LOGS) || view.has_progress || view.is_sandbox {
             return false;
         }
+
         let is_stop_of_story = (view.extent.is_known() || view.is_slide) && !view.is_moving;
         is_stop_of_story || view.mentions.iter().any(is_about_entries)
     }
@@ -51,21 +65,37 @@ impl<'s> Subjects<'s> {
     /// write.
     pub fn named_entries(self) -> Vec<Held<'s>> {
         let mentions = self.view.mentions;
-        if mentions.iter().any(is_about_entries) {
-            return mentions.iter().filter(|it| is_about_entries(it)).filter_map(|it| self.resolve(it)).collect();
+        if !mentions.iter().any(is_about_entries) {
+            return self.writes_of_named_clients();
         }
-        // "Several clients wait" is not about those that have their answers.
+        mentions
+            .iter()
+            .filter(|mention| is_about_entries(mention))
+            .filter_map(|mention| self.resolve(mention))
+            .collect()
+    }
+
+    fn writes_of_named_clients(self) -> Vec<Held<'s>> {
+        let mentions = self.view.mentions;
         let is_waiting = |client: &ClientState<'_>| client.operation.is_some() && client.verdict.is_none();
         let are_all_done = !self.moment.clients.iter().any(is_waiting);
-        // The write of a client that asks a crashed server can be long committed, and would pass for the latest commit.
-        let waits_in_vain =
-            |client: &ClientState<'_>| self.view.is_sandbox && self.moment.wait_of(client) == Some(Wait::Timeout);
-        let is_named = |client: &&ClientState<'_>| {
-            mentions.contains(&Mention::Client(client.id))
-                || (mentions.contains(&Mention::Clients) && (are_all_done || is_waiting(client)))
-        };
-        let clients = self.moment.clients.iter().filter(is_named).filter(|client| !waits_in_vain(client));
-        clients.filter_map(|client| self.resolve(&Mention::Value(alloc::format!("{}", client.operation?)))).collect()
+
+        let mut writes = Vec::new();
+        for client in &self.moment.clients {
+            // "Several clients wait" is not about those that have their answers.
+            let is_in_named_group = mentions.contains(&Mention::Clients) && (are_all_done || is_waiting(client));
+            if !is_in_named_group && !mentions.contains(&Mention::Client(client.id)) {
+                continue;
+            }
+
+            // The write of a client that asks a crashed server can be long committed, and would pass for the latest
+            // commit.
+            let waits_in_vain = self.view.is_sandbox && self.moment.wait_of(client) == Some(Wait::Timeout);
+            if !waits_in_vain && let Some(operation) = client.operation {
+                writes.extend(self.resolve(&Mention::Value(alloc::format!("{}", operation))));
+            }
+        }
+        writes
     }
 
     /// Returns the first of some named entries. Among committed ones it is the latest, which has the last word.
@@ -81,17 +111,8 @@ impl<'s> Subjects<'s> {
     /// Returns the entry that a mention means. Where logs differ, "entry 2" is that of a named server, or of the
     /// leader.
     fn resolve(self, mention: &Mention) -> Option<Held<'s>> {
-        let mut candidates = Vec::new();
-        for server in &self.moment.servers {
-            let mut last = server.last().index.0;
-            let mut first = last.saturating_sub(SEARCHED);
-            if let Mention::Entries(from, to, _) = mention {
-                last = last.min(*to);
-                first = last.saturating_sub(SEARCHED).max(*from);
-            }
-            let mut entries = (first..=last).rev().filter_map(|index| Held::of(server, index));
-            candidates.extend(entries.find(|held| mention.names_entry(held.at, &text::caption(held.entry))));
-        }
+        let candidates: Vec<_> =
+            self.moment.servers.iter().filter_map(|server| latest_named(server, mention)).collect();
         candidates.iter().copied().max_by_key(|held| {
             let is_named = self.view.mentions.contains(&Mention::Server(held.holder.id));
             let led_term = held.holder.leads().then_some(held.holder.term);
@@ -109,23 +130,25 @@ impl<'s> Subjects<'s> {
     /// Returns the indexes that should have a column, the most important one first.
     pub fn indexes(self) -> Vec<u64> {
         let moment = self.moment;
-        let mut all = Vec::from_iter(self.ringed_index());
+        let mut indexes = Vec::from_iter(self.ringed_index());
         // The sentences change while time runs, and the columns would jump with them.
         if self.view.is_moving {
-            return all;
+            return indexes;
         }
+
         let facts = moment.mechanisms.violation.iter().flat_map(|clash| &clash.facts);
-        let facts = facts.filter_map(|(_, index)| index.map(|index| index.0));
+        let of_violation = facts.filter_map(|(_, index)| index.map(|index| index.0));
         // In "A write is lost: C2 hears x=1", the subject is the lost entry, and not the one with x=1.
         if moment.clients.iter().any(|client| client.is_wronged) {
-            all.extend(facts.clone());
+            indexes.extend(of_violation.clone());
         }
         if self.limits_counts() {
-            all.extend(self.named_entries().iter().map(|held| held.at.index.0));
+            indexes.extend(self.named_entries().iter().map(|held| held.at.index.0));
         }
-        all.extend(facts);
-        all.extend(moment.servers.iter().filter_map(|server| Some(server.replaced?.at.index.0)));
-        all.extend(moment.checks.iter().map(|check| check.index.0));
-        all
+
+        indexes.extend(of_violation);
+        indexes.extend(moment.servers.iter().filter_map(|server| Some(server.replaced?.at.index.0)));
+        indexes.extend(moment.checks.iter().map(|check| check.index.0));
+        indexes
     }
 }

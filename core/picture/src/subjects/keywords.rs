@@ -25,6 +25,7 @@ pub fn is_told_without_logs(scenario: &Scenario) -> bool {
         }
         has_texts = true;
     }
+
     has_texts && !MechanismSet::of_text(scenario).has(Mechanism::Durability)
 }
 

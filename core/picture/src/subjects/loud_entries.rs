@@ -1,8 +1,11 @@
-//! The entries that have their full colour: those that the caption is about, or else the newest. All others are pale.
+//! The *loud* entries, which have their full colour while all others are pale.
+//!
+//! A picture chooses one [`Rule`]: usually the entries that the caption is about, or else the newest. The facts of a
+//! violation are loud under each rule.
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Position};
+use raft_core::{Entry, Index, Position};
 use raft_sim_engine::world::node_host::Condition;
 
 use super::Subjects;
@@ -35,6 +38,12 @@ struct Span {
     last: Position,
 }
 
+impl Span {
+    fn contains(&self, at: Position) -> bool {
+        at.term == self.last.term && (self.first..=self.last.index).contains(&at.index)
+    }
+}
+
 impl<'s> Subjects<'s> {
     pub fn loud_entries(self) -> LoudEntries<'s> {
         let is_board = self.view.is_board || self.view.is_whiteboard;
@@ -50,6 +59,7 @@ impl<'s> Subjects<'s> {
         } else {
             Rule::News(newest(self.moment))
         };
+
         let fork = if self.view.is_sandbox { self.moment.fork() } else { None };
         let named_fork = fork.filter(|index| self.stressed.contains(&Mention::Entries(*index, *index, None)));
         LoudEntries { subjects: self, rule, named_fork }
@@ -64,53 +74,65 @@ impl LoudEntries<'_> {
         if clash.is_some_and(|clash| clash.facts.contains(&(server.id, Some(at.index)))) {
             return true;
         }
+
         // As the last solid entry of its row, the conflict would pass for the end of the committed ones.
         if at.index == server.commit && self.named_fork.is_some_and(|fork| fork < at.index.0) {
             return true;
         }
+
         let is_running = server.condition != Condition::Down;
         match &self.rule {
-            Rule::Named => stressed.iter().any(|it| it.names_entry(at, caption) && self.applies_to(it, server)),
+            Rule::Named => {
+                stressed.iter().any(|mention| mention.names_entry(at, caption) && self.applies_to(mention, server))
+            }
             Rule::Ends => {
-                is_running && at.index >= if view.is_whiteboard { server.commit.next() } else { server.commit }
+                let first_loud = if view.is_whiteboard { server.commit.next() } else { server.commit };
+                is_running && at.index >= first_loud
             }
             Rule::News(spans) => {
-                let is_in =
-                    |span: &Span| at.term == span.last.term && (span.first..=span.last.index).contains(&at.index);
-                let has_arrived =
-                    moment.checks.iter().any(|it| it.passes && it.server == server.id && it.index < at.index);
-                is_running && (has_arrived || spans.iter().any(is_in))
+                is_running && (has_just_arrived(moment, server, at.index) || spans.iter().any(|span| span.contains(at)))
             }
             Rule::Conflict => false,
         }
     }
 
-    /// Returns true if a mention means the entries of a server. In "S1 sends entries 5 to 11 to S3", the copies in other
-    /// rows would drown the two that matter.
+    /// Returns true if a mention means the entries of a server. In "S1 sends entries 5 to 11 to S3", the copies in
+    /// other rows would drown the two that matter.
     fn applies_to(&self, mention: &Mention, server: &ServerState<'_>) -> bool {
         let is_range = matches!(mention, Mention::Entries(first, last, _) if first < last) && *mention != WHOLE_LOGS;
-        let names_server = self.subjects.stressed.iter().any(|it| matches!(it, Mention::Server(_)));
+        let names_server = self.subjects.stressed.iter().any(|other| matches!(other, Mention::Server(_)));
         !is_range || !names_server || self.subjects.stresses_server(server)
     }
 }
 
-/// Returns the open entries of each leader, or its last one. Without a leader, it is the latest entry of any log,
-/// unless that is committed.
+/// Returns true if a server has just passed a consistency check before this index.
+fn has_just_arrived(moment: &Moment<'_>, server: &ServerState<'_>, index: Index) -> bool {
+    moment.checks.iter().any(|check| check.passes && check.server == server.id && check.index < index)
+}
+
+/// Returns the uncommitted entries of each leader, or its last one. Without a leader, it is the latest entry of any
+/// log, unless that is committed.
 fn newest(moment: &Moment<'_>) -> Vec<Span> {
-    let mut ends = Vec::new();
+    let mut spans = Vec::new();
     for leader in moment.servers.iter().filter(|server| server.leads()) {
-        ends.push((leader, leader.commit.next().min(leader.last().index)));
+        if last_new_entry(moment, leader).is_some() {
+            let last = leader.last();
+            spans.push(Span { first: leader.commit.next().min(last.index), last });
+        }
     }
-    if ends.is_empty() {
-        // The loss of the leader is newer than any commit.
-        let is_open = |server: &&ServerState<'_>| {
-            let last = server.last().index;
-            server.entry(last.0).is_some_and(|entry| !moment.is_committed(last, entry))
-        };
-        let furthest = moment.servers.iter().max_by_key(|server| server.last());
-        ends.extend(furthest.filter(is_open).map(|it| (it, it.last().index)));
+
+    // The loss of the leader is newer than any commit.
+    if moment.leader().is_none()
+        && let Some(furthest) = moment.servers.iter().max_by_key(|server| server.last())
+        && let Some(entry) = last_new_entry(moment, furthest)
+        && !moment.is_committed(furthest.last().index, entry)
+    {
+        spans.push(Span { first: furthest.last().index, last: furthest.last() });
     }
-    // An entry that the author has drawn is no change.
-    ends.retain(|(server, _)| server.entry(server.last().index.0).is_some_and(|entry| !moment.is_drawn(entry)));
-    ends.into_iter().map(|(server, first)| Span { first, last: server.last() }).collect()
+    spans
+}
+
+/// Returns the last entry of a server, unless the author has drawn it, so that it is no change.
+fn last_new_entry<'s>(moment: &Moment<'_>, server: &'s ServerState<'_>) -> Option<&'s Entry> {
+    server.entry(server.last().index.0).filter(|entry| !moment.is_drawn(entry))
 }

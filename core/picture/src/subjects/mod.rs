@@ -64,6 +64,7 @@ fn is_visible(mention: &Mention, moment: &Moment<'_>, view: &View<'_>) -> bool {
     if names_server || names_client {
         return true;
     }
+
     if view.arrangement == Arrangement::Ring {
         return false;
     }
