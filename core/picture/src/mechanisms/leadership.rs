@@ -28,15 +28,17 @@ pub fn add_remarks(world: &World, records: &[Record], set: MechanismSet, remarks
 
 /// Returns the way in which a leader has lost its role, and the reason.
 fn resignation(records: &[Record], view: &View<'_>) -> Option<(Text, Text)> {
-    let last_change = records.iter().rev().map(|record| &record.what).find(|what| {
-        matches!(what, What::Crashed(id, _) | What::Decided(id, Note::StepsDown { .. } | Note::Follows { .. }) if *id == view.id)
+    let last_change = records.iter().rev().map(|record| &record.what).find(|what| match what {
+        What::Crashed(id, _) | What::Decided(id, Note::StepsDown { .. } | Note::Follows { .. }) => *id == view.id,
+        _ => false,
     });
     let What::Decided(_, Note::StepsDown { reason, led: true }) = last_change? else { return None };
+
     let reason = match *reason {
         StepDown::HigherTerm { term, from } if term == view.term => {
             let is_transfer = |record: &Record| {
-                matches!(record.what, What::Decided(id, Note::Campaigns { term: its, cause: Cause::TimeoutNow })
-                    if (id, its) == (from, term))
+                matches!(record.what, What::Decided(id, Note::Campaigns { term: new_term, cause: Cause::TimeoutNow })
+                    if (id, new_term) == (from, term))
             };
             if records.iter().any(is_transfer) {
                 return Some((text!("handed over"), text!("successor: {target}", target = from)));
@@ -50,12 +52,15 @@ fn resignation(records: &[Record], view: &View<'_>) -> Option<(Text, Text)> {
     Some((text!("stepped down"), reason))
 }
 
+/// Returns the reason why a leader has just refused a membership change, while that reason still holds.
 fn reason_to_refuse(world: &World, records: &[Record], view: &View<'_>) -> Option<Text> {
-    let mut recent = records.iter().rev().take_while(|it| world.now().since(it.at) < world.settings().all().heartbeat);
+    let heartbeat = world.settings().all().heartbeat;
+    let mut recent = records.iter().rev().take_while(|record| world.now().since(record.at) < heartbeat);
     let why = recent.find_map(|record| match record.what {
         What::Decided(id, Note::RefusesChange { why }) if id == view.id => Some(why),
         _ => None,
     });
+
     match why? {
         NoChange::Pending { index } if index > view.commit => Some(text!("{index} is not committed", index)),
         NoChange::TooEarly { term } if world.server(view.id)?.log().term(view.commit) < Some(term) => {

@@ -1,4 +1,7 @@
 //! The leases of leaders and the promises of their followers, in true time from now (thesis §6.4.1).
+//!
+//! A leader with a lease answers reads alone, and a follower *promises* not to vote for a while. The lease is safe
+//! until the promises of a majority have ended.
 
 use alloc::vec::Vec;
 
@@ -78,6 +81,7 @@ fn safe_time(world: &World, spans: &[Span], holder: ServerId, is_replaced: bool)
     if is_replaced {
         return Some(Time::ZERO);
     }
+
     let can_elect = |after: &Time| {
         let is_free = |id| id != holder && spans.iter().any(|span| span.server == id && span.left <= *after);
         members.tally(&world.in_force().rules, &is_free as &dyn Fn(ServerId) -> bool).agreed
@@ -89,18 +93,24 @@ fn span(world: &World, host: &Server) -> Span {
     let server = host.id;
     let settings = world.settings().all();
     let is_lease = host.view().is_some_and(|view| view.read_lease.is_some());
+
     // A broken rule lets a server vote although its timer runs.
-    let is_kept = world.in_force().rules.sticks_to_leader(true, settings.check_quorum, false);
-    let promise = host.other_timers().find(|(timer, _)| *timer == Timer::Lease && is_kept);
-    let (words, left) = match promise {
-        _ if is_lease => {
-            (text!("{server} has a lease", server), host.read_lease().map_or(ENDLESS, |due| due.since(world.now())))
-        }
-        _ if host.leads() => (text!("{server} has no lease", server), Time::ZERO),
+    let heard_recently = true;
+    let is_transfer = false;
+    let keeps_promises = world.in_force().rules.sticks_to_leader(heard_recently, settings.check_quorum, is_transfer);
+    let promise = if keeps_promises { host.other_timers().find(|(timer, _)| *timer == Timer::Lease) } else { None };
+
+    let (words, left) = if is_lease {
+        (text!("{server} has a lease", server), host.read_lease().map_or(ENDLESS, |due| due.since(world.now())))
+    } else if host.leads() {
+        (text!("{server} has no lease", server), Time::ZERO)
+    } else if !host.is_up() && keeps_promises {
         // After a restart, a server waits for a whole timeout before it votes.
-        _ if !host.is_up() && is_kept => (text!("{server} will not vote", server), settings.election_timeout.start),
-        Some((_, due)) => (text!("{server} will not vote", server), due.since(world.now())),
-        None => (text!("{server} may vote", server), Time::ZERO),
+        (text!("{server} will not vote", server), settings.election_timeout.start)
+    } else if let Some((_, due)) = promise {
+        (text!("{server} will not vote", server), due.since(world.now()))
+    } else {
+        (text!("{server} may vote", server), Time::ZERO)
     };
     Span { server, term: host.term(), words, is_lease, left }
 }

@@ -25,6 +25,9 @@ use remark::{Remark, Topic};
 pub use set::{Mechanism, MechanismSet};
 pub use votes::{LastingKey, lasting_key};
 
+/// The most remarks under the caption of a printed panel.
+const MAX_SUMMARY_REMARKS: usize = 3;
+
 /// The state of the mechanisms that a picture shows.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Mechanisms {
@@ -51,42 +54,44 @@ pub(crate) struct Mechanisms {
 impl Mechanisms {
     pub fn of(world: &World, records: &[Record], set: MechanismSet) -> Mechanisms {
         let set = set.known_in(world);
-        let mut all = Mechanisms { set, ..Mechanisms::default() };
+        let mut mechanisms = Mechanisms { set, ..Mechanisms::default() };
+
         // The order of these calls is the priority of their remarks.
-        let remarks = &mut all.remarks;
+        let remarks = &mut mechanisms.remarks;
         if set.has(Mechanism::Violations) {
-            all.violation = violation::read(world, remarks);
+            mechanisms.violation = violation::read(world, remarks);
         }
         if set.has(Mechanism::Votes) {
-            all.election = votes::read(world, records, remarks);
+            mechanisms.election = votes::read(world, records, remarks);
         }
         leadership::add_remarks(world, records, set, remarks);
         if set.has(Mechanism::Sessions) {
-            all.retry = requests::retry(world, set, remarks);
+            mechanisms.retry = requests::retry(world, set, remarks);
             requests::add_redirects(world, records, remarks);
         }
         if set.has(Mechanism::Reads) {
-            all.reads = quorums::waiting_reads(world, remarks);
+            mechanisms.reads = quorums::waiting_reads(world, remarks);
         }
         if set.has(Mechanism::Durability) {
-            all.disks = storage::disks(world, remarks);
+            mechanisms.disks = storage::disks(world, remarks);
         }
         if set.has(Mechanism::Snapshots) {
-            all.snapshots = storage::snapshots(world, set, remarks);
+            mechanisms.snapshots = storage::snapshots(world, set, remarks);
         }
         if set.has(Mechanism::Windows) {
-            all.windows = replication::windows(world, remarks);
+            mechanisms.windows = replication::windows(world, remarks);
         }
         if set.has(Mechanism::CommitIndex) {
             replication::add_commit_indexes(world, remarks);
         }
         if set.has(Mechanism::NextIndex) {
-            all.next_indexes = replication::next_indexes(world, set, remarks);
+            mechanisms.next_indexes = replication::next_indexes(world, set, remarks);
         }
-        all.quorum = quorums::read(world, set);
-        all.calls = requests::calls(world, set, all.retry.as_ref());
-        all.leases = set.has(Mechanism::Leases).then(|| leases::read(world));
-        all
+
+        mechanisms.quorum = quorums::read(world, set);
+        mechanisms.calls = requests::calls(world, set, mechanisms.retry.as_ref());
+        mechanisms.leases = set.has(Mechanism::Leases).then(|| leases::read(world));
+        mechanisms
     }
 
     pub fn next_index(&self, server: ServerId) -> Option<Index> {
@@ -98,35 +103,37 @@ impl Mechanisms {
         self.is_asked = true;
         self.violation = None;
         self.next_indexes.clear();
-        self.remarks
-            .retain(|it| !matches!(it.topic, Topic::Harm | Topic::Request | Topic::Snapshot | Topic::MatchIndex));
+        self.remarks.retain(|remark| {
+            !matches!(remark.topic, Topic::Harm | Topic::Request | Topic::Snapshot | Topic::MatchIndex)
+        });
     }
 
     /// Returns the few facts that a printed panel, which has only logs, lists under its caption.
     pub fn summary(&self) -> Vec<Text> {
-        let notable = self.remarks.iter().filter(|it| !matches!(it.topic, Topic::MatchIndex | Topic::Request));
-        let quorum = self.quorum.iter().filter(|it| it.rails.len() > 1 || it.is_about_answers);
-        let mut all: Vec<_> = notable.take(3).map(|remark| remark.in_words(Length::Long)).collect();
-        all.extend(quorum.flat_map(|quorum| quorum.in_words(self.is_asked)));
-        all.extend(self.leases.iter().flat_map(|leases| leases.in_words(self.is_asked)));
-        all
+        let notable = self.remarks.iter().filter(|remark| !matches!(remark.topic, Topic::MatchIndex | Topic::Request));
+        let quorum = self.quorum.iter().filter(|quorum| quorum.rails.len() > 1 || quorum.is_about_answers);
+
+        let mut facts: Vec<_> = notable.take(MAX_SUMMARY_REMARKS).map(|remark| remark.in_words(Length::Long)).collect();
+        facts.extend(quorum.flat_map(|quorum| quorum.in_words(self.is_asked)));
+        facts.extend(self.leases.iter().flat_map(|leases| leases.in_words(self.is_asked)));
+        facts
     }
 
     /// Returns each mechanism in words, without full stops.
     pub fn in_words(&self) -> Vec<Text> {
-        let mut all = Vec::new();
-        all.extend(self.violation.as_ref().map(violation::Clash::verdict));
-        all.extend(self.remarks.iter().map(|remark| remark.in_words(Length::Long)));
-        all.extend(self.election.in_words());
-        all.extend(self.quorum.iter().flat_map(|quorum| quorum.in_words(self.is_asked)));
-        all.extend(self.reads.iter().map(|(server, read)| text!("{read} waits at {server}", read, server)));
-        all.extend(self.disks.iter().map(storage::Disk::in_words));
-        all.extend(self.snapshots.iter().map(storage::SnapshotContent::in_words));
-        all.extend(self.windows.iter().map(replication::InFlight::in_words));
-        all.extend(self.next_indexes.iter().map(|(id, next)| remark::about(*id, replication::next_index(*next))));
-        all.extend(self.retry.iter().flat_map(requests::Retry::in_words));
-        all.extend(self.calls.iter().map(requests::CallProgress::in_words));
-        all.extend(self.leases.iter().flat_map(|leases| leases.in_words(self.is_asked)));
-        all
+        let mut facts = Vec::new();
+        facts.extend(self.violation.as_ref().map(violation::Clash::verdict));
+        facts.extend(self.remarks.iter().map(|remark| remark.in_words(Length::Long)));
+        facts.extend(self.election.in_words());
+        facts.extend(self.quorum.iter().flat_map(|quorum| quorum.in_words(self.is_asked)));
+        facts.extend(self.reads.iter().map(|(server, read)| text!("{read} waits at {server}", read, server)));
+        facts.extend(self.disks.iter().map(storage::Disk::in_words));
+        facts.extend(self.snapshots.iter().map(storage::SnapshotContent::in_words));
+        facts.extend(self.windows.iter().map(replication::InFlight::in_words));
+        facts.extend(self.next_indexes.iter().map(|(id, next)| remark::about(*id, replication::next_index(*next))));
+        facts.extend(self.retry.iter().flat_map(requests::Retry::in_words));
+        facts.extend(self.calls.iter().map(requests::CallProgress::in_words));
+        facts.extend(self.leases.iter().flat_map(|leases| leases.in_words(self.is_asked)));
+        facts
     }
 }

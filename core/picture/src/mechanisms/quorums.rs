@@ -1,4 +1,6 @@
 //! Sets of voters with those that agree: on an entry, on a candidate, or that a leader still leads.
+//!
+//! The picture draws each set as a *rail* beside the rows of its voters.
 
 mod answers;
 mod configurations;
@@ -59,17 +61,23 @@ impl Quorum {
     }
 
     pub fn in_words(&self, is_asked: bool) -> Vec<Text> {
-        let rail = |rail: &Rail| {
+        let mut facts = Vec::new();
+        for rail in &self.rails {
             let counted = if rail.agreeing.is_empty() { text!("none") } else { Text::list(&rail.agreeing) };
-            about(&rail.title, text!("{counted} out of {voters}", counted, voters = Text::list(&rail.voters)))
-        };
-        let verdict =
-            joined(self.basis.long.clone(), if is_asked { Text::default() } else { self.verdict.long.clone() });
-        self.rails.iter().map(rail).chain(Some(verdict).filter(|words| !words.is_empty())).collect()
+            let count = text!("{counted} out of {voters}", counted, voters = Text::list(&rail.voters));
+            facts.push(about(&rail.title, count));
+        }
+
+        let verdict = if is_asked { Text::default() } else { self.verdict.long.clone() };
+        let conclusion = joined(self.basis.long.clone(), verdict);
+        if !conclusion.is_empty() {
+            facts.push(conclusion);
+        }
+        facts
     }
 }
 
-/// Returns the quorum that matters most: two configurations, a waiting read, a deaf leader, or else the voters.
+/// Returns the quorum that matters most: two configurations, a waiting read, an isolated leader, or else the voters.
 pub fn read(world: &World, set: MechanismSet) -> Option<Quorum> {
     let voters = if set.has(Mechanism::Voters) { configurations::read(world) } else { None };
     if voters.as_ref().is_some_and(|quorum| quorum.rails.len() > 1) {

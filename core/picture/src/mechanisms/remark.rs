@@ -7,6 +7,9 @@ use raft_sim_scenario::text::Text;
 
 use crate::wording::{Length, Wording};
 
+/// The length of the longest write that a remark calls by its content.
+const MAX_NAMED_WRITE: usize = 8;
+
 /// The topic of a remark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Topic {
@@ -77,6 +80,6 @@ pub fn duration(time: Time) -> Text {
 pub fn entry_name(index: Index, entry: Option<&Entry>) -> Text {
     let command = entry.filter(|entry| matches!(entry.payload, Payload::Command(_)));
     let caption = command.map(|entry| crate::basic_text::payload(&entry.payload));
-    let short = caption.filter(|words| words.len() <= 8 && words.contains('='));
+    let short = caption.filter(|words| words.len() <= MAX_NAMED_WRITE && words.contains('='));
     short.unwrap_or_else(|| crate::basic_text::entry(index.0))
 }

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 
 use raft_core::{Index, Progress, ServerId, State};
 use raft_sim_engine::world::World;
-use raft_sim_engine::world::network::Place;
+use raft_sim_engine::world::network::{Flight, Place};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
@@ -31,10 +31,12 @@ impl InFlight {
     }
 }
 
+/// Returns the entries in flight to each follower, and adds remarks about full windows and late heartbeats.
 pub fn windows(world: &World, remarks: &mut Vec<Remark>) -> Vec<InFlight> {
-    let mut all = Vec::new();
-    let Some(leader) = world.leading().and_then(Server::view) else { return all };
+    let mut windows = Vec::new();
+    let Some(leader) = world.leading().and_then(Server::view) else { return windows };
     let size = world.settings().all().window as usize;
+
     for follower in leader.followers {
         let server = follower.server;
         let (first, last, messages) = match &follower.state {
@@ -44,22 +46,20 @@ pub fn windows(world: &World, remarks: &mut Vec<Remark>) -> Vec<InFlight> {
             State::Probe { in_flight: Some(sent) } => (follower.next, sent.last, None),
             _ => continue,
         };
-        // Entries that cannot arrive hold no place.
+
+        // Entries that cannot arrive are not shown.
         if first > last || world.is_cut(leader.id, server) || !world.server(server).is_some_and(Server::is_up) {
             continue;
         }
-        all.push(InFlight { server, first, last, has_backlog: last < leader.last.index });
+        windows.push(InFlight { server, first, last, has_backlog: last < leader.last.index });
+
         if let Some(have) = messages.filter(|have| *have >= size) {
-            remarks.push(Remark::new(
-                server,
-                Topic::Window,
-                text!("window full"),
-                text!("{have} of {size} used", have, size),
-            ));
+            let detail = text!("{have} of {size} used", have, size);
+            remarks.push(Remark::new(server, Topic::Window, text!("window full"), detail));
         }
         remarks.extend(queued_heartbeats(world, leader.id, server));
     }
-    all
+    windows
 }
 
 /// Returns a remark if heartbeats are late because they share a narrow link with entries.
@@ -68,13 +68,21 @@ fn queued_heartbeats(world: &World, leader: ServerId, follower: ServerId) -> Opt
     if link.bandwidth == 0 {
         return None;
     }
-    let late = link.latency.end + world.settings().all().heartbeat;
-    let on_link = world.arrivals().filter(|it| (it.from, it.to) == (Place::Server(leader), Place::Server(follower)));
-    let n = on_link.filter(|it| it.kind() == MessageKind::Heartbeat && it.ends().since(it.sent) > late).count();
+
+    let max_delay = link.latency.end + world.settings().all().heartbeat;
+    let is_late_heartbeat = |flight: &&Flight| {
+        let is_on_link = flight.from == Place::Server(leader) && flight.to == Place::Server(follower);
+        is_on_link && flight.kind() == MessageKind::Heartbeat && flight.ends().since(flight.sent) > max_delay
+    };
+    let n = world.arrivals().filter(is_late_heartbeat).count();
+    if n == 0 {
+        return None;
+    }
+
     let head = if n == 1 { text!("1 heartbeat") } else { text!("{n} heartbeats", n) };
     let mut remark = Remark::new(follower, Topic::Window, head, text!("queued"));
     remark.detail.long = text!("queued behind entries");
-    (n > 0).then_some(remark)
+    Some(remark)
 }
 
 /// Returns the bandwidth of a link if that makes it slow, and else its latency.
@@ -110,18 +118,21 @@ pub fn add_commit_indexes(world: &World, remarks: &mut Vec<Remark>) {
 
 /// Returns the followers whose `nextIndex` gets a label, and adds the remarks about their `matchIndex`.
 pub fn next_indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Vec<(ServerId, Index)> {
-    let mut all = Vec::new();
-    let Some(leader) = world.leading() else { return all };
-    let Some(view) = leader.view() else { return all };
+    let mut labelled = Vec::new();
+    let Some(leader) = world.leading() else { return labelled };
+    let Some(view) = leader.view() else { return labelled };
     let is_subject = set.is_about(Mechanism::NextIndex);
     let is_safe = world.checker().violations().is_empty();
+
     for follower in view.followers {
         remarks.extend(miscounted(world, leader, follower));
+
         // Until a voter hears from the winner, its row is about its vote.
         let own_view = world.server(follower.server).and_then(Server::view);
-        if own_view.is_some_and(|it| it.term == leader.term() && it.leader.is_none()) {
+        if own_view.is_some_and(|own| own.term == leader.term() && own.leader.is_none()) {
             continue;
         }
+
         if is_subject {
             let mut remark =
                 Remark::new(follower.server, Topic::MatchIndex, variable("match", follower.matched), Text::default());
@@ -129,23 +140,25 @@ pub fn next_indexes(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>)
             remarks.push(remark);
         }
         if is_subject || (is_safe && is_under_repair(world, leader, follower)) {
-            all.push((follower.server, follower.next));
+            labelled.push((follower.server, follower.next));
         }
     }
-    all
+    labelled
 }
 
 /// Returns a remark if the leader counts a copy that does not exist, until that leads to a violation.
 fn miscounted(world: &World, leader: &Server, progress: &Progress) -> Option<Remark> {
-    let follower = world.server(progress.server).filter(|it| it.is_up() && it.term() <= leader.term())?;
+    let follower = world.server(progress.server).filter(|server| server.is_up() && server.term() <= leader.term())?;
     let at = leader.log().position(progress.matched).filter(|at| at.index > follower.log().base().index)?;
-    (!follower.log().holds(at) && world.checker().violations().is_empty()).then(|| {
-        let fault = match follower.log().entry(at.index) {
-            Some(_) => text!("differs at {index}", index = at.index),
-            None => text!("lacks {entry}", entry = entry_name(at.index, leader.log().entry(at.index))),
-        };
-        Remark::new(follower.id, Topic::Harm, fault, text!("but {leader} counts it", leader = leader.id))
-    })
+    if follower.log().holds(at) || !world.checker().violations().is_empty() {
+        return None;
+    }
+
+    let fault = match follower.log().entry(at.index) {
+        Some(_) => text!("differs at {index}", index = at.index),
+        None => text!("lacks {entry}", entry = entry_name(at.index, leader.log().entry(at.index))),
+    };
+    Some(Remark::new(follower.id, Topic::Harm, fault, text!("but {leader} counts it", leader = leader.id)))
 }
 
 /// Returns true from a follower's first rejection until the leader learns of a match.
@@ -155,11 +168,13 @@ fn is_under_repair(world: &World, leader: &Server, progress: &Progress) -> bool 
     if !is_reachable || follower.view().is_none_or(|view| view.leader != Some(leader.id)) {
         return false;
     }
+
     let log = follower.log();
     let previous = leader.log().position(progress.next.previous());
     let will_reject = previous.is_some_and(|at| at.index > log.base().index && !log.holds(at));
     let has_gone_back =
-        progress.matched == Index(0) && leader.log().term(progress.next).is_some_and(|it| it < leader.term());
+        progress.matched == Index(0) && leader.log().term(progress.next).is_some_and(|term| term < leader.term());
+
     // An empty log has nothing to repair.
     log.last_index() > Index(0) && matches!(progress.state, State::Probe { .. }) && (will_reject || has_gone_back)
 }

@@ -1,4 +1,7 @@
 //! The requests of clients: their waiting times, their attempts, and their copies in the logs.
+//!
+//! A client that retries a write can put several *copies* of it into one log. With sessions, a server applies the first
+//! copy and skips the others.
 
 use alloc::format;
 use alloc::vec::Vec;
@@ -16,10 +19,16 @@ use super::remark::{Remark, Topic, about, duration, joined};
 use super::set::{Mechanism, MechanismSet};
 
 /// The number of latest entries among which copies are looked for.
-const SEARCHED: u64 = 8;
+const SEARCHED_ENTRIES: u64 = 8;
 
 /// The most messages in a row that a request usually needs: a redirect, and a round of replication.
 const USUAL_HOPS: u64 = 6;
+
+/// A call is stuck after this many times the usual time.
+const STUCK_FACTOR: u64 = 3;
+
+/// The number of a client's latest calls among which a retry is looked for.
+const SEARCHED_CALLS: usize = 4;
 
 /// The unusual parts of a client's latest call.
 #[derive(Clone, Debug)]
@@ -37,32 +46,42 @@ impl CallProgress {
         let serial = self.serial.map(|n| text!("request {n}", n));
         let attempt = self.attempt.map(|n| text!("attempt {n}", n));
         let waited = self.waited.map(|time| text!("waited {time}", time = duration(time)));
-        about(
-            Text::verbatim(self.client),
-            [serial, attempt, waited].into_iter().flatten().fold(Text::default(), joined),
-        )
+        let facts = [serial, attempt, waited].into_iter().flatten().fold(Text::default(), joined);
+        about(Text::verbatim(self.client), facts)
     }
 }
 
 pub fn calls(world: &World, set: MechanismSet, retry: Option<&Retry>) -> Vec<CallProgress> {
+    world.clients().iter().filter_map(|client| call_progress(world, set, retry, client)).collect()
+}
+
+/// Returns `None` if nothing about a client's latest call is worth showing.
+fn call_progress(world: &World, set: MechanismSet, retry: Option<&Retry>, client: &Client) -> Option<CallProgress> {
+    let call = client.last_call()?;
+
+    let elapsed = call.result.as_ref().map_or(world.now(), |(ended, _)| *ended).since(call.invoked);
+    let usual = usual_call_time(world);
+    let shown_after = if set.is_about(Mechanism::Waiting) { Time::ZERO } else { usual };
+    let waited = (set.has(Mechanism::Waiting) && elapsed > shown_after).then_some(elapsed);
+    let is_stuck = call.result.is_none() && elapsed.0 > STUCK_FACTOR * usual.0;
+
+    let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
+    let attempt = (set.has(Mechanism::Sessions) && tries > 1).then_some(tries);
+
+    let is_subject = set.is_about(Mechanism::Sessions) && !call.operation.is_read();
+    let is_retried = retry.is_some_and(|retry| retry.client == client.id && retry.serial == call.serial);
+    let serial = (world.settings().all().sessions && (is_subject || is_retried)).then_some(call.serial);
+
+    let is_unusual = serial.is_some() || attempt.is_some() || waited.is_some();
+    is_unusual.then_some(CallProgress { client: client.id, serial, attempt, waited, is_stuck })
+}
+
+/// Returns the time for the usual messages of a call and for two writes to a disk that is not slow.
+fn usual_call_time(world: &World) -> Time {
     let settings = world.settings().all();
-    let usual = USUAL_HOPS * settings.latency.end.0.max(1_000) + 2 * settings.fsync.0.min(10_000);
-    let progress = |client: &Client| {
-        let call = client.last_call()?;
-        let time = call.result.as_ref().map_or(world.now(), |(ended, _)| *ended).since(call.invoked);
-        let least = if set.is_about(Mechanism::Waiting) { 0 } else { usual };
-        let waited = (set.has(Mechanism::Waiting) && time.0 > least).then_some(time);
-        let tries = client.waits_for().map_or(call.tries, |attempt| attempt.tries.max(call.tries));
-        let attempt = (set.has(Mechanism::Sessions) && tries > 1).then_some(tries);
-        let is_subject = set.is_about(Mechanism::Sessions) && !call.operation.is_read();
-        let is_retried = retry.is_some_and(|retry| (retry.client, retry.serial) == (client.id, call.serial));
-        let is_numbered = settings.sessions && (is_subject || is_retried);
-        let serial = is_numbered.then_some(call.serial);
-        let is_stuck = call.result.is_none() && time.0 > 3 * usual;
-        let progress = CallProgress { client: client.id, serial, attempt, waited, is_stuck };
-        (is_numbered || attempt.is_some() || waited.is_some()).then_some(progress)
-    };
-    world.clients().iter().filter_map(progress).collect()
+    let hop = settings.latency.end.max(Time::millis(1));
+    let disk_write = settings.fsync.min(Time::millis(10));
+    Time(USUAL_HOPS * hop.0 + 2 * disk_write.0)
 }
 
 /// Adds a remark for each server that has sent a client away, until shortly after the end of the call.
@@ -71,6 +90,7 @@ pub fn add_redirects(world: &World, records: &[Record], remarks: &mut Vec<Remark
     let calls = world.clients().iter().filter_map(Client::last_call);
     let open = calls.filter(|call| call.result.as_ref().is_none_or(|(ended, _)| is_recent(*ended)));
     let Some(since) = open.map(|call| call.invoked).max() else { return };
+
     let mut seen = Vec::new();
     for record in records.iter().rev().take_while(|record| record.at > since) {
         if let What::Decided(server, Note::Redirects { leader: Some(leader) }) = record.what
@@ -150,44 +170,54 @@ pub fn retry(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) -> Opt
     if !is_subject && !world.clients().iter().any(has_retried) {
         return None;
     }
+
     let holder = world.leading().or_else(|| world.servers().iter().max_by_key(|server| server.log().last()))?;
     let writes = latest_writes(holder);
     let write = writes.last()?;
     let client = write.client;
     let serial = write.request.serial;
+
     let copies = copies_of(world, write, &writes);
     let is_current = world.client(client).and_then(Client::last_call).is_some_and(|call| call.serial == serial);
     let is_doubled = is_current && copies.len() > 1;
     if !is_subject && !is_doubled {
         return None;
     }
+
     let effects = effects_of_copies(world, write, &copies);
     for &(server, index, effect) in &effects {
         if effect != Effect::Applied && (is_subject || server == holder.id) {
             remarks.push(Remark::new(server, Topic::Retry, effect.word(), text!("entry {index}", index)));
         }
     }
-    let session = |server: &Server| {
-        let (_, last_serial, _) = server.store()?.sessions().find(|(id, ..)| *id == client)?;
-        Some((server.id, last_serial))
-    };
-    let sessions = world.servers().iter().filter_map(session).collect();
+
+    let sessions = last_serials(world, client);
     let name =
         if world.settings().all().sessions { request_name(client, serial) } else { text!("{client}'s write", client) };
     Some(Retry { client, serial, name, holder: holder.id, copies, effects, sessions })
 }
 
+/// Returns the last serial number of a client at each server that has its session.
+fn last_serials(world: &World, client: ClientId) -> Vec<(ServerId, u64)> {
+    let last_serial = |server: &Server| {
+        let (_, serial, _) = server.store()?.sessions().find(|(id, ..)| *id == client)?;
+        Some((server.id, serial))
+    };
+    world.servers().iter().filter_map(last_serial).collect()
+}
+
 fn has_retried(client: &Client) -> bool {
-    client.waits_for().is_some_and(|attempt| attempt.tries > 1) || client.latest(4).any(|call| call.tries > 1)
+    client.waits_for().is_some_and(|attempt| attempt.tries > 1)
+        || client.latest(SEARCHED_CALLS).any(|call| call.tries > 1)
 }
 
 fn latest_writes(server: &Server) -> Vec<LoggedWrite> {
     let last = server.log().last_index().0;
     let write = |index| {
-        let request = Request::of_entry(server.log().entry(index)?).filter(|it| !it.operation.is_read())?;
+        let request = Request::of_entry(server.log().entry(index)?).filter(|request| !request.operation.is_read())?;
         Some(LoggedWrite { index, client: request.client?, request })
     };
-    (last.saturating_sub(SEARCHED) + 1..=last).map(Index).filter_map(write).collect()
+    (last.saturating_sub(SEARCHED_ENTRIES) + 1..=last).map(Index).filter_map(write).collect()
 }
 
 /// Returns the indexes of a write's copies, in order.
@@ -204,6 +234,7 @@ fn effects_of_copies(world: &World, write: &LoggedWrite, copies: &[Index]) -> Ve
     let mut effects = Vec::new();
     let [first, _, ..] = *copies else { return effects };
     let is_copy = |entry| Request::is_in(entry, write.client, write.request.serial);
+
     for server in world.servers() {
         for &index in copies.iter().rev() {
             if index > server.applied() || !server.log().entry(index).is_some_and(is_copy) {
@@ -223,17 +254,17 @@ fn effects_of_copies(world: &World, write: &LoggedWrite, copies: &[Index]) -> Ve
 /// Returns the effect of a later copy; `None` if it is unknown. No server records it, and the checker names only the
 /// first server that applied a request twice.
 fn effect_of_copy(world: &World, server: &Server, request: &Request, index: Index) -> Option<Effect> {
-    let doubled = world.checker().violations().iter().find_map(|violation| match violation.clash {
+    let applied_twice = world.checker().violations().iter().find_map(|violation| match violation.clash {
         Conflict::DoneTwice { client, server, second, .. } if Some(client) == request.client => Some((server, second)),
         _ => None,
     });
-    let key = request.operation.key();
-    match doubled {
-        _ if request.sessions == Sessions::Off || doubled == Some((server.id, index)) => Some(Effect::AppliedAgain),
-        None => Some(Effect::Skipped),
-        Some((culprit, second)) => {
-            let differs = world.server(culprit)?.store()?.value(key) != server.store()?.value(key);
-            (second == index && differs).then_some(Effect::Skipped)
-        }
+    if request.sessions == Sessions::Off || applied_twice == Some((server.id, index)) {
+        return Some(Effect::AppliedAgain);
     }
+    let Some((culprit, second)) = applied_twice else { return Some(Effect::Skipped) };
+
+    // A server whose value differs from the culprit's is taken to have skipped the same copy.
+    let key = request.operation.key();
+    let differs = world.server(culprit)?.store()?.value(key) != server.store()?.value(key);
+    (second == index && differs).then_some(Effect::Skipped)
 }

@@ -36,6 +36,7 @@ impl MechanismSet {
     /// Returns the mechanisms that a scenario uses. Its world, at any time, has the settings of its preset.
     pub fn used_by(scenario: &Scenario, labels: &Labels, world: &World) -> MechanismSet {
         let mut set = MechanismSet::default();
+
         // On a whiteboard, a later move must not change the earlier stops.
         if !labels.is_drawn(scenario) {
             let settings = world.settings().all();
@@ -45,6 +46,7 @@ impl MechanismSet {
             if settings.network == Network::Auto {
                 set.add(Mechanism::Waiting);
             }
+
             for change in [
                 Change::Reads(settings.reads),
                 Change::CheckQuorum(settings.check_quorum),
@@ -53,6 +55,7 @@ impl MechanismSet {
                 set.add_setting(&Set { change, on: Scope::All }, scenario);
             }
         }
+
         set.add(Mechanism::Violations);
         set.add(Mechanism::NextIndex);
         set.add(Mechanism::Snapshots);
@@ -68,6 +71,7 @@ impl MechanismSet {
         for setting in &scenario.settings {
             set.add_setting(setting, scenario);
         }
+
         for bug in &scenario.bugs {
             if bug.is_about_durability() {
                 set.add(Mechanism::Durability);
@@ -76,6 +80,7 @@ impl MechanismSet {
                 set.add_subject(Mechanism::CheckQuorum);
             }
         }
+
         for step in &scenario.steps {
             let crashes = step.actions.iter().filter(|action| matches!(action, Action::Crash(_))).count();
             let is_power_cut = crashes >= scenario.servers.len().max(2);

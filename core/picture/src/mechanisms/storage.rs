@@ -17,6 +17,9 @@ use crate::wording::Wording;
 /// The size of the largest snapshot that is decoded for each picture.
 const MAX_IMAGE: usize = 256;
 
+/// The most values that a snapshot lists. A larger one shows only the number of its keys.
+const MAX_LISTED_VALUES: usize = 3;
+
 /// The part of a server's state that survives a crash.
 #[derive(Clone, Debug)]
 pub struct Disk {
@@ -41,18 +44,27 @@ impl Disk {
 }
 
 pub fn disks(world: &World, remarks: &mut Vec<Remark>) -> Vec<Disk> {
-    let mut all = Vec::new();
+    let mut disks = Vec::new();
     for server in world.servers() {
-        let (disk, log) = (server.disk(), server.log());
-        let mut last = disk.log.last_index().min(log.last_index());
-        while disk.log.entry(last).zip(log.entry(last)).is_some_and(|(stored, own)| stored != own) {
-            last = last.previous();
-        }
+        let disk = server.disk();
+        let last = last_stored(server);
         let is_behind = (disk.state.term, disk.state.voted_for) != (server.term(), server.voted_for());
-        all.push(Disk { server: server.id, state: disk.state, is_behind, last });
+        disks.push(Disk { server: server.id, state: disk.state, is_behind, last });
         remarks.extend(current_write(world, server));
     }
-    all
+    disks
+}
+
+/// Returns the last index up to which a server's disk has the log that is in its memory.
+fn last_stored(server: &Server) -> Index {
+    let on_disk = &server.disk().log;
+    let in_memory = server.log();
+
+    let mut last = on_disk.last_index().min(in_memory.last_index());
+    while on_disk.entry(last).zip(in_memory.entry(last)).is_some_and(|(stored, own)| stored != own) {
+        last = last.previous();
+    }
+    last
 }
 
 fn current_write(world: &World, server: &Server) -> Option<Remark> {
@@ -63,6 +75,7 @@ fn current_write(world: &World, server: &Server) -> Option<Remark> {
         Write::Log { first, entries } => entry_name(*first, entries.first()),
         Write::Snapshot { .. } => text!("snapshot"),
     };
+
     let left = span.end.since(world.now());
     Some(Remark {
         server: server.id,
@@ -96,18 +109,19 @@ pub fn snapshots(world: &World, set: MechanismSet, remarks: &mut Vec<Remark>) ->
     if let Some(leader) = world.leading().and_then(Server::view) {
         remarks.extend(leader.followers.iter().filter_map(|follower| transfer(world, leader.id, follower)));
     }
-    let mut all = Vec::new();
+
+    let mut snapshots = Vec::new();
     for server in world.servers() {
         let last = server.disk().snapshot.last.index;
         if server.log().base().index > Index(0) {
-            all.push(content(world, set, server));
+            snapshots.push(content(world, set, server));
         } else if last > Index(0) {
             // This snapshot has no place in the row, because it has not replaced an entry yet.
             let head = text!("snapshot 1–{last}", last);
             remarks.push(Remark::new(server.id, Topic::Snapshot, head, text!("entries kept")));
         }
     }
-    all
+    snapshots
 }
 
 /// Returns the progress of a snapshot that a follower needs and can receive.
@@ -117,6 +131,7 @@ fn transfer(world: &World, leader: ServerId, follower: &Progress) -> Option<Rema
     if world.is_cut(leader, receiver.id) || !receiver.is_up() || receiver.commit() >= snapshot.last.index {
         return None;
     }
+
     let size = snapshot.image.len().max(1);
     let arrived = text!("{percent}% confirmed", percent = offset * 100 / size);
     let mut remark = Remark::new(receiver.id, Topic::Snapshot, text!("gets a snapshot"), arrived);
@@ -129,6 +144,7 @@ fn content(world: &World, set: MechanismSet, server: &Server) -> SnapshotContent
     let stored = &server.disk().snapshot;
     let last = server.view().map_or(stored.last, |view| view.snapshot);
     let mut content = SnapshotContent { server: server.id, last, values: Text::default(), sessions: Text::default() };
+
     let is_readable = stored.last == last && stored.image.len() <= MAX_IMAGE && world.settings().all().load == 0;
     if is_readable && let Ok(store) = Store::from_image(&stored.image) {
         content.values = values(&store);
@@ -144,14 +160,16 @@ fn sessions(world: &World, store: &Store, last: Index) -> Text {
     if let Some(names) = store.sessions().map(|(client, serial, _)| request_name(client, serial)).reduce(joined) {
         return names;
     }
+
     let mut first_writes = world.clients().iter().filter_map(|client| world.checker().first_applied(client.id, 1));
     if first_writes.any(|index| index <= last) { text!("no sessions") } else { Text::default() }
 }
 
 fn values(store: &Store) -> Text {
     let pairs = || store.iter().filter(|(key, _)| *key != FILLER);
-    match pairs().count() {
-        n @ 4.. => text!("{n} keys", n),
-        _ => Text::verbatim(pairs().map(|(key, value)| [key, "=", value].concat()).collect::<Vec<_>>().join(" ")),
+    let n = pairs().count();
+    if n > MAX_LISTED_VALUES {
+        return text!("{n} keys", n);
     }
+    Text::verbatim(pairs().map(|(key, value)| [key, "=", value].concat()).collect::<Vec<_>>().join(" "))
 }

@@ -1,11 +1,15 @@
 //! The conflicting facts of a violation, for as long as the servers still show them.
+//!
+//! The checker remembers a violation for ever, while the servers move on. Each kind of conflict therefore has a
+//! function that looks for its [`Evidence`] in the present world, and returns `None` once that is gone.
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, ServerId, Time};
+use raft_core::{Index, Position, ServerId, Term, Time};
 use raft_sim_engine::checks::lemmas::LemmaViolation;
 use raft_sim_engine::checks::safety::{Conflict, SafetyProperty, Violation};
 use raft_sim_engine::world::World;
+use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::Protocol;
 use raft_sim_scenario::text::Text;
@@ -29,110 +33,158 @@ impl Clash {
     }
 }
 
-/// A fact in words, with its index in the server's log.
-type Fact = (Remark, Option<Index>);
-
-fn fact(server: ServerId, index: Option<Index>, head: Text, detail: Text) -> Fact {
-    (Remark::new(server, Topic::Harm, head, detail), index)
+/// A remark about a server, or about an index of its log.
+struct Fact {
+    remark: Remark,
+    index: Option<Index>,
 }
 
-/// Returns the first violation that is still visible.
+fn fact(server: ServerId, index: Option<Index>, head: Text, detail: Text) -> Fact {
+    Fact { remark: Remark::new(server, Topic::Harm, head, detail), index }
+}
+
+struct Evidence {
+    /// The fact that broke the property.
+    culprit: Fact,
+    /// The fact that it contradicts, if a server still has that.
+    witness: Option<Fact>,
+}
+
+/// Returns the first violation that is still visible. Adds its remarks, and those of the broken lemmas.
 pub fn read(world: &World, remarks: &mut Vec<Remark>) -> Option<Clash> {
-    let clash = world.checker().violations().iter().find_map(|violation| {
-        let (culprit, witness) = facts(world, violation)?;
-        let mut facts = Vec::new();
-        for (remark, index) in [Some(culprit), witness].into_iter().flatten() {
-            let visible_index = if world.hides_log(remark.server) { None } else { index };
-            facts.push((remark.server, visible_index));
-            remarks.push(remark);
-        }
-        Some(Clash { property: violation.property(), facts })
-    });
+    let clash = first_visible(world, remarks);
     remarks.extend(world.checker().broken_lemmas().iter().filter_map(|lemma| broken_lemma(world, &lemma.what)));
     clash
 }
 
-/// Returns the fact that broke a property, and the one that it contradicts if a server still has that.
-fn facts(world: &World, violation: &Violation) -> Option<(Fact, Option<Fact>)> {
-    let committed = |index| world.checker().committed_entry(index);
-    let name = |index| entry_name(index, committed(index));
-    let keeps = |server: &Server, index| {
-        let pair = server.log().entry(index).zip(committed(index));
-        pair.is_some_and(|(own, it)| own == it || world.protocol() != Protocol::Raft && own.payload == it.payload)
-    };
-    let witness = |culprit, index, detail| {
-        let keeper = world.servers().iter().find(|server| server.id != culprit && keeps(server, index))?;
-        Some(fact(keeper.id, Some(index), text!("committed"), detail))
-    };
-    let in_term = |term| text!("in term {term}", term);
+fn first_visible(world: &World, remarks: &mut Vec<Remark>) -> Option<Clash> {
+    let mut violations = world.checker().violations().iter();
+    let (violation, evidence) = violations.find_map(|violation| Some((violation, evidence(world, violation)?)))?;
+
+    let mut facts = Vec::new();
+    for Fact { remark, index } in [Some(evidence.culprit), evidence.witness].into_iter().flatten() {
+        let visible_index = if world.hides_log(remark.server) { None } else { index };
+        facts.push((remark.server, visible_index));
+        remarks.push(remark);
+    }
+    Some(Clash { property: violation.property(), facts })
+}
+
+fn evidence(world: &World, violation: &Violation) -> Option<Evidence> {
     match violation.clash {
-        Conflict::TwoLeaders { term, first, second } => {
-            let elected =
-                |id| (world.server(id)?.term() == term).then(|| fact(id, None, text!("elected"), in_term(term)));
-            Some((elected(second)?, elected(first)))
-        }
+        Conflict::TwoLeaders { term, first, second } => two_leaders(world, term, first, second),
         Conflict::LeaderLacks { leader, term, entry, committed_in } => {
-            let index = entry.index;
-            let server = world.server(leader)?;
-            if server.term() != term || server.log().base().index >= index || keeps(server, index) {
-                return None;
+            leader_lacks(world, leader, term, entry.index, committed_in)
+        }
+        Conflict::AppliedDifferently { index, server, second, .. } => applied_differently(world, server, index, second),
+        Conflict::LogsDisagree { at, server } => logs_disagree(world, server, at),
+        Conflict::LeaderRewrites { leader, from } => leader_rewrites(world, leader, from),
+        Conflict::StatesDiffer { index, server } => states_differ(world, server, index),
+        Conflict::DoneTwice { server, first, second, .. } => done_twice(world, server, first, second),
+        Conflict::StaleRead { server, client, missed, .. } => stale_read(world, server, client, missed, violation.at),
+    }
+}
+
+fn two_leaders(world: &World, term: Term, first: ServerId, second: ServerId) -> Option<Evidence> {
+    let elected = |id| {
+        let is_still_in_term = world.server(id)?.term() == term;
+        is_still_in_term.then(|| fact(id, None, text!("elected"), text!("in term {term}", term)))
+    };
+    Some(Evidence { culprit: elected(second)?, witness: elected(first) })
+}
+
+fn leader_lacks(world: &World, leader: ServerId, term: Term, index: Index, committed_in: Term) -> Option<Evidence> {
+    let server = world.server(leader)?;
+    let is_compacted = server.log().base().index >= index;
+    if server.term() != term || is_compacted || has_committed_entry(world, server, index) {
+        return None;
+    }
+
+    Some(Evidence {
+        culprit: fact(leader, Some(index), text!("elected"), without_entry(world, index)),
+        witness: committed_copy(world, leader, index, text!("in term {term}", term = committed_in)),
+    })
+}
+
+fn applied_differently(world: &World, server: ServerId, index: Index, applied_term: Term) -> Option<Evidence> {
+    if world.server(server)?.log().term(index) != Some(applied_term) && !world.hides_log(server) {
+        return None;
+    }
+
+    Some(Evidence {
+        culprit: fact(server, Some(index), text!("applied"), text!("another entry")),
+        witness: committed_copy(world, server, index, entry_name(index, world.checker().committed_entry(index))),
+    })
+}
+
+/// Looks for another log that also has the position `at`, but a different entry there or right before it.
+fn logs_disagree(world: &World, server: ServerId, at: Position) -> Option<Evidence> {
+    let log = world.server(server).map(Server::log).filter(|log| log.holds(at))?;
+    let differs = |id, index: Index| {
+        let detail = text!("but same term at {index}", index = at.index);
+        fact(id, Some(index), text!("differs at {index}", index), detail)
+    };
+
+    for other in world.servers().iter().filter(|other| other.log().holds(at)) {
+        for index in [at.index, at.index.previous()] {
+            if log.entry(index).zip(other.log().entry(index)).is_some_and(|(own, theirs)| own != theirs) {
+                return Some(Evidence { culprit: differs(server, index), witness: Some(differs(other.id, index)) });
             }
-            let lacks = fact(leader, Some(index), text!("elected"), text!("without {entry}", entry = name(index)));
-            Some((lacks, witness(leader, index, in_term(committed_in))))
-        }
-        Conflict::AppliedDifferently { index, server, second, .. } => {
-            if world.server(server)?.log().term(index) != Some(second) && !world.hides_log(server) {
-                return None;
-            }
-            let applied = fact(server, Some(index), text!("applied"), text!("another entry"));
-            Some((applied, witness(server, index, name(index))))
-        }
-        Conflict::LogsDisagree { at, server } => {
-            let log = world.server(server).map(Server::log).filter(|log| log.holds(at))?;
-            let mut others = world.servers().iter().filter(|other| other.log().holds(at));
-            let (other, index) = others.find_map(|other| {
-                let differs =
-                    |index: &Index| log.entry(*index).zip(other.log().entry(*index)).is_some_and(|(a, b)| a != b);
-                Some((other.id, [at.index, at.index.previous()].into_iter().find(differs)?))
-            })?;
-            let differs = |id| {
-                fact(
-                    id,
-                    Some(index),
-                    text!("differs at {index}", index),
-                    text!("but same term at {index}", index = at.index),
-                )
-            };
-            Some((differs(server), Some(differs(other))))
-        }
-        Conflict::LeaderRewrites { leader, from } => {
-            let rewritten = fact(leader, Some(from), text!("changed its log"), text!("as the leader"));
-            world.server(leader)?.leads().then_some((rewritten, None))
-        }
-        Conflict::StatesDiffer { index, server } => {
-            let is_replaced = world.server(server)?.disk().snapshot.last.index > index;
-            let differs = fact(server, None, text!("another state"), text!("at index {index}", index));
-            (!is_replaced).then_some((differs, None))
-        }
-        Conflict::DoneTwice { server, first, second, .. } => {
-            let log = world.server(server)?.log();
-            let applied = |index| {
-                log.entry(index)
-                    .map(|_| fact(server, Some(index), text!("applied twice"), text!("at index {index}", index)))
-            };
-            Some((applied(second)?, applied(first)))
-        }
-        Conflict::StaleRead { server, client, missed, .. } => {
-            let has_asked_again = world.client(client)?.last_call()?.invoked > violation.at;
-            let has_caught_up = world.server(server)?.commit() >= missed;
-            if has_asked_again || (has_caught_up && world.now() > violation.at + STALE_READ_STAYS) {
-                return None;
-            }
-            let answered = text!("answered {client}", client = Text::verbatim(client));
-            let stale = fact(server, None, answered, text!("without {entry}", entry = name(missed)));
-            Some((stale, witness(server, missed, text!("before the read"))))
         }
     }
+    None
+}
+
+fn leader_rewrites(world: &World, leader: ServerId, from: Index) -> Option<Evidence> {
+    let culprit = fact(leader, Some(from), text!("changed its log"), text!("as the leader"));
+    world.server(leader)?.leads().then_some(Evidence { culprit, witness: None })
+}
+
+fn states_differ(world: &World, server: ServerId, index: Index) -> Option<Evidence> {
+    let is_replaced = world.server(server)?.disk().snapshot.last.index > index;
+    let culprit = fact(server, None, text!("another state"), text!("at index {index}", index));
+    (!is_replaced).then_some(Evidence { culprit, witness: None })
+}
+
+fn done_twice(world: &World, server: ServerId, first: Index, second: Index) -> Option<Evidence> {
+    let log = world.server(server)?.log();
+    let applied = |index| {
+        let is_in_log = log.entry(index).is_some();
+        is_in_log.then(|| fact(server, Some(index), text!("applied twice"), text!("at index {index}", index)))
+    };
+    Some(Evidence { culprit: applied(second)?, witness: applied(first) })
+}
+
+fn stale_read(world: &World, server: ServerId, client: ClientId, missed: Index, read_at: Time) -> Option<Evidence> {
+    let has_asked_again = world.client(client)?.last_call()?.invoked > read_at;
+    let has_caught_up = world.server(server)?.commit() >= missed;
+    if has_asked_again || (has_caught_up && world.now() > read_at + STALE_READ_STAYS) {
+        return None;
+    }
+
+    let answered = text!("answered {client}", client = Text::verbatim(client));
+    Some(Evidence {
+        culprit: fact(server, None, answered, without_entry(world, missed)),
+        witness: committed_copy(world, server, missed, text!("before the read")),
+    })
+}
+
+/// Returns the fact that a server other than the culprit has the committed entry at an index.
+fn committed_copy(world: &World, culprit: ServerId, index: Index, detail: Text) -> Option<Fact> {
+    let holder =
+        world.servers().iter().find(|other| other.id != culprit && has_committed_entry(world, other, index))?;
+    Some(fact(holder.id, Some(index), text!("committed"), detail))
+}
+
+fn has_committed_entry(world: &World, server: &Server, index: Index) -> bool {
+    let Some(own) = server.log().entry(index) else { return false };
+    let Some(committed) = world.checker().committed_entry(index) else { return false };
+    // In Multi-Paxos, the copies of an entry can have different terms.
+    own == committed || (world.protocol() != Protocol::Raft && own.payload == committed.payload)
+}
+
+fn without_entry(world: &World, index: Index) -> Text {
+    text!("without {entry}", entry = entry_name(index, world.checker().committed_entry(index)))
 }
 
 fn broken_lemma(world: &World, lemma: &LemmaViolation) -> Option<Remark> {

@@ -1,4 +1,7 @@
 //! Votes and refusals, from an election until its winner's first commit.
+//!
+//! A server does not remember why it has refused a vote, so the reasons come from the records. Each [`Campaign`] reads
+//! them backwards, from now to its start. A refusal then becomes a remark beside its voter, while its reason holds.
 
 use alloc::vec::Vec;
 
@@ -88,20 +91,20 @@ fn answered_candidate(note: &Note) -> Option<ServerId> {
 /// Returns the state of a server with the voters of its election, which a broken rule takes from an older entry.
 pub fn electoral_view<'w>(world: &World, server: &'w Server) -> Option<View<'w>> {
     let view = server.view()?;
-    let has_own = |index| server.log().term(index) == Some(view.term);
+    let is_of_own_term = |index| server.log().term(index) == Some(view.term);
     let is_settled = match view.role {
         RoleName::Follower => true,
-        RoleName::Leader => has_own(view.commit) || has_own(view.members_index),
+        RoleName::Leader => is_of_own_term(view.commit) || is_of_own_term(view.members_index),
         RoleName::Candidate | RoleName::PreCandidate => false,
     };
+
     let node = server.process()?.node.raft();
-    if is_settled {
-        return Some(view);
+    if !is_settled && let Some(node) = node {
+        let rules = &world.in_force().rules;
+        let members_index = rules.electorate(view.members_index, view.commit).min(view.members_index);
+        return Some(View { members: node.electorate(rules), members_index, ..view });
     }
-    let Some(node) = node else { return Some(view) };
-    let rules = &world.in_force().rules;
-    let members_index = rules.electorate(view.members_index, view.commit).min(view.members_index);
-    Some(View { members: node.electorate(rules), members_index, ..view })
+    Some(view)
 }
 
 /// Returns true if a term has had an election, and no commit has settled it.
@@ -110,7 +113,8 @@ fn is_open(world: &World, term: Term) -> bool {
     let has_commit = history.committed_term(history.committed()).is_some_and(|committed| committed >= term);
     let has_votes = world.servers().iter().any(|server| server.term() == term && server.voted_for().is_some());
     let mut clashes = history.violations().iter().map(|violation| &violation.clash);
-    let has_two_leaders = clashes.any(|clash| matches!(clash, Conflict::TwoLeaders { term: its, .. } if *its == term));
+    let has_two_leaders =
+        clashes.any(|clash| matches!(clash, Conflict::TwoLeaders { term: contested, .. } if *contested == term));
     (has_votes && !has_commit) || has_two_leaders
 }
 
@@ -122,16 +126,18 @@ pub fn read(world: &World, records: &[Record], remarks: &mut Vec<Remark>) -> Ele
         if view.role == RoleName::Follower && is_open {
             election.votes.push((view.id, view.voted_for));
         }
+
         // A refusal with a higher term makes its candidate a follower, which has no leader and has not voted.
-        let is_running = match view.role {
+        let shows_campaign = match view.role {
             RoleName::Leader => is_open,
             RoleName::Follower => view.leader.is_none() && view.voted_for.is_none() && view.term > Term(0),
             RoleName::Candidate | RoleName::PreCandidate => true,
         };
-        if is_running {
-            read_campaign(world, records, &view, &mut election, &mut answers);
+        if shows_campaign {
+            Campaign::new(&view).read(world, records, &mut election, &mut answers);
         }
     }
+
     for voter in world.servers().iter().filter_map(Server::view) {
         let own: Vec<_> = answers.iter().filter(|answer| answer.voter == voter.id).collect();
         let remark = refusal(world, &voter, &own).or_else(|| own.iter().find_map(|answer| false_claim(world, answer)));
@@ -145,17 +151,20 @@ fn refusal(world: &World, voter: &View<'_>, answers: &[&Answer<'_>]) -> Option<R
     let mut detail = None;
     let mut refused = Vec::new();
     for answer in answers {
-        let is_of_past_term =
-            !is_about_term(answer.note) && world.server(answer.candidate).is_some_and(|it| it.term() < voter.term);
+        let is_of_past_term = !is_about_term(answer.note)
+            && world.server(answer.candidate).is_some_and(|candidate| candidate.term() < voter.term);
         // Beside a follower of the candidate, a refusal would look like a rejected AppendEntries.
         if is_of_past_term || voter.leader == Some(answer.candidate) {
             continue;
         }
+
         let Some(reason) = reason(voter, answer.note) else { continue };
-        if *detail.get_or_insert_with(|| reason.clone()) == reason {
+        let first_reason = detail.get_or_insert_with(|| reason.clone());
+        if *first_reason == reason {
             refused.push(answer.candidate);
         }
     }
+
     let detail = detail?;
     let servers = refused.iter().map(Text::from).fold(Text::default(), joined);
     let mut head = Wording::same(text!("refused {servers}", servers));
@@ -172,59 +181,98 @@ struct Answer<'r> {
     note: &'r Note,
 }
 
-/// Reads the records back to the start of a server's campaign.
-fn read_campaign<'r>(
-    world: &World,
-    records: &'r [Record],
-    view: &View<'_>,
-    election: &mut Election,
-    answers: &mut Vec<Answer<'r>>,
-) {
-    let candidate = view.id;
-    // The reasons outlast a round of pre-votes, so that they do not blink while a server keeps asking.
-    let mut is_counting = matches!(view.role, RoleName::Candidate | RoleName::PreCandidate);
-    let mut ended_by = None;
-    // These voters have found a leader since. Their refusals would look like answers to its AppendEntries.
-    let mut following = Vec::new();
-    for record in records.iter().rev() {
-        match &record.what {
-            What::Crashed(id, _) if *id == candidate => return,
-            What::Decided(id, note) if *id == candidate => match note {
-                Note::Campaigns { .. } | Note::Follows { .. } => return,
-                Note::AsksFirst { .. } => is_counting = false,
-                Note::Leads { term, votes } if *term == view.term && view.role == RoleName::Leader => {
-                    let has_voted: &dyn Fn(ServerId) -> bool = &|id| votes.contains(&id);
-                    // The voters of a later configuration have not elected it.
-                    if world.server(candidate).is_some_and(|it| it.log().term(view.members_index) != Some(*term)) {
-                        election.winners.push((candidate, view.members.tally(&world.in_force().rules, has_voted)));
-                    }
-                    is_counting = true;
+/// The state of a walk backwards through the records of one server's latest campaign.
+struct Campaign<'v> {
+    /// The present state of the server, which may have won or lost by now.
+    candidate: &'v View<'v>,
+    /// True while the walk is in the round whose refusals are counted. The reasons outlast a round of pre-votes, so
+    /// that they do not blink while a server keeps asking.
+    is_counting: bool,
+    /// The server whose higher term has ended the campaign. Only its refusal is still of interest.
+    ended_by: Option<ServerId>,
+    /// The voters that have found another leader since. Their refusals would look like answers to its AppendEntries.
+    following: Vec<ServerId>,
+}
+
+impl<'v> Campaign<'v> {
+    fn new(candidate: &'v View<'v>) -> Campaign<'v> {
+        let is_counting = matches!(candidate.role, RoleName::Candidate | RoleName::PreCandidate);
+        Campaign { candidate, is_counting, ended_by: None, following: Vec::new() }
+    }
+
+    /// Adds the win and the refusals that have arrived to `election`, and each voter's latest answer to `answers`.
+    fn read<'r>(
+        mut self,
+        world: &World,
+        records: &'r [Record],
+        election: &mut Election,
+        answers: &mut Vec<Answer<'r>>,
+    ) {
+        let candidate = self.candidate.id;
+        for record in records.iter().rev() {
+            if self.ends_walk(&record.what) {
+                break;
+            }
+
+            let What::Decided(server, ref note) = record.what else { continue };
+            if server == candidate {
+                self.read_own_note(world, note, election);
+            } else if matches!(note, Note::Follows { leader, .. } if *leader != candidate) {
+                self.following.push(server);
+            } else if self.is_relevant_answer(server, note) {
+                let has_later = answers.iter().any(|later| later.voter == server && later.candidate == candidate);
+                if !has_later {
+                    answers.push(Answer { voter: server, candidate, note });
                 }
-                Note::Leads { .. } => return,
-                // Only the refusal that has ended a campaign is still of interest.
-                Note::StepsDown { reason: StepDown::HigherTerm { from, .. }, .. }
-                    if view.role == RoleName::Follower =>
-                {
-                    ended_by = Some(*from);
+            }
+        }
+    }
+
+    /// Returns true for the start of the campaign, and for an event that makes all earlier votes irrelevant.
+    fn ends_walk(&self, what: &What) -> bool {
+        let candidate = self.candidate;
+        match what {
+            What::Crashed(id, _) | What::Decided(id, Note::Campaigns { .. } | Note::Follows { .. }) => {
+                *id == candidate.id
+            }
+            What::Decided(id, Note::Leads { term, .. }) => {
+                let still_leads = *term == candidate.term && candidate.role == RoleName::Leader;
+                *id == candidate.id && !still_leads
+            }
+            _ => false,
+        }
+    }
+
+    fn read_own_note(&mut self, world: &World, note: &Note, election: &mut Election) {
+        let View { id, role, members, members_index, .. } = *self.candidate;
+        match note {
+            Note::AsksFirst { .. } => self.is_counting = false,
+            Note::Leads { term, votes } => {
+                // The voters of a later configuration have not elected it.
+                if world.server(id).is_some_and(|winner| winner.log().term(members_index) != Some(*term)) {
+                    let has_voted: &dyn Fn(ServerId) -> bool = &|voter| votes.contains(&voter);
+                    election.winners.push((id, members.tally(&world.in_force().rules, has_voted)));
                 }
-                Note::HearsRefusal { from, .. } if is_counting && !election.refusals.contains(&(candidate, *from)) => {
-                    // In joint consensus, the pips show only one of the sets.
-                    let has_pip = !view.members.is_joint() && view.members.votes(*from) && !view.votes.contains(from);
-                    election.refusals.extend(has_pip.then_some((candidate, *from)));
+                self.is_counting = true;
+            }
+            Note::StepsDown { reason: StepDown::HigherTerm { from, .. }, .. } if role == RoleName::Follower => {
+                self.ended_by = Some(*from);
+            }
+            Note::HearsRefusal { from, .. } if self.is_counting => {
+                // A candidate has a pip for each voter, but in joint consensus only for one of the sets.
+                let has_empty_pip = !members.is_joint() && members.votes(*from) && !self.candidate.votes.contains(from);
+                if has_empty_pip && !election.refusals.contains(&(id, *from)) {
+                    election.refusals.push((id, *from));
                 }
-                _ => {}
-            },
-            What::Decided(voter, Note::Follows { leader, .. }) if *leader != candidate => following.push(*voter),
-            What::Decided(voter, note)
-                if answered_candidate(note) == Some(candidate)
-                    && !following.contains(voter)
-                    && ended_by.is_none_or(|id| id == *voter && is_about_term(note))
-                    && !answers.iter().any(|known| (known.voter, known.candidate) == (*voter, candidate)) =>
-            {
-                answers.push(Answer { voter: *voter, candidate, note });
             }
             _ => {}
         }
+    }
+
+    fn is_relevant_answer(&self, voter: ServerId, note: &Note) -> bool {
+        answered_candidate(note) == Some(self.candidate.id)
+            && !self.following.contains(&voter)
+            && self.ended_by.is_none_or(|id| id == voter && is_about_term(note))
     }
 }
 
@@ -245,6 +293,7 @@ fn reason(voter: &View<'_>, note: &Note) -> Option<Wording> {
         long: text!("last entry: {comparison}", comparison = &comparison),
         short: comparison,
     };
+
     Some(match refusal {
         VoteRefusal::StaleTerm { ours, .. } if ours == voter.term => {
             Wording { long: text!("already in term {term}", term = ours), short: text!("in term {term}", term = ours) }

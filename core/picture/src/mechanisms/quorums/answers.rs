@@ -19,12 +19,13 @@ pub fn read(world: &World, set: MechanismSet) -> Option<Quorum> {
     // Leases need CheckQuorum, but have their own picture.
     let shows_check =
         set.is_about(Mechanism::CheckQuorum) || (set.has(Mechanism::CheckQuorum) && !set.has(Mechanism::Leases));
+
     let mut quorum = None;
     if set.has(Mechanism::Reads) {
-        quorum = leaders().find_map(|leader| confirmation(world, leader));
+        quorum = leaders().find_map(|leader| read_quorum(world, leader));
     }
     if quorum.is_none() && shows_check {
-        quorum = leaders().find_map(|leader| deafness(world, leader, set));
+        quorum = leaders().find_map(|leader| lost_quorum(world, leader, set));
     }
     Some(Quorum { is_about_answers: true, ..quorum? })
 }
@@ -40,11 +41,13 @@ fn waiting_round(server: &Server) -> Option<u64> {
     server.process()?.node.raft()?.oldest_read_round()
 }
 
-fn confirmation(world: &World, leader: &Server) -> Option<Quorum> {
+/// Returns the answers to the round of heartbeats that confirms a leader's oldest read.
+fn read_quorum(world: &World, leader: &Server) -> Option<Quorum> {
     let round = waiting_round(leader)?;
     let view = leader.view()?;
-    let has_answered = |id| view.followers.iter().any(|it| it.server == id && it.answered >= round);
+    let has_answered = |id| view.followers.iter().any(|follower| follower.server == id && follower.answered >= round);
     let rail = heard(world, &view, &has_answered)?;
+
     Some(Quorum {
         basis: Wording { long: text!("in the round for this read"), short: text!("for this read") },
         verdict: Wording::same(text!("the read needs {n}", n = rail.need?)),
@@ -54,13 +57,16 @@ fn confirmation(world: &World, leader: &Server) -> Option<Quorum> {
 }
 
 /// Returns the answers to a leader that cannot hear a majority.
-fn deafness(world: &World, server: &Server, set: MechanismSet) -> Option<Quorum> {
+fn lost_quorum(world: &World, server: &Server, set: MechanismSet) -> Option<Quorum> {
     let view = server.view()?;
     let leader = server.id;
+
     let is_open = |from, to| !world.is_cut(from, to) && !world.is_held(Place::Server(from), Place::Server(to));
-    let answers = |id| world.server(id).is_some_and(Server::runs) && is_open(leader, id) && is_open(id, leader);
-    let reachable = heard(world, &view, &answers).filter(|rail| rail.lack() > 0)?;
+    let is_reachable = |id| world.server(id).is_some_and(Server::runs) && is_open(leader, id) && is_open(id, leader);
+    let reachable = heard(world, &view, &is_reachable).filter(|rail| rail.lack() > 0)?;
     let n = reachable.need?;
+
+    // Without CheckQuorum, no timer makes the leader step down.
     let Some((_, due)) = server.other_timers().find(|(timer, _)| *timer == Timer::Quorum) else {
         return set.is_about(Mechanism::CheckQuorum).then(|| Quorum {
             rails: [reachable].into(),
@@ -71,14 +77,20 @@ fn deafness(world: &World, server: &Server, set: MechanismSet) -> Option<Quorum>
             ..Quorum::default()
         });
     };
-    let time = duration(due.since(world.now()));
-    let counts = |id| answers(id) || view.followers.iter().any(|it| it.server == id && it.active);
+
+    // A follower that has answered since the last check counts in the next one, even if it is cut off now.
+    let has_answered = |id| view.followers.iter().any(|follower| follower.server == id && follower.active);
+    let at_next_check = heard(world, &view, &|id| is_reachable(id) || has_answered(id))?;
+    let basis = if at_next_check.lack() == 0 {
+        Wording { long: text!("earlier answers still count"), short: Text::default() }
+    } else {
+        let time = duration(due.since(world.now()));
+        Wording { long: text!("next check in {time}", time = &time), short: text!("check in {time}", time) }
+    };
+
     Some(Quorum {
         rails: [reachable].into(),
-        basis: match heard(world, &view, &counts)?.lack() {
-            0 => Wording { long: text!("earlier answers still count"), short: Text::default() },
-            _ => Wording { long: text!("next check in {time}", time = &time), short: text!("check in {time}", time) },
-        },
+        basis,
         verdict: Wording {
             long: text!("{leader} needs {n}, or it steps down", leader, n),
             short: text!("needs {n} to stay", n),
@@ -89,10 +101,11 @@ fn deafness(world: &World, server: &Server, set: MechanismSet) -> Option<Quorum>
 
 /// Returns the servers at which a read waits, with the words for the oldest one.
 pub fn waiting_reads(world: &World, remarks: &mut Vec<Remark>) -> Vec<(ServerId, Text)> {
-    let mut all = Vec::new();
+    let mut reads = Vec::new();
     for server in world.servers() {
         let Some(key) = server.oldest_read_key() else { continue };
-        all.push((server.id, text!("read {key}", key = Text::verbatim(key))));
+        reads.push((server.id, text!("read {key}", key = Text::verbatim(key))));
+
         let lacks_own_commit = server.log().term(server.commit()) < Some(server.term());
         if server.leads() && waiting_round(server).is_none() && lacks_own_commit {
             let mut remark = Remark::new(server.id, Topic::Request, text!("the read waits"), text!("for a commit"));
@@ -100,5 +113,5 @@ pub fn waiting_reads(world: &World, remarks: &mut Vec<Remark>) -> Vec<(ServerId,
             remarks.push(remark);
         }
     }
-    all
+    reads
 }

@@ -1,4 +1,10 @@
 //! The voters during a change of the configuration, with the copies or votes that they have (§6).
+//!
+//! Servers can disagree about the voters, so the picture takes the view of the *main* server, which has the highest
+//! [`Rank`], and of one *dissenter* with other voters. If both lead or campaign, they are *rivals*, and each counts in
+//! its own configuration. Otherwise, only the main server counts.
+//!
+//! A *column* is the index whose copies are counted. Without a column, votes are counted.
 
 use alloc::vec::Vec;
 
@@ -29,28 +35,39 @@ fn rank(view: &View<'_>) -> Rank {
 /// Returns the voters of the most important server, beside those of a server that disagrees.
 pub fn read(world: &World) -> Option<Quorum> {
     let views = world.servers().iter().filter_map(|server| electoral_view(world, server));
-    let views: Vec<_> = views.filter(|it| !it.members.voters.is_empty()).collect();
+    let views: Vec<_> = views.filter(|view| !view.members.voters.is_empty()).collect();
     let main = views.iter().max_by_key(|view| rank(view))?;
-    // Removed servers keep their configuration for ever, which matters only if they campaign or are its majority.
-    let can_decide = |members: &Membership| {
-        let holders = views.iter().filter(|it| it.members == members && members.votes(it.id));
-        holders.count() >= world.in_force().rules.majority(members.voters.len())
-    };
-    let matters =
-        |view: &View<'_>| view.role != RoleName::Follower || main.members.contains(view.id) || can_decide(view.members);
-    let others = views.iter().filter(|view| view.members.voters != main.members.voters && matters(view));
-    let Some(other) = others.max_by_key(|view| rank(view)) else { return Some(own_sets(world, main, None)) };
-    let are_rivals = other.role != RoleName::Follower && !other.members.is_joint() && !main.members.is_joint();
-    if !are_rivals {
-        return Some(own_sets(world, main, Some(other)));
+
+    let dissenter = dissenter(world, &views, main);
+    if let Some(other) = dissenter
+        && other.role != RoleName::Follower
+        && !other.members.is_joint()
+        && !main.members.is_joint()
+    {
+        let is_other_older = (other.members_index, other.id) < (main.members_index, main.id);
+        return Some(if is_other_older { rivals(world, other, main) } else { rivals(world, main, other) });
     }
-    let is_other_older = (other.members_index, other.id) < (main.members_index, main.id);
-    Some(rivals(world, if is_other_older { [other, main] } else { [main, other] }))
+    Some(own_sets(world, main, dissenter))
 }
 
-/// Counts for a server in a set: the copies of its entry at an index, or else its votes.
-fn count(world: &World, view: &View<'_>, title: Text, voters: &[ServerId], index: Option<Index>) -> Rail {
-    let entry = index.and_then(|index| world.server(view.id)?.log().position(index));
+/// Returns the most important server whose voters differ from those of the main one.
+fn dissenter<'v>(world: &World, views: &'v [View<'v>], main: &View<'_>) -> Option<&'v View<'v>> {
+    // Removed servers keep their configuration for ever, which matters only if they campaign or are its majority.
+    let has_majority = |members: &Membership| {
+        let holders = views.iter().filter(|view| view.members == members && members.votes(view.id));
+        holders.count() >= world.in_force().rules.majority(members.voters.len())
+    };
+    let matters = |view: &View<'_>| {
+        view.role != RoleName::Follower || main.members.contains(view.id) || has_majority(view.members)
+    };
+
+    let dissenters = views.iter().filter(|view| view.members.voters != main.members.voters && matters(view));
+    dissenters.max_by_key(|view| rank(view))
+}
+
+/// Counts for a server in a set: the copies of its entry in a column, or else its votes.
+fn count(world: &World, view: &View<'_>, title: Text, voters: &[ServerId], column: Option<Index>) -> Rail {
+    let entry = column.and_then(|index| world.server(view.id)?.log().position(index));
     let agrees = |server: &Server| match entry {
         Some(entry) => server.disk().log.holds(entry) || server.disk().log.base().index > entry.index,
         None if view.role == RoleName::Leader => (server.term(), server.voted_for()) == (view.term, Some(view.id)),
@@ -59,8 +76,8 @@ fn count(world: &World, view: &View<'_>, title: Text, voters: &[ServerId], index
     rail(world, title, voters, view.term, &|id| world.server(id).is_some_and(agrees))
 }
 
-fn basis(view: &View<'_>, index: Option<Index>) -> Text {
-    match index {
+fn basis(view: &View<'_>, column: Option<Index>) -> Text {
+    match column {
         Some(index) => text!("copies of entry {index}", index),
         None if view.role == RoleName::PreCandidate => text!("pre-votes for {server}", server = view.id),
         None => text!("votes for {server}", server = view.id),
@@ -74,56 +91,71 @@ fn own_change(world: &World, view: &View<'_>) -> Option<Index> {
 }
 
 /// Returns the index whose copies count for one of two rivals; `None` if its votes count.
-fn counted_index(world: &World, view: &View<'_>) -> Option<Index> {
+fn rival_column(world: &World, view: &View<'_>) -> Option<Index> {
     if let Some(index) = own_change(world, view) {
         return Some(index);
     }
+
     // A leader that other voters have elected has only copies to show.
     let lacks_votes = count(world, view, Text::default(), &view.members.voters, None).lack() > 0;
     let latest = view.commit.next().min(view.last.index);
     (view.role == RoleName::Leader && lacks_votes && latest > Index(0)).then_some(latest)
 }
 
-/// Returns the counts of two leaders or candidates with different voters, the older configuration first.
-fn rivals(world: &World, views: [&View<'_>; 2]) -> Quorum {
-    let column = |view: &View<'_>| counted_index(world, view);
-    // Two changes of the same configuration are equally new.
-    let [earlier, later] = views.map(|it| world.server(it.id).and_then(|it| it.log().term(views[0].members_index)));
-    let is_successor = views[0].members_index < views[1].members_index && earlier == later;
-    let titles = if is_successor { [text!("old"), text!("new")] } else { views.map(|it| it.id.into()) };
-    let [old, new] =
-        [0, 1].map(|n| count(world, views[n], titles[n].clone(), &views[n].members.voters, column(views[n])));
-    let is_harm = old.lack() + new.lack() == 0 && !old.agreeing.iter().any(|id| new.agreeing.contains(id));
-    let [first, second] = views.map(|view| basis(view, column(view)));
-    let [one, other] = views.map(|view| if column(view).is_some() { text!("copies") } else { text!("votes") });
-    let verdict = Wording { long: text!("two majorities that share no server"), short: text!("no overlap") };
-    Quorum {
-        rails: [old, new].into(),
-        basis: if first == second {
-            Wording { long: text!("copies of each leader's entry"), short: one }
-        } else {
-            Wording { long: joined(first, second), short: joined(one, other) }
-        },
-        verdict: if is_harm { verdict } else { Default::default() },
-        is_harm,
-        ..Quorum::default()
-    }
+/// Returns the counts of two leaders or candidates with different voters. `old` has the older configuration.
+fn rivals(world: &World, old: &View<'_>, new: &View<'_>) -> Quorum {
+    // Two changes of the same configuration are equally new, so their rails have the names of their servers.
+    let term_at_old_change = |view: &View<'_>| world.server(view.id)?.log().term(old.members_index);
+    let is_successor = old.members_index < new.members_index && term_at_old_change(old) == term_at_old_change(new);
+    let (old_title, new_title) =
+        if is_successor { (text!("old"), text!("new")) } else { (old.id.into(), new.id.into()) };
+
+    let old_column = rival_column(world, old);
+    let new_column = rival_column(world, new);
+    let old_rail = count(world, old, old_title, &old.members.voters, old_column);
+    let new_rail = count(world, new, new_title, &new.members.voters, new_column);
+
+    let have_majorities = old_rail.lack() == 0 && new_rail.lack() == 0;
+    let is_harm = have_majorities && !old_rail.agreeing.iter().any(|id| new_rail.agreeing.contains(id));
+    let verdict = if is_harm {
+        Wording { long: text!("two majorities that share no server"), short: text!("no overlap") }
+    } else {
+        Wording::default()
+    };
+
+    let old_basis = basis(old, old_column);
+    let new_basis = basis(new, new_column);
+    let short_basis = |column: Option<Index>| if column.is_some() { text!("copies") } else { text!("votes") };
+    let basis = if old_basis == new_basis {
+        Wording { long: text!("copies of each leader's entry"), short: short_basis(old_column) }
+    } else {
+        Wording { long: joined(old_basis, new_basis), short: joined(short_basis(old_column), short_basis(new_column)) }
+    };
+
+    Quorum { rails: [old_rail, new_rail].into(), basis, verdict, is_harm, ..Quorum::default() }
 }
 
-/// Returns the count of one server in its own sets, beside the voters of a server that disagrees.
-fn own_sets(world: &World, view: &View<'_>, other: Option<&View<'_>>) -> Quorum {
-    let Membership { voters, outgoing, .. } = view.members;
-    let open = if view.members_index > view.commit { view.members_index } else { view.commit.next() };
+/// Returns the index whose copies count for a server without a rival; `None` if its votes count.
+fn own_column(world: &World, view: &View<'_>) -> Option<Index> {
     // A winner keeps its votes until a follower has answered it.
-    let has_won = !view.followers.is_empty()
-        && view.followers.iter().all(|it| it.matched == Index(0))
+    let has_just_won = !view.followers.is_empty()
+        && view.followers.iter().all(|follower| follower.matched == Index(0))
         && own_change(world, view).is_none();
-    let counts_copies = view.role == RoleName::Follower || (view.role == RoleName::Leader && !has_won);
-    let index = open.min(view.last.index);
-    let column = (counts_copies && index > Index(0)).then_some(index);
+    let counts_copies = view.role == RoleName::Follower || (view.role == RoleName::Leader && !has_just_won);
+
+    let uncommitted = if view.members_index > view.commit { view.members_index } else { view.commit.next() };
+    let index = uncommitted.min(view.last.index);
+    (counts_copies && index > Index(0)).then_some(index)
+}
+
+/// Returns the count of one server in its own sets, beside the voters of a dissenter, which decide nothing.
+fn own_sets(world: &World, view: &View<'_>, dissenter: Option<&View<'_>>) -> Quorum {
+    let Membership { voters, outgoing, .. } = view.members;
+    let column = own_column(world, view);
+
     let counted = |title, voters| count(world, view, title, voters, column);
     let idle = |title, voters| Rail { need: None, ..counted(title, voters) };
-    let mut rails: Vec<Rail> = match other {
+    let mut rails: Vec<Rail> = match dissenter {
         _ if view.members.is_joint() => [counted(text!("old"), outgoing), counted(text!("new"), voters)].into(),
         Some(other) if other.members_index <= view.members_index => {
             [idle(text!("old"), &other.members.voters), counted(text!("new"), voters)].into()
@@ -131,11 +163,16 @@ fn own_sets(world: &World, view: &View<'_>, other: Option<&View<'_>>) -> Quorum 
         Some(other) => [counted(text!("old"), voters), idle(text!("new"), &other.members.voters)].into(),
         None => [counted(text!("voters"), voters)].into(),
     };
+
+    // A follower decides nothing, so it needs no majority and has no verdict.
     if view.role == RoleName::Follower {
-        rails.iter_mut().for_each(|rail| rail.need = None);
-        let basis = column.map(|_| Wording::same(basis(view, column))).unwrap_or_default();
+        for rail in &mut rails {
+            rail.need = None;
+        }
+        let basis = if column.is_some() { Wording::same(basis(view, column)) } else { Wording::default() };
         return Quorum { rails, basis, column, ..Quorum::default() };
     }
+
     let verdict = match column {
         Some(index) if index <= view.commit => Wording::same(text!("committed")),
         None if view.role == RoleName::Leader => Wording::same(text!("elected")),
