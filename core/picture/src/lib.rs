@@ -47,7 +47,7 @@
 //!
 //! 1. Put its fact into `moment/from_world.rs` or `mechanisms`, and its shape into `parts`. If it would flicker, hide
 //!    it while `is_busy`.
-//! 2. Add a sample to `parts/key.rs` or `parts/mechanism_samples.rs`, and words to `description.rs`.
+//! 2. Add a sample to `parts/samples.rs` or `parts/mechanism_samples.rs`, and words to `description.rs`.
 //! 3. Add a claim to `tests/it/picture/truth`, and for a mechanism a row to `tests/it/picture/mechanisms.rs`.
 //! 4. Add a row to `docs/interface.md` and `tests/e2e/pictures/marks.mjs`.
 //!

@@ -1,4 +1,4 @@
-//! The logs under heavy load: a bar for each server around the commit index, with the entries that it lacks or waits for.
+//! The logs under heavy load: a bar for each server, with the number of entries that it lacks or waits for.
 //!
 //! The scale is logarithmic on both sides of the commit index. It shows ten entries as well as thousands, so it never
 //! has to change.
@@ -7,6 +7,7 @@ use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
+use raft_core::Index;
 use raft_sim_engine::world::node_host::Condition;
 
 use super::{Layer, Sheet, entries};
@@ -48,12 +49,15 @@ impl Scale {
         let left = seating.logs.0 - seating.reserved.before_logs() + 2.0;
         let right = seating.logs.1;
         let for_words = sheet.view.smallest() * 8.4;
+
+        // The words are above the bar in a narrow row that is high enough, and otherwise after it.
         let is_narrow = right - left < 2.0 * for_words;
         if is_narrow && seating.pitch >= 28.0 {
             let half = (seating.pitch / 2.0 - 2.0).min(18.0);
             let words = Rect::new(left, -half, right, 16.0 - half);
             return Scale { committed, bar: Rect::new(left, words.bottom, right, half), words };
         }
+
         let half = bounded(seating.pitch / 2.0 - 5.0, 6.0, 14.0);
         let border = (right - for_words).max(left + 4.0 * STUB);
         let words = Rect::new(border + 6.0, -half, right, half);
@@ -89,7 +93,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
 /// Names the line of the commit index, and marks the scale as far as there is room.
 fn draw_headings(sheet: &mut Sheet<'_>, scale: &Scale) {
     let size = sheet.view.smallest();
-    let above = sheet.heading_height();
+    let above = sheet.heading_y();
     let below = sheet.seating.islands.last().map_or(above, |island| island.rows_bottom + 11.0);
     for y in [below, above] {
         let words = sheet.view.say(text::COMMITTED);
@@ -98,6 +102,7 @@ fn draw_headings(sheet: &mut Sheet<'_>, scale: &Scale) {
             break;
         }
     }
+
     for distance in [100, 1_000] {
         for (sign, direction) in [('−', -1.0), ('+', 1.0)] {
             let at = point(scale.x(direction * distance as f64), above);
@@ -115,6 +120,7 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
     let half = sheet.seating.pitch / 2.0;
     let hit = Rect::new(scale.bar.left - 2.0, 1.0 - half, scale.words.right + 2.0, half - 1.0);
     let mut marks = Vec::from([Shape::plate(hit, 8.0).named("hit").into()]);
+
     let lag = sheet.moment.lag(server);
     let is_leader = matches!(lag, Lag::Waiting(_));
     let is_off_scale = scale.distance(server.last().index.0) < -REACH;
@@ -125,6 +131,8 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
     } else {
         Colour::Soft
     };
+
+    // A log that ends left of the scale has an arrowhead instead of a bar, and so has room for the long words.
     let mut wording = lag.wording();
     let mut area = scale.words;
     if is_off_scale {
@@ -134,11 +142,13 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
         marks.extend(bar(sheet, scale, server));
         wording.long = wording.short.clone();
     }
+
     let mut font = Font { size: sheet.view.smallest(), is_bold: is_leader || is_off_scale };
     let words = sheet.fitting_wording(&wording, font, area.width()).unwrap_or_else(|| sheet.view.say(wording.short));
     font.is_bold &= font.width(&words) <= area.width();
     let at = point(area.left, area.centre().y);
     let label = Label::new("lag", at, font.fit(words, area.width()), font, ink).anchored(Anchor::Start);
+
     // Words above the bar change their width all the time, and the gap in the line must not blink with them.
     marks.push(commit_line(scale.x(0.0), half, if is_off_scale { label.area() } else { area }));
     marks.push(label.into());
@@ -149,9 +159,7 @@ fn row(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
 fn bar(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> {
     let last = server.last();
     let mut marks = Vec::new();
-    for (name, end, state) in
-        [("bar-stored", last.index, EntryState::Stored), ("bar-known", server.commit, EntryState::Committed)]
-    {
+    let mut add = |name, end: Index, state| {
         let distance = scale.distance(end.0);
         if end.0 > 0 && distance >= -REACH {
             let area = Rect { right: scale.x(distance), ..scale.bar }.grown(0.75);
@@ -159,7 +167,10 @@ fn bar(sheet: &Sheet<'_>, scale: &Scale, server: &ServerState<'_>) -> Vec<Mark> 
             plate.pen = plate.pen.map(|pen| Pen { width: 1.3, ..pen.pale(false) });
             marks.push(plate.into());
         }
-    }
+    };
+
+    add("bar-stored", last.index, EntryState::Stored);
+    add("bar-known", server.commit, EntryState::Committed);
     marks
 }
 

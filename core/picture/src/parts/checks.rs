@@ -1,4 +1,4 @@
-//! The consistency check of AppendEntries: a frame around the receiver's entry at `prevLogIndex`, with a tick or a cross.
+//! The consistency check of AppendEntries: a frame around the receiver's entry at `prevLogIndex`, and a tick or cross.
 //!
 //! A passed check is routine, so it is thin and hollow beside the entry that arrives. A failed one is solid.
 
@@ -22,18 +22,23 @@ pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
     if sheet.moment.checks.is_empty() || sheet.view.deciding.is_some() {
         return;
     }
+
     let letters = letters(sheet);
     let is_free = |at: &Point| {
         at.x + RADIUS < sheet.seating.width && letters.iter().all(|area| nearest(*area, *at).distance(*at) >= RADIUS)
     };
+
     let mut marks = Vec::new();
     for check in sheet.moment.checks.iter().filter(|check| grid.shows(check.index.0)) {
         let Some(server) = sheet.moment.server(check.server) else { continue };
         let Some(seat) = sheet.seating.seat(check.server) else { continue };
         let cell = grid.cell(check.index.0, seat.at.y);
         let is_missing = server.entry(check.index.0).is_none();
+
+        // The sign takes the place of a missing entry, or else the first point on the edge where it covers no text.
         let centre = is_missing.then(|| cell.centre());
-        let Some(at) = centre.into_iter().chain(places_around(cell)).find(is_free) else { continue };
+        let Some(at) = centre.into_iter().chain(points_around(cell)).find(is_free) else { continue };
+
         // A remark can stand where the missing entry would be.
         if !is_missing || !letters.iter().any(|area| area.overlaps(cell)) {
             let frame = Shape::plate(cell.grown(1.0), (cell.width() / 5.0).min(9.0)).named("checked");
@@ -75,7 +80,7 @@ fn letters(sheet: &Sheet<'_>) -> Vec<Rect> {
 }
 
 /// Returns the places for a sign on the edge of an entry, the best one first.
-fn places_around(cell: Rect) -> impl Iterator<Item = Point> {
+fn points_around(cell: Rect) -> impl Iterator<Item = Point> {
     let heights = [cell.top, cell.top - 2.5, cell.top - 5.0, cell.bottom, cell.bottom + 2.5, cell.bottom + 5.0];
     heights.into_iter().flat_map(move |y| [point(cell.left - 1.0, y), point(cell.right + 1.0, y)])
 }

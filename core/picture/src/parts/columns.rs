@@ -1,5 +1,14 @@
-//! The columns of the logs: one for each index, narrower in fixed steps. Before entries get too narrow for their
-//! content, the earlier ones fold into a bar on the left. In a sandbox, the first conflict keeps its column in that bar.
+//! The columns of the logs, one for each index.
+//!
+//! The *step* is the distance between two columns, and gets smaller as the logs grow. Before entries get too narrow for
+//! their content, the earlier ones move into a bar on the left, the *fold*. In a sandbox, the *fork* (the first index
+//! at which logs conflict) stays visible as a *kept* column inside the fold.
+//!
+//! ```text
+//!  1–6    7    8–20    21    22
+//! ▭▭▭▭▭ [x=1] ▭▭▭▭▭▭ [x=2] [x=3]
+//! └────── fold ─────┘└step┘
+//! ```
 
 use alloc::string::ToString;
 use alloc::vec::Vec;
@@ -16,8 +25,8 @@ use crate::marks::Columns;
 use crate::mechanisms::Mechanism;
 use crate::moment::{Moment, RaftPart};
 
-/// The widths of a column.
-const WIDTHS: [f64; 16] =
+/// The usual steps, the widest first.
+const STEPS: [f64; 16] =
     [120.0, 88.0, 64.0, ROOMY, 51.0, 47.0, 44.0, 41.0, 37.0, 33.0, 28.0, 23.0, 20.5, 18.0, 15.0, 12.5];
 
 /// The width of the logs below which they get the narrowest columns before they fold, so that a phone shows Figure 7.
@@ -35,17 +44,23 @@ const LONG_VALUE: f64 = 51.0;
 /// The height from which an entry has two lines.
 pub const TWO_LINES: f64 = 34.0;
 
+/// The width of the logs from which they can afford a wide fold beside roomy columns.
+const SPACIOUS: f64 = 480.0;
+
+/// The width of the fold in spacious logs.
+const WIDE_FOLD: f64 = 150.0;
+
 /// The width of the logs in a file that has grown to show all entries.
 const POSTER: f64 = 1_300.0;
 
-/// The number of latest entries whose content decides the width of a column.
-const MEASURED: u64 = 8;
+/// The content of the last entry, and of so many before it, decides the width of a column.
+const MEASURED_ENTRIES: u64 = 8;
 
 /// The least width of the bar with the folded entries.
 const THINNEST_FOLD: f64 = 14.0;
 
 /// The room after the last column, for the signs at the end of a log.
-const END: f64 = 12.0;
+const END_MARGIN: f64 = 12.0;
 
 /// The share of the folded width that is before a kept column. The entries after it differ, and need their terms.
 const BEFORE_KEPT: f64 = 0.36;
@@ -93,23 +108,30 @@ pub struct Grid {
     /// True if the logs consist mainly of entries that have only a term, as in Figure 7.
     pub has_bare_terms: bool,
     /// The width from which a column shows content.
-    readable: f64,
+    readable_step: f64,
 }
 
 impl Grid {
     pub fn of(sheet: &Sheet<'_>) -> Grid {
         let (left, right) = sheet.seating.logs;
         let mut space = Space::of(sheet);
-        let (mut step, mut fold) = match space.step_for_whole_logs() {
-            Some(step) => (step, space.hidden),
-            None => space.step_and_fold(),
+
+        // Divide the width between the fold and the columns.
+        let mut widths = match space.step_for_whole_logs() {
+            Some(step) => Widths { step, fold: space.min_fold },
+            None => space.widths_for_long_logs(),
         };
-        if let Some(squeezed) = space.squeezed_for_subjects(step, fold) {
-            (step, fold) = squeezed;
-            space.readable = space.readable.min(step);
+        if let Some(squeezed) = space.squeezed_for_subjects(widths) {
+            widths = squeezed;
+            space.readable_step = space.readable_step.min(squeezed.step);
         }
+        let Widths { step, mut fold } = widths;
+
+        // Choose the indexes that get these columns.
         let mut count = (((space.room - fold) / step) as u64).max(1);
         let mut first = space.first_column(count);
+
+        // Choose again if they miss the fork or the end of the logs.
         let fork = sheet.moment.fork();
         let mut kept = None;
         if let Some(index) = fork
@@ -120,10 +142,13 @@ impl Grid {
             fold = libm::floor(space.room - count as f64 * step);
             kept = (index < first).then_some(index);
         }
+
+        // An empty fold gives its room to further columns.
         if first == 1 {
             fold = 0.0;
             count = count.max((space.room / step) as u64);
         }
+
         let mut grid = Grid {
             columns: Columns { first, count, last: sheet.moment.last_index(), kept },
             left,
@@ -135,7 +160,7 @@ impl Grid {
             height: if step < 20.0 { space.height.min(24.0) } else { space.height },
             terms: Vec::new(),
             has_bare_terms: space.has_bare_terms,
-            readable: space.readable,
+            readable_step: space.readable_step,
         };
         grid.terms = terms::headings(sheet, &grid);
         grid
@@ -156,6 +181,11 @@ impl Grid {
         (self.columns.first..=self.last_shown()).contains(&index) || self.columns.kept == Some(index)
     }
 
+    /// Returns true if an index and the next one are both before the first regular column.
+    pub fn is_inside_fold(&self, index: u64) -> bool {
+        index > 0 && index + 1 < self.columns.first
+    }
+
     /// Returns the bars of folded entries, from the left.
     pub fn folds(&self) -> impl Iterator<Item = Fold> + use<> {
         let whole = Fold { after: 0, last: self.columns.first - 1, left: self.left, width: self.fold };
@@ -174,7 +204,7 @@ impl Grid {
     /// Returns the right edge of an index, folded or not; for 0, the left edge of the logs.
     pub fn edge(&self, index: u64) -> f64 {
         match index.min(self.last_shown()).checked_sub(self.columns.first) {
-            Some(before) => self.left + self.fold + (before + 1) as f64 * self.step,
+            Some(column) => self.left + self.fold + (column + 1) as f64 * self.step,
             None => self.folds().find(|fold| index <= fold.last).map_or(self.left, |fold| fold.edge(index)),
         }
     }
@@ -191,8 +221,14 @@ impl Grid {
 
     /// Returns true if an entry has room for its content beside its term.
     pub fn shows_content(&self) -> bool {
-        self.step >= self.readable
+        self.step >= self.readable_step
     }
+}
+
+#[derive(Clone, Copy)]
+struct Widths {
+    step: f64,
+    fold: f64,
 }
 
 /// The room for the columns, and the demands on it.
@@ -202,15 +238,15 @@ struct Space<'s> {
     /// The first index that is not folded in any case.
     start: u64,
     /// The width for the entries before `start`.
-    hidden: f64,
+    min_fold: f64,
     /// The last index that needs a column.
     end: u64,
     /// The height of an entry.
     height: f64,
     /// The width of the highest term as a number.
-    digits: f64,
+    term_width: f64,
     /// The width from which a column shows content.
-    readable: f64,
+    readable_step: f64,
     /// True if it is better to show only terms than to fold.
     prefers_terms: bool,
     has_bare_terms: bool,
@@ -219,26 +255,30 @@ struct Space<'s> {
 impl<'s> Space<'s> {
     fn of(sheet: &'s Sheet<'s>) -> Space<'s> {
         let Sheet { moment, view, seating, .. } = sheet;
-        let has_end = view.has_progress || view.first_column.is_some();
-        let room = seating.logs.1 - seating.logs.0 - if has_end { END } else { 0.0 };
+        let has_end_signs = view.has_progress || view.first_column.is_some();
+        let room = seating.logs.1 - seating.logs.0 - if has_end_signs { END_MARGIN } else { 0.0 };
+
+        // An entry with a ring around it needs a column, also outside the range that the author has chosen.
         let ringed = sheet.subjects.ringed_index();
         let ends = moment.servers.iter().map(|server| removed::last_column(sheet, server));
         let end = ends.chain(ringed).max().unwrap_or(0);
         let mut start = view.labels.first_index().min(ringed.unwrap_or(u64::MAX)).min(end.max(1));
-        let mut hidden = if start > 1 { (room * 0.25).min(96.0) } else { 0.0 };
+        let mut min_fold = if start > 1 { (room * 0.25).min(96.0) } else { 0.0 };
+
         // In a lesson about snapshots, the entries that all servers have dropped give up their columns.
         let dropped = moment.servers.iter().filter_map(|server| Some(server.log?.base().index.0)).min().unwrap_or(0);
         if dropped >= 4 && sheet.subjects.is_about(Mechanism::Snapshots) {
             start = dropped + 1;
-            hidden = (room * 0.55).min(130.0);
+            min_fold = (room * 0.55).min(130.0);
         }
+
         let height = entry_height(sheet, room);
-        let digits = Font::regular(view.smallest()).width(&highest_term(moment).0.to_string());
-        let readable = readable_step(sheet, height, digits);
-        let has_no_room = room < readable + narrowest_fold(room);
+        let term_width = Font::regular(view.smallest()).width(&highest_term(moment).0.to_string());
+        let readable_step = readable_step(sheet, height, term_width);
+        let has_no_room = room < readable_step + narrowest_fold(room);
         let has_bare_terms = has_bare_terms(moment);
         let prefers_terms = view.is_whiteboard || view.is_board || room >= POSTER || has_no_room || has_bare_terms;
-        Space { sheet, room, start, hidden, end, height, digits, readable, prefers_terms, has_bare_terms }
+        Space { sheet, room, start, min_fold, end, height, term_width, readable_step, prefers_terms, has_bare_terms }
     }
 
     /// Returns the widest step at which nothing more has to fold.
@@ -246,18 +286,18 @@ impl<'s> Space<'s> {
         // On the whiteboard, only a configuration needs a wide entry.
         let mut entries = self.sheet.moment.servers.iter().filter_map(|server| server.log).flat_map(|log| log.iter());
         let is_square =
-            self.sheet.view.is_whiteboard && !entries.any(|it| matches!(it.payload, Payload::Membership(_)));
+            self.sheet.view.is_whiteboard && !entries.any(|entry| matches!(entry.payload, Payload::Membership(_)));
+
         let count = (self.end + 1 - self.start).max(2) as f64;
-        let fits = |step: f64| step * count <= self.room - self.hidden;
-        WIDTHS
-            .into_iter()
-            .find(|step| fits(*step) && self.suits_entries(*step, is_square) && self.leaves_remarks(*step))
+        let fits = |step: f64| step * count <= self.room - self.min_fold;
+        STEPS.into_iter().find(|step| fits(*step) && self.suits_entries(*step, is_square) && self.leaves_remarks(*step))
     }
 
+    /// Returns true if entries look right at a step. `is_square` is for the entries of the whiteboard.
     fn suits_entries(&self, step: f64, is_square: bool) -> bool {
-        let is_too_wide = step >= 100.0 && self.height < 44.0 || step >= 80.0 && is_square;
-        let is_too_narrow = step <= 20.0 && self.room >= CRAMPED || entry_width(step) < self.digits + 2.0;
-        let hides_content = step < self.readable && !self.prefers_terms;
+        let is_too_wide = (step >= 100.0 && self.height < 44.0) || (step >= 80.0 && is_square);
+        let is_too_narrow = (step <= 20.0 && self.room >= CRAMPED) || entry_width(step) < self.term_width + 2.0;
+        let hides_content = step < self.readable_step && !self.prefers_terms;
         // Only the large digits of a square gain from a column that is still too narrow for a value.
         let wastes_room = !is_square && (30.0..READABLE).contains(&step);
         !(is_too_wide || is_too_narrow || hides_content || wastes_room)
@@ -273,46 +313,55 @@ impl<'s> Space<'s> {
         } else {
             ROOMY
         };
-        if step <= self.readable.max(for_content) || seating.reserved.remarks == 0.0 {
+        if step <= self.readable_step.max(for_content) || seating.reserved.remarks == 0.0 {
             return true;
         }
+
         let count = (self.end.max(view.final_index) + 1 - self.start).max(2) as f64;
-        step * count <= seating.logs.1 - seating.logs.0 + END - self.hidden - seating.reserved.remarks
+        step * count <= seating.logs.1 - seating.logs.0 + END_MARGIN - self.min_fold - seating.reserved.remarks
     }
 
-    /// Returns the step and the width of the fold, for logs that do not fit.
-    fn step_and_fold(&self) -> (f64, f64) {
-        if self.room >= 480.0 && self.height >= TWO_LINES {
-            return (self.readable.max(ROOMY), 150.0);
+    /// Returns the widths for logs that do not fit.
+    fn widths_for_long_logs(&self) -> Widths {
+        if self.room >= SPACIOUS && self.height >= TWO_LINES {
+            return Widths { step: self.readable_step.max(ROOMY), fold: WIDE_FOLD };
         }
         if self.prefers_terms {
             let narrowest = if self.room < 200.0 { 23.0 } else { 28.0 };
-            return ((self.digits + 6.0).max(narrowest), (self.room * 0.34).min(150.0));
+            return Widths { step: (self.term_width + 6.0).max(narrowest), fold: (self.room * 0.34).min(WIDE_FOLD) };
         }
+
         // A snapshot needs room for its name.
-        let has_snapshot = self.sheet.moment.servers.iter().filter_map(|it| it.log).any(|log| log.base().index.0 > 0);
+        let has_snapshot =
+            self.sheet.moment.servers.iter().filter_map(|server| server.log).any(|log| log.base().index.0 > 0);
         let for_snapshot = if has_snapshot { self.room * 0.3 } else { 0.0 };
         let for_columns = self.room - narrowest_fold(self.room).max(for_snapshot);
-        let count = libm::floor(for_columns / self.readable).max(1.0);
+
+        // Take as many readable columns as fit, and leave the rest to the fold.
+        let count = libm::floor(for_columns / self.readable_step).max(1.0);
         let widest = (for_columns / count).min(ROOMY);
-        let step = WIDTHS.into_iter().find(|step| *step <= widest).unwrap_or(0.0).max(self.readable);
-        (step, libm::floor(self.room - count * step))
+        let step = STEPS.into_iter().find(|step| *step <= widest).unwrap_or(0.0).max(self.readable_step);
+        Widths { step, fold: libm::floor(self.room - count * step) }
     }
 
     /// Returns a narrower step and fold if only these have columns for the entries that the picture is about.
-    fn squeezed_for_subjects(&self, step: f64, fold: f64) -> Option<(f64, f64)> {
-        if fold == self.hidden || self.prefers_terms || self.sheet.view.first_column.is_some() {
+    fn squeezed_for_subjects(&self, Widths { step, fold }: Widths) -> Option<Widths> {
+        if fold == self.min_fold || self.prefers_terms || self.sheet.view.first_column.is_some() {
             return None;
         }
+
+        // The least important entries are last, and give up their columns first.
         let indexes = self.sheet.subjects.indexes();
-        // The least important entries give up their columns first.
-        (2..=indexes.len()).rev().find_map(|kept| {
-            let count = (indexes[..kept].iter().max()? - indexes[..kept].iter().min()? + 1) as f64;
+        for length in (2..=indexes.len()).rev() {
+            let wanted = &indexes[..length];
+            let count = (wanted.iter().max()? - wanted.iter().min()? + 1) as f64;
             let squeezed = libm::floor((self.room - THINNEST_FOLD) / count).min(step);
             let is_needed = count * step > self.room - fold;
-            let fits = is_needed && entry_width(squeezed) >= readable_width(self.sheet, self.height, self.digits);
-            fits.then(|| (squeezed, libm::floor(self.room - count * squeezed)))
-        })
+            if is_needed && entry_width(squeezed) >= readable_width(self.sheet, self.height, self.term_width) {
+                return Some(Widths { step: squeezed, fold: libm::floor(self.room - count * squeezed) });
+            }
+        }
+        None
     }
 
     /// Returns true if nothing more important than a conflict decides about the columns.
@@ -325,20 +374,22 @@ impl<'s> Space<'s> {
     /// Returns the first of the latest columns that fit beside the column of a conflict, and their number. They start
     /// at the conflict, unless entries have to fold in between.
     fn columns_beside(&self, conflict: u64, step: f64) -> (u64, u64) {
-        let unbroken = (((self.room - THINNEST_FOLD) / step) as u64).max(1);
+        // The columns that fit after one fold, and after two folds with the kept column between them.
+        let after_one_fold = (((self.room - THINNEST_FOLD) / step) as u64).max(1);
         let for_folds = (self.room * AROUND_KEPT).max(2.0 * THINNEST_FOLD);
-        let latest = ((self.room - for_folds - step) / step) as u64;
+        let after_two_folds = ((self.room - for_folds - step) / step) as u64;
         let needed = self.end + 1 - conflict;
-        if needed <= unbroken || latest == 0 {
-            return (conflict, needed.min(unbroken));
+        if needed <= after_one_fold || after_two_folds == 0 {
+            return (conflict, needed.min(after_one_fold));
         }
-        let first = self.end + 1 - latest;
+
+        let first = self.end + 1 - after_two_folds;
         // A deposed leader can have the longest log, but entries are committed at the end of the new leader's.
         match self.sheet.moment.leader().map(|leader| leader.last().index.0) {
-            Some(last) if last <= conflict || last >= first => (first, latest),
-            Some(last) if last < conflict + unbroken => (conflict, unbroken),
-            Some(last) => (last, latest),
-            None => (first, latest),
+            Some(last) if last <= conflict || last >= first => (first, after_two_folds),
+            Some(last) if last < conflict + after_one_fold => (conflict, after_one_fold),
+            Some(last) => (last, after_two_folds),
+            None => (first, after_two_folds),
         }
     }
 
@@ -353,6 +404,8 @@ impl<'s> Space<'s> {
         if latest == self.start {
             return latest;
         }
+
+        // Widen a range by each index that the picture is about, in the order of importance, if it then still fits.
         let mut lowest = u64::MAX;
         let mut highest = 0;
         for index in self.sheet.subjects.indexes() {
@@ -380,26 +433,27 @@ fn entry_height(sheet: &Sheet<'_>, room: f64) -> f64 {
 }
 
 /// Returns the narrowest step at which the latest entries show their content, at least in its short form.
-fn readable_step(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
-    let needed = readable_width(sheet, height, digits);
-    WIDTHS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
+fn readable_step(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
+    let needed = readable_width(sheet, height, term_width);
+    STEPS.into_iter().rfind(|step| entry_width(*step) >= needed).unwrap_or(needed * 1.1)
 }
 
-/// Returns the width that these entries need for it.
-fn readable_width(sheet: &Sheet<'_>, height: f64, digits: f64) -> f64 {
+/// Returns the width of an entry at which the latest entries show their content, at least in its short form.
+fn readable_width(sheet: &Sheet<'_>, height: f64, term_width: f64) -> f64 {
     let font = Font::regular(sheet.view.smallest());
     let mut content = font.width("noop");
     if let Some(server) = sheet.moment.servers.iter().max_by_key(|server| server.last().index) {
         let last = server.last().index.0;
-        for entry in (last.saturating_sub(MEASURED)..=last).filter_map(|index| server.entry(index)) {
+        for entry in (last.saturating_sub(MEASURED_ENTRIES)..=last).filter_map(|index| server.entry(index)) {
             let shortest = sheet.view.say_within(Caption::in_log(sheet.moment, entry), font, content);
             content = content.max(font.width(&shortest));
         }
     }
+
     // A long value is cut, so that it does not fold all others.
     content = content.min(LONG_VALUE);
     let is_beside_term = height < TWO_LINES && sheet.moment.parts.has(RaftPart::EntryTerms);
-    PADDING + if is_beside_term { content + digits + 9.0 } else { content.max(digits) }
+    PADDING + if is_beside_term { content + term_width + 9.0 } else { content.max(term_width) }
 }
 
 /// Returns true if a log consists mainly of entries that have only a term, as in Figure 7.
@@ -421,6 +475,9 @@ fn entry_width(step: f64) -> f64 {
 /// Returns a term that no entry exceeds.
 fn highest_term(moment: &Moment<'_>) -> Term {
     let is_ordered = moment.has_matching_logs();
-    let terms = moment.servers.iter().map(|it| if is_ordered { it.last().term } else { it.last().term.max(it.term) });
+    let terms = moment
+        .servers
+        .iter()
+        .map(|server| if is_ordered { server.last().term } else { server.last().term.max(server.term) });
     terms.max().unwrap_or_default()
 }

@@ -11,26 +11,41 @@ use crate::caption::Caption;
 use crate::geometry::{Point, Rect, bounded, point};
 use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, EntryState, Group, Label, Mark, Pen, Shape, Subject};
-use crate::moment::RaftPart;
+use crate::moment::{RaftPart, ServerState};
 use crate::text;
 
 /// The width of an entry that its text leaves free: the border and a gap, on both sides together.
 pub const PADDING: f64 = 6.5;
 
 /// The size of an entry's content, which is that of the words beside a server.
-const CONTENT: f64 = 15.0;
+const CONTENT_SIZE: f64 = 15.0;
 
 /// The height from which an entry has three lines.
 const THREE_LINES: f64 = 50.0;
 
+pub fn state_at(server: &ServerState<'_>, index: u64) -> EntryState {
+    // Only Multi-Paxos has holes.
+    let is_hole = server.entry(index).is_some_and(|entry| entry.term == Term(0));
+    if is_hole {
+        EntryState::Unsaved
+    } else if index <= server.commit.0 {
+        EntryState::Committed
+    } else if index <= server.durable.0 {
+        EntryState::Stored
+    } else {
+        EntryState::Unsaved
+    }
+}
+
 /// Returns the shape of an entry. A pale entry keeps its kind of line, so it is no third state.
-pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
-    let (strong, tint) = (Colour::Term(colour), Colour::Tint(colour));
+pub fn plate(area: Rect, hue: u8, state: EntryState, is_lit: bool) -> Shape {
+    let (strong, tint) = (Colour::Term(hue), Colour::Tint(hue));
     let is_large = area.height() >= 40.0;
     let plate = Shape::plate(area.grown(-0.75), (area.height().min(area.width()) / 5.0).min(8.0)).named("face");
+
     // In the narrowest columns, a strong line would look like a part of the number.
     let is_narrow = area.width() < 14.0 && area.height() > 14.0;
-    let width = if is_narrow {
+    let line_width = if is_narrow {
         0.9
     } else if !is_lit && state == EntryState::Committed {
         // Its tint is its shape, and the hairline is for printers and forced colours.
@@ -40,7 +55,8 @@ pub fn plate(area: Rect, colour: u8, state: EntryState, is_lit: bool) -> Shape {
     } else {
         1.3
     };
-    let pen = Pen::new(strong, width).pale(!is_lit || is_narrow);
+    let pen = Pen::new(strong, line_width).pale(!is_lit || is_narrow);
+
     match state {
         EntryState::Committed => plate.filled(if is_lit { strong } else { tint }).lined(pen),
         EntryState::Stored if is_large => plate.filled(Colour::Card).lined(pen.dashed(4.0, 5.0)),
@@ -71,16 +87,18 @@ impl Cell<'_> {
         {
             pen.is_pale = false;
         }
+
         let mut marks = Vec::from([plate.into()]);
         marks.extend(self.labels(caption).into_iter().map(Mark::from));
         Group::new(Subject::Entry(self.at, self.state), self.area.centre(), marks)
     }
 
-    /// Returns true for an open entry from the first conflict on. It has no tint, so its line must show its term.
+    /// Returns true for a stored entry from the first conflict on. It has no tint, so its line must show its term.
     fn is_disputed(&self) -> bool {
         self.state == EntryState::Stored && self.grid.fork.is_some_and(|fork| fork <= self.at.index.0)
     }
 
+    /// Returns the content, the term, or both, as far as the picture needs them and has room.
     fn labels(&self, caption: Caption<'_>) -> Vec<Label> {
         let Sheet { moment, view, .. } = self.sheet;
         if !moment.parts.has(RaftPart::EntryTerms) {
@@ -111,8 +129,9 @@ impl Cell<'_> {
         if !self.grid.has_bare_terms && !self.grid.has_term_above(self.at.index.0) {
             return self.small_term();
         }
-        let font =
-            self.fitted(Font { size: self.content_size(), is_bold: self.is_lit || self.is_disputed() }, &self.number());
+
+        let largest = Font { size: self.content_size(), is_bold: self.is_lit || self.is_disputed() };
+        let font = self.fitted(largest, &self.number());
         Label::new("num", Point::default(), self.number(), font, self.ink())
     }
 
@@ -135,6 +154,7 @@ impl Cell<'_> {
         if small.width(&value) > self.room() {
             return None;
         }
+
         let key = small.fit(key, self.room());
         let half = small.height() / 2.0;
         Some([
@@ -173,6 +193,7 @@ impl Cell<'_> {
         {
             return [key, value, Label::new("num", point(0.0, line), term, self.small(), self.ink())].into();
         }
+
         let apart = bounded(height * 0.2, 8.2, 10.5);
         let content = self.content(caption, point(0.0, -apart), self.content_size(), self.room());
         let is_large = self.sheet.view.is_slide && height >= 42.0;
@@ -182,18 +203,19 @@ impl Cell<'_> {
 
     fn content_size(&self) -> f64 {
         let view = self.sheet.view;
-        let largest = if view.is_slide || view.is_whiteboard { 18.0 } else { CONTENT };
+        let largest = if view.is_slide || view.is_whiteboard { 18.0 } else { CONTENT_SIZE };
         bounded(self.area.height() * 0.37, 14.0, largest)
     }
 
     fn one_line(&self, caption: Caption<'_>) -> Vec<Label> {
         let small = self.small();
         let term = self.short_term(self.room() / 2.0);
-        let beside = small.width(&term) + 3.5;
-        let content = self.content(caption, point(-beside / 2.0, 0.0), small.size, self.room() - beside);
+        let term_width = small.width(&term) + 3.5;
+        let content = self.content(caption, point(-term_width / 2.0, 0.0), small.size, self.room() - term_width);
         if content.words.is_empty() {
             return [self.small_term()].into();
         }
+
         [content, Label::new("num", point(self.room() / 2.0, 0.0), term, small, self.ink()).anchored(Anchor::End)]
             .into()
     }

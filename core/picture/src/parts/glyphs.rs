@@ -63,11 +63,14 @@ pub fn add_warning(marks: &mut Vec<Mark>, at: Point) {
 }
 
 /// The greatest number of voters that have pips.
-pub const MOST_PIPS: usize = 7;
+pub const MAX_PIPS: usize = 7;
+
+/// The gap for the stroke after the pips of a majority.
+const MAJORITY_GAP: f64 = 4.0;
 
 /// Returns the width of the pips of a count, if one pip has this width.
 pub fn pips_width(count: Tally, step: f64) -> f64 {
-    count.of as f64 * step + 4.0
+    count.of as f64 * step + MAJORITY_GAP
 }
 
 /// Adds one pip for each voter around a centre: those that agree are filled, and a stroke follows the majority.
@@ -77,20 +80,25 @@ pub fn add_pips(marks: &mut Vec<Mark>, centre: Point, count: Tally, step: f64, c
 
 /// Adds the same pips, with a cross in place of the last ones for each refusal.
 pub fn add_votes(marks: &mut Vec<Mark>, centre: Point, count: Tally, refusals: usize, step: f64, colour: Colour) {
-    let mut crosses = String::new();
     let start = centre.plus(-pips_width(count, step) / 2.0, 0.0);
-    let (mut filled, mut empty) = (String::new(), String::new());
+    let [mut filled, mut empty, mut crosses] = <[String; 3]>::default();
+    let radius = step * 0.36;
     for n in 0..count.of {
-        let at = start.plus((n as f64 + 0.5) * step + if n >= count.need { 4.0 } else { 0.0 }, 0.0);
-        match n >= count.have && n + refusals >= count.of {
-            true => NO.trace(&mut crosses, at),
-            false => circle(if n < count.have { &mut filled } else { &mut empty }, at, step * 0.36),
+        let gap = if n >= count.need { MAJORITY_GAP } else { 0.0 };
+        let at = start.plus((n as f64 + 0.5) * step + gap, 0.0);
+        if n < count.have {
+            circle(&mut filled, at, radius);
+        } else if n + refusals < count.of {
+            circle(&mut empty, at, radius);
+        } else {
+            NO.trace(&mut crosses, at);
         }
     }
+
     marks.push(Shape::path(filled).named("pips").filled(colour).lined(Pen::new(colour, 1.2)).into());
     marks.push(Shape::path(empty).named("missing-pips").filled(Colour::Card).lined(Pen::new(Colour::Edge, 1.2)).into());
     if count.need < count.of {
-        let top = start.plus(count.need as f64 * step + 2.0, -step * 0.55);
+        let top = start.plus(count.need as f64 * step + MAJORITY_GAP / 2.0, -step * 0.55);
         let stroke = path(&[("M", top.x), (" ", top.y), ("v", step * 1.1)], "");
         marks.push(Shape::path(stroke).lined(Pen::new(Colour::Ink, 1.0)).into());
     }

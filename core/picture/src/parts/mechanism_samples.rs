@@ -11,21 +11,28 @@ use crate::geometry::{Point, Rect, point};
 use crate::marks::{Colour, EntryState, Mark, Pen, Shape};
 
 pub fn all() -> [(Vec<Mark>, Text); 14] {
-    let (origin, colour, edge) = (Point::default(), Colour::Term(1), Pen::new(Colour::Edge, 1.2));
+    let origin = Point::default();
+    let colour = Colour::Term(1);
+    let edge = Pen::new(Colour::Edge, 1.2);
     let area = |x, width, height| Rect::around(point(x, 0.0), width, height);
     let entry = |x| Mark::from(entries::plate(area(x, 18.0, 16.0), 1, EntryState::Committed, false));
     let pip = |y, fill| Shape::plate(Rect::around(point(0.0, y), 8.0, 8.0), 4.0).filled(fill).lined(edge).into();
-    let mut conflict = Vec::from([entry(-13.0), violation::frame(area(-13.0, 24.0, 22.0))]);
-    glyphs::add_warning(&mut conflict, point(15.0, 0.0));
-    let mut refusal = Vec::new();
-    glyphs::add_votes(&mut refusal, origin, Tally { have: 1, need: 2, of: 3, agreed: false }, 1, 14.0, colour);
-    let rail = Shape::plate(area(0.0, 16.0, 30.0), 8.0).filled(Colour::Faint).lined(edge).into();
-    let sent = Shape::plate(area(0.0, 26.0, 14.0), 7.0).filled(colour).into();
-    let tie = Shape::path("M-14-8v-6h28v6".into()).lined(Pen::new(Colour::Ink, 1.4)).into();
     let line = |steps: &str, pen| Mark::from(Shape::path(steps.into()).lined(pen));
     let pipe = |colour, width| line("M-18-5h36", Pen::new(colour, width));
+
+    let mut conflict = Vec::from([entry(-13.0), violation::frame(area(-13.0, 24.0, 22.0))]);
+    glyphs::add_warning(&mut conflict, point(15.0, 0.0));
+
+    let mut refusal = Vec::new();
+    glyphs::add_votes(&mut refusal, origin, Tally { have: 1, need: 2, of: 3, agreed: false }, 1, 14.0, colour);
+
+    let rail = Shape::plate(area(0.0, 16.0, 30.0), 8.0).filled(Colour::Faint).lined(edge).into();
+    let sent = Shape::plate(area(0.0, 26.0, 14.0), 7.0).filled(colour).into();
+    let tie = line("M-14-8v-6h28v6", Pen::new(Colour::Ink, 1.4));
+
     let mut lease = Vec::from(leases::hatched(area(12.0, 24.0, 10.0)));
     lease.push(Shape::plate(area(-12.0, 24.0, 11.0), 2.0).filled(colour).into());
+
     [
         (conflict, text!("violation: the framed facts contradict each other")),
         (refusal, text!("a cross is a refused vote; the reason follows the voter's log")),

@@ -1,4 +1,12 @@
 //! The messages: an arrow and a token for each, and a heading with the name of their exchange.
+//!
+//! A *token* is the shape that travels, and its [`Form`] is the amount that it says. An *exchange* is some requests
+//! with their replies, and its *asker* is the sender of these requests. Drawing has these steps:
+//!
+//! 1. `crowd` draws the messages that are too many to follow, as specks or flows.
+//! 2. `queue` groups the others: those that are close together on a link share a token.
+//! 3. `placing` gives each queue its `way` and its `token`, and a position from `resting` or `moving`.
+//! 4. This file draws the arrows and tokens.
 
 mod queue;
 mod way;
@@ -28,7 +36,7 @@ pub use flight::{Flight, Pose};
 use placing::Placed;
 use token::DOT;
 pub use token::{Dots, held_sign};
-pub use way::place_of_cut;
+pub use way::share_of_cut;
 pub use words::name_of_message;
 
 /// The number of messages above which single ones cannot be followed, so that they have no words and no arrows.
@@ -37,31 +45,39 @@ pub const CROWD: usize = 48;
 /// Draws the messages. Returns the area of each, and the signs that the key has to explain.
 pub fn draw(sheet: &mut Sheet<'_>) -> (Vec<(u64, Rect)>, MessageSigns) {
     let moment = sheet.moment;
-    let shown: Vec<&MessageState<'_>> = moment.messages.iter().filter(|it| !crowd::is_in_flow(sheet, it)).collect();
+    let shown: Vec<&MessageState<'_>> =
+        moment.messages.iter().filter(|message| !crowd::is_in_flow(sheet, message)).collect();
     heading::draw(sheet, &shown);
     crowd::draw_flows(sheet);
+
     let is_crowd = shown.len() > CROWD;
-    let (specks, followed): (Vec<_>, Vec<_>) = shown.into_iter().partition(|it| is_crowd && !it.is_cause);
+    let (specks, with_tokens): (Vec<_>, Vec<_>) = shown.into_iter().partition(|message| is_crowd && !message.is_cause);
     let mut areas = crowd::draw_specks(sheet, &specks);
     let has_specks = !specks.is_empty();
     let mut signs = MessageSigns { request: has_specks, reply: has_specks, ..MessageSigns::default() };
-    let mut all = placing::all(sheet, queue::all(sheet, &followed));
-    for message in followed {
-        let own = all.iter().find(|placed| placed.queue.messages.iter().any(|it| it.id == message.id));
-        areas.extend(own.map(|placed| (message.id, placed.area)));
+
+    let mut all = placing::all(sheet, queue::all(sheet, &with_tokens));
+    for message in with_tokens {
+        let token = all.iter().find(|placed| placed.queue.messages.iter().any(|other| other.id == message.id));
+        areas.extend(token.map(|placed| (message.id, placed.area)));
     }
     sheet.spots = all.iter().flat_map(|placed| placed.spots(sheet)).collect();
+
     draw_arrows(sheet, &all);
     signs.lost = all.iter().any(|placed| placed.way.ends_at_cross());
+
+    // A message that has ended in a cross, or has merged into a neighbour, has an arrow but no token.
     all.retain(|placed| !placed.is_only_a_cross(sheet) && !placed.is_merged);
     for placed in &all {
         note_signs(sheet, &mut signs, placed);
     }
     draw_tokens(sheet, all);
+
     pointed::draw(sheet, &areas);
     (areas, signs)
 }
 
+/// Records the signs of a token that the key has to explain.
 fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) {
     let message = placed.queue.first();
     if placed.token.form == Form::Dot {
@@ -70,13 +86,16 @@ fn note_signs(sheet: &Sheet<'_>, signs: &mut MessageSigns, placed: &Placed<'_>) 
         signs.request |= !message.is_reply() && !message.is_routine;
     }
     signs.answer |= placed.token.form == Form::Sign;
+
     let has_logs = sheet.moment.parts.has(RaftPart::Logs) && sheet.view.arrangement != Arrangement::Ring;
     if placed.token.form == Form::Brief && has_logs {
-        let on_token = placed.queue.messages.iter().filter_map(|it| it.acknowledged).max();
+        let on_token = placed.queue.messages.iter().filter_map(|queued| queued.acknowledged).max();
         signs.bare_index = signs.bare_index.or(on_token.filter(|index| index.0 > 0));
     }
+
     signs.held |= message.is_held;
-    if placed.token.form < Form::Sign && placed.queue.messages.len() > 1 {
+    let shows_words = placed.token.form < Form::Sign;
+    if shows_words && placed.queue.messages.len() > 1 {
         signs.queued = Some(placed.queue.messages.len());
     }
 }
@@ -105,6 +124,8 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
         if !sheet.view.is_moving {
             sheet.taken.push(area);
         }
+
+        // Dots share their paths, so only an opaque one can do without a group.
         if token.form != Form::Dot || way.opacity < 1.0 {
             let group = Group::new(Subject::Message(message.id), point(area.left, area.centre().y), token.into_marks());
             let group = Group { scale, opacity: way.opacity, ..group }.into();
@@ -114,6 +135,7 @@ fn draw_tokens(sheet: &mut Sheet<'_>, all: Vec<Placed<'_>>) {
             dots.add(area.centre(), queue.colour(), message.is_reply());
         }
     }
+
     // The page fades this group in when it turns opaque, which is when the picture comes to rest.
     let opacity = if sheet.view.is_moving && new_tokens.is_empty() { 0.0 } else { 1.0 };
     let new_tokens = Group { opacity, ..Group::part("new-tokens", new_tokens) };

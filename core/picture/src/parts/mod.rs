@@ -1,19 +1,30 @@
 //! The drawing of a picture. Each part adds its marks to a [`Sheet`], the most important one first: a text that finds
 //! no free room later is left out.
+//!
+//! All lengths are in pixels, and a *share* is a fraction from 0 to 1. The parts also use these terms:
+//!
+//! - An *island* is one side of a partition, or the whole cluster. Its *foot* is the room for facts under its rows.
+//! - The servers are *spread* on a ring, or are above each other in *straight rows*.
+//! - A *still* is a picture in which time does not run.
+//! - A *lit* thing is stressed, and keeps its full colour.
+//! - A *pip* is a small circle that stands for one voter.
 
 mod servers;
+mod server_words;
 mod names;
 mod rows;
 mod clients;
 mod columns;
 mod terms;
 mod logs;
+mod folds;
 mod bars;
 mod removed;
 mod disks;
 mod entries;
 mod checks;
 mod facts;
+mod bracket;
 mod remarks;
 mod violation;
 mod rails;
@@ -22,7 +33,9 @@ mod snapshots;
 mod windows;
 mod retries;
 mod leases;
+mod samples;
 mod mechanism_samples;
+mod islands;
 mod network;
 mod open_links;
 mod key;
@@ -50,10 +63,10 @@ use crate::view::{Arrangement, View};
 use crate::wording::Wording;
 
 pub(crate) use entries::plate;
-pub use key::samples;
 pub(crate) use messages::{Flight, Pose, name_of_message};
 pub(crate) use pointer::ring;
 pub(crate) use removed::{STRIP, struck_out};
+pub use samples::samples;
 pub(crate) use terms::add_heading as add_term_heading;
 pub(crate) use violation::frame as conflict_frame;
 
@@ -94,44 +107,17 @@ impl Layer {
 /// and [`Layer::Logs`] stay empty, for a caller that keeps them from an earlier picture.
 pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bool) -> Picture {
     let mut sheet = Sheet::new(moment, view, &seating);
-    let has_rows = view.arrangement != Arrangement::Ring;
-    let columns = (has_rows && moment.parts.has(RaftPart::Logs)).then(|| columns::Grid::of(&sheet));
-    let has_bars = columns.is_some() && bars::are_shown(&sheet);
-    let entry_grid = if has_bars { None } else { columns.as_ref() };
-    servers::draw(&mut sheet);
-    if has_rows && has_logs && columns.is_none() && moment.parts.has(RaftPart::Disks) {
-        disks::draw(&mut sheet);
-    }
-    clients::draw(&mut sheet);
-    leases::draw(&mut sheet);
-    network::draw_ground(&mut sheet);
-    if seating.name_width > 0.0 {
-        rows::draw_names(&mut sheet);
-    }
-    open_links::draw(&mut sheet);
-    if has_logs && has_bars {
-        bars::draw(&mut sheet);
-    } else if has_logs && let Some(grid) = entry_grid {
-        draw_rows(&mut sheet, grid);
-    } else if columns.is_none() {
-        violation::draw_without_logs(&mut sheet);
-        violation::draw_verdict(&mut sheet, Layer::Links);
-        remarks::draw_without_logs(&mut sheet);
-    }
-    if view.arrangement == Arrangement::Rows {
-        rails::draw_reads(&mut sheet);
-    }
-    let has_parted = seating.crossing == 0.0 && seating.islands.iter().all(|island| island.wall_opacity > 0.0);
-    // Beside entries, the size of a side depends on the counts, so it shares their layer.
-    if has_parted && (has_logs || entry_grid.is_none()) {
-        network::draw_majorities(&mut sheet, if entry_grid.is_some() { Layer::Facts } else { Layer::Ground });
-    }
-    if has_logs
-        && rails::shown(&sheet).is_none()
-        && let Some(grid) = entry_grid
-    {
-        facts::draw_bracket(&mut sheet, grid);
-    }
+    let has_columns = view.arrangement != Arrangement::Ring && moment.parts.has(RaftPart::Logs);
+    let grid = has_columns.then(|| columns::Grid::of(&sheet));
+    let log_style = match &grid {
+        None => LogStyle::Absent,
+        Some(_) if bars::are_shown(&sheet) => LogStyle::Bars,
+        Some(grid) => LogStyle::Entries(grid),
+    };
+
+    draw_cluster(&mut sheet, log_style, has_logs);
+    draw_summaries(&mut sheet, log_style, has_logs);
+
     let mut messages = Vec::new();
     let mut signs = key::MessageSigns::default();
     let mut obstacles = Obstacles::default();
@@ -140,17 +126,87 @@ pub fn draw(moment: &Moment<'_>, view: &View<'_>, seating: Seating, has_logs: bo
         obstacles = Obstacles { solid: sheet.solid.clone(), taken: sheet.taken.clone() };
         (messages, signs) = messages::draw(&mut sheet);
     }
-    key::draw(&mut sheet, entry_grid, signs);
-    pointer::draw(&mut sheet, columns.as_ref().filter(|_| has_logs), &messages);
-    let layer = |(marks, (layer, name))| {
-        // The logs fade in while the ring makes room, and are faint while their rows pass each other.
-        let of_logs = (1.0 - seating.ring % 1.0) * (1.0 - 0.7 * seating.crossing);
-        let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { of_logs } else { 1.0 };
+
+    key::draw(&mut sheet, log_style.entry_grid(), signs);
+    pointer::draw(&mut sheet, if has_logs { grid.as_ref() } else { None }, &messages);
+
+    // The logs fade in while the ring makes room, and are faint while their rows pass each other.
+    let log_opacity = (1.0 - seating.ring % 1.0) * (1.0 - 0.7 * seating.crossing);
+    let layer_group = |(marks, (layer, name))| {
+        let opacity = if matches!(layer, Layer::Facts | Layer::Logs) { log_opacity } else { 1.0 };
         Mark::from(Group { opacity: opacity * opacity, ..Group::part(name, marks) })
     };
-    let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer).collect();
-    let columns = columns.map(|grid| grid.columns).unwrap_or_default();
+    let marks = sheet.layers.into_iter().zip(Layer::ALL).map(layer_group).collect();
+    let columns = grid.map(|grid| grid.columns).unwrap_or_default();
     Picture { marks, messages, columns, spots: sheet.spots, refusals: sheet.refusals, seating, obstacles }
+}
+
+/// The way in which a picture shows the logs.
+#[derive(Clone, Copy)]
+enum LogStyle<'g> {
+    Absent,
+    /// One bar for each log, under heavy load.
+    Bars,
+    Entries(&'g columns::Grid),
+}
+
+impl<'g> LogStyle<'g> {
+    fn entry_grid(self) -> Option<&'g columns::Grid> {
+        if let LogStyle::Entries(grid) = self { Some(grid) } else { None }
+    }
+}
+
+/// Draws the servers, the clients and the ground, and the logs unless the caller keeps those of an earlier picture.
+fn draw_cluster(sheet: &mut Sheet<'_>, log_style: LogStyle<'_>, redraws_logs: bool) {
+    let has_rows = sheet.view.arrangement != Arrangement::Ring;
+    let has_disks = has_rows && matches!(log_style, LogStyle::Absent) && sheet.moment.parts.has(RaftPart::Disks);
+
+    servers::draw(sheet);
+    if has_disks && redraws_logs {
+        disks::draw(sheet);
+    }
+    clients::draw(sheet);
+    leases::draw(sheet);
+
+    islands::draw_ground(sheet);
+    if sheet.seating.name_width > 0.0 {
+        rows::draw_names(sheet);
+    }
+    open_links::draw(sheet);
+
+    match log_style {
+        LogStyle::Absent => {
+            violation::draw_without_logs(sheet);
+            violation::draw_verdict(sheet, Layer::Links);
+            remarks::draw_without_logs(sheet);
+        }
+        _ if !redraws_logs => {}
+        LogStyle::Bars => bars::draw(sheet),
+        LogStyle::Entries(grid) => draw_rows(sheet, grid),
+    }
+    if sheet.view.arrangement == Arrangement::Rows {
+        rails::draw_reads(sheet);
+    }
+}
+
+/// Draws the facts that are left out if a count of copies says the same: the size of each island, and the bracket.
+fn draw_summaries(sheet: &mut Sheet<'_>, log_style: LogStyle<'_>, redraws_logs: bool) {
+    let seating = sheet.seating;
+    let has_parted = seating.crossing == 0.0 && seating.islands.iter().all(|island| island.wall_opacity > 0.0);
+
+    match log_style.entry_grid() {
+        None if has_parted => islands::draw_majorities(sheet, Layer::Ground),
+        Some(grid) if redraws_logs => {
+            // Beside entries, the size of an island depends on the counts, so it shares their layer.
+            if has_parted {
+                islands::draw_majorities(sheet, Layer::Facts);
+            }
+            if rails::shown(sheet).is_none() {
+                bracket::draw(sheet, grid);
+            }
+        }
+        _ => {}
+    }
 }
 
 /// Draws the logs with the mechanisms in their rows, and then the lines under them in the order of their importance.
@@ -163,6 +219,7 @@ fn draw_rows(sheet: &mut Sheet<'_>, grid: &columns::Grid) {
     violation::draw_in_rows(sheet, grid);
     let left_over = remarks::draw(sheet, grid);
     logs::draw(sheet, grid);
+
     violation::draw_verdict(sheet, Layer::Facts);
     rails::draw_counts(sheet);
     remarks::draw_below(sheet, &left_over);
@@ -178,12 +235,14 @@ pub fn move_crowd(moment: &Moment<'_>, view: &View<'_>, picture: &mut Picture) -
     if moment.messages.len().min(picture.messages.len()) <= messages::CROWD {
         return None;
     }
+
     let mut sheet = Sheet::new(moment, view, &picture.seating);
     Obstacles { solid: sheet.solid, taken: sheet.taken } = picture.obstacles.clone();
     (picture.messages, _) = messages::draw(&mut sheet);
-    let at = Layer::Messages as usize;
-    let layer = Group::part(Layer::ALL[at].1, core::mem::take(&mut sheet.layers[at]));
-    Some(core::mem::replace(picture.marks.get_mut(at)?, layer.into()))
+
+    let layer_index = Layer::Messages as usize;
+    let layer = Group::part(Layer::ALL[layer_index].1, core::mem::take(&mut sheet.layers[layer_index]));
+    Some(core::mem::replace(picture.marks.get_mut(layer_index)?, layer.into()))
 }
 
 /// A picture in the making.
@@ -258,8 +317,8 @@ impl<'s> Sheet<'s> {
         fitting(&wording.long).or_else(|| fitting(&wording.short))
     }
 
-    /// Returns the height of the headings above the rows.
-    fn heading_height(&self) -> f64 {
+    /// Returns the y coordinate of the headings above the rows.
+    fn heading_y(&self) -> f64 {
         self.seating.islands.first().map_or(0.0, |island| island.rows_top) - 12.0
     }
 
@@ -291,7 +350,7 @@ impl<'s> Sheet<'s> {
         self.solid.iter().any(|solid| solid.touches(if solid.corner == 0.0 { dot } else { dot.grown(-1.5) }))
     }
 
-    /// Takes an area if it is free.
+    /// Takes an area with a margin on both sides if it is free, and returns true then.
     fn claim(&mut self, area: Rect) -> bool {
         let is_free = self.is_free(area);
         if is_free {

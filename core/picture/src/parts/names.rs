@@ -13,6 +13,7 @@ pub fn within(sheet: &Sheet<'_>, server: &ServerState<'_>, font: Font, room: f64
     if font.width(&name) <= room {
         return name;
     }
+
     let others = sheet.moment.servers.iter().filter(|other| other.id != server.id);
     let others: Vec<_> = others.map(|other| sheet.view.name_of(other)).collect();
     shortened(&name, &others, font, room).unwrap_or_else(|| server.id.to_string())
@@ -20,6 +21,7 @@ pub fn within(sheet: &Sheet<'_>, server: &ServerState<'_>, font: Font, room: f64
 
 /// Returns a short form of a name that fits into a width, and that none of the other names gets.
 fn shortened(name: &str, others: &[String], font: Font, room: f64) -> Option<String> {
+    // For "Follower 1", these are "Follo…", "Foll…1" and "F1".
     let forms: [&dyn Fn(&str) -> String; 3] = [
         &|name| font.fit(name.into(), room),
         &|name| match font.fit(name.into(), room - font.width(ending(name))) {
@@ -28,17 +30,19 @@ fn shortened(name: &str, others: &[String], font: Font, room: f64) -> Option<Str
         },
         &|name| name.chars().take(1).chain(ending(name).chars()).collect(),
     ];
+
     forms.into_iter().find_map(|form| {
         let short = form(name);
-        let is_own = others.iter().all(|other| *other != short && form(other) != short);
-        (is_own && !short.is_empty() && font.width(&short) <= room).then_some(short)
+        let is_unique = others.iter().all(|other| *other != short && form(other) != short);
+        (is_unique && !short.is_empty() && font.width(&short) <= room).then_some(short)
     })
 }
 
 /// Returns the number at the end of a name, or else its last letter.
 fn ending(name: &str) -> &str {
     let last_letter = name.char_indices().next_back().map_or(0, |(at, _)| at);
-    &name[name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len().min(last_letter)..]
+    let number_start = name.trim_end_matches(|letter: char| letter.is_ascii_digit()).len();
+    &name[number_start.min(last_letter)..]
 }
 
 #[cfg(test)]

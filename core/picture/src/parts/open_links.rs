@@ -20,6 +20,7 @@ pub fn draw(sheet: &mut Sheet<'_>) {
     if !add_explanation(sheet) {
         return;
     }
+
     let mut path = String::new();
     // In straight rows, a link is on the trunk of the server that has more of them.
     let count = |id| links.iter().filter(|(one, other)| *one == id || *other == id).count();
@@ -37,26 +38,28 @@ pub fn are_drawn(sheet: &Sheet<'_>) -> bool {
     sheet.has_shape(Layer::Links, NAME)
 }
 
+/// Returns the working links inside the islands, if they are fewer than the cut ones.
 fn few_working_links(sheet: &Sheet<'_>) -> Option<Vec<(ServerId, ServerId)>> {
     let cuts = &sheet.moment.cuts;
     if cuts.is_empty() || sheet.view.arrangement == Arrangement::Logs {
         return None;
     }
+
     let mut working = Vec::new();
-    let mut cut = 0;
+    let mut cut_count = 0;
     for island in &sheet.seating.islands {
         for (index, &from) in island.servers.iter().enumerate() {
             for &to in &island.servers[..index] {
                 match (cuts.contains(&(from, to)), cuts.contains(&(to, from))) {
                     (false, false) => working.push((from, to)),
-                    (true, true) => cut += 1,
+                    (true, true) => cut_count += 1,
                     // A link with one working direction needs the arrow of its cut.
                     _ => return None,
                 }
             }
         }
     }
-    (working.len() < cut).then_some(working)
+    (working.len() < cut_count).then_some(working)
 }
 
 fn add_explanation(sheet: &mut Sheet<'_>) -> bool {

@@ -8,8 +8,9 @@ use crate::moment::Pointed;
 
 /// Draws the rings. `messages` are the areas of the drawn messages.
 pub fn draw(sheet: &mut Sheet<'_>, grid: Option<&Grid>, messages: &[(u64, Rect)]) {
-    let (moment, seating) = (sheet.moment, sheet.seating);
+    let Sheet { moment, seating, .. } = *sheet;
     let mut add = |layer, area: Rect, corner: f64| sheet.add(layer, ring(area.grown(4.0), corner + 4.0).into());
+
     match (moment.pointed, grid) {
         (Some(Pointed::Server(id)), _) => {
             if let Some(body) = seating.seat(id).map(|seat| seating.body(seat)) {

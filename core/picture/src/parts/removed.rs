@@ -20,11 +20,12 @@ use crate::text;
 pub const STRIP: f64 = 17.0;
 
 /// The width of an entry that falls out of a log with narrow columns.
-const FALLING: f64 = 84.0;
+const FALLING_WIDTH: f64 = 84.0;
 
 /// Returns the removed entries of a server if they stay in their columns.
 pub fn in_columns(sheet: &Sheet<'_>, server: &ServerState<'_>) -> Vec<(Index, Entry)> {
     let Some(replaced) = server.replaced else { return Vec::new() };
+
     // A single removed entry is not worth the content of its successor.
     let has_content = server.entry(replaced.at.index.0).is_some_and(|entry| !sheet.moment.is_drawn(entry));
     let keeps_two_lines = has_content && replaced.count == 1 && !sheet.view.is_whiteboard;
@@ -46,7 +47,7 @@ pub fn right_edge(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> f
     let end = grid.edge(server.last().index.0);
     match in_columns(sheet, server).last() {
         Some((index, _)) => end.max(grid.edge(index.0)),
-        None => end + grid.width.max(FALLING) + 6.0,
+        None => end + grid.width.max(FALLING_WIDTH) + 6.0,
     }
 }
 
@@ -54,6 +55,8 @@ pub fn right_edge(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> f
 pub fn split_cell(sheet: &Sheet<'_>, grid: &Grid, index: u64) -> (Rect, Rect) {
     let cell = grid.cell(index, 0.0);
     let half_row = (sheet.seating.pitch - 3.0) / 2.0;
+
+    // The strip hangs under the cell. In a low row, it pushes the entry up, which keeps two lines if it can.
     let bottom = (cell.bottom + STRIP).min(half_row);
     let border = bottom - STRIP;
     let top = cell.top.min(border - grid.height.min(TWO_LINES + 1.0)).max(-half_row);
@@ -65,10 +68,12 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
     let Some(replaced) = &server.replaced else { return Vec::new() };
     let last = server.last().index;
     let removed = in_columns(sheet, server);
+
     let mut marks = Vec::new();
     if removed.is_empty() && last.0 <= grid.last_shown() {
         marks.extend(falling(sheet, grid, replaced, grid.edge(last.0)));
     }
+
     for (index, entry) in removed.iter().filter(|(index, _)| grid.shows(index.0)) {
         let area = if *index <= last { split_cell(sheet, grid, index.0).1 } else { grid.cell(index.0, 0.0) };
         let face = Rect::around(Point::default(), grid.width, area.height());
@@ -83,20 +88,23 @@ pub fn marks(sheet: &Sheet<'_>, grid: &Grid, server: &ServerState<'_>) -> Vec<Ma
 /// Returns the first removed entry with the number of the others. `left` is the end of the log.
 fn falling(sheet: &Sheet<'_>, grid: &Grid, replaced: &Replaced<'_>, left: f64) -> Option<Mark> {
     let small = Font::regular(sheet.view.smallest());
-    let width = (grid.right - left - 4.0).min(grid.width.max(FALLING));
+    let width = (grid.right - left - 4.0).min(grid.width.max(FALLING_WIDTH));
     if width < small.width(&Text::from(replaced.at.term)) + 4.0 {
         return None;
     }
+
+    // With room for two lines, the entry moves up, and the number of removed entries is under it.
     let face = Rect::around(Point::default(), width, grid.height);
-    let word = sheet.view.say(text::replaced(replaced.count));
-    let has_word = grid.height >= TWO_LINES && small.width(&word) <= width - PADDING;
-    let lift = if has_word { bounded(grid.height * 0.2, 8.2, 10.5) } else { 0.0 };
+    let count_words = sheet.view.say(text::replaced(replaced.count));
+    let has_count = grid.height >= TWO_LINES && small.width(&count_words) <= width - PADDING;
+    let lift = if has_count { bounded(grid.height * 0.2, 8.2, 10.5) } else { 0.0 };
     let entry = replaced.payload.map(|payload| Entry { term: replaced.at.term, payload: payload.clone() });
     let content = if width >= 36.0 { entry.as_ref() } else { None };
     let mut marks = struck_out(face, label(sheet, replaced.at.term, content, face, -lift));
-    if has_word {
-        marks.push(Label::new("", point(0.0, lift + 0.5), word, small, Colour::Fault).into());
+    if has_count {
+        marks.push(Label::new("", point(0.0, lift + 0.5), count_words, small, Colour::Fault).into());
     }
+
     // It falls as far as the next row allows.
     let depth = bounded((sheet.seating.pitch - grid.height) / 2.0 - 4.0, 0.0, 14.0);
     let turn = bounded(sheet.seating.pitch / 8.0 - 2.0, 0.0, 9.0);
@@ -119,6 +127,7 @@ pub fn struck_out(area: Rect, label: Label) -> Vec<Mark> {
     let pen = Pen::new(Colour::Fault, 1.2);
     let corner = (area.height().min(area.width()) / 5.0).min(8.0);
     let plate = Shape::plate(area.grown(-0.75), corner).named("face").filled(Colour::FaultTint).lined(pen);
+
     let width = (label.area().width() + 12.0).min(area.width() - 4.0);
     let struck = Rect::around(label.at, width, label.font.size * 0.5);
     let stroke =

@@ -8,17 +8,18 @@ use crate::lettering::Font;
 use crate::marks::{Anchor, Colour, Group, Label, Shape};
 
 /// The height of a band around four lines of words.
-const HIGHEST_BAND: f64 = 80.0;
+const MAX_BAND_HEIGHT: f64 = 80.0;
 
 /// Draws a band from each server in the ring to the end of its row.
 pub fn draw_bands(sheet: &mut Sheet<'_>) {
     let seating = sheet.seating;
-    let half_height = (seating.pitch * 0.9).min(HIGHEST_BAND.max(2.0 * seating.half.y)) / 2.0;
+    let half_height = (seating.pitch * 0.9).min(MAX_BAND_HEIGHT.max(2.0 * seating.half.y)) / 2.0;
     let mut bands = Vec::new();
     for seat in &seating.servers {
         let band = Rect::new(seat.at.x, seat.at.y - half_height, seating.width - 6.0, seat.at.y + half_height);
         bands.push(Shape::plate(band, 10.0).filled(Colour::Faint).into());
     }
+
     // They fade in with the logs.
     let opacity = 1.0 - seating.ring;
     sheet.add(Layer::Ground, Group { opacity, ..Group::part("row-bands", bands) }.into());

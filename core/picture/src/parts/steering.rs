@@ -9,7 +9,9 @@ impl Motion {
     /// Keeps the places in the picture of a moment. A message that is hidden there keeps its older place.
     pub fn remember(&mut self, moment: &Moment<'_>, picture: &Picture) {
         self.forget_ended(moment);
-        picture.spots.iter().for_each(|spot| self.set(*spot));
+        for spot in &picture.spots {
+            self.set(*spot);
+        }
     }
 
     /// Lets the messages head for their places in the still of a stop.

@@ -27,37 +27,47 @@ pub struct TermHeading {
 /// Returns the headings that have room. Narrow columns get none, because their entries show nothing but their terms.
 pub fn headings(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermHeading> {
     // Logs that an author has given several terms, as in Figure 6, are about the terms of their entries.
-    if !sheet.seating.has_term_line || !grid.shows_content() || (sheet.moment.given_term.0 > 1 && !grid.has_bare_terms)
-    {
+    let is_about_terms = sheet.moment.given_term.0 > 1 && !grid.has_bare_terms;
+    if !sheet.seating.has_term_line || !grid.shows_content() || is_about_terms {
         return Vec::new();
     }
+    runs(sheet, grid).into_iter().filter_map(|run| heading(sheet, grid, run)).collect()
+}
+
+/// Returns the runs of columns with one term, up to the first conflict.
+fn runs(sheet: &Sheet<'_>, grid: &Grid) -> Vec<TermRun> {
     let first = grid.columns.first;
     let end = grid.last_shown().min(grid.columns.last) + 1;
     let mut runs = sheet.moment.term_runs(first..grid.fork.map_or(end, |fork| fork.min(end)));
-    let folded = grid.columns.kept.unwrap_or(first) - 1;
-    if folded > 0
-        && let Some(term) = sheet.moment.only_term_up_to(folded)
+
+    // The folded entries before the columns get a heading only if they all have one term.
+    let last_folded = grid.columns.kept.unwrap_or(first) - 1;
+    if last_folded > 0
+        && let Some(term) = sheet.moment.only_term_up_to(last_folded)
     {
         match runs.first_mut() {
-            Some(run) if run.first == folded + 1 && run.term == term => run.first = 1,
-            _ => runs.insert(0, TermRun { first: 1, last: folded, term }),
+            Some(run) if run.first == last_folded + 1 && run.term == term => run.first = 1,
+            _ => runs.insert(0, TermRun { first: 1, last: last_folded, term }),
         }
     }
-    let heading = |run: TermRun| {
-        let left = if run.first < first { grid.left + 1.0 } else { grid.cell(run.first, 0.0).left };
-        let right = if run.last < first { grid.edge(run.last) - 1.0 } else { grid.cell(run.last, 0.0).right };
-        // The last words can reach into the margin.
-        let room = right - left + if run.last == grid.columns.last { 5.0 } else { 0.0 };
-        let long = sheet.fitting(&[text::term(run.term)], font(sheet), room);
-        let is_short = long.is_none();
-        let words = long.or_else(|| sheet.fitting(&[text::short_term(run.term)], font(sheet), room))?;
-        Some(TermHeading { run, is_short, words, left, right })
-    };
-    runs.into_iter().filter_map(heading).collect()
+    runs
+}
+
+fn heading(sheet: &Sheet<'_>, grid: &Grid, run: TermRun) -> Option<TermHeading> {
+    let first = grid.columns.first;
+    let left = if run.first < first { grid.left + 1.0 } else { grid.cell(run.first, 0.0).left };
+    let right = if run.last < first { grid.edge(run.last) - 1.0 } else { grid.cell(run.last, 0.0).right };
+    // The last words can reach into the margin.
+    let room = right - left + if run.last == grid.columns.last { 5.0 } else { 0.0 };
+
+    let long = sheet.fitting(&[text::term(run.term)], font(sheet), room);
+    let is_short = long.is_none();
+    let words = long.or_else(|| sheet.fitting(&[text::short_term(run.term)], font(sheet), room))?;
+    Some(TermHeading { run, is_short, words, left, right })
 }
 
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
-    let y = sheet.heading_height() - ABOVE_INDEXES;
+    let y = sheet.heading_y() - ABOVE_INDEXES;
     let mut marks = Vec::new();
     for TermHeading { run, words, left, right, .. } in &grid.terms {
         let colour = sheet.view.colour_of(run.term);

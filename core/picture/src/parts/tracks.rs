@@ -1,4 +1,13 @@
-//! The trunks of straight rows: each server that asks has its own.
+//! The tracks that keep lines apart when the servers are above each other.
+//!
+//! Each server that sends requests, an *asker*, has its own vertical *trunk*, with a horizontal *branch* to each row.
+//! A [`Track`] is the number of a trunk with the offsets of the branches at both ends.
+//!
+//! ```text
+//! ┌───── S1  asker
+//! ├────▶ S2
+//! └────▶ S3
+//! ```
 
 use alloc::vec::Vec;
 
@@ -26,7 +35,7 @@ pub fn askers(moment: &Moment<'_>, is_moving: bool) -> Vec<ServerId> {
         // In motion, a trunk keeps its place between two heartbeats.
         let will_ask = is_moving && server.role != RoleName::Follower;
         let streams = moment.streams.iter().any(|(from, _)| *from == server.id);
-        if will_ask || streams || moment.messages.iter().any(|it| it.asker() == Place::Server(server.id)) {
+        if will_ask || streams || moment.messages.iter().any(|message| message.asker() == Place::Server(server.id)) {
             askers.push(server.id);
         }
     }
@@ -45,6 +54,7 @@ impl Sheet<'_> {
 
     /// Returns the distance from the middle of a row for one of several branches.
     pub(super) fn branch_offset(&self, branch: usize, branches: usize) -> f64 {
+        // The branches are centred, and together no higher than the row, or than one and a half servers.
         let gap = BRANCH_GAP.min(self.seating.pitch / branches as f64).min(3.0 * self.seating.half.y / branches as f64);
         gap * (branch as f64 - (branches - 1) as f64 / 2.0)
     }

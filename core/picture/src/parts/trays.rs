@@ -14,31 +14,45 @@ pub fn tray(area: Rect) -> Mark {
 }
 
 pub fn draw(sheet: &mut Sheet<'_>, grid: &Grid) {
-    let (seating, size) = (sheet.seating, sheet.view.smallest());
+    let seating = sheet.seating;
     let width = seating.reserved.trays;
     if width == 0.0 {
         return;
     }
-    let (left, half) = (grid.left - width, (grid.height / 2.0 + 5.0).min(seating.pitch / 2.0 - 1.0));
-    let (inset, y) = (if width > 72.0 { 7.0 } else { 4.0 }, sheet.heading_height());
-    if let Some(words) = sheet.fitting(&[text!("on disk"), text!("disk")], Font::bold(size), width - 20.0) {
-        let label = Label::new("", point(left + 18.0, y), words, Font::bold(size), Colour::Ink).anchored(Anchor::Start);
-        if sheet.is_free(label.area()) {
-            sheet.taken.push(Rect { left, ..label.area() });
-            let marks = [DISK.lined(point(left + 8.0, y), Colour::Ink, 1.3), label.into()];
-            sheet.add(Layer::Facts, Group::part("", marks.into()).into());
-        }
-    }
+    let left = grid.left - width;
+    draw_heading(sheet, left, width);
+
+    let size = sheet.view.smallest();
+    let half_height = (grid.height / 2.0 + 5.0).min(seating.pitch / 2.0 - 1.0);
+    let inset = if width > 72.0 { 7.0 } else { 4.0 };
+    // A low tray has room for only the first of its two lines.
+    let line_offsets: &[f64] = if half_height >= 16.0 { &[-8.2, 8.2] } else { &[0.0] };
+
     for (disk, seat) in sheet.moment.mechanisms.disks.iter().zip(&seating.servers) {
-        let mut marks = Vec::from([tray(Rect::new(left, seat.at.y - half, grid.edge(disk.last.0), seat.at.y + half))]);
-        let heights: &[f64] = if half >= 16.0 { &[-8.2, 8.2] } else { &[0.0] };
+        let area = Rect::new(left, seat.at.y - half_height, grid.edge(disk.last.0), seat.at.y + half_height);
+        let mut marks = Vec::from([tray(area)]);
+
+        // The words stand out while the term or the vote in memory differs from them.
         let ink = if disk.is_behind { Colour::Ink } else { Colour::Soft };
-        for (line, down) in disk.lines().into_iter().zip(heights) {
+        for (line, down) in disk.lines().into_iter().zip(line_offsets) {
             let Some(words) = sheet.fitting(&[line], Font::regular(size), width - inset) else { continue };
             let font = Font { size, is_bold: disk.is_behind && Font::bold(size).width(&words) <= width - inset };
             let label = Label::new("durable", point(left + inset, seat.at.y + down), words, font, ink);
             marks.push(label.anchored(Anchor::Start).into());
         }
         sheet.add(Layer::Facts, Group::part("disk-tray", marks).into());
+    }
+}
+
+fn draw_heading(sheet: &mut Sheet<'_>, left: f64, width: f64) {
+    let font = Font::bold(sheet.view.smallest());
+    let Some(words) = sheet.fitting(&[text!("on disk"), text!("disk")], font, width - 20.0) else { return };
+
+    let y = sheet.heading_y();
+    let label = Label::new("", point(left + 18.0, y), words, font, Colour::Ink).anchored(Anchor::Start);
+    if sheet.is_free(label.area()) {
+        sheet.taken.push(Rect { left, ..label.area() });
+        let marks = [DISK.lined(point(left + 8.0, y), Colour::Ink, 1.3), label.into()];
+        sheet.add(Layer::Facts, Group::part("", marks.into()).into());
     }
 }

@@ -1,4 +1,6 @@
-//! A violation: frames around its conflicting facts, a tie with a warning sign, and the name of the property.
+//! A violation: a frame around each of its conflicting facts, and the name of the property.
+//!
+//! A *fact* is a server or one of its entries. The *tie* is a line with a warning sign that joins two frames.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -12,6 +14,9 @@ use crate::seating::Seat;
 
 const PEN: Pen = Pen { colour: Colour::Fault, width: 2.0, dashes: None, is_pale: false };
 
+/// Half the width of the warning sign.
+const SIGN_RADIUS: f64 = 11.0;
+
 pub fn frame(area: Rect) -> Mark {
     Shape::plate(area, (area.width() / 4.0).min(10.0)).named("conflict").lined(PEN).into()
 }
@@ -22,18 +27,22 @@ fn around_server(sheet: &Sheet<'_>, seat: &Seat) -> Rect {
     if seat.lift != 0.0 {
         return seating.with_words_and_log(seat).grown(3.0);
     }
-    let start = if seating.has_ring_beside_logs() { seat.to_words - seating.name_width } else { -seating.half.x } - 5.0;
+
+    let is_beside_ring = seating.has_ring_beside_logs();
+    let start = if is_beside_ring { seat.to_words - seating.name_width } else { -seating.half.x } - 5.0;
     let end = seat.to_words + seating.words.x + 1.0;
-    let lowest = if seating.has_ring_beside_logs() { 0.0 } else { 2.0 * seating.half.y };
-    let high = (2.0 * seating.half.y + 9.0).max(seating.word_size * 4.6).min(seating.words.y.max(lowest));
-    Rect::around(seat.at.plus(seat.side * (start + end) / 2.0, 0.0), end - start, high)
+    let body_height = 2.0 * seating.half.y;
+    let max_height = seating.words.y.max(if is_beside_ring { 0.0 } else { body_height });
+    let height = (body_height + 9.0).max(seating.word_size * 4.6).min(max_height);
+    Rect::around(seat.at.plus(seat.side * (start + end) / 2.0, 0.0), end - start, height)
 }
 
 pub fn draw_in_rows(sheet: &mut Sheet<'_>, grid: &Grid) {
     let Some(clash) = &sheet.moment.mechanisms.violation else { return };
-    let seating = sheet.seating;
+
     let mut framed = Vec::new();
-    for (seat, index) in clash.facts.iter().filter_map(|(id, index)| Some((seating.seat(*id)?, index))) {
+    for (id, index) in &clash.facts {
+        let Some(seat) = sheet.seating.seat(*id) else { continue };
         let area = match index.filter(|index| grid.shows(index.0)) {
             Some(index) => grid.cell(index.0, seat.at.y).grown(((grid.step - grid.width) / 2.0 + 0.5).min(3.5)),
             // The frame of a server includes its log, so that the tie crosses nothing.
@@ -45,47 +54,55 @@ pub fn draw_in_rows(sheet: &mut Sheet<'_>, grid: &Grid) {
         sheet.row_ends.push((seat.id, area.right));
         framed.push((seat, area));
     }
+
     let mut marks: Vec<Mark> = framed.iter().map(|(_, area)| frame(*area)).collect();
     if let [(one, _), (other, _)] = framed[..]
         && one.id != other.id
     {
-        let rows = one.row.min(other.row)..=one.row.max(other.row);
-        let between = || seating.servers.iter().filter(|seat| rows.contains(&seat.row));
-        let end = between().map(|seat| remarks::row_end(sheet, grid, seat.id)).fold(0.0, f64::max);
-        let right = seating.width - seating.buttons;
-        // Beside a row, the sign cannot lie on a wall.
-        let inner = between().find(|seat| seat.row == rows.start() + 1 && seat.row < *rows.end());
-        let middle =
-            point((end + 13.0).min(right - 3.0), inner.map_or((one.at.y + other.at.y) / 2.0, |seat| seat.at.y));
-        let mut tie = String::new();
-        for (seat, area) in &framed {
-            let inwards = (middle.y - seat.at.y).signum();
-            // The tie passes above or under the entries that follow its frame.
-            let is_last = remarks::row_end(sheet, grid, seat.id) <= area.right + 14.0;
-            let aside = if is_last { 0.0 } else { (grid.height / 2.0 + 8.0).min(seating.pitch / 2.0) };
-            let start = seat.at.y + inwards * aside.min(area.height() / 2.0 - 6.0);
-            let y = seat.at.y + inwards * aside;
-            add_steps(&mut tie, &[("M", area.right), (" ", start), ("V", y), ("H", middle.x), ("V", middle.y)], "");
-        }
-        marks.push(Shape::path(tie).named("tie").lined(PEN).into());
-        if middle.x + 11.0 <= right {
-            glyphs::add_warning(&mut marks, middle);
-        }
-        sheet.taken.push(Rect::new(
-            middle.x - 11.0,
-            one.at.y.min(other.at.y),
-            middle.x + 11.0,
-            one.at.y.max(other.at.y),
-        ));
-        sheet.row_ends.extend(between().map(|seat| (seat.id, middle.x + 8.0)));
+        add_tie_between_rows(&mut marks, sheet, grid, [framed[0], framed[1]]);
     }
     sheet.add(Layer::Facts, Group::part("conflicting-facts", marks).into());
+}
+
+/// Joins two frames with a tie in the shape of `]`, which passes right of all logs between them.
+fn add_tie_between_rows(marks: &mut Vec<Mark>, sheet: &mut Sheet<'_>, grid: &Grid, frames: [(&Seat, Rect); 2]) {
+    let seating = sheet.seating;
+    let [(one, _), (other, _)] = frames;
+    let rows = one.row.min(other.row)..=one.row.max(other.row);
+    let spanned_seats = || seating.servers.iter().filter(|seat| rows.contains(&seat.row));
+
+    let longest_row = spanned_seats().map(|seat| remarks::row_end(sheet, grid, seat.id)).fold(0.0, f64::max);
+    let right = seating.width - seating.buttons;
+    // Beside a row, the sign cannot lie on a wall.
+    let inner_seat = spanned_seats().find(|seat| seat.row == rows.start() + 1 && seat.row < *rows.end());
+    let sign_y = inner_seat.map_or((one.at.y + other.at.y) / 2.0, |seat| seat.at.y);
+    let sign = point((longest_row + 13.0).min(right - 3.0), sign_y);
+
+    // Each half runs from a frame to the sign, above or under the entries that follow this frame.
+    let mut tie = String::new();
+    for (seat, area) in frames {
+        let towards_sign = (sign.y - seat.at.y).signum();
+        let ends_row = remarks::row_end(sheet, grid, seat.id) <= area.right + 14.0;
+        let detour = if ends_row { 0.0 } else { (grid.height / 2.0 + 8.0).min(seating.pitch / 2.0) };
+        let start_y = seat.at.y + towards_sign * detour.min(area.height() / 2.0 - 6.0);
+        let y = seat.at.y + towards_sign * detour;
+        add_steps(&mut tie, &[("M", area.right), (" ", start_y), ("V", y), ("H", sign.x), ("V", sign.y)], "");
+    }
+    marks.push(Shape::path(tie).named("tie").lined(PEN).into());
+    if sign.x + SIGN_RADIUS <= right {
+        glyphs::add_warning(marks, sign);
+    }
+
+    let (top, bottom) = (one.at.y.min(other.at.y), one.at.y.max(other.at.y));
+    sheet.taken.push(Rect::new(sign.x - SIGN_RADIUS, top, sign.x + SIGN_RADIUS, bottom));
+    sheet.row_ends.extend(spanned_seats().map(|seat| (seat.id, sign.x + 8.0)));
 }
 
 pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
     let Some(clash) = &sheet.moment.mechanisms.violation else { return };
     let seats: Vec<_> = clash.facts.iter().filter_map(|(id, _)| sheet.seating.seat(*id)).collect();
     let mut marks: Vec<Mark> = seats.iter().map(|seat| frame(around_server(sheet, seat))).collect();
+
     if let [one, other] = seats[..]
         && one.id != other.id
     {
@@ -93,9 +110,13 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
         let to = exit_from(around_server(sheet, other), other.at, one.at);
         let tie = path(&[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)], "");
         marks.push(Shape::path(tie).named("tie").lined(PEN).into());
-        let mut places = [0.5, 0.3, 0.7].into_iter().map(|share| from.towards(to, share));
-        if let Some(at) = places.find(|at| sheet.claim(Rect::around(*at, 22.0, 22.0))) {
-            glyphs::add_warning(&mut marks, at);
+
+        for share in [0.5, 0.3, 0.7] {
+            let at = from.towards(to, share);
+            if sheet.claim(Rect::around(at, 2.0 * SIGN_RADIUS, 2.0 * SIGN_RADIUS)) {
+                glyphs::add_warning(&mut marks, at);
+                break;
+            }
         }
     }
     sheet.add(Layer::Links, Group::part("conflicting-facts", marks).into());
@@ -103,6 +124,7 @@ pub fn draw_without_logs(sheet: &mut Sheet<'_>) {
 
 /// Returns the point at which the line from a point inside a frame to another one leaves the frame.
 fn exit_from(frame: Rect, inside: Point, target: Point) -> Point {
+    // The share of the line that is inside the frame on one axis. The 0.001 makes it 1 where `start` equals `end`.
     let share =
         |start: f64, end: f64, low: f64, high: f64| (end.min(high).max(low) - start + 0.001) / (end - start + 0.001);
     let across = share(inside.x, target.x, frame.left, frame.right);
@@ -115,28 +137,46 @@ pub fn draw_verdict(sheet: &mut Sheet<'_>, layer: Layer) {
     if !sheet.view.names_violation {
         return;
     }
+
     let seating = sheet.seating;
-    let (words, font) = (sheet.view.say(clash.verdict()), Font::bold(seating.word_size));
-    let mut heights = Vec::new();
-    for island in seating.islands.iter().rev().filter(|island| island.has_foot()) {
-        heights.extend([island.foot - 13.0, 13.0].map(|down| island.rows_bottom + down));
-    }
-    // The counts of rails stand under the last island.
-    if sheet.moment.mechanisms.quorum.is_some() && heights.len() > 2 {
-        heights.rotate_left(2);
-    }
-    let (width, right) = (font.width(&words), seating.width - seating.buttons - 12.0);
+    let words = sheet.view.say(clash.verdict());
+    let font = Font::bold(seating.word_size);
+    let width = font.width(&words);
+
+    // A candidate is the right end of the words. Its area includes the sign before them.
+    let right = seating.width - seating.buttons - 12.0;
     let ends = [right, right - 44.0, width + 34.0];
-    let places = heights.into_iter().chain([seating.height - 13.0, 13.0]).flat_map(|y| ends.map(|x| point(x, y)));
+    let corner_heights = [seating.height - 13.0, 13.0];
+    let candidates = foot_lines(sheet).into_iter().chain(corner_heights).flat_map(|y| ends.map(|x| point(x, y)));
     let area = |end: &Point| Rect::new(end.x - width - 26.0, end.y - 9.0, end.x, end.y + 9.0);
+
     // In the place of a rail's count, the warning sign would say that this majority has failed.
     let counts = super::rails::room_of_counts(sheet);
     let framed = clash.facts.iter().filter_map(|(id, _)| seating.seat(*id));
     let avoided: Vec<Rect> = framed.map(|seat| around_server(sheet, seat)).chain(counts).collect();
-    let clear = places.clone().filter(|end| !avoided.iter().any(|other| other.overlaps(area(end))));
-    let Some(end) = clear.chain(places).find(|end| sheet.claim(area(end))) else { return };
-    let label = Label::new("violated", end.plus(-width, 0.0), words, font, Colour::Fault).anchored(Anchor::Start);
-    let mut marks = Vec::from([label.into()]);
-    glyphs::add_warning(&mut marks, end.plus(-width - 15.0, 0.0));
-    sheet.add(layer, Group::part("", marks).into());
+    let preferred = candidates.clone().filter(|end| !avoided.iter().any(|other| other.overlaps(area(end))));
+
+    for end in preferred.chain(candidates) {
+        if sheet.claim(area(&end)) {
+            let label = Label::new("violated", end.plus(-width, 0.0), words, font, Colour::Fault);
+            let mut marks = Vec::from([label.anchored(Anchor::Start).into()]);
+            glyphs::add_warning(&mut marks, end.plus(-width - 15.0, 0.0));
+            sheet.add(layer, Group::part("", marks).into());
+            return;
+        }
+    }
+}
+
+/// Returns the y coordinates of the two lines under each island, from the bottom.
+fn foot_lines(sheet: &Sheet<'_>) -> Vec<f64> {
+    let mut heights = Vec::new();
+    for island in sheet.seating.islands.iter().rev().filter(|island| island.has_foot()) {
+        heights.extend([island.foot - 13.0, 13.0].map(|down| island.rows_bottom + down));
+    }
+
+    // The counts of rails need the lines of the lowest island, so these come last.
+    if sheet.moment.mechanisms.quorum.is_some() && heights.len() > 2 {
+        heights.rotate_left(2);
+    }
+    heights
 }

@@ -30,8 +30,10 @@ pub struct Arrows {
 impl Arrows {
     /// Adds the arrow of a queue whose token is at a share of its way.
     pub fn add(&mut self, queue: &Queue<'_>, way: &Way, share: f64) {
-        let (message, colour) = (queue.first(), queue.colour());
+        let message = queue.first();
+        let colour = queue.colour();
         let is_faint = !message.has_words() || queue.is_faded;
+
         if is_faint || !message.has_ended {
             way.curve.trace(self.path(Stroke::Ahead, colour));
         }
@@ -39,6 +41,8 @@ impl Arrows {
         if !is_faint && travelled > 0.0 {
             way.curve.until(travelled).trace(self.path(Stroke::Travelled, colour));
         }
+
+        // The line ends in an arrowhead, or for a lost message in a cross with a dotted rest.
         let Some(rest) = way.untravelled else {
             return way.curve.trace_tip(self.path(if is_faint { Stroke::FaintTip } else { Stroke::Tip }, colour));
         };
@@ -67,6 +71,7 @@ impl Arrows {
             // A heartbeat on the same line must not hide the arrowhead of a message with words.
             marks.insert(if stroke == Stroke::FaintTip { 0 } else { marks.len() }, mark);
         }
+
         for at in self.losses {
             glyphs::add_fault(&mut marks, at);
         }

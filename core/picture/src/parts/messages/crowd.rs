@@ -1,4 +1,7 @@
-//! Messages that are too many to follow: specks without words or arrows, and under a heavy load a flow on each link.
+//! Messages that are too many to follow.
+//!
+//! A *speck* is a small dot without words or an arrow. Under a heavy load, one dashed arrow on each link, a *flow*,
+//! replaces all messages of replication.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -30,12 +33,14 @@ pub fn draw_specks(sheet: &mut Sheet<'_>, messages: &[&MessageState<'_>]) -> Vec
     let mut squares = Squares { per_row: (sheet.seating.width / 2.0) as usize, bits: Vec::new() };
     let mut dots = Dots::new(SPECK);
     let mut areas = Vec::with_capacity(messages.len());
+
     for message in messages {
         let Some(line) = lines.line_of(sheet, message) else { continue };
         let way = Way::on(sheet, message, line, None);
         if way.opacity <= 0.0 {
             continue;
         }
+
         let area = inside(sheet, way.curve.at(way.time_at(message.share)), point(SPECK, SPECK));
         let is_alone = messages.len() <= OVERLAPPING || squares.take(area);
         if is_alone && !sheet.is_behind_solid(area) {
@@ -56,10 +61,12 @@ impl KnownLines {
         let mut track = queue::track(sheet, message);
         // Requests and replies pass each other.
         track.aside += if message.is_reply() { -SPECK / 2.0 } else { SPECK / 2.0 };
+
         let key = (message.asked(), message.asker(), track);
         if let Some((_, line)) = self.0.iter().find(|(known, _)| *known == key) {
             return Some(*line);
         }
+
         let line = sheet.seating.line(message.asker(), message.asked(), track)?;
         self.0.push((key, line));
         Some(line)
@@ -78,6 +85,7 @@ impl Squares {
         let square = (speck.top / 2.0) as usize * self.per_row + (speck.left / 2.0) as usize;
         let word = square / 64;
         let bit = 1 << (square % 64);
+
         self.bits.resize(self.bits.len().max(word + 1), 0);
         let was_empty = self.bits[word] & bit == 0;
         self.bits[word] |= bit;
@@ -85,8 +93,8 @@ impl Squares {
     }
 }
 
-/// Returns true if flows stand for replication, because its messages are too many or too fast. On the whiteboard nothing
-/// flows, because each message waits.
+/// Returns true if flows stand for replication, because its messages are too many or too fast. On the whiteboard,
+/// nothing flows, because each message waits.
 fn has_flows(sheet: &Sheet<'_>) -> bool {
     let Sheet { moment, view, .. } = sheet;
     let can_be_followed = moment.has_few_messages && (!view.is_moving || view.is_slow_motion);
@@ -107,6 +115,7 @@ pub fn flows(sheet: &Sheet<'_>) -> Vec<(ServerId, ServerId)> {
     if !has_flows(sheet) || moment.messages.iter().any(|message| message.is_cause) {
         return flows;
     }
+
     let running = || moment.servers.iter().filter(|server| server.condition == Condition::Up);
     for leader in running().filter(|server| server.leads()) {
         for follower in running().filter(|server| server.id != leader.id && server.term == leader.term) {
@@ -127,6 +136,7 @@ pub fn draw_flows(sheet: &mut Sheet<'_>) {
         link.until(1.0 - 8.0 / link.length()).trace(&mut line);
         let mut tip = String::new();
         link.trace_tip(&mut tip);
+
         // The page's stylesheet moves the dashes.
         let name = if sheet.view.is_moving { "entry-flow moving" } else { "entry-flow" };
         sheet.add(Layer::Links, Shape::path(line).named(name).lined(Pen::new(colour, 4.0).dashed(6.0, 10.0)).into());

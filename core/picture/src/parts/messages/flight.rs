@@ -15,6 +15,9 @@ use crate::parts::Sheet;
 use crate::seating::Seating;
 use crate::view::View;
 
+/// The number of poses after the first one, for a whole flight on a line with corners.
+const POSES_AROUND_CORNERS: usize = 9;
+
 /// The whole flight of one message, for an animation that moves the token itself.
 pub struct Flight {
     pub arrow: Vec<Mark>,
@@ -46,6 +49,7 @@ impl Flight {
         if placed.way.fades || crowd::is_in_flow(&sheet, message) {
             return None;
         }
+
         let is_dot = placed.token.form == Form::Dot;
         let size = placed.token.size;
         let mut poses = Vec::new();
@@ -54,6 +58,7 @@ impl Flight {
             let spot = Spot { flown, ..placed.spots(&sheet).next()? };
             poses.push(Pose { spot, centre: placed.area.centre(), scale: placed.scale });
         }
+
         let colour = placed.queue.colour();
         let mut arrows = Arrows::default();
         arrows.add(&placed.queue, &placed.way, 0.0);
@@ -71,8 +76,9 @@ fn key_shares(placed: &Placed<'_>, start: f64) -> Vec<f64> {
     let readable = placed.way.readable_times();
     let phases: &[f64] =
         if placed.token.form == Form::Dot { &[0.0, 1.0] } else { &[0.0, readable.start, readable.end, 1.0] };
-    // Corners need more of them.
-    let steps = if placed.way.curve.is_straight() { 1 } else { 9 / (phases.len() - 1) };
+    // A line with corners needs more poses, which the phases share equally.
+    let steps = if placed.way.curve.is_straight() { 1 } else { POSES_AROUND_CORNERS / (phases.len() - 1) };
+
     let mut shares = Vec::from([start]);
     for phase in phases.windows(2) {
         let times = (1..=steps).map(|step| mix(phase[0], phase[1], step as f64 / steps as f64));

@@ -1,4 +1,7 @@
-//! The moving tokens of one broadcast on a phone. They share a trunk, where each would shrink until it is unreadable.
+//! Merges the moving tokens of one broadcast on a phone.
+//!
+//! They share one vertical line, the *trunk*, where each would shrink until it is unreadable. The first of them becomes
+//! the *carrier*, which shows their number, and the others are hidden.
 
 use alloc::vec::Vec;
 
@@ -16,23 +19,27 @@ pub fn merge_on_trunks(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
     if !sheet.view.is_phone || sheet.seating.is_spread {
         return;
     }
-    for n in 0..all.len() {
-        if !can_merge(sheet, &all[n]) {
+
+    for index in 0..all.len() {
+        if !can_merge(sheet, &all[index]) {
             continue;
         }
+
         let joins = |other: &Placed<'_>| {
-            can_merge(sheet, other) && say_the_same(&all[n], other) && all[n].area.overlaps(other.area)
+            can_merge(sheet, other) && say_the_same(&all[index], other) && all[index].area.overlaps(other.area)
         };
-        let others: Vec<usize> = (n + 1..all.len()).filter(|other| joins(&all[*other])).collect();
+        let others: Vec<usize> = (index + 1..all.len()).filter(|other| joins(&all[*other])).collect();
         if others.is_empty() {
             continue;
         }
-        let token = Token::of_several(sheet, &all[n].queue, others.len() + 1);
+
+        let token = Token::of_several(sheet, &all[index].queue, others.len() + 1);
         for other in others {
             all[other].is_merged = true;
             all[other].area = Rect::around(all[other].area.centre(), 0.0, 0.0);
         }
-        let carrier = &mut all[n];
+
+        let carrier = &mut all[index];
         // The centre stays, so that the token does not jump when the others join or leave.
         let centre = carrier.area.centre();
         let lane = sheet.seating.message_area();

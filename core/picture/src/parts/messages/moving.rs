@@ -1,5 +1,12 @@
 //! The places of moving tokens. Each goes on from its previous place, grows out of its sender and shrinks into its
 //! receiver with its words, and is smaller while it passes another one.
+//!
+//! A token moves from `earlier`, its [`Spot`] in the previous picture, towards its *goal*, the spot at the coming stop
+//! if that is known. `flown` is the part of the flight that has passed, and decides three values:
+//!
+//! - the *share*: the position on the line, from 0 to 1;
+//! - the *growth*: the size, from 0 for the smallest to 1;
+//! - the *shift*: the offset from the line, in pixels.
 
 use alloc::vec::Vec;
 
@@ -9,29 +16,31 @@ use crate::motion::{Form, Spot};
 use crate::parts::Sheet;
 
 /// The least scale of a token.
-const SMALLEST: f64 = 0.4;
+const MIN_SCALE: f64 = 0.4;
 
 /// The share of a flight in which a token moves from the side of its line to the middle, or back.
 const GLIDE: f64 = 0.1;
 
 /// Returns the scale of a token that has grown by a share.
 pub fn scale_of(growth: f64) -> f64 {
-    mix(SMALLEST, 1.0, growth)
+    mix(MIN_SCALE, 1.0, growth)
 }
 
 impl Placed<'_> {
     /// Lets the token start from where it was, and glide to its line. Trunks move at once when another server starts or
     /// stops asking, and the token would jump with them, even backwards.
     pub fn lag_behind_moved_trunk(&mut self, sheet: &Sheet<'_>) {
-        let (message, track) = (self.queue.first(), self.queue.track);
+        let message = self.queue.first();
+        let track = self.queue.track;
         let Some(earlier) = &mut self.earlier else { return };
         let has_moved = (earlier.track.trunk, earlier.track.at_asker) != (track.trunk, track.at_asker);
         if !has_moved || message.is_held || sheet.seating.is_spread {
             return;
         }
+
         let from_asker = if message.asker() == message.from { earlier.share } else { 1.0 - earlier.share };
-        let place_on = |track| Some(sheet.seating.line(message.asker(), message.asked(), track)?.at(from_asker));
-        if let Some((before, now)) = place_on(earlier.track).zip(place_on(track)) {
+        let point_on = |track| Some(sheet.seating.line(message.asker(), message.asked(), track)?.at(from_asker));
+        if let Some((before, now)) = point_on(earlier.track).zip(point_on(track)) {
             earlier.shift = earlier.shift.plus(before.x - now.x, before.y - now.y);
         }
     }
@@ -40,10 +49,12 @@ impl Placed<'_> {
     pub fn fly(&mut self, sheet: &Sheet<'_>, flown: f64) {
         let earlier = self.earlier.unwrap_or(Spot::START);
         let goal = if sheet.view.is_moving { sheet.view.motion.goal(self.queue.first()) } else { None };
+
         self.share = self.share_between(earlier, goal, flown);
         self.growth = if self.token.form == Form::Dot { 1.0 } else { self.growth_after(earlier, goal, flown) };
         self.scale = scale_of(self.growth);
         self.shift = self.shift_between(earlier, goal, flown);
+
         let at = self.way.curve.at(self.share).plus(self.shift.x, self.shift.y);
         // The limits are those of the grown token, so that a change of its size does not push it back. Only a branch
         // ends so close to the right limit that a small token must get nearer.
@@ -58,35 +69,44 @@ impl Placed<'_> {
     /// token that had come from the sender, so the result is the same at every frame rate.
     fn share_between(&self, earlier: Spot, goal: Option<Spot>, flown: f64) -> f64 {
         let way = &self.way;
-        let plain = |flown| match self.token.form {
+        let undisturbed = |flown| match self.token.form {
             Form::Dot => way.time_at(flown),
             _ => way.share_at(way.time_at(flown), self.token.size),
         };
+
         let start = (earlier.share / way.reach).min(1.0);
-        let (end, plain_end) = goal.map_or((1.0, 1.0), |goal| (goal.share / way.reach, plain(goal.flown)));
-        let plain_start = plain(earlier.flown);
-        if plain_end <= plain_start {
+        let end = goal.map_or(1.0, |goal| goal.share / way.reach);
+        let undisturbed_start = undisturbed(earlier.flown);
+        let undisturbed_end = goal.map_or(1.0, |goal| undisturbed(goal.flown));
+        if undisturbed_end <= undisturbed_start {
             return start;
         }
-        mix(start, bounded(end, start, 1.0), (plain(flown) - plain_start) / (plain_end - plain_start))
+
+        let progress = (undisturbed(flown) - undisturbed_start) / (undisturbed_end - undisturbed_start);
+        mix(start, bounded(end, start, 1.0), progress)
     }
 
     fn growth_after(&self, earlier: Spot, goal: Option<Spot>, flown: f64) -> f64 {
-        let (before, now) = (self.way.time_at(earlier.flown), self.way.time_at(flown));
-        let grown = self.way.readable_times();
-        let risen = if before < grown.start { bounded(now / grown.start, earlier.growth, 1.0) } else { earlier.growth };
         if self.queue.first().is_held {
-            1.0
-        } else if goal.is_some() || now <= grown.end {
-            risen
-        } else if before < 1.0 {
-            risen * (1.0 - now) / (1.0 - before.max(grown.end))
-        } else {
-            0.0
+            return 1.0;
         }
+        let before = self.way.time_at(earlier.flown);
+        let now = self.way.time_at(flown);
+        let full_size = self.way.readable_times();
+
+        // The token grows until the time of its full size begins. On the way to a goal, it does not shrink again.
+        let is_growing = before < full_size.start;
+        let growth = if is_growing { bounded(now / full_size.start, earlier.growth, 1.0) } else { earlier.growth };
+        if goal.is_some() || now <= full_size.end {
+            return growth;
+        }
+
+        // Afterwards, it shrinks evenly, and reaches 0 on arrival.
+        if before < 1.0 { growth * (1.0 - now) / (1.0 - before.max(full_size.end)) } else { 0.0 }
     }
 
     fn shift_between(&self, earlier: Spot, goal: Option<Spot>, flown: f64) -> Point {
+        // `span` is the part of the flight in which the shift would reach its target.
         let (target, span) = match goal {
             Some(goal) if goal.flown - flown < GLIDE => (goal.shift, goal.flown - earlier.flown),
             _ => (self.shift_from_other_direction(), GLIDE / 2.0),
@@ -102,6 +122,8 @@ impl Placed<'_> {
         let Some(gap) = self.queue.direction_gap else { return Point::default() };
         let ahead = self.way.curve.heading_at(self.share);
         let size = self.token.size;
+
+        // The token moves to its right by half of the extent across the line that does not fit into the gap.
         let across = (size.y + (size.x - size.y) * ahead.y.abs()) * self.scale + 2.0;
         let distance = (across - gap.width).max(0.0) / 2.0 * gap.opening;
         point(-ahead.y * distance, ahead.x * distance)
@@ -112,14 +134,19 @@ impl Placed<'_> {
 pub fn make_room(all: &mut [Placed<'_>]) {
     let has_words =
         |placed: &Placed<'_>| placed.token.form != Form::Dot && !placed.has_reached_cross() && !placed.is_merged;
-    let areas: Vec<(usize, Rect)> =
-        all.iter().enumerate().filter(|(_, placed)| has_words(placed)).map(|(n, placed)| (n, placed.area)).collect();
-    for &(n, area) in &areas {
-        let others = areas.iter().filter(|(other, _)| *other != n);
-        let room = others.map(|(_, other)| scale_to_touch(area, *other)).fold(1.0, f64::min);
-        let placed = &mut all[n];
+    let areas: Vec<(usize, Rect)> = all
+        .iter()
+        .enumerate()
+        .filter(|(_, placed)| has_words(placed))
+        .map(|(index, placed)| (index, placed.area))
+        .collect();
+
+    for &(index, area) in &areas {
+        let others = areas.iter().filter(|(other, _)| *other != index);
+        let factor = others.map(|(_, other)| scale_to_touch(area, *other)).fold(1.0, f64::min);
+        let placed = &mut all[index];
         // A browser lays a text out again for each new scale, and SVG gets only one decimal place anyway.
-        placed.scale = (libm::floor(placed.scale * room * 10.0 + 0.001) / 10.0).max(SMALLEST);
+        placed.scale = (libm::floor(placed.scale * factor * 10.0 + 0.001) / 10.0).max(MIN_SCALE);
         placed.area = placed.token.area(area.centre(), placed.scale);
     }
 }

@@ -1,4 +1,7 @@
-//! A queue with its token: the largest form that its line can carry, and its place.
+//! Gives each queue of messages its token: the largest form that its line can carry, and a position.
+//!
+//! A token *rests* in a still (a picture in which time does not run), and while its message is held or has ended. It
+//! then looks for a free place, whereas a moving token goes on from its [`Spot`] in the previous picture.
 
 use alloc::vec::Vec;
 
@@ -40,6 +43,8 @@ pub struct Placed<'m> {
 pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
     let mut all: Vec<Placed<'m>> = queues.into_iter().filter_map(|queue| Placed::new(sheet, queue)).collect();
     all.retain(|placed| placed.way.opacity > 0.0);
+
+    // The tokens without a choice come first, because the others must avoid the resting ones among them.
     for placed in &mut all {
         if !placed.seeks_free_place(sheet) {
             placed.lag_behind_moved_trunk(sheet);
@@ -47,6 +52,7 @@ pub fn all<'m>(sheet: &Sheet<'_>, queues: Vec<Queue<'m>>) -> Vec<Placed<'m>> {
         }
     }
     resting::place(sheet, &mut all);
+
     if sheet.view.is_moving {
         merging::merge_on_trunks(sheet, &mut all);
         moving::make_room(&mut all);
@@ -60,18 +66,32 @@ impl<'m> Placed<'m> {
         let message = queue.first();
         let earlier = if sheet.view.is_moving { sheet.view.motion.earlier(message) } else { None };
         let way = Way::of(sheet, message, queue.track, earlier)?;
+
+        // A held token never says more than when it last rested. The greater form is the one that says less.
         let mut form = largest_form(sheet, &queue, &way);
         if message.is_held
             && let Some(resting_form) = earlier.and_then(|spot| spot.resting_form)
         {
             form = form.max(resting_form);
         }
+
         let mut token = Token::of(sheet, &queue, form);
         while token.form != Form::Dot && token.size.x > widest_token(sheet, token.form) {
             token = Token::of(sheet, &queue, token.form.smaller());
         }
-        let (shift, area) = Default::default();
-        Some(Placed { queue, way, token, earlier, share: 0.0, shift, growth: 1.0, scale: 1.0, area, is_merged: false })
+
+        Some(Placed {
+            queue,
+            way,
+            token,
+            earlier,
+            share: 0.0,
+            shift: Point::default(),
+            growth: 1.0,
+            scale: 1.0,
+            area: Rect::default(),
+            is_merged: false,
+        })
     }
 
     /// Returns the share of the flight that the token stands for. An arrived message is the label of its whole arrow.
@@ -111,7 +131,7 @@ impl<'m> Placed<'m> {
             return false;
         }
         let was_unseen = || sheet.view.motion.earlier(message).is_none_or(|spot| spot.is_new || spot.share == 0.0);
-        message.has_ended || !sheet.view.is_moving && was_unseen()
+        message.has_ended || (!sheet.view.is_moving && was_unseen())
     }
 
     /// Returns the place of each of its messages, for the next picture.
@@ -138,11 +158,13 @@ fn largest_form(sheet: &Sheet<'_>, queue: &Queue<'_>, way: &Way) -> Form {
     if !message.has_words() || rests_on_trunk(sheet, queue, way) {
         return Form::Dot;
     }
+
     // In a split vote, most replies say no, and must leave room for the votes that count.
     let refuses_vote = message.kind == MessageKind::VoteReply && message.agrees == Some(false);
     if refuses_vote && sheet.view.is_moving && seating.has_ring_beside_logs() {
         return Form::Brief;
     }
+
     let is_roomy =
         seating.arrangement == Arrangement::Ring && seating.oval.width() >= NAMED_RING && seating.servers.len() <= 5;
     if is_roomy && !sheet.is_busy() { Form::Named } else { Form::Short }

@@ -1,4 +1,8 @@
-//! Messages of one kind that are close together on one link. They share a token, which has their count.
+//! A *queue* is messages of one kind that are close together on one link. They share a token, which has their count.
+//!
+//! Each queue also gets its [`Track`], which keeps its line apart from the others. On a ring (`is_spread`), the two
+//! directions of a link part like the lanes of a road. In straight rows, the sender of the requests, the *asker*, has a
+//! vertical *trunk*, and the horizontal *branches* from there to each row move apart.
 
 use alloc::vec::Vec;
 
@@ -73,6 +77,7 @@ impl<'m> Queue<'m> {
         if opening <= 0.0 {
             return;
         }
+
         let side = if own.asker() == own.from { 1.0 } else { -1.0 };
         if sheet.seating.is_spread {
             let width = DIRECTION_GAP.max(0.7 * sheet.seating.half.y);
@@ -84,21 +89,26 @@ impl<'m> Queue<'m> {
         }
     }
 
-    fn takes(&self, sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
+    /// Returns true if a message can share this queue's token.
+    fn accepts(&self, sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
         let first = self.first();
-        let state = |it: &MessageState<'_>| (it.from, it.to, it.agrees, it.is_held, it.has_ended);
+        let state =
+            |message: &MessageState<'_>| (message.from, message.to, message.agrees, message.is_held, message.has_ended);
         if state(first) != state(message) || !is_same_broadcast(first, message) {
             return false;
         }
+
         let motion = sheet.view.motion;
         if sheet.view.is_moving
             && let Some(own) = motion.earlier(message)
         {
             // A message that is under way stays with its token. Otherwise, it would jump to another one.
-            return motion.earlier(first).is_some_and(|ahead| ahead.first_of_token == own.first_of_token)
-                && first.has_words();
+            let shared_token = motion.earlier(first).is_some_and(|ahead| ahead.first_of_token == own.first_of_token);
+            return shared_token && first.has_words();
         }
-        first.is_held || first.has_ended || first.has_words() && are_close(sheet, first, message)
+
+        let is_resting = first.is_held || first.has_ended;
+        is_resting || (first.has_words() && are_close(sheet, first, message))
     }
 }
 
@@ -109,9 +119,11 @@ fn are_close(sheet: &Sheet<'_>, one: &MessageState<'_>, other: &MessageState<'_>
         // A branch has room for only one resting token, and a trunk for few moving ones. In a narrow lane, their count
         // would leave no room for their words.
         let has_room_for_count = sheet.seating.lane >= LANE_WITH_BRANCHES || sheet.is_busy();
-        return !sheet.view.is_moving || apart < 0.5 && has_room_for_count;
+        return !sheet.view.is_moving || (apart < 0.5 && has_room_for_count);
     }
-    apart * sheet.seating.route(one.from, one.to, false).map_or(0.0, |line| line.length()) < TOKEN_DISTANCE
+
+    let line_length = sheet.seating.route(one.from, one.to, false).map_or(0.0, |line| line.length());
+    apart * line_length < TOKEN_DISTANCE
 }
 
 /// Returns the share by which the two directions of a message's link have parted. They do so gradually in motion.
@@ -124,20 +136,26 @@ fn opening(sheet: &Sheet<'_>, own: &MessageState<'_>, messages: &[&MessageState<
     if is_link_cut(sheet, own.from, own.to) || is_link_cut(sheet, own.to, own.from) {
         return 0.0;
     }
-    let campaigns = |place: Place| {
-        let server = place.server().and_then(|id| sheet.moment.server(id));
+
+    let campaigns = |endpoint: Place| {
+        let server = endpoint.server().and_then(|id| sheet.moment.server(id));
         server.is_some_and(|server| matches!(server.role, RoleName::Candidate | RoleName::PreCandidate))
     };
     // Between rivals and under load, the lines would part and join all the time.
-    if campaigns(own.from) && campaigns(own.to) || sheet.is_busy() && sheet.seating.is_spread {
+    let are_rivals = campaigns(own.from) && campaigns(own.to);
+    if are_rivals || (sheet.is_busy() && sheet.seating.is_spread) {
         return 1.0;
     }
+
+    // The gap opens at the start of an oncoming message's flight, and closes at its end.
     opposite.map(|other| other.share.min(1.0 - other.share) / PARTING).fold(0.0, f64::max).min(1.0)
 }
 
 /// Returns true if two messages must have the same form.
 pub fn is_same_broadcast(one: &MessageState<'_>, other: &MessageState<'_>) -> bool {
-    let key = |it: &MessageState<'_>| (it.asker(), it.kind, it.term, it.has_words(), it.is_aside, it.never_arrives());
+    let key = |message: &MessageState<'_>| {
+        (message.asker(), message.kind, message.term, message.has_words(), message.is_aside, message.never_arrives())
+    };
     key(one) == key(other) && one.program_kind() == other.program_kind()
 }
 
@@ -165,17 +183,20 @@ fn is_beside_stream(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
 pub fn all<'m>(sheet: &Sheet<'_>, messages: &[&'m MessageState<'m>]) -> Vec<Queue<'m>> {
     let mut queues: Vec<Queue<'m>> = Vec::new();
     for message in messages {
-        match queues.iter_mut().find(|queue| queue.takes(sheet, message)) {
+        match queues.iter_mut().find(|queue| queue.accepts(sheet, message)) {
             Some(queue) => queue.messages.push(message),
             None => queues.push(Queue::of_one(sheet, message)),
         }
     }
+
     // A stream's entries stay in their pipe.
     if !sheet.moment.streams.is_empty() {
         return queues;
     }
     if sheet.seating.is_spread || sheet.view.is_moving {
-        queues.iter_mut().for_each(|queue| queue.keep_right(sheet, messages));
+        for queue in &mut queues {
+            queue.keep_right(sheet, messages);
+        }
     } else {
         separate_branches(sheet, &mut queues);
     }
@@ -187,6 +208,8 @@ fn separate_branches(sheet: &Sheet<'_>, queues: &mut [Queue<'_>]) {
     for seat in &sheet.seating.servers {
         let is_asker = |queue: &Queue<'_>| queue.first().asker().server() == Some(seat.id);
         let is_asked = |queue: &Queue<'_>| queue.first().asked().server() == Some(seat.id);
+
+        // The server's own requests share branch 0.
         let mut next = usize::from(queues.iter().any(is_asker));
         let count = next + queues.iter().filter(|queue| is_asked(queue)).count();
         for queue in queues.iter_mut() {

@@ -1,5 +1,9 @@
-//! The places of resting tokens. Each takes the nearest free place on its line, and if one finds none, all tokens of
-//! its broadcast say less.
+//! The positions of the tokens that do not move.
+//!
+//! The tokens choose in the order of their [`Rank`]. Each tries positions along its line, outwards from the *share* of
+//! the line (0 to 1) that it wants, and takes the free one with the lowest *cost*. That is the distance in pixels, plus
+//! penalties for leaving the line and for hiding something. If one token finds no room, all tokens of its broadcast try
+//! again in a smaller [`Form`].
 
 use alloc::vec::Vec;
 
@@ -9,7 +13,7 @@ use super::placing::{Placed, inside};
 use super::queue::is_same_broadcast;
 use super::token::Token;
 use super::way::CROSS;
-use crate::geometry::{Rect, bounded, point};
+use crate::geometry::{Point, Rect, bounded, point};
 use crate::motion::Form;
 use crate::parts::Sheet;
 
@@ -21,6 +25,12 @@ const DETOUR: f64 = 60.0;
 
 /// The cost of going back, for a token that comes to rest in a moving picture. It exceeds every other cost.
 const RETREAT: f64 = 10_000.0;
+
+/// The cost of each pixel by which a token is left or right of its point on the line.
+const HORIZONTAL_SHIFT_COST: f64 = 1.5;
+
+/// The cost of each pixel by which it is above or under this point.
+const VERTICAL_SHIFT_COST: f64 = 4.0;
 
 /// The width of an arrowhead.
 const ARROWHEAD: f64 = 10.0;
@@ -58,12 +68,14 @@ impl Rank {
 /// Places the tokens that rest, one broadcast after the other.
 pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
     // A short line has the fewest places, so it chooses first.
-    let turn = |placed: &Placed<'_>| (Rank::of(placed), placed.way.curve.length() as u32);
+    let priority = |placed: &Placed<'_>| (Rank::of(placed), placed.way.curve.length() as u32);
+
+    // Sort the tokens that need a position. The others, and the crosses of lost messages, are obstacles.
     let mut waiting: Vec<usize> = Vec::new();
     let mut taken = Vec::new();
-    for (n, placed) in all.iter().enumerate().filter(|(_, placed)| placed.rests(sheet)) {
+    for (index, placed) in all.iter().enumerate().filter(|(_, placed)| placed.rests(sheet)) {
         if placed.seeks_free_place(sheet) {
-            waiting.insert(waiting.partition_point(|other| turn(&all[*other]) <= turn(placed)), n);
+            waiting.insert(waiting.partition_point(|other| priority(&all[*other]) <= priority(placed)), index);
         } else {
             taken.push(placed.area.grown(0.5));
         }
@@ -71,9 +83,10 @@ pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
             taken.push(Rect::around(placed.way.curve.end(), CROSS, CROSS));
         }
     }
+
     while let Some(&next) = waiting.first() {
         let (broadcast, others): (Vec<usize>, Vec<usize>) =
-            waiting.iter().partition(|n| is_same_broadcast(all[**n].queue.first(), all[next].queue.first()));
+            waiting.iter().partition(|index| is_same_broadcast(all[**index].queue.first(), all[next].queue.first()));
         waiting = others;
         place_broadcast(sheet, all, &broadcast, &mut taken);
     }
@@ -82,31 +95,39 @@ pub fn place(sheet: &Sheet<'_>, all: &mut [Placed<'_>]) {
 /// Places the tokens of one broadcast, in the largest form for which all of them have room.
 fn place_broadcast(sheet: &Sheet<'_>, all: &mut [Placed<'_>], broadcast: &[usize], taken: &mut Vec<Rect>) {
     let taken_by_others = taken.len();
-    let mut form = broadcast.iter().map(|n| all[*n].token.form).max().unwrap_or(Form::Dot);
-    while !broadcast.iter().all(|n| place_token(sheet, all, *n, form, taken)) {
-        taken.truncate(taken_by_others);
-        form = form.smaller();
+    let mut form = broadcast.iter().map(|index| all[*index].token.form).max().unwrap_or(Form::Dot);
+    let mut next = 0;
+    while let Some(&index) = broadcast.get(next) {
+        if place_token(sheet, all, index, form, taken) {
+            next += 1;
+        } else {
+            // Start again with the first token.
+            taken.truncate(taken_by_others);
+            form = form.smaller();
+            next = 0;
+        }
     }
 }
 
-/// Gives the token `n` a form and a place. Returns false if that form has no room, which a dot always has.
-fn place_token(sheet: &Sheet<'_>, all: &mut [Placed<'_>], n: usize, form: Form, taken: &mut Vec<Rect>) -> bool {
-    if all[n].token.form != form {
-        all[n].token = Token::of(sheet, &all[n].queue, form);
+/// Gives the token `index` a form and a place. Returns false if that form has no room, which a dot always has.
+fn place_token(sheet: &Sheet<'_>, all: &mut [Placed<'_>], index: usize, form: Form, taken: &mut Vec<Rect>) -> bool {
+    if all[index].token.form != form {
+        all[index].token = Token::of(sheet, &all[index].queue, form);
     }
-    if all[n].is_only_a_cross(sheet) {
-        settle_on_line(sheet, &mut all[n], 1.0);
+    if all[index].is_only_a_cross(sheet) {
+        settle_on_line(sheet, &mut all[index], 1.0);
         return true;
     }
-    match free_place(sheet, all, n, taken) {
-        Some((share, area)) => settle(&mut all[n], share, area),
+
+    match cheapest_free_area(sheet, all, index, taken) {
+        Some((share, area)) => settle(&mut all[index], share, area),
         None if form == Form::Dot => {
-            let share = all[n].way.time_at(all[n].flown());
-            settle_on_line(sheet, &mut all[n], share);
+            let share = all[index].way.time_at(all[index].flown());
+            settle_on_line(sheet, &mut all[index], share);
         }
         None => return false,
     }
-    taken.push(all[n].area.grown(0.5));
+    taken.push(all[index].area.grown(0.5));
     true
 }
 
@@ -118,11 +139,14 @@ fn settle_on_line(sheet: &Sheet<'_>, placed: &mut Placed<'_>, share: f64) {
 /// not slide back when it moves on.
 fn settle(placed: &mut Placed<'_>, share: f64, area: Rect) {
     let curve = placed.way.curve;
-    let (at, ahead, centre) = (curve.at(share), curve.heading_at(share), area.centre());
+    let at = curve.at(share);
+    let ahead = curve.heading_at(share);
+    let centre = area.centre();
     let along = (centre.x - at.x) * ahead.x + (centre.y - at.y) * ahead.y;
     placed.share = bounded(share + along / curve.length(), 0.0, 1.0);
-    let foot = curve.at(placed.share);
-    placed.shift = point(centre.x - foot.x, centre.y - foot.y);
+
+    let on_line = curve.at(placed.share);
+    placed.shift = point(centre.x - on_line.x, centre.y - on_line.y);
     placed.area = area;
 }
 
@@ -132,41 +156,43 @@ fn wanted_share(sheet: &Sheet<'_>, placed: &Placed<'_>) -> f64 {
     if queue.first().has_ended && !way.ends_at_cross() && !sheet.view.is_exam {
         return way.share_on_arrival(token.size, queue.first().is_followed);
     }
+
     let time = way.time_at(placed.flown());
     let is_dot = token.form == Form::Dot && !queue.first().has_words();
     let share = if is_dot { time } else { way.readable_share_at(time, token.size) };
+    // It is never behind its position in the previous picture.
     earlier.map_or(share, |spot| bounded(spot.share / way.reach, share, 1.0))
 }
 
-/// Returns the share and the area of the best free place for the token `n`. The cost of a place is a distance in pixels.
-fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -> Option<(f64, Rect)> {
-    let Placed { way, token, earlier, .. } = &all[n];
+/// Returns the best free area for the token `index`, with its share of the line.
+fn cheapest_free_area(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, taken: &[Rect]) -> Option<(f64, Rect)> {
+    let Placed { way, token, earlier, .. } = &all[index];
     let length = way.curve.length();
-    let wanted = wanted_share(sheet, &all[n]);
-    // On a trunk, words would not say whose they are.
-    let reach = if sheet.seating.is_spread || token.form == Form::Dot { length } else { sheet.seating.lane / 2.0 };
-    // A token can hang on its line by one of its ends, or by an edge.
-    let by_end = (token.size.x - token.size.y) / 2.0 + 3.0;
-    let by_edge = token.size.y / 2.0 - 2.0;
-    let shifts = [(0.0, 0.0), (-by_end, 0.0), (by_end, 0.0), (0.0, -by_edge), (0.0, by_edge)];
-    let is_free = |area: Rect| !taken.iter().any(|it| it.overlaps(area)) && sheet.has_room_for_token(area);
+    let wanted = wanted_share(sheet, &all[index]);
+    // In straight rows, words stay near their row. On the vertical line that all share, they would have no clear owner.
+    let may_use_whole_line = sheet.seating.is_spread || token.form == Form::Dot;
+    let max_distance = if may_use_whole_line { length } else { sheet.seating.lane / 2.0 };
+    let shifts = shifts(token.size);
+
     let mut best = None;
     let mut lowest_cost = f64::MAX;
-    for step in 0..=(reach / STEP) as u32 {
+    for step in 0..=(max_distance / STEP) as u32 {
         let distance = f64::from(step) * STEP;
         for share in [wanted + distance / length, wanted - distance / length] {
             if distance >= lowest_cost || !(0.0..=1.0).contains(&share) {
                 continue;
             }
+
             let at = way.curve.at(share);
             let retreat = if earlier.is_some() && share < wanted { RETREAT } else { 0.0 };
-            for (x, y) in shifts {
-                let cost = distance + 1.5 * f64::abs(x) + 4.0 * f64::abs(y) + retreat;
+            for Point { x, y } in shifts {
+                let cost = distance + HORIZONTAL_SHIFT_COST * x.abs() + VERTICAL_SHIFT_COST * y.abs() + retreat;
                 let area = inside(sheet, at.plus(x, y), token.size);
-                if cost >= lowest_cost || !is_free(area) {
+                if cost >= lowest_cost || !is_free(sheet, taken, area) {
                     continue;
                 }
-                let cost = cost + cost_of_hiding(sheet, all, n, area);
+
+                let cost = cost + cost_of_hiding(sheet, all, index, area);
                 if cost < lowest_cost {
                     lowest_cost = cost;
                     best = Some((share, area));
@@ -177,23 +203,39 @@ fn free_place(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, taken: &[Rect]) -
     best
 }
 
+/// Returns the possible offsets of a token from its line: it can be centred, or hang on it by an end or by an edge.
+fn shifts(size: Point) -> [Point; 5] {
+    let by_end = (size.x - size.y) / 2.0 + 3.0;
+    let by_edge = size.y / 2.0 - 2.0;
+    [point(0.0, 0.0), point(-by_end, 0.0), point(by_end, 0.0), point(0.0, -by_edge), point(0.0, by_edge)]
+}
+
+fn is_free(sheet: &Sheet<'_>, taken: &[Rect], area: Rect) -> bool {
+    let covers_token = taken.iter().any(|other| other.overlaps(area));
+    !covers_token && sheet.has_room_for_token(area)
+}
+
 /// Returns the cost of the arrowheads that a token would hide, and of the other lines and rows that it would seem to
 /// belong to.
-fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], n: usize, area: Rect) -> f64 {
-    let own = &all[n];
+fn cost_of_hiding(sheet: &Sheet<'_>, all: &[Placed<'_>], index: usize, area: Rect) -> f64 {
+    let own = &all[index];
     if !own.queue.first().has_words() {
         return 0.0;
     }
-    let least_rank = Rank::of(own).max(Rank::LOST_SUBJECT);
+
     let ends = [own.queue.first().from, own.queue.first().to];
     let is_beside_other_row = sheet.seating.words_beside(area).is_some_and(|id| !ends.contains(&Place::Server(id)));
     let mut cost = if is_beside_other_row { 1.5 * DETOUR } else { 0.0 };
+
+    // Only the subjects of a stop count, and the messages that are at least as important as this one.
+    let least_rank = Rank::of(own).max(Rank::LOST_SUBJECT);
     for other in all.iter().filter(|other| other.rests(sheet) && Rank::of(other) <= least_rank) {
         // A message in flight would have to go back at the next stop, which lacks the arrived one on its link.
         let has_arrived_before = other.queue.first().has_ended && !own.queue.first().has_ended;
         if has_arrived_before && ends == [other.queue.first().from, other.queue.first().to] {
             continue;
         }
+
         if area.overlaps(Rect::around(other.way.curve.end(), ARROWHEAD, ARROWHEAD)) {
             cost += 2.0 * DETOUR;
         }

@@ -10,11 +10,14 @@ use crate::geometry::{Point, Rect, draw, point};
 use crate::lettering::Font;
 use crate::marks::{Colour, Label, Mark, Pen, Shape};
 use crate::motion::Form;
-use crate::parts::glyphs::{NO, YES};
+use crate::parts::glyphs::{Glyph, NO, YES};
 use crate::parts::{Line, Sheet};
 
 /// The diameter of a message without words.
 pub const DOT: f64 = 10.0;
+
+/// The diameter of a reply that has only its tick or cross.
+const SIGN: f64 = 18.0;
 
 /// A message, or a queue of them.
 pub struct Token {
@@ -27,22 +30,34 @@ pub struct Token {
 }
 
 impl Token {
+    /// Returns the token of a queue in a form. [`Form::Sign`] becomes a dot if the message has no tick or cross.
     pub fn of(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Token {
         let message = queue.first();
         let colour = queue.colour();
         let is_hollow = message.is_reply();
+        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow };
+
+        // A stale read gets no tick.
         let is_stale = sheet.view.has_facts && message.read.is_some_and(|read| read.is_stale);
         let answer = if is_stale { None } else { message.agrees.map(|agrees| if agrees { YES } else { NO }) };
-        let dot = Token { form: Form::Dot, size: point(DOT, DOT), content: Vec::new(), colour, is_hollow };
-        let ink = if is_hollow { colour } else { Colour::On };
-        if form >= Form::Sign {
-            let (Form::Sign, Some(answer)) = (form, answer) else { return dot };
-            let content = Vec::from([answer.lined(point(9.0, 0.0), ink, 1.8)]);
-            return Token { form, size: point(18.0, 18.0), content, ..dot };
+
+        match (form, answer) {
+            (Form::Dot, _) | (Form::Sign, None) => dot,
+            (Form::Sign, Some(answer)) => {
+                let content = Vec::from([answer.lined(point(SIGN / 2.0, 0.0), dot.ink(), 1.8)]);
+                Token { form, size: point(SIGN, SIGN), content, ..dot }
+            }
+            _ => dot.with_words(sheet, queue, form, answer),
         }
+    }
+
+    /// Widens a dot to a pill with a tick or cross and the words of a form.
+    fn with_words(self, sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, answer: Option<Glyph>) -> Token {
+        let ink = self.ink();
         let is_large = sheet.seating.word_size >= 15.0 && sheet.seating.is_spread && form != Form::Brief;
         let font = Font::bold(if is_large { 14.0 } else { sheet.view.smallest() });
         let padding = if is_large { 8.0 } else { 5.0 };
+
         let mut line = Line { width: padding, ..Line::default() };
         if let Some(answer) = answer {
             let at = line.make_room(0.0, 10.0);
@@ -54,8 +69,9 @@ impl Token {
             let at = line.make_room(gap, font.width(&words));
             line.marks.push(Label::new(name, at, words, font, ink).into());
         }
+
         let height = if is_large { 26.0 } else { 22.0 };
-        Token { form, size: point(line.width + padding, height), content: line.marks, ..dot }
+        Token { form, size: point(line.width + padding, height), content: line.marks, ..self }
     }
 
     /// Returns the token for equal messages on neighbouring lines: a reply keeps only its sign beside their number.
@@ -64,10 +80,15 @@ impl Token {
         let font = Font::bold(sheet.view.smallest());
         let words = format!("×{count}");
         let width = font.width(&words);
-        let ink = if token.is_hollow { token.colour } else { Colour::On };
-        token.content.push(Label::new("merged", point(token.size.x - 1.0 + width / 2.0, 0.0), words, font, ink).into());
+
+        let at = point(token.size.x - 1.0 + width / 2.0, 0.0);
+        token.content.push(Label::new("merged", at, words, font, token.ink()).into());
         token.size.x += width + 4.0;
         token
+    }
+
+    fn ink(&self) -> Colour {
+        if self.is_hollow { self.colour } else { Colour::On }
     }
 
     /// Returns the area that it covers at a scale.
@@ -148,9 +169,9 @@ impl Dots {
 /// Returns the path that collects all shapes of a style, and starts it if there is none.
 pub fn path_for<Style: PartialEq>(paths: &mut Vec<(Style, String)>, style: Style) -> &mut String {
     let known = paths.iter().position(|(own, _)| *own == style);
-    let n = known.unwrap_or(paths.len());
+    let index = known.unwrap_or(paths.len());
     if known.is_none() {
         paths.push((style, String::new()));
     }
-    &mut paths[n].1
+    &mut paths[index].1
 }

@@ -1,4 +1,13 @@
-//! The way of a message: its line, the place at which it is lost, and the stretch on which its token can be read.
+//! The way of a message: its line, the point at which it is lost, and the stretch on which its token can be read.
+//!
+//! Three fractions from 0 to 1 describe its progress:
+//!
+//! - `flown` is the part of its flight that has passed in the simulation.
+//! - A *time* is the same for the travelled curve alone, which ends early if the message is lost.
+//! - A *share* is a position on this curve. It is not the time, because a token lingers where it can be read.
+//!
+//! The lines of a broadcast meet at the *asker*, the sender of the requests. In straight rows, they share a vertical
+//! *trunk*, and only the *branch* to the other server is their own.
 
 use core::ops::Range;
 
@@ -40,8 +49,8 @@ pub struct Way {
     pub duration: f64,
     /// The share of this duration at which it stops.
     last_time: f64,
-    /// True if the line is shared with others at its end, and false if at its start.
-    converges: bool,
+    /// True if the line meets the others of its broadcast at its end, and false if at its start.
+    returns_to_asker: bool,
     /// True if only the segment at the other end is free for a resting token.
     has_branch: bool,
 }
@@ -54,8 +63,8 @@ impl Way {
 
     /// Returns the way on the line from the message's asker.
     pub fn on(sheet: &Sheet<'_>, message: &MessageState<'_>, line: Curve, earlier: Option<Spot>) -> Way {
-        let converges = message.asker() != message.from;
-        let curve = if converges { line.reversed() } else { line };
+        let returns_to_asker = message.asker() != message.from;
+        let curve = if returns_to_asker { line.reversed() } else { line };
         let whole = Way {
             curve,
             untravelled: None,
@@ -64,29 +73,35 @@ impl Way {
             opacity: 1.0,
             duration: 1.0,
             last_time: 1.0,
-            converges,
+            returns_to_asker,
             has_branch: !sheet.seating.is_spread || message.asker().server().is_none(),
         };
-        if !message.never_arrives() {
-            return whole;
-        }
-        let reach = place_of_loss(sheet, message, curve).max(0.01);
-        let at_cut = message.cut_at.map(|cut_at| Spot { flown: cut_at, share: cut_at, ..Spot::START });
+        if message.never_arrives() { whole.cut_short(sheet, message, earlier) } else { whole }
+    }
+
+    /// Turns a whole way into that of a lost message, which ends at a cross or fades where it is.
+    fn cut_short(self, sheet: &Sheet<'_>, message: &MessageState<'_>, earlier: Option<Spot>) -> Way {
+        let curve = self.curve;
+        let reach = share_of_loss(sheet, message, curve).max(0.01);
+        let spot_at_cut = message.cut_at.map(|cut_at| Spot { flown: cut_at, share: cut_at, ..Spot::START });
+        let spot_past_loss = earlier.or(spot_at_cut).filter(|spot| spot.share > reach + 0.001);
+
         // A message that is past the place of its loss does not go back there, unless the user has just put a wall in
         // its way: it would then seem to have crossed this wall.
         let meets_new_wall =
             (sheet.view.is_sandbox || message.is_as_in_sandbox) && wall_ahead(sheet, message).is_some();
-        if !meets_new_wall && let Some(spot) = earlier.or(at_cut).filter(|spot| spot.share > reach + 0.001) {
+        if !meets_new_wall && let Some(spot) = spot_past_loss {
             let opacity = spot.opacity - (message.share - spot.flown) / FADING;
-            return Way { fades: true, opacity, last_time: spot.flown, ..whole };
+            return Way { fades: true, opacity, last_time: spot.flown, ..self };
         }
+
         let duration = match message.cut_at {
             None => 1.0,
             // A token that lags behind its time still needs a moment to get there.
             Some(cut_at) if earlier.is_some() => bounded(cut_at + FADING, reach, 1.0),
             Some(_) => reach,
         };
-        Way { curve: curve.until(reach), untravelled: Some(curve.after(reach)), reach, duration, ..whole }
+        Way { curve: curve.until(reach), untravelled: Some(curve.after(reach)), reach, duration, ..self }
     }
 
     /// Returns true if the message is lost at the end of the curve.
@@ -107,10 +122,13 @@ impl Way {
     /// Returns the share at which a moving token of a size is at a time. It hurries through the crowd of lines
     /// at the server that asks, except on a trunk's way back: that is so long that a reply would park and then dart.
     pub fn share_at(&self, time: f64, size: Point) -> f64 {
-        if self.has_branch && self.converges {
+        if self.has_branch && self.returns_to_asker {
             return time;
         }
-        let (times, shares) = (self.readable_times(), self.readable_shares(size));
+
+        // The share is linear in each of three phases: before, on and after the readable stretch.
+        let times = self.readable_times();
+        let shares = self.readable_shares(size);
         if time < times.start {
             shares.start * time / times.start
         } else if time > times.end {
@@ -122,7 +140,8 @@ impl Way {
 
     /// Returns the share nearest to that of a time at which a resting token of a size can be read.
     pub fn readable_share_at(&self, time: f64, size: Point) -> f64 {
-        let (times, shares) = (self.readable_times(), self.readable_shares(size));
+        let times = self.readable_times();
+        let shares = self.readable_shares(size);
         mix(shares.start, shares.end, bounded((time - times.start) / (times.end - times.start), 0.0, 1.0))
     }
 
@@ -131,15 +150,18 @@ impl Way {
         if self.has_branch && !is_alone {
             return self.readable_share_at(0.5, size);
         }
-        (1.0 - (half_along(size, self.curve.heading_at(1.0)) + 2.0 * TIP) / self.curve.length()).max(0.5)
+        let distance_to_end = half_along(size, self.curve.heading_at(1.0)) + 2.0 * TIP;
+        (1.0 - distance_to_end / self.curve.length()).max(0.5)
     }
 
     /// Returns the stretch on which a token of a size covers neither a server nor a line of the same broadcast.
     fn readable_shares(&self, size: Point) -> Range<f64> {
-        let outwards = if self.converges { self.curve.reversed() } else { self.curve };
+        let outwards = if self.returns_to_asker { self.curve.reversed() } else { self.curve };
         let length = outwards.length();
         let half_token = half_along(size, outwards.heading_at(1.0));
-        let (near_tip, far_tip) = if self.converges { (TIP, 0.0) } else { (0.0, TIP) };
+
+        // `near` and `far` count from the asker. The arrowhead needs room at the end to which the message flies.
+        let (near_tip, far_tip) = if self.returns_to_asker { (TIP, 0.0) } else { (0.0, TIP) };
         let far = 1.0 - (half_token + far_tip) / length;
         let near = if self.has_branch {
             let branch = outwards.last_corner().distance(outwards.end());
@@ -147,13 +169,15 @@ impl Way {
         } else {
             CROWDED.max((half_token + near_tip) / length)
         };
+
+        // On a line that is too short, the limits cross, and the stretch is only the point between them.
         let middle = mix(near, far, 0.5);
         self.in_direction(bounded(near.min(middle), 0.0, 1.0), bounded(far.max(middle), 0.0, 1.0))
     }
 
     /// Turns two shares that count from the server that asks into a range in the direction of travel.
     fn in_direction(&self, near: f64, far: f64) -> Range<f64> {
-        if self.converges { 1.0 - far..1.0 - near } else { near..far }
+        if self.returns_to_asker { 1.0 - far..1.0 - near } else { near..far }
     }
 }
 
@@ -163,22 +187,23 @@ fn half_along(size: Point, heading: Point) -> f64 {
 }
 
 /// Returns the share of its line at which a message is lost: at a wall, at the cross of a cut link, or near its end.
-fn place_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) -> f64 {
+fn share_of_loss(sheet: &Sheet<'_>, message: &MessageState<'_>, curve: Curve) -> f64 {
     if let Some(at_wall) = wall_ahead(sheet, message).and_then(|y| curve.share_at_height(y)) {
         return at_wall;
     }
+
     // A cut link that is drawn already has a cross. Otherwise, a longer line leaves room for the token.
     let is_cut_drawn = sheet.view.is_moving || !message.replaces_cut();
     let ends_at_cut = is_cut_drawn && is_link_cut(sheet, message.from, message.to);
     if ends_at_cut || !sheet.seating.is_spread {
-        place_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
+        share_of_cut(sheet, curve, is_link_cut(sheet, message.to, message.from))
     } else {
         LOST_AT
     }
 }
 
 /// Returns the share of a line that has the cross, if it is cut.
-pub fn place_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> f64 {
+pub fn share_of_cut(sheet: &Sheet<'_>, curve: Curve, is_cut_both_ways: bool) -> f64 {
     if !sheet.seating.is_spread {
         // On a trunk, a cross would not say whose link it is.
         1.0 - 7.0 / curve.length()
@@ -203,11 +228,12 @@ pub fn has_passed_cut(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
 
 /// Returns the height of the first wall between a message's sender and its receiver.
 pub fn wall_ahead(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<f64> {
-    let island = |place: Place| Some(sheet.seating.seat(place.server()?)?.island);
+    let island = |endpoint: Place| Some(sheet.seating.seat(endpoint.server()?)?.island);
     let (from, to) = (island(message.from)?, island(message.to)?);
     if from == to {
         return None;
     }
+
     let own = sheet.seating.islands.get(from)?;
     Some(if from < to { own.bottom + WALL / 2.0 } else { own.top - WALL / 2.0 })
 }

@@ -1,8 +1,11 @@
 //! The words on a token. The heading names the exchange, so a token has only what differs, such as `x=2` or `has 3`.
+//!
+//! A token has a *kind*, such as `vote?`, and then its *load*, which is the entries or the operation that it carries.
+//! Both get shorter with the token's [`Form`].
 
 use alloc::string::String;
 
-use raft_core::{Index, RoleName};
+use raft_core::{Entry, Index, RoleName};
 use raft_sim_engine::world::network::Place;
 use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
@@ -43,19 +46,21 @@ pub fn are_alike(a: &MessageState<'_>, b: &MessageState<'_>) -> bool {
 
 /// Returns the name of a message where no heading names its exchange.
 pub fn name_of_message(message: &MessageState<'_>, parts: ShownParts) -> Text {
-    if message.is_reply() { reply(message, None, parts, false) } else { exchange(message, parts) }
+    if message.is_reply() { reply(message, None, parts, Form::Named) } else { exchange(message, parts) }
 }
 
 /// Returns the words before the load of a token; they can be empty.
 pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     let message = queue.first();
     let parts = sheet.moment.parts;
+
     // The value could answer an open question.
     if sheet.view.has_facts
         && let Some(value) = read_value(sheet, message)
     {
         return value;
     }
+
     // The lines of the clients above the servers run together.
     let shares_line = sheet.seating.client_place == ClientPlace::Above && sheet.seating.clients.len() > 1;
     if (message.kind, message.agrees) == (MessageKind::Answer, Some(true)) && shares_line {
@@ -64,6 +69,7 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
     if message.body.is_some() {
         return exchange(message, parts);
     }
+
     if has_rival(sheet, message) {
         let candidate = message.asker();
         if !message.is_reply() {
@@ -78,12 +84,19 @@ pub fn kind(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form) -> Text {
             return text!("to {receiver}", receiver = candidate);
         }
     }
+
     if message.is_reply() {
         // Without logs in the picture, "has 2" would read as a value.
         let has_logs = sheet.view.arrangement != Arrangement::Ring;
-        let acknowledged = if has_logs { queue.messages.iter().filter_map(|it| it.acknowledged).max() } else { None };
-        return reply(message, acknowledged, parts, form == Form::Brief);
+        let acknowledged =
+            if has_logs { queue.messages.iter().filter_map(|queued| queued.acknowledged).max() } else { None };
+        return reply(message, acknowledged, parts, form);
     }
+    request(message, parts, form)
+}
+
+/// Returns the kind of a request, which is empty where its load says enough.
+fn request(message: &MessageState<'_>, parts: ShownParts, form: Form) -> Text {
     let has_load = !matches!(message.load, Load::Nothing | Load::Entries(_, []));
     match (message.kind, form) {
         (MessageKind::Request, _) if has_load => Text::default(),
@@ -105,24 +118,27 @@ fn read_value(sheet: &Sheet<'_>, message: &MessageState<'_>) -> Option<Text> {
 
 /// Returns true if a message belongs to an election, and the picture has another candidate or the messages of one.
 fn has_rival(sheet: &Sheet<'_>, message: &MessageState<'_>) -> bool {
-    let is_of_election = |it: &MessageState<'_>| request_of(it.kind) == MessageKind::Vote;
+    let is_of_election = |other: &MessageState<'_>| request_of(other.kind) == MessageKind::Vote;
     let moment = sheet.moment;
     if !is_of_election(message) || !moment.parts.has(RaftPart::Terms) {
         return false;
     }
+
     let mut candidates = moment.servers.iter().filter(|server| server.role == RoleName::Candidate);
     candidates.any(|server| message.asker().server() != Some(server.id))
-        || moment.messages.iter().any(|it| is_of_election(it) && it.asker() != message.asker())
+        || moment.messages.iter().any(|other| is_of_election(other) && other.asker() != message.asker())
 }
 
-fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownParts, is_brief: bool) -> Text {
+fn reply(message: &MessageState<'_>, acknowledged: Option<Index>, parts: ShownParts, form: Form) -> Text {
     let Some(agrees) = message.agrees else { return text::REPLY.into() };
+    let is_brief = form == Form::Brief;
     if let Some(index) = acknowledged
         && index > Index(0)
         && parts.has(RaftPart::Logs)
     {
         return if is_brief { Text::verbatim(index) } else { text!("has {index}", index) };
     }
+
     match (message.kind, agrees) {
         (_, true) if is_brief => text!("yes"),
         (_, false) if is_brief => text!("no"),
@@ -151,38 +167,51 @@ pub fn indexes(message: &MessageState<'_>) -> Option<(u64, u64)> {
 
 /// Returns the words for what a queue carries, in the reader's language. A value is cut, but never an index.
 pub fn load(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Option<String> {
-    let view = sheet.view;
-    let room = if form == Form::Brief { 46.0 } else { 96.0 };
-    let value = |caption| font.fit_pair(view.say_within(caption, font, room), room);
-    let latest = queue.messages.last()?;
-    match latest.load {
-        Load::Operation(operation) => return Some(value(Caption::of_operation(operation))),
-        Load::Snapshot(last) if form == Form::Short => return Some(view.say(text::snapshot(last))),
-        Load::Snapshot(last) => return Some(text::range(1, last.0)),
-        _ => {}
+    match queue.messages.last()?.load {
+        Load::Operation(operation) => Some(fitted(sheet, Caption::of_operation(operation), form, font)),
+        Load::Snapshot(last) if form == Form::Short => Some(sheet.view.say(text::snapshot(last))),
+        Load::Snapshot(last) => Some(text::range(1, last.0)),
+        _ => entries(sheet, queue, form, font),
     }
+}
+
+/// Returns the value of a queue's last entry where that helps the reader, and otherwise the range of its indexes.
+fn entries(sheet: &Sheet<'_>, queue: &Queue<'_>, form: Form, font: Font) -> Option<String> {
     let ranges = queue.messages.iter().filter_map(|message| indexes(message));
     let (first, last) = ranges.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)))?;
-    // The writes of a load differ only in their numbers, and a reader without logs knows no numbers.
-    // The bars of a heavy load have no values to compare it with.
-    let is_value_useful = !sheet.is_busy() && !sheet.moment.has_log_bars();
-    let shows_value = first == last && is_value_useful || !sheet.moment.parts.has(RaftPart::Logs);
-    if let Load::Entries(_, [.., entry]) = latest.load
-        && shows_value
+    let is_single = first == last;
+
+    // The writes of a load differ only in their numbers, and logs that are bars have no values to compare with.
+    let is_value_useful = is_single && !sheet.is_busy() && !sheet.moment.has_log_bars();
+    let knows_indexes = sheet.moment.parts.has(RaftPart::Logs);
+    if (is_value_useful || !knows_indexes)
+        && let Load::Entries(_, [.., entry]) = queue.messages.last()?.load
+        && let Some(words) = entry_value(sheet, entry, form, font)
     {
-        let caption = Caption::of_entry(sheet.moment, entry);
-        if !caption.text.is_empty() {
-            let words = value(caption);
-            // In a narrow lane, the index is better than a dot, which would pass for a heartbeat.
-            let is_too_wide = form == Form::Brief && font.width(&words) + 14.0 > sheet.seating.lane;
-            if !is_too_wide || !sheet.moment.parts.has(RaftPart::Logs) {
-                return Some(words);
-            }
-        }
+        return Some(words);
     }
+
     // A bare number would pass for a term.
-    let needs_word = first == last && form != Form::Brief && !sheet.is_busy();
-    Some(if needs_word { view.say(text::entry(last)) } else { text::range(first, last) })
+    let needs_word = is_single && form != Form::Brief && !sheet.is_busy();
+    Some(if needs_word { sheet.view.say(text::entry(last)) } else { text::range(first, last) })
+}
+
+fn entry_value(sheet: &Sheet<'_>, entry: &Entry, form: Form, font: Font) -> Option<String> {
+    let caption = Caption::of_entry(sheet.moment, entry);
+    if caption.text.is_empty() {
+        return None;
+    }
+
+    let words = fitted(sheet, caption, form, font);
+    // In a narrow lane, the index is better than a dot, which would pass for a heartbeat.
+    let is_too_wide = form == Form::Brief && font.width(&words) + 14.0 > sheet.seating.lane;
+    if is_too_wide && sheet.moment.parts.has(RaftPart::Logs) { None } else { Some(words) }
+}
+
+/// Returns a caption that is shortened or cut to the width that a form has for it.
+fn fitted(sheet: &Sheet<'_>, caption: Caption<'_>, form: Form, font: Font) -> String {
+    let room = if form == Form::Brief { 46.0 } else { 96.0 };
+    font.fit_pair(sheet.view.say_within(caption, font, room), room)
 }
 
 /// Returns the size of a message's entries, if one of them is large.
