@@ -6,12 +6,17 @@
 //! read by [`parse`] alone.
 //!
 //! - `frame`: finds the lines of the scenario in the surrounding text
-//! - `word`: finds the possible meanings of the words at which the parser stopped
-//! - `line`: stores the origin of each character, for the place of an error
+//! - `line`: tries repairs in one line, and stores the origin of each character for the position of an error
+//! - `word`: proposes replacements for the word at which the parser stopped, with `amount` for numbers and `names` for
+//!   servers
+//! - `scan`: finds the limits of words
 
 mod frame;
 mod line;
 mod word;
+mod amount;
+mod names;
+mod scan;
 #[cfg(test)]
 mod tests;
 
@@ -22,7 +27,8 @@ use raft_core::Time;
 
 use self::frame::PastedScenario;
 pub use self::frame::has_opening;
-use self::line::TrackedLine;
+use self::line::{TrackedLine, position_of};
+use self::word::Ambiguity;
 use super::ast::{Predicate, Scenario};
 use super::characters::shown;
 use super::document::{self, DocumentRun};
@@ -32,12 +38,7 @@ use super::lex::{Line, Result, Roster};
 use super::parse::{at_start, check_statement, is_trigger, names_in};
 use super::{MAX_BYTES, MAX_MISTAKES, Parsed, mistakes, parse, parse_condition};
 
-/// The maximum number of repairs in one line.
-const MAX_REPAIRS: usize = 40;
-/// The maximum number of characters that the repairs of one line can read. A long line has fewer repairs.
-const MAX_WORK: usize = 100_000;
-
-/// Reads a scenario as a person wrote it. An error has its place in this text.
+/// Reads a scenario as a person wrote it. The position of an error refers to this text.
 ///
 /// ```
 /// use raft_sim_scenario::{format, read};
@@ -54,7 +55,7 @@ pub fn read(text: &str) -> core::result::Result<Parsed, Vec<ParseError>> {
 }
 
 /// The first characters of other file formats, with the name of each format.
-const DOCUMENTS: [(&str, &str); 5] = [
+const OTHER_FORMATS: [(&str, &str); 5] = [
     ("{\\rtf", "a Rich Text document"),
     ("PK\u{3}\u{4}", "a Word document or a ZIP archive"),
     ("%PDF", "a PDF document"),
@@ -67,7 +68,11 @@ pub fn repaired(text: &str) -> Option<String> {
     if parse(text).is_ok() {
         return Some(String::from(text));
     }
-    let repaired = RepairedText::of(text, check_statement).ok().filter(|_| text.len() <= MAX_BYTES)?.text();
+    if text.len() > MAX_BYTES {
+        return None;
+    }
+
+    let repaired = RepairedText::of(text, check_statement).ok()?.text();
     parse(&repaired).is_ok().then_some(repaired)
 }
 
@@ -76,7 +81,7 @@ pub fn read_condition(text: &str, scenario: &Scenario) -> Result<(Predicate, Opt
     parse_condition(text, scenario).or_else(|_| {
         let mut line = TrackedLine::new(text);
         line.repair(&|text| parse_condition(text, scenario).map(drop));
-        parse_condition(&line.text(), scenario).map_err(|error| placed(error, &line, text))
+        parse_condition(&line.text(), scenario).map_err(|error| locate_in_line(error, &line, text))
     })
 }
 
@@ -87,9 +92,11 @@ pub(crate) fn document(written: &str) -> core::result::Result<(Vec<DocumentRun>,
         Err(mistakes) if written.len() > MAX_BYTES => return Err(mistakes),
         Err(_) => {}
     }
+
     let repaired = RepairedText::of(written, document::parse::check_statement)?;
     match repaired.document(written) {
-        // The second half of a broken sentence can look like a statement: "won the election".
+        // The second half of a broken sentence can look like a statement of a document: "won the election". The check
+        // for plain scenarios refuses that line, which then joins the line above.
         Err(mistakes) if repaired.is_wrapped => {
             RepairedText::of(written, check_statement)?.document(written).map_err(|_| mistakes)
         }
@@ -110,28 +117,30 @@ struct RepairedText {
 impl RepairedText {
     fn of(text: &str, check: CheckLine) -> core::result::Result<RepairedText, Vec<ParseError>> {
         let begins = |start: &str| text.get(..start.len()).is_some_and(|text| text.eq_ignore_ascii_case(start));
-        if let Some((_, what)) = DOCUMENTS.iter().find(|(start, _)| begins(start)) {
+        if let Some((_, what)) = OTHER_FORMATS.iter().find(|(start, _)| begins(start)) {
             return Err(Vec::from([at_start(Problem::Document(what))]));
         }
-        let PastedScenario { mut lines, wrap } = PastedScenario::find(text).map_err(|error| Vec::from([error]))?;
+
+        let PastedScenario { mut lines, wrap_width } =
+            PastedScenario::find(text).map_err(|error| Vec::from([error]))?;
         let names = repair_roster(&mut lines);
-        repair_statements(&mut lines, &names, wrap, check);
-        Ok(RepairedText { lines, is_wrapped: wrap.is_some() })
+        repair_statements(&mut lines, &names, wrap_width, check);
+        Ok(RepairedText { lines, is_wrapped: wrap_width.is_some() })
     }
 
     fn text(&self) -> String {
         self.lines.iter().flat_map(|line| [line.text(), String::from("\n")]).collect()
     }
 
-    /// Parses the repaired text. The places of errors refer to the text as the user wrote it.
+    /// Parses the repaired text. The positions of errors refer to the text as the user wrote it.
     fn parse(&self, written: &str) -> core::result::Result<Parsed, Vec<ParseError>> {
         let text = self.text();
         match parse(&text) {
             Ok(mut parsed) => {
-                parsed.lines.renumber(|line| self.line(line).map_or(line, TrackedLine::number));
+                parsed.lines.renumber(|line| self.written_number(line));
                 Ok(parsed)
             }
-            Err(_) => Err(mistakes(&text).into_iter().map(|error| self.place(error, written)).collect()),
+            Err(_) => Err(mistakes(&text).into_iter().map(|error| self.locate(error, written)).collect()),
         }
     }
 
@@ -139,44 +148,57 @@ impl RepairedText {
     fn document(&self, written: &str) -> core::result::Result<(Vec<DocumentRun>, String), Vec<ParseError>> {
         let text = self.text();
         if let Err(mistakes) = document::parse::runs(&text, &|line| line) {
-            return Err(mistakes.into_iter().map(|error| self.place(error, written)).collect());
+            return Err(mistakes.into_iter().map(|error| self.locate(error, written)).collect());
         }
-        Ok((document::parse::runs(&text, &|line| self.line(line).map_or(line, TrackedLine::number))?, text))
+
+        let runs = document::parse::runs(&text, &|line| self.written_number(line))?;
+        Ok((runs, text))
+    }
+
+    /// Returns the number that a repaired line has in the text as the user wrote it.
+    fn written_number(&self, number: u32) -> u32 {
+        self.line(number).map_or(number, TrackedLine::number)
     }
 
     fn line(&self, number: u32) -> Option<&TrackedLine> {
         self.lines.get((number as usize).checked_sub(1)?)
     }
 
-    fn place(&self, error: ParseError, written: &str) -> ParseError {
+    fn locate(&self, error: ParseError, written: &str) -> ParseError {
         match self.line(error.line) {
-            Some(line) => placed(error, line, written),
+            Some(line) => locate_in_line(error, line, written),
             None => error,
         }
     }
 }
 
-/// Returns an error of a repaired line with its place and words in the text as the user wrote it.
-fn placed(error: ParseError, line: &TrackedLine, written: &str) -> ParseError {
-    let at = error.column.saturating_sub(1) as usize;
-    let (at, length, problem) = match word::unclear(&line.plain(), at, &error) {
-        Some((at, meanings)) => (at.start, at.len(), Problem::Unclear(meanings)),
-        None => (at, line.length_of(at, &error.found), error.problem),
+/// Returns an error of a repaired line with its position and words in the text as the user wrote it.
+fn locate_in_line(error: ParseError, line: &TrackedLine, written: &str) -> ParseError {
+    let at = position_of(&error);
+    let (range, problem) = match word::ambiguity(&line.plain(), at, &error) {
+        Some(Ambiguity { range, choices }) => (range, Problem::Unclear(choices)),
+        None => (at..at + line.length_of(at, &error.found), error.problem),
     };
-    let (number, column) = line.origin(at);
-    if length == 0 {
+
+    let (number, column) = line.origin(range.start);
+    if range.is_empty() {
         return ParseError { line: number, column, problem, ..error };
     }
-    let (_, last) = line.origin(at + length - 1);
-    let words = frame::line_of(written, number).chars().skip(column.saturating_sub(1) as usize);
-    let found = shown(&words.take((last + 1).saturating_sub(column) as usize).collect::<String>());
+
+    // Quote the user's own characters, not the repaired ones.
+    let (_, last_column) = line.origin(range.end - 1);
+    let length = (last_column + 1).saturating_sub(column) as usize;
+    let from_column = frame::line_of(written, number).chars().skip(column.saturating_sub(1) as usize);
+    let found = shown(&from_column.take(length).collect::<String>());
     ParseError { line: number, column, found, problem, ..error }
 }
 
 /// Repairs the first line and the lines that define servers and clients, because all other lines use these names.
 fn repair_roster(lines: &mut [TrackedLine]) -> Roster {
     const ROSTER: [&str; 4] = ["servers", "learners", "spares", "clients"];
+    // The lines accepted so far. Each further one is checked together with them.
     let mut roster = String::new();
+
     for line in lines {
         let word = line.statement();
         if word.is_empty() {
@@ -185,7 +207,9 @@ fn repair_roster(lines: &mut [TrackedLine]) -> Roster {
         if is_trigger(&word) {
             break;
         }
-        if roster.is_empty() {
+
+        let is_first_statement = roster.is_empty();
+        if is_first_statement {
             if !line.repair(&|text| names_in(text).map(drop)) {
                 break;
             }
@@ -198,75 +222,102 @@ fn repair_roster(lines: &mut [TrackedLine]) -> Roster {
             }
         }
     }
+
     names_in(&roster).or_else(|_| names_in("raft 1")).unwrap_or_default()
 }
 
-/// Repairs all other lines.
-fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap: Option<usize>, check_line: CheckLine) {
-    let (mut in_steps, mut mistakes, mut ends_lines) = (false, 0, false);
-    let mut before: Option<usize> = None;
-    let mut at = 0;
-    while at < lines.len() && mistakes < MAX_MISTAKES {
-        let word = lines[at].statement();
-        if word.is_empty() {
-            at += 1;
+/// Repairs all other lines. Joins those that a mail program broke, and splits those with two statements.
+fn repair_statements(lines: &mut Vec<TrackedLine>, names: &Roster, wrap_width: Option<usize>, check_line: CheckLine) {
+    let checker = |in_steps: bool| move |text: &str| check_line(Line::new(text, 1, names), in_steps);
+    let mut in_steps = false;
+    let mut mistakes = 0;
+    let mut uses_semicolons = false;
+    let mut previous_statement: Option<usize> = None;
+
+    let mut index = 0;
+    while index < lines.len() && mistakes < MAX_MISTAKES {
+        let keyword = lines[index].statement();
+        if keyword.is_empty() {
+            index += 1;
             continue;
         }
-        let was_in_steps = in_steps;
-        // A detour has a header of its own.
-        in_steps = word != "detour" && (in_steps || is_trigger(&lines[at].statement_after_only()));
-        let check = |text: &str| check_line(Line::new(text, 1, names), in_steps);
-        let joined = before.zip(wrap).and_then(|(before, width)| {
-            let check = |text: &str| check_line(Line::new(text, 1, names), was_in_steps);
-            continued(&lines[before], &lines[at], width, &check)
-        });
-        if let (Some(joined), Some(before)) = (joined, before) {
-            lines[before] = joined;
-            lines.remove(at);
-            in_steps = was_in_steps;
+
+        if let Some(previous) = previous_statement
+            && let Some(joined) = rejoin(&lines[previous], &lines[index], wrap_width, &checker(in_steps))
+        {
+            lines[previous] = joined;
+            lines.remove(index);
             continue;
         }
-        let line = lines[at].clone();
-        if !lines[at].repair(&check) {
-            // Two statements can share a line.
-            let parts = line.split_at(';').map(|(mut first, rest)| (first.repair(&check), first, rest));
-            if let Some((true, first, rest)) = parts {
-                lines[at] = first;
-                lines.insert(at + 1, rest);
-                ends_lines = true;
-            } else {
-                mistakes += 1;
-            }
-        }
-        ends_lines |= line.ends_with(';') && !lines[at].ends_with(';');
-        before = Some(at);
-        at += 1;
+
+        // The first trigger ends the header. A detour has a header of its own.
+        in_steps = keyword != "detour" && (in_steps || is_trigger(&lines[index].statement_after_only()));
+
+        let outcome = repair_or_split(lines, index, &checker(in_steps));
+        mistakes += usize::from(!outcome.is_valid);
+        uses_semicolons |= outcome.removed_semicolon;
+        previous_statement = Some(index);
+        index += 1;
     }
-    // If lines end with a semicolon, it does not belong to a value either.
-    let has_value = |line: &&mut TrackedLine| !line.statement().is_empty() && !takes_text(&line.statement_after_only());
-    for line in lines.iter_mut().filter(|line| ends_lines && has_value(line)) {
-        line.cut_end(';');
+
+    if uses_semicolons {
+        remove_semicolons_from_values(lines);
     }
 }
 
-/// Returns a line joined with the next one if a mail program broke it in two. This is the case if the next word did not
-/// fit into the width.
-fn continued(
+struct LineOutcome {
+    is_valid: bool,
+    /// True if a semicolon ended the statement.
+    removed_semicolon: bool,
+}
+
+/// Repairs a line. If only its part before a semicolon can be repaired, the rest becomes the next line.
+fn repair_or_split(lines: &mut Vec<TrackedLine>, index: usize, check: &dyn Fn(&str) -> Result<()>) -> LineOutcome {
+    let original = lines[index].clone();
+    let is_valid = lines[index].repair(check);
+
+    if !is_valid
+        && let Some((mut first, rest)) = original.split_at(';')
+        && first.repair(check)
+    {
+        lines[index] = first;
+        lines.insert(index + 1, rest);
+        return LineOutcome { is_valid: true, removed_semicolon: true };
+    }
+
+    LineOutcome { is_valid, removed_semicolon: original.ends_with(';') && !lines[index].ends_with(';') }
+}
+
+/// Removes the semicolon of `write x=1;`, which the parser accepts as a part of the value. A text keeps its semicolon.
+fn remove_semicolons_from_values(lines: &mut [TrackedLine]) {
+    for line in lines {
+        if !line.statement().is_empty() && !takes_text(&line.statement_after_only()) {
+            line.cut_end(';');
+        }
+    }
+}
+
+/// Returns a line joined with the next one if a mail program broke it in two: the next word did not fit into the width,
+/// and the next line is invalid alone.
+fn rejoin(
     line: &TrackedLine,
     next: &TrackedLine,
-    width: usize,
+    wrap_width: Option<usize>,
     check: &dyn Fn(&str) -> Result<()>,
 ) -> Option<TrackedLine> {
+    let width = wrap_width?;
     let text = next.text();
-    let word = text.split_whitespace().next().map_or(0, |word| word.chars().count());
-    if line.length() + 1 + word <= width {
+    let word_length = text.split_whitespace().next().map_or(0, |word| word.chars().count());
+    if line.length() + 1 + word_length <= width {
         return None;
     }
+
     let error = check(&text).err()?;
     // A misspelt statement is a mistake and does not continue the line above.
     if error.nearest.is_some_and(|nearest| check(&text.replacen(&error.found, &nearest, 1)).is_ok()) {
         return None;
     }
+
     let joined = line.joined(next);
     check(&joined.text()).is_ok().then_some(joined)
 }

@@ -1,4 +1,5 @@
-//! A line under repair, with the origin of each character.
+//! A line under repair. Each character has an *origin*, its position in the text as the user wrote it, so that an
+//! error can point there after any number of edits.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -6,15 +7,21 @@ use core::ops::Range;
 
 use super::super::error::{ParseError, Problem};
 use super::super::lex::Result;
-use super::{MAX_REPAIRS, MAX_WORK, word};
+use super::{scan, word};
+
+/// The maximum number of repairs in one line.
+const MAX_REPAIRS: usize = 40;
+/// The maximum number of characters that the repairs of one line can read. A long line has fewer repairs.
+const MAX_WORK: usize = 100_000;
 
 /// Line and column in the text as the user wrote it, from 1.
 pub(super) type LineAndColumn = (u32, u32);
 
-/// A line of a scenario, and the origin of each character and of the end.
+/// A line of a scenario.
 #[derive(Clone)]
 pub(super) struct TrackedLine {
     chars: Vec<char>,
+    /// One for each character, and one more for the end of the line.
     origins: Vec<LineAndColumn>,
 }
 
@@ -27,11 +34,11 @@ impl TrackedLine {
     }
 
     /// Creates an empty line with this origin.
-    pub(super) fn at(place: LineAndColumn) -> TrackedLine {
-        TrackedLine { chars: Vec::new(), origins: Vec::from([place]) }
+    pub(super) fn at(origin: LineAndColumn) -> TrackedLine {
+        TrackedLine { chars: Vec::new(), origins: Vec::from([origin]) }
     }
 
-    /// Adds a character. `next` is the place after it.
+    /// Adds a character. `next` is the origin of whatever follows it.
     pub(super) fn push(&mut self, c: char, next: LineAndColumn) {
         self.chars.push(c);
         self.origins.push(next);
@@ -83,7 +90,7 @@ impl TrackedLine {
         }
     }
 
-    /// Replaces the first word of the statement.
+    /// Replaces the first word of the statement by one of the same length, and a colon after it by a space.
     pub(super) fn begin_with(&mut self, word: &str) {
         let start = self.chars.iter().position(|c| c.is_alphanumeric()).unwrap_or_default();
         let end = start + word.chars().count();
@@ -146,6 +153,8 @@ impl TrackedLine {
             whole.chars.pop();
             whole.origins.pop();
         }
+
+        // The space takes the origin of the old end of the line.
         whole.chars.push(' ');
         let start = next.chars.iter().take_while(|c| c.is_whitespace()).count();
         whole.chars.extend(&next.chars[start..]);
@@ -153,64 +162,78 @@ impl TrackedLine {
         whole
     }
 
-    /// Returns the length of this text if it is at a place, or 0.
+    /// Returns the length of this text if the line has it at the position, or 0.
     pub(super) fn length_of(&self, at: usize, text: &str) -> usize {
         let length = text.chars().count();
         let here = self.chars.get(at..at + length);
         if here.is_some_and(|here| here.iter().copied().eq(text.chars())) { length } else { 0 }
     }
 
-    /// Replaces a part. Each new character has the origin of the character that it replaces, or of the previous one.
-    fn replace(&mut self, at: Range<usize>, with: &str) {
+    /// Replaces a part, and gives each new character the origin of an old one.
+    fn replace(&mut self, range: Range<usize>, text: &str) {
+        const LOOKAHEAD: usize = 3;
+
+        let last_old = range.end.saturating_sub(1).max(range.start);
+        let mut old = range.start;
         let mut origins = Vec::new();
-        let mut from = at.start;
-        for c in with.chars() {
-            let same = |old: &char| word::plain(*old).eq_ignore_ascii_case(&c);
-            // One or two signs can be missing. A space can replace any sign.
-            let near = if c == ' ' { 0 } else { 3 };
-            from += self.chars[from..at.end].iter().take(near).position(same).unwrap_or(0);
-            origins.push(self.origins[from]);
-            from = (from + 1).min(at.end.saturating_sub(1)).max(at.start);
+        for c in text.chars() {
+            // The new text can lack one or two old characters, so look ahead for this one. A space replaces any sign.
+            if c != ' ' {
+                let is_same = |other: &char| word::plain(*other).eq_ignore_ascii_case(&c);
+                old += self.chars[old..range.end].iter().take(LOOKAHEAD).position(is_same).unwrap_or(0);
+            }
+            origins.push(self.origins[old]);
+            old = (old + 1).min(last_old);
         }
-        self.chars.splice(at.clone(), with.chars());
-        self.origins.splice(at, origins);
+
+        self.chars.splice(range.clone(), text.chars());
+        self.origins.splice(range, origins);
     }
 
     /// Repairs words until the parser accepts the line. Returns false if some words cannot be repaired; the words
     /// before them are repaired.
     pub(super) fn repair(&mut self, check: &dyn Fn(&str) -> Result<()>) -> bool {
         let Err(mut error) = check(&self.text()) else { return true };
-        for _ in 0..(MAX_WORK / (self.chars.len() + 1)).clamp(2, MAX_REPAIRS) {
-            let at = error.column.saturating_sub(1) as usize;
-            let plain = self.plain();
-            // A repair is progress if the next error is after this word, or concerns its meaning.
-            let end = self.origin(word::end_of(&plain, at));
-            let mut better = None;
-            for (at, with) in word::meanings(&self.chars, at) {
-                let mut line = self.clone();
-                line.replace(at, &with);
-                if line.chars == self.chars {
-                    continue;
-                }
-                match check(&line.text()) {
-                    Ok(()) => {
-                        *self = line;
-                        return true;
-                    }
-                    Err(next) => {
-                        let reads_on = line.origin(next.column.saturating_sub(1) as usize) >= end;
-                        if reads_on || is_understood(&next) && !is_understood(&error) {
-                            better = Some((line, next));
-                            break;
-                        }
-                    }
-                }
+
+        let max_repairs = (MAX_WORK / (self.chars.len() + 1)).clamp(2, MAX_REPAIRS);
+        for _ in 0..max_repairs {
+            let Some((line, result)) = self.find_repair(&error, check) else { return false };
+            *self = line;
+            match result {
+                Ok(()) => return true,
+                Err(next_error) => error = next_error,
             }
-            let Some((line, next)) = better else { return false };
-            (*self, error) = (line, next);
         }
         false
     }
+
+    /// Tries the replacements for the word at an error. Returns the first line with which the parser makes progress,
+    /// and the result of its check.
+    fn find_repair(&self, error: &ParseError, check: &dyn Fn(&str) -> Result<()>) -> Option<(TrackedLine, Result<()>)> {
+        let at = position_of(error);
+        let word_end = self.origin(scan::word_end(&self.plain(), at));
+
+        for (range, text) in word::replacements(&self.chars, at) {
+            let mut line = self.clone();
+            line.replace(range, &text);
+            if line.chars == self.chars {
+                continue;
+            }
+
+            let Err(next_error) = check(&line.text()) else { return Some((line, Ok(()))) };
+            let is_past_word = line.origin(position_of(&next_error)) >= word_end;
+            let fixes_syntax = is_syntax_error(error) && !is_syntax_error(&next_error);
+            if is_past_word || fixes_syntax {
+                return Some((line, Err(next_error)));
+            }
+        }
+        None
+    }
+}
+
+/// Returns the index of an error's first character in its line.
+pub(super) fn position_of(error: &ParseError) -> usize {
+    error.column.saturating_sub(1) as usize
 }
 
 fn first_word(chars: impl Iterator<Item = char>) -> String {
@@ -218,8 +241,7 @@ fn first_word(chars: impl Iterator<Item = char>) -> String {
     letters.take_while(|c| c.is_alphanumeric() || *c == '-').map(|c| c.to_ascii_lowercase()).collect()
 }
 
-/// Returns true if the syntax is correct, and the error concerns the meaning.
-fn is_understood(error: &ParseError) -> bool {
+fn is_syntax_error(error: &ParseError) -> bool {
     use Problem::{Expected, Leftover, NextLine, OneOf, Opening, Superfluous, Unknown};
-    !matches!(error.problem, Expected(_) | Leftover | NextLine(_) | OneOf(_) | Opening | Superfluous(_) | Unknown(_))
+    matches!(error.problem, Expected(_) | Leftover | NextLine(_) | OneOf(_) | Opening | Superfluous(_) | Unknown(_))
 }
