@@ -1,4 +1,7 @@
 //! The comparison of an edited rule with the paper's rule, for all small inputs.
+//!
+//! Both expressions are evaluated for each combination of small values. The directions in which their answers differ,
+//! and the rule's [`Safe`] direction, decide whether the edited rule is stricter or weaker.
 
 use alloc::format;
 use alloc::string::String;
@@ -90,13 +93,18 @@ impl Comparison {
     }
 }
 
-/// At most so many numbers of the expression are tried besides the small ones.
-const MOST_NUMBERS: usize = 4;
+/// The maximum number of values that are tried besides the small ones: four numbers of the expression, each with its
+/// two neighbours.
+const MAX_EXTRA_NUMBERS: usize = 12;
+
+/// The small values of a server's number, and of the term and the index in a position.
+const FIRST_FEW: core::ops::RangeInclusive<u64> = 1..=4;
 
 impl Difference {
     fn text(&self, rule: Rule) -> Text {
         let Difference { inputs, paper, edited } = self;
         let [paper, edited] = [paper, edited].map(Text::verbatim);
+
         let shown = |(input, value): (&Named, &Value)| match (input.kind, value) {
             (Type::Server | Type::MaybeServer, Value::Number(server)) => format!("{} = S{server}", input.name),
             _ => format!("{} = {value}", input.name),
@@ -105,6 +113,7 @@ impl Difference {
         if inputs.is_empty() {
             return text!("Its answer is {edited} instead of {paper}.", edited, paper);
         }
+
         let inputs = Text::verbatim(inputs.join(", "));
         text!("For {inputs}, its answer is {edited} instead of {paper}.", inputs, edited, paper)
     }
@@ -114,34 +123,60 @@ impl EditedRule {
     /// Compares the rule with the paper's, for all small inputs and for the numbers in its expression. Inputs that no
     /// server can have are left out.
     pub fn compare(&self) -> Comparison {
-        let Row { inputs, possible, safe, .. } = self.rule.row();
-        let paper = self.rule.paper().expression;
+        let Differences { first, first_usual, has_lower, has_higher } = self.differences();
+        let Some(example) = first_usual.or(first) else { return Comparison::Same };
+
+        match self.rule.row().safe {
+            Safe::All => Comparison::Stricter(example),
+            Safe::Lower if !has_higher => Comparison::Stricter(example),
+            Safe::Higher if !has_lower => Comparison::Stricter(example),
+            Safe::Lower if !has_lower => Comparison::Weaker(example),
+            Safe::Higher if !has_higher => Comparison::Weaker(example),
+            _ => Comparison::Different(example),
+        }
+    }
+
+    fn differences(&self) -> Differences {
+        let Row { inputs, possible, .. } = self.rule.row();
+        let paper_expression = self.rule.paper().expression;
         let possible = super::parse::condition(self.rule, possible).expect("the table has valid expressions");
-        let mut numbers = Vec::new();
-        numbers_of(&self.expression, &mut numbers);
-        let values: Vec<Vec<Value>> = inputs.iter().map(|input| small(input.kind, inputs.len(), &numbers)).collect();
-        let (mut first, mut usual, mut lower, mut higher) = (None, None, false, false);
-        for_each(&values, |inputs| {
-            let [right, edited] = [&paper, &self.expression].map(|rule| rule.result(inputs));
-            if right == edited || !possible.result(inputs).as_truth() {
-                return;
-            }
-            lower |= edited < right;
-            higher |= edited > right;
-            let difference = || Difference { inputs: inputs.to_vec(), paper: right, edited };
-            first.get_or_insert_with(difference);
-            if inputs.iter().all(is_usual) {
-                usual.get_or_insert_with(difference);
+
+        let mut extra_numbers = Vec::new();
+        collect_numbers(&self.expression, &mut extra_numbers);
+        let values: Vec<Vec<Value>> =
+            inputs.iter().map(|input| small_values(input.kind, inputs.len(), &extra_numbers)).collect();
+
+        let mut found = Differences::default();
+        for_each_combination(&values, |inputs| {
+            let paper = paper_expression.result(inputs);
+            let edited = self.expression.result(inputs);
+            if paper != edited && possible.result(inputs).as_truth() {
+                found.add(inputs, paper, edited);
             }
         });
-        let Some(first) = usual.or(first) else { return Comparison::Same };
-        match safe {
-            Safe::All => Comparison::Stricter(first),
-            Safe::Lower if !higher => Comparison::Stricter(first),
-            Safe::Higher if !lower => Comparison::Stricter(first),
-            Safe::Lower if !lower => Comparison::Weaker(first),
-            Safe::Higher if !higher => Comparison::Weaker(first),
-            _ => Comparison::Different(first),
+        found
+    }
+}
+
+/// A summary of the answers of an edited rule that differ from the paper's.
+#[derive(Default)]
+struct Differences {
+    first: Option<Difference>,
+    /// The first one whose inputs all pass [`is_usual`].
+    first_usual: Option<Difference>,
+    has_lower: bool,
+    has_higher: bool,
+}
+
+impl Differences {
+    fn add(&mut self, inputs: &[Value], paper: Value, edited: Value) {
+        self.has_lower |= edited < paper;
+        self.has_higher |= edited > paper;
+
+        let difference = || Difference { inputs: inputs.to_vec(), paper, edited };
+        self.first.get_or_insert_with(difference);
+        if inputs.iter().all(is_usual) {
+            self.first_usual.get_or_insert_with(difference);
         }
     }
 }
@@ -151,38 +186,50 @@ fn is_usual(value: &Value) -> bool {
     !matches!(value, Value::Number(0)) && *value != Value::Position(Position::default())
 }
 
-/// The numbers that an expression mentions, and their neighbours.
-fn numbers_of(expression: &Expression, found: &mut Vec<u64>) {
+/// Collects the numbers that an expression mentions, and their neighbours.
+fn collect_numbers(expression: &Expression, found: &mut Vec<u64>) {
     match expression {
-        Expression::Value(Value::Number(number)) if found.len() < 3 * MOST_NUMBERS => {
+        Expression::Value(Value::Number(number)) if found.len() < MAX_EXTRA_NUMBERS => {
             found.extend([number.saturating_sub(1), *number, number + 1]);
         }
         Expression::Value(_) | Expression::Input(..) => {}
-        Expression::Not(operand) => numbers_of(operand, found),
+        Expression::Not(operand) => collect_numbers(operand, found),
         Expression::Pair(_, operands) | Expression::Extreme(_, operands) => {
-            operands.iter().for_each(|operand| numbers_of(operand, found));
+            for operand in operands.iter() {
+                collect_numbers(operand, found);
+            }
         }
-        Expression::If(parts) => parts.iter().for_each(|part| numbers_of(part, found)),
+        Expression::If(parts) => {
+            for part in parts.iter() {
+                collect_numbers(part, found);
+            }
+        }
     }
 }
 
-/// The small values of a type, in ascending order. A rule with fewer inputs is asked for larger numbers.
-fn small(kind: Type, inputs: usize, more: &[u64]) -> Vec<Value> {
-    let most = [20, 20, 12, 7][inputs.min(3)];
-    let mut numbers: Vec<u64> = (0..=most).chain(more.iter().copied()).collect();
+/// Returns the values to try for a type, in ascending order.
+fn small_values(kind: Type, input_count: usize, extra_numbers: &[u64]) -> Vec<Value> {
+    // More inputs have more combinations, so each gets fewer numbers.
+    let max_number = match input_count {
+        0 | 1 => 20,
+        2 => 12,
+        _ => 7,
+    };
+    let mut numbers: Vec<u64> = (0..=max_number).chain(extra_numbers.iter().copied()).collect();
     compact::sort(&mut numbers);
     numbers.dedup();
+
     match kind {
         Type::None => vec![Value::None],
         Type::Truth => vec![Value::Truth(false), Value::Truth(true)],
         Type::Number => numbers.into_iter().map(Value::number).collect(),
-        Type::Server => (1..=4).map(Value::Number).collect(),
+        Type::Server => FIRST_FEW.map(Value::Number).collect(),
         Type::MaybeNumber => core::iter::once(Value::None).chain(numbers.into_iter().map(Value::number)).collect(),
-        Type::MaybeServer => core::iter::once(Value::None).chain((1..=4).map(Value::Number)).collect(),
+        Type::MaybeServer => core::iter::once(Value::None).chain(FIRST_FEW.map(Value::Number)).collect(),
         Type::Message => MessageKind::all().map(Value::Message).collect(),
         Type::Position => {
-            // Before the first entry, both numbers are 0.
-            numbers.retain(|number| (1..=4).contains(number) || more.contains(number) && *number > 0);
+            // A 0 occurs only in the position before the first entry, where both numbers are 0.
+            numbers.retain(|number| FIRST_FEW.contains(number) || (extra_numbers.contains(number) && *number > 0));
             let at = |term: u64, index: u64| Value::Position(Position { term: Term(term), index: Index(index) });
             let all = numbers.iter().flat_map(|term| numbers.iter().map(|index| at(*term, *index)));
             core::iter::once(at(0, 0)).chain(all).collect()
@@ -191,16 +238,18 @@ fn small(kind: Type, inputs: usize, more: &[u64]) -> Vec<Value> {
 }
 
 /// Calls a function with each combination of values; the last value changes first.
-fn for_each(values: &[Vec<Value>], mut call: impl FnMut(&[Value])) {
-    let mut places = vec![0; values.len()];
+fn for_each_combination(values: &[Vec<Value>], mut call: impl FnMut(&[Value])) {
+    let mut indexes = vec![0; values.len()];
     let mut inputs: Vec<Value> = values.iter().map(|values| values[0]).collect();
     loop {
         call(&inputs);
-        let Some(next) = (0..values.len()).rfind(|input| places[*input] + 1 < values[*input].len()) else { return };
-        places[next] += 1;
-        places[next + 1..].fill(0);
+
+        // Count like an odometer: advance the last input that has another value, and reset those after it.
+        let Some(next) = (0..values.len()).rfind(|input| indexes[*input] + 1 < values[*input].len()) else { return };
+        indexes[next] += 1;
+        indexes[next + 1..].fill(0);
         for input in next..values.len() {
-            inputs[input] = values[input][places[input]];
+            inputs[input] = values[input][indexes[input]];
         }
     }
 }

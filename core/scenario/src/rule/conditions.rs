@@ -59,11 +59,14 @@ impl Rule {
         let Condition { is_met, sentence } = self.condition()?;
         let actions = scenario.steps.iter().flat_map(|step| &step.actions);
         let later = actions.filter_map(|action| if let Action::Set(set) = action { Some(set) } else { None });
+
         let mut settings = Settings::default();
-        let is_ever_met = scenario.settings.iter().chain(later).any(|set| {
+        for set in scenario.settings.iter().chain(later) {
             settings.apply(&set.change);
-            is_met(&settings)
-        });
-        (!is_ever_met).then_some(sentence)
+            if is_met(&settings) {
+                return None;
+            }
+        }
+        Some(sentence)
     }
 }

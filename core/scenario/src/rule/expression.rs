@@ -16,7 +16,7 @@ use super::value::Value;
 pub enum Expression {
     /// A value that does not depend on the inputs.
     Value(Value),
-    /// An input, by its place in the list of inputs, or a part of it.
+    /// An input, by its index in the list of inputs, or a part of it.
     Input(usize, Part),
     /// `not a`
     Not(Box<Expression>),
@@ -102,7 +102,7 @@ impl Operator {
     }
 
     /// The operator with the higher number binds its operands first.
-    pub(super) fn binding(self) -> u8 {
+    pub(super) fn precedence(self) -> u8 {
         match self {
             Operator::Or => 1,
             Operator::And => 2,
@@ -128,16 +128,16 @@ impl Operator {
     }
 }
 
-/// The binding of `not`: `not a = b` means `not (a = b)`.
-pub(super) const NOT: u8 = 3;
+/// Between `and` and the comparisons: `not a = b` means `not (a = b)`.
+pub(super) const NOT_PRECEDENCE: u8 = 3;
 
 impl Expression {
     /// The result for these inputs.
     pub fn result(&self, inputs: &[Value]) -> Value {
         match self {
             Expression::Value(value) => *value,
-            Expression::Input(place, part) => {
-                let input = inputs.get(*place).copied().unwrap_or(Value::None);
+            Expression::Input(index, part) => {
+                let input = inputs.get(*index).copied().unwrap_or(Value::None);
                 match part {
                     Part::Whole => input,
                     Part::Index => Value::number(input.as_position().index.0),
@@ -163,55 +163,57 @@ impl Expression {
 
     /// The canonical text, with the names of this rule's inputs.
     pub fn shown(&self, rule: Rule) -> impl fmt::Display + '_ {
-        ExpressionText { expression: self, rule, least: 0 }
+        ExpressionText { expression: self, rule, min_precedence: 0 }
     }
 
-    /// The binding of its outermost operator.
-    fn binding(&self) -> u8 {
+    /// The precedence of its outermost operator.
+    fn precedence(&self) -> u8 {
         match self {
             Expression::If(_) => 0,
-            Expression::Not(_) => NOT,
-            Expression::Pair(operator, _) => operator.binding(),
-            Expression::Value(Value::Position(_)) => Operator::At.binding(),
+            Expression::Not(_) => NOT_PRECEDENCE,
+            Expression::Pair(operator, _) => operator.precedence(),
+            Expression::Value(Value::Position(_)) => Operator::At.precedence(),
             Expression::Value(_) | Expression::Input(..) | Expression::Extreme(..) => u8::MAX,
         }
     }
 }
 
-/// An expression as text. It stands in parentheses if its operator binds less than `least`.
+/// An expression as text. It stands in parentheses if its operator binds less than `min_precedence`.
 struct ExpressionText<'a> {
     expression: &'a Expression,
     rule: Rule,
-    least: u8,
+    min_precedence: u8,
 }
 
 impl ExpressionText<'_> {
-    fn part<'b>(&self, expression: &'b Expression, least: u8) -> ExpressionText<'b> {
-        ExpressionText { expression, rule: self.rule, least }
+    fn part<'b>(&self, expression: &'b Expression, min_precedence: u8) -> ExpressionText<'b> {
+        ExpressionText { expression, rule: self.rule, min_precedence }
     }
 }
 
 impl fmt::Display for ExpressionText<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let binding = self.expression.binding();
-        if binding < self.least {
+        let precedence = self.expression.precedence();
+        if precedence < self.min_precedence {
             return write!(f, "({})", self.part(self.expression, 0));
         }
+
         match self.expression {
             Expression::Value(value) => write!(f, "{value}"),
-            Expression::Input(place, part) => {
-                f.write_str(self.rule.row().inputs.get(*place).map_or("", |input| input.name))?;
+            Expression::Input(index, part) => {
+                f.write_str(self.rule.row().inputs.get(*index).map_or("", |input| input.name))?;
                 f.write_str(match part {
                     Part::Whole => "",
                     Part::Index => ".index",
                     Part::Term => ".term",
                 })
             }
-            Expression::Not(operand) => write!(f, "not {}", self.part(operand, binding)),
+            Expression::Not(operand) => write!(f, "not {}", self.part(operand, precedence)),
             Expression::Pair(operator, operands) => {
                 let [a, b] = &**operands;
                 let space = if *operator == Operator::At { "" } else { " " };
-                let (a, b) = (self.part(a, binding), self.part(b, binding + 1));
+                // Operators group from the left, so `a - (b - c)` keeps its parentheses.
+                let (a, b) = (self.part(a, precedence), self.part(b, precedence + 1));
                 write!(f, "{a}{space}{}{space}{b}", operator.sign())
             }
             Expression::Extreme(extreme, operands) => {

@@ -32,7 +32,7 @@ pub use self::table::{AskedRule, WatchedRules};
 pub use self::table::{Row, Rule, RuleTable, Safe};
 pub use self::value::{Type, Value};
 
-/// The words and signs of one expression. Also limits its depth.
+/// The maximum number of words and signs in one expression. This also limits its depth.
 pub const MAX_RULE_WORDS: usize = 100;
 
 /// A rule that a scenario redefines.
@@ -56,9 +56,9 @@ impl EditedRule {
 
     /// Reads the expression of a rule as people type it: with or without the name of the rule.
     pub fn typed(rule: Rule, text: &str) -> Result<EditedRule, super::ParseError> {
-        let named = text.trim_start().strip_prefix(rule.name()).is_some_and(|rest| rest.trim_start().starts_with('='));
-        let name = format!("{} = ", rule.name());
-        EditedRule::parse(&[if named { "" } else { &name }, text].concat())
+        let after_name = text.trim_start().strip_prefix(rule.name());
+        let has_name = after_name.is_some_and(|rest| rest.trim_start().starts_with('='));
+        if has_name { EditedRule::parse(text) } else { EditedRule::parse(&format!("{} = {text}", rule.name())) }
     }
 }
 

@@ -96,9 +96,10 @@ impl<F: Fn(A, B) -> R, A: Small, B: Small, R: Answer> Function<(A, B), R> for F 
     fn answers(self) -> Answers {
         let mut all = Answers::new();
         for a in A::all() {
-            all.extend(
-                B::all().into_iter().map(|b| (vec![a.clone().value(), b.clone().value()], self(a.clone(), b).value())),
-            );
+            for b in B::all() {
+                let inputs = vec![a.clone().value(), b.clone().value()];
+                all.push((inputs, self(a.clone(), b).value()));
+            }
         }
         all
     }

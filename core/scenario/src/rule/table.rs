@@ -13,7 +13,7 @@ use super::value::{Answer, Input, Type, Value};
 use super::{EditedRule, Expression};
 use crate::markdown::{rows, with_section};
 
-/// A rule of [`TABLE`], by its place there.
+/// A rule of [`TABLE`], by its index there.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Rule(u8);
 
@@ -64,7 +64,8 @@ pub enum Safe {
 
 /// Turns `last_index` into `last-index`.
 const fn hyphened<const N: usize>(identifier: &str) -> [u8; N] {
-    let (mut word, mut at) = ([0; N], 0);
+    let mut word = [0; N];
+    let mut at = 0;
     while at < N {
         let byte = identifier.as_bytes()[at];
         word[at] = if byte == b'_' { b'-' } else { byte };
@@ -92,6 +93,17 @@ macro_rules! first {
 }
 
 /// Defines [`TABLE`], and lets [`RuleTable`] answer each rule of the core.
+///
+/// Each rule has this form, with the fields of [`Row`] in its body. Without `given`, all inputs are possible.
+///
+/// ```text
+/// name_in_core as name_in_scenarios(input: Type) -> Answer {
+///     "means",
+///     given "possible",
+///     "paper", Safe, "section",
+///     "why",
+/// }
+/// ```
 macro_rules! rules {
     ($($of_core:ident as $name:ident($($input:ident: $kind:ty),*) -> $answer:ty {
         $means:literal, $(given $possible:literal,)? $paper:literal, $safe:ident, $section:literal, $why:literal,
@@ -109,17 +121,17 @@ macro_rules! rules {
             why: $why,
         }),+];
 
-        /// The places of the rules in the table.
+        /// Numbers the rules in the order of the table.
         #[expect(non_camel_case_types, reason = "the names of the core")]
         #[derive(Clone, Copy)]
-        enum Place {
+        enum RuleIndex {
             $($of_core,)+
         }
 
         impl RuleSet for RuleTable {
             $(#[inline]
             fn $of_core(&self, $($input: $kind),*) -> $answer {
-                match self.edited(Place::$of_core) {
+                match self.edited(RuleIndex::$of_core) {
                     Some(expression) => <$answer>::read(expression.result(&[$(Input::value($input)),*])),
                     None => (Rules::PAPER.$of_core)($($input),*),
                 }
@@ -130,7 +142,8 @@ macro_rules! rules {
             $(fn $of_core(&self, $($input: $kind),*) -> $answer {
                 let answer = self.table.$of_core($($input),*);
                 let is_broken = answer != (Rules::PAPER.$of_core)($($input),*);
-                self.asked.borrow_mut().push(AskedRule { rule: Rule(Place::$of_core as u8), answer: answer.value(), is_broken });
+                let rule = Rule(RuleIndex::$of_core as u8);
+                self.asked.borrow_mut().push(AskedRule { rule, answer: answer.value(), is_broken });
                 answer
             })+
         }
@@ -384,7 +397,7 @@ impl Rule {
 /// The rules of a run: the paper's, except for those that were edited.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RuleTable {
-    /// No list if no rule was edited.
+    /// The edited expression for each row of [`TABLE`]. There is no list if no rule was edited.
     edited: Option<Box<[Option<Expression>]>>,
 }
 
@@ -399,7 +412,7 @@ impl RuleTable {
     }
 
     #[inline]
-    fn edited(&self, rule: Place) -> Option<&Expression> {
+    fn edited(&self, rule: RuleIndex) -> Option<&Expression> {
         self.edited.as_ref()?[rule as usize].as_ref()
     }
 }

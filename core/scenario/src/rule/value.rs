@@ -14,7 +14,7 @@ pub enum Value {
     Truth(bool),
     /// A term, an index or a count, at most [`MAX_NUMBER`]. The name of a server is its number.
     Number(u64),
-    /// The place of an entry: its index and its term. The order compares terms first.
+    /// The index and the term of an entry. The order compares terms first.
     Position(Position),
     /// The kind of a message.
     Message(MessageKind),
@@ -76,7 +76,7 @@ impl Type {
         }
     }
 
-    /// The type of a value that is one of both, if there is such a type.
+    /// Returns the type that includes the values of both, if there is one.
     pub(super) fn join(self, other: Type) -> Option<Type> {
         use Type::{MaybeNumber, MaybeServer, None as Nothing, Number, Server};
         Some(match (self, other) {
@@ -111,7 +111,7 @@ pub(super) trait Answer: Input {
     fn read(result: Value) -> Self;
 }
 
-/// Implements both for types that are a number.
+/// Implements [`Input`] and [`Answer`] for types that wrap a number.
 macro_rules! numbers {
     ($($kind:ident)+) => {
         $(impl Input for $kind {
