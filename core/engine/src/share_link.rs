@@ -1,4 +1,4 @@
-//! Share links: a scenario and its view in the fragment of an address.
+//! Share links: a scenario and its view in the fragment of a URL.
 //!
 //! - `#s2.…` contains the canonical text of a document, compressed by `short.rs`. It is the current form.
 //! - `#s1.…` contains the deflated text as base64url without padding. It is the form of version 1. Today it is used for
@@ -7,8 +7,9 @@
 //! - `#src=URL` names a file on another site, by https, or on the page's own site.
 //! - `#text=…` contains a scenario as percent-encoded text, for links that people write.
 //!
-//! `&at=1.2s` and the other parts of a [`View`] can follow. The reader accepts the changes that chat tools make to
-//! links. It limits the size of its input and output, and distinguishes a link that was cut from a corrupt one.
+//! The prefix is the link's *form*, and the rest its *payload*. `&at=1.2s` and the other *parts* of a [`View`] can
+//! follow. The reader accepts the changes that chat tools make to links. It limits the size of its input and output,
+//! and distinguishes a link that was cut from a corrupt one.
 //!
 //! A new link ends in a letter or a digit, because Markdown and chat tools take a final `_` or `-` for punctuation.
 
@@ -47,8 +48,9 @@ pub use in_text::{Found, all_links, find_link, only_link};
 
 /// The maximum size of a link in bytes.
 pub const MAX_LINK: usize = 16 * 1024;
-/// The maximum size in bytes of the address of another file.
+/// The maximum size in bytes of the URL of another file.
 pub const MAX_SRC: usize = 2_000;
+const MAX_DEMO_NAME: usize = 64;
 
 /// The start of the link with a player's solutions of levels.
 #[doc(hidden)]
@@ -73,7 +75,7 @@ pub enum Source {
     Scenario(Box<Scenario>, Lines),
     /// The name of a scenario of the page.
     Demo(String),
-    /// The address of a file: https, or a path on the page's own site.
+    /// The URL of a file: https, or a path on the page's own site.
     Src(String),
 }
 
@@ -124,22 +126,22 @@ pub enum LinkError {
     },
     /// The page has no scenario with this name.
     Demo(String),
-    /// An address that is not allowed.
+    /// A URL that is not allowed.
     Src(BadSrc),
     /// The link contains a text that is not a valid scenario.
     Scenario(ParseError),
 }
 
-/// The reason why the address of a file is refused.
+/// The reason why the URL of a file is refused.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum BadSrc {
-    /// The address is neither https nor a path on the same site.
+    /// The URL is neither https nor a path on the same site.
     Scheme,
-    /// The address contains a user name or a password.
+    /// The URL contains a user name or a password.
     Credentials,
-    /// The address has more than 2,000 characters.
+    /// The URL has more than 2,000 characters.
     TooLong,
-    /// The address contains a character that addresses cannot have.
+    /// The URL contains a character that URLs cannot have.
     Character,
 }
 
@@ -152,16 +154,16 @@ impl fmt::Display for LinkError {
 impl LinkError {
     /// Returns the mistake and the correction.
     pub fn text(&self) -> Text {
-        let known = |word: &str| Text::verbatim(word);
+        let verbatim = |word: &str| Text::verbatim(word);
         match self {
             LinkError::Empty => "this URL contains no scenario".into(),
             LinkError::Unknown(found) => text!(
                 "\"{found}\" is no share link: a share link starts with s2., s1., demo=, src= or text=",
-                found = known(found)
+                found = verbatim(found)
             ),
             LinkError::TooLong => text!("the link is longer than {limit} KiB", limit = MAX_LINK / 1024),
             LinkError::Version(found) => {
-                text!("the link has the newer form \"{found}\": open it with a newer version", found = known(found))
+                text!("the link has the newer form \"{found}\": open it with a newer version", found = verbatim(found))
             }
             LinkError::Cut => "the link is incomplete: copy the whole link again".into(),
             LinkError::Corrupt => "the link is damaged: copy it again".into(),
@@ -175,7 +177,7 @@ impl LinkError {
                 let example = Text::verbatim(format!("{name}={example}"));
                 text!("the link has an invalid part \"{part}\": write for example \"{example}\"", part, example)
             }
-            LinkError::Demo(found) => text!("there is no scenario \"{found}\"", found = known(found)),
+            LinkError::Demo(found) => text!("there is no scenario \"{found}\"", found = verbatim(found)),
             LinkError::Src(BadSrc::Scheme) => "a file needs an https URL, or a path on this site".into(),
             LinkError::Src(BadSrc::Credentials) => "the URL of a file contains a user name: remove it".into(),
             LinkError::Src(BadSrc::TooLong) => {
@@ -235,7 +237,7 @@ impl Link {
         match &self.source {
             Source::Scenario(scenario, _) => encode(scenario, &self.view),
             Source::Demo(name) => format!("#demo={name}{}", self.view),
-            Source::Src(address) => format!("#src={}{}", percent_encode(address), self.view),
+            Source::Src(url) => format!("#src={}{}", percent_encode(url), self.view),
         }
     }
 }
@@ -246,6 +248,7 @@ impl fmt::Display for View {
         fn part(f: &mut fmt::Formatter<'_>, name: &str, value: Option<impl fmt::Display>) -> fmt::Result {
             value.map_or(Ok(()), |value| write!(f, "&{name}={value}"))
         }
+
         part(f, "at", self.at)?;
         part(f, "event", self.event)?;
         part(f, "seed", self.seed)?;
@@ -285,10 +288,11 @@ impl View {
 
     /// Sets one part by name. Refuses an invalid value, and ignores unknown names.
     fn set(&mut self, name: &str, value: &str) -> Result<(), LinkError> {
-        fn put<T>(place: &mut Option<T>, value: Option<T>) -> bool {
-            *place = value;
-            place.is_some()
+        fn put<T>(field: &mut Option<T>, value: Option<T>) -> bool {
+            *field = value;
+            field.is_some()
         }
+
         let is_valid = match name {
             "at" => put(&mut self.at, units::time(value).ok()),
             "event" => put(&mut self.event, units::number(value)),
@@ -305,11 +309,12 @@ impl View {
             "compare" => put(&mut self.compare, Contrast::parse(value)),
             "digest" => {
                 // A digest has 16 digits. If some are missing, the link was cut.
-                let whole = value.len() == 16 && value.bytes().all(|byte| byte.is_ascii_hexdigit());
-                put(&mut self.digest, u64::from_str_radix(value, 16).ok().filter(|_| whole))
+                let is_whole = value.len() == 16 && value.bytes().all(|byte| byte.is_ascii_hexdigit());
+                put(&mut self.digest, if is_whole { u64::from_str_radix(value, 16).ok() } else { None })
             }
             _ => true,
         };
+
         let invalid = || LinkError::View { name: characters::shown(name), found: characters::shown(value) };
         if is_valid { Ok(()) } else { Err(invalid()) }
     }
@@ -325,7 +330,7 @@ enum LinkForm {
     Text,
 }
 
-/// Reads a link: an address with a fragment, a fragment, or its content.
+/// Reads a link: a URL with a fragment, a fragment, or its content.
 pub fn decode(link: &str) -> Result<Link, LinkError> {
     decode_with(link, scenario::parse)
 }
@@ -344,20 +349,23 @@ fn decode_with(link: &str, parse: fn(&str) -> Result<Parsed, ParseError>) -> Res
     if link.len() > MAX_LINK {
         return Err(LinkError::TooLong);
     }
+
     let fragment = fragment_of(link.trim_matches(is_blank));
     // A tool may have encoded the whole fragment again.
     let fragment = match form_of(fragment) {
         Ok(_) => Cow::Borrowed(fragment),
         Err(_) => percent_decode(fragment).map_or(Cow::Borrowed(fragment), Cow::Owned),
     };
+
     let (form, rest) = form_of(&fragment)?;
     let (text, view) = match form {
-        LinkForm::Deflated => packed(rest, inflate)?,
-        LinkForm::Short => packed(rest, short::unpack)?,
-        LinkForm::Text => written(rest)?,
-        LinkForm::Demo => return demo(rest),
-        LinkForm::Src => return src(rest),
+        LinkForm::Deflated => read_packed(rest, inflate)?,
+        LinkForm::Short => read_packed(rest, short::unpack)?,
+        LinkForm::Text => read_text(rest)?,
+        LinkForm::Demo => return read_demo(rest),
+        LinkForm::Src => return read_src(rest),
     };
+
     let parsed = parse(&text).map_err(LinkError::Scenario)?;
     Ok(Link { source: Source::Scenario(Box::new(parsed.scenario), parsed.lines), view })
 }
@@ -365,7 +373,9 @@ fn decode_with(link: &str, parse: fn(&str) -> Result<Parsed, ParseError>) -> Res
 /// Returns true if a link lacks its end. This does not unpack the scenario, if the form allows it.
 pub(crate) fn is_cut(link: &str) -> bool {
     let result = match form_of(fragment_of(link.trim_matches(is_blank))) {
-        Ok((LinkForm::Short, rest)) => plain_parts(rest).and_then(|(payload, _)| short::letters(&payload)).map(|_| ()),
+        Ok((LinkForm::Short, rest)) => {
+            read_payload_and_view(rest).and_then(|(payload, _)| short::letters(&payload)).map(|_| ())
+        }
         _ => decode(link).map(|_| ()),
     };
     matches!(result, Err(LinkError::Cut | LinkError::View { .. }))
@@ -392,6 +402,7 @@ fn fragment_of(link: &str) -> &str {
     }
 }
 
+/// Returns the form of a fragment, and the text after its prefix.
 fn form_of(fragment: &str) -> Result<(LinkForm, &str), LinkError> {
     const FORMS: [(&str, LinkForm); 5] = [
         ("s2.", LinkForm::Short),
@@ -400,24 +411,30 @@ fn form_of(fragment: &str) -> Result<(LinkForm, &str), LinkError> {
         ("src=", LinkForm::Src),
         ("text=", LinkForm::Text),
     ];
+
     let fragment = fragment.trim_start_matches(is_blank);
     if let Some((rest, form)) = FORMS.iter().find_map(|(head, form)| Some((fragment.strip_prefix(head)?, *form))) {
         return Ok((form, rest));
     }
+
+    if fragment.is_empty() {
+        return Err(LinkError::Empty);
+    }
+    if FORMS.iter().any(|(prefix, _)| prefix.starts_with(fragment)) {
+        return Err(LinkError::Cut);
+    }
+
+    // A later version can have the form `s3.`.
     let head = fragment.split(['.', '=', '&']).next().unwrap_or_default();
-    Err(match () {
-        () if fragment.is_empty() => LinkError::Empty,
-        () if FORMS.iter().any(|(form, _)| form.starts_with(fragment)) => LinkError::Cut,
-        () if fragment[head.len()..].starts_with('.') && units::named(head, 's').is_some() => {
-            LinkError::Version(characters::shown(&format!("{head}.")))
-        }
-        () => LinkError::Unknown(characters::shown(fragment)),
-    })
+    if fragment[head.len()..].starts_with('.') && units::named(head, 's').is_some() {
+        return Err(LinkError::Version(characters::shown(&format!("{head}."))));
+    }
+    Err(LinkError::Unknown(characters::shown(fragment)))
 }
 
 /// Reads a form with a compressed text and a view: `…&at=1.2s`.
-fn packed(rest: &str, unpack: fn(&str) -> Result<String, LinkError>) -> Result<(String, View), LinkError> {
-    let (payload, view) = plain_parts(rest)?;
+fn read_packed(rest: &str, unpack: fn(&str) -> Result<String, LinkError>) -> Result<(String, View), LinkError> {
+    let (payload, view) = read_payload_and_view(rest)?;
     Ok((unpack(&payload)?, view))
 }
 
@@ -429,10 +446,12 @@ fn inflate(payload: &str) -> Result<String, LinkError> {
     if letters.len() % 4 == 1 {
         letters.pop();
     }
+
     let bytes = BASE64.decode(letters).map_err(|_| LinkError::Corrupt)?;
     if bytes.is_empty() {
         return Err(LinkError::Cut);
     }
+
     let text = decompress_to_vec_with_limit(&bytes, MAX_BYTES).map_err(|error| match error.status {
         TINFLStatus::FailedCannotMakeProgress | TINFLStatus::NeedsMoreInput => LinkError::Cut,
         TINFLStatus::HasMoreOutput => LinkError::TooBig,
@@ -441,83 +460,88 @@ fn inflate(payload: &str) -> Result<String, LinkError> {
     String::from_utf8(text).map_err(|_| LinkError::Corrupt)
 }
 
-fn demo(rest: &str) -> Result<Link, LinkError> {
-    let (name, view) = plain_parts(rest)?;
-    let fits = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+fn read_demo(rest: &str) -> Result<Link, LinkError> {
+    let (name, view) = read_payload_and_view(rest)?;
+    let is_name_byte = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
     match name.as_str() {
         "" => Err(LinkError::Cut),
-        name if name.len() <= 64 && name.bytes().all(fits) => Ok(Link { source: Source::Demo(name.to_string()), view }),
+        name if name.len() <= MAX_DEMO_NAME && name.bytes().all(is_name_byte) => {
+            Ok(Link { source: Source::Demo(name.to_string()), view })
+        }
         name => Err(LinkError::Demo(characters::shown(name))),
     }
 }
 
-/// Returns the main part and the view of a form without white space and punctuation. Ignores parts that this version
-/// does not know.
-fn plain_parts(rest: &str) -> Result<(String, View), LinkError> {
+/// Reads a form whose payload has no white space and no `&`. Ignores parts that this version does not know.
+fn read_payload_and_view(rest: &str) -> Result<(String, View), LinkError> {
     let rest = cleaned(rest);
     let mut parts = rest.split('&');
-    let main = parts.next().unwrap_or_default().to_string();
+    let payload = parts.next().unwrap_or_default().to_string();
+
     let mut view = View::default();
     for part in parts {
         // A tool may have written `&` as in HTML.
         let part = part.strip_prefix("amp;").unwrap_or(part);
         let Some((name, value)) = part.split_once('=') else {
             // The part is a known name without a value, or the beginning of one: the end of the link is missing.
-            let cut = !part.is_empty() && VIEW_PARTS.iter().any(|(name, _)| name.starts_with(part));
-            if cut {
+            let is_cut = !part.is_empty() && VIEW_PARTS.iter().any(|(name, _)| name.starts_with(part));
+            if is_cut {
                 return Err(LinkError::Cut);
             }
             continue;
         };
         view.set(name, value)?;
     }
-    Ok((main, view))
+    Ok((payload, view))
 }
 
 /// Returns the parts of a link without percent-encoding, and without what tools have added.
 fn cleaned(parts: &str) -> String {
-    let parts = mended(parts);
-    if parts.contains('%') { mended(&percent_decode(&parts).unwrap_or(parts)) } else { parts }
+    let parts = strip_noise(parts);
+    if parts.contains('%') { strip_noise(&percent_decode(&parts).unwrap_or(parts)) } else { parts }
 }
 
 /// Removes the characters that chat and mail tools add to a link: white space, line breaks with quotation marks,
 /// invisible characters, closing brackets, quotes and punctuation.
-fn mended(text: &str) -> String {
+fn strip_noise(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    let mut new_line = false;
+    let mut at_line_start = false;
     for c in text.chars() {
         match c {
-            '>' if new_line => {}
+            // A quoted mail continues the link here.
+            '>' if at_line_start => {}
+            // Any other bracket or quote ends the link.
             '<' | '>' | '"' | '\'' | '|' | '(' | ')' | '[' | ']' | '{' | '}' | '`' => break,
-            c if is_blank(c) => new_line |= c == '\n',
+            c if is_blank(c) => at_line_start |= c == '\n',
             c => {
-                new_line = false;
+                at_line_start = false;
                 out.push(c);
             }
         }
     }
-    let kept = out.trim_end_matches(|c: char| !(c.is_ascii_alphanumeric() || ['-', '_', '%', '/'].contains(&c))).len();
-    out.truncate(kept);
+
+    let can_end_link = |c: char| c.is_ascii_alphanumeric() || ['-', '_', '%', '/'].contains(&c);
+    out.truncate(out.trim_end_matches(|c| !can_end_link(c)).len());
     out
 }
 
-/// Reads `src=`. The address can contain `&`, so the view is read from the end.
-fn src(rest: &str) -> Result<Link, LinkError> {
-    let rest = mended(rest);
-    let (address, view) = split_view(&rest)?;
-    let address = decoded(address, |address| address.contains("://") || address.starts_with('/'));
-    check_src(&address).map_err(LinkError::Src)?;
-    Ok(Link { source: Source::Src(address), view })
+/// Reads `src=`. The URL can contain `&`, so the view is read from the end.
+fn read_src(rest: &str) -> Result<Link, LinkError> {
+    let rest = strip_noise(rest);
+    let (url, view) = split_off_view(&rest)?;
+    let url = decode_up_to_twice(url, |url| url.contains("://") || url.starts_with('/'));
+    check_src(&url).map_err(LinkError::Src)?;
+    Ok(Link { source: Source::Src(url), view })
 }
 
 /// Reads `text=`. The text can contain white space and punctuation, so nothing is removed.
-fn written(rest: &str) -> Result<(String, View), LinkError> {
-    let (text, view) = split_view(rest.trim_matches(is_blank))?;
-    Ok((decoded(text, |text| text.contains(char::is_whitespace)), view))
+fn read_text(rest: &str) -> Result<(String, View), LinkError> {
+    let (text, view) = split_off_view(rest.trim_matches(is_blank))?;
+    Ok((decode_up_to_twice(text, |text| text.contains(char::is_whitespace)), view))
 }
 
 /// Decodes percent-encoded text. Decodes it again if the result is not valid yet.
-fn decoded(text: &str, looks_right: impl Fn(&str) -> bool) -> String {
+fn decode_up_to_twice(text: &str, looks_right: impl Fn(&str) -> bool) -> String {
     let once = percent_decode(text).unwrap_or_else(|| text.to_string());
     if looks_right(&once) || !once.contains('%') {
         return once;
@@ -525,8 +549,9 @@ fn decoded(text: &str, looks_right: impl Fn(&str) -> bool) -> String {
     percent_decode(&once).unwrap_or(once)
 }
 
-fn split_view(rest: &str) -> Result<(&str, View), LinkError> {
-    let (mut rest, mut view) = (rest, View::default());
+/// Reads the parts of a view from the end, and returns the payload before them.
+fn split_off_view(mut rest: &str) -> Result<(&str, View), LinkError> {
+    let mut view = View::default();
     while let Some((before, part)) = rest.rsplit_once('&') {
         let part = part.strip_prefix("amp;").unwrap_or(part);
         let Some((name, value)) = part.split_once('=').filter(|(name, _)| is_view_part(name)) else { break };
@@ -536,44 +561,59 @@ fn split_view(rest: &str) -> Result<(&str, View), LinkError> {
     Ok((rest, view))
 }
 
-/// Checks that the page may load a scenario from an address: https without a user name, or a path on its own site.
+/// Checks that the page may load a scenario from a URL: https without a user name, or a path on its own site.
 /// Browsers treat `//host` and `/\host` as other sites.
-pub fn check_src(address: &str) -> Result<(), BadSrc> {
-    if address.len() > MAX_SRC {
+pub fn check_src(url: &str) -> Result<(), BadSrc> {
+    if url.len() > MAX_SRC {
         return Err(BadSrc::TooLong);
     }
-    // Browsers remove tabs and line breaks and read `\` as `/`. The checks below would then see another address than
+
+    // Browsers remove tabs and line breaks and read `\` as `/`. The checks below would then see another URL than
     // the browser.
-    if address.bytes().any(|byte| !byte.is_ascii_graphic() || matches!(byte, b'\\' | b'"' | b'<' | b'>' | b'`')) {
+    if url.bytes().any(|byte| !byte.is_ascii_graphic() || matches!(byte, b'\\' | b'"' | b'<' | b'>' | b'`')) {
         return Err(BadSrc::Character);
     }
-    let secure = address.get(..8).is_some_and(|scheme| scheme.eq_ignore_ascii_case("https://"));
-    if !secure {
-        let first = address.split(['/', '?', '#']).next().unwrap_or_default();
-        let same_site = !address.is_empty() && !address.starts_with("//") && !first.contains(':');
-        return if same_site { Ok(()) } else { Err(BadSrc::Scheme) };
+
+    const HTTPS: &str = "https://";
+    let is_https = url.get(..HTTPS.len()).is_some_and(|scheme| scheme.eq_ignore_ascii_case(HTTPS));
+    if !is_https {
+        let has_scheme = first_segment(url).contains(':');
+        let is_same_site = !url.is_empty() && !url.starts_with("//") && !has_scheme;
+        return if is_same_site { Ok(()) } else { Err(BadSrc::Scheme) };
     }
-    let host = address[8..].split(['/', '?', '#']).next().unwrap_or_default();
-    match host {
-        _ if host.contains('@') => Err(BadSrc::Credentials),
-        _ if host.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '[') => Ok(()),
-        _ => Err(BadSrc::Scheme),
+
+    let host = first_segment(&url[HTTPS.len()..]);
+    if host.contains('@') {
+        return Err(BadSrc::Credentials);
     }
+    // An IPv6 address starts with `[`.
+    let has_host = host.starts_with(|c: char| c.is_ascii_alphanumeric() || c == '[');
+    if has_host { Ok(()) } else { Err(BadSrc::Scheme) }
+}
+
+fn first_segment(url: &str) -> &str {
+    url.split(['/', '?', '#']).next().unwrap_or_default()
 }
 
 /// Decodes `%41` as `A` and keeps invalid codes. Returns `None` if the bytes are not text.
 #[doc(hidden)]
 pub fn percent_decode(text: &str) -> Option<String> {
-    let hex = |byte: Option<&u8>| byte.and_then(|byte| char::from(*byte).to_digit(16)).map(|digit| digit as u8);
     let bytes = text.as_bytes();
-    let (mut out, mut at) = (Vec::with_capacity(bytes.len()), 0);
+    let hex_digit = |at: usize| char::from(*bytes.get(at)?).to_digit(16);
+
+    let mut out = Vec::with_capacity(bytes.len());
+    let mut at = 0;
     while at < bytes.len() {
-        let code = if bytes[at] == b'%' { hex(bytes.get(at + 1)).zip(hex(bytes.get(at + 2))) } else { None };
-        match code {
-            Some((high, low)) => out.push(high * 16 + low),
-            None => out.push(bytes[at]),
+        if bytes[at] == b'%'
+            && let Some(high) = hex_digit(at + 1)
+            && let Some(low) = hex_digit(at + 2)
+        {
+            out.push((high * 16 + low) as u8);
+            at += 3;
+        } else {
+            out.push(bytes[at]);
+            at += 1;
         }
-        at += if code.is_some() { 3 } else { 1 };
     }
     String::from_utf8(out).ok()
 }
@@ -582,8 +622,8 @@ pub fn percent_decode(text: &str) -> Option<String> {
 #[doc(hidden)]
 pub fn percent_encode(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for (place, byte) in text.bytes().enumerate() {
-        let is_inner_sign = b"-_.~/:".contains(&byte) && place + 1 < text.len();
+    for (index, byte) in text.bytes().enumerate() {
+        let is_inner_sign = b"-_.~/:".contains(&byte) && index + 1 < text.len();
         if byte.is_ascii_alphanumeric() || is_inner_sign {
             out.push(byte.into());
         } else {

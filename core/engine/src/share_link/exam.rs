@@ -1,5 +1,5 @@
 //! The syntax of exam links: `#exam=KIND.LEVEL.NUMBER.SEED` for the instructor, and
-//! `#sheet=KIND.LEVEL.NUMBER.STUDENT.ANSWERS.CODE` for a student. The code comes last, so a link that was cut is noticed.
+//! `#sheet=KIND.LEVEL.NUMBER.STUDENT.ANSWERS.CODE` for a student. The code comes last, so a cut link is noticed.
 //!
 //! In edition 1, each answer is a letter. A link of edition 2 starts with `2.`, has two hexadecimal digits for each
 //! answer, and has one more part after `NUMBER` for each question about an instructor's own logs.
@@ -33,19 +33,21 @@ pub const KINDS_OF_EDITION_2: [&str; 6] = ["mixed", "possible", "winner", "safe"
 /// The words for their levels.
 pub const LEVELS: [&str; 3] = ["easy", "medium", "hard"];
 
-/// The letters of edition 1, after the sign for no answer.
-const LETTERS: &[u8] = b"0ABCD";
+/// The answers in edition 1, where `0` is no answer.
+const LETTERS: &[u8] = b"ABCD";
 /// No answer in edition 2.
-const OPEN: &str = "xx";
+const NO_ANSWER: &str = "xx";
+/// The number of hexadecimal digits in a code.
+const CODE_DIGITS: usize = 8;
 
 /// The questions that a link asks for.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Form {
     /// 1 or 2.
     pub edition: u8,
-    /// A place in [`KINDS_OF_EDITION_2`].
+    /// An index into [`KINDS_OF_EDITION_2`].
     pub kind: usize,
-    /// A place in [`LEVELS`].
+    /// An index into [`LEVELS`].
     pub level: usize,
     /// The number of drawn questions.
     pub count: u32,
@@ -85,8 +87,8 @@ impl fmt::Display for SheetLink {
         write!(f, "{SHEET_LINK}{}.{}.", self.form, self.student)?;
         self.answers.iter().try_for_each(|answer| match (self.form.edition, answer) {
             (1, None) => f.write_str("0"),
-            (1, Some(place)) => write!(f, "{}", char::from(b'A' + *place as u8)),
-            (_, None) => f.write_str(OPEN),
+            (1, Some(index)) => write!(f, "{}", char::from(b'A' + *index as u8)),
+            (_, None) => f.write_str(NO_ANSWER),
             (_, Some(answer)) => write!(f, "{answer:02x}"),
         })?;
         write!(f, ".{:08x}", self.code)
@@ -100,10 +102,11 @@ pub fn read_exam(link: &str) -> Result<(Form, u32), String> {
         let example = if given.starts_with("2.") { "2.mixed.easy.30.7" } else { "mixed.easy.30.7" };
         format!("\"{}\" is no exam: write kind, level, number and seed, such as #exam={example}", shown(given))
     };
+
     let [ref questions @ .., seed] = parts(given)[..] else { return Err(wrong()) };
-    let form = form(questions).ok_or_else(wrong)?;
-    let seed = number(seed, "seed", 0, u32::MAX)?;
-    Ok((form?, seed))
+    let form = FormParts::split(questions).ok_or_else(wrong)?;
+    let seed = read_number(seed, "seed", 0, u32::MAX)?;
+    Ok((form.read()?, seed))
 }
 
 /// Reads a student's link, also one that a mail filter has percent-encoded.
@@ -111,20 +114,38 @@ pub fn read_sheet(link: &str) -> Result<SheetLink, String> {
     let Some((_, given)) = link.split_once("sheet=").or_else(|| link.split_once("sheet%3D")) else {
         return Err(format!("\"{}\" is no link to exam questions: such a link contains {SHEET_LINK}", shown(link)));
     };
+
     let damaged = || String::from(DAMAGED);
-    let [ref questions @ .., student, signs, code] = parts(given)[..] else { return Err(damaged()) };
-    let form = form(questions).filter(|_| code.len() == 8).ok_or_else(damaged)??;
-    let (student, width) = (number(student, "student", 0, MOST_STUDENTS)?, usize::from(form.edition));
-    if signs.len() != width * (form.own.len() + form.count as usize) {
+    let [ref questions @ .., student, answers, code] = parts(given)[..] else { return Err(damaged()) };
+    if code.len() != CODE_DIGITS {
         return Err(damaged());
     }
-    let answer = |place: usize| match &signs[place..place + width] {
-        OPEN => Some(None),
-        sign if width == 1 => LETTERS.iter().position(|known| [*known] == sign.as_bytes()).map(|n| n.checked_sub(1)),
-        digits => u32::from_str_radix(digits, 16).ok().map(|answer| Some(answer as usize)),
-    };
-    let answers = (0..signs.len() / width).map(|n| answer(n * width)).collect::<Option<_>>().ok_or_else(damaged)?;
-    Ok(SheetLink { form, student, answers, code: u32::from_str_radix(code, 16).map_err(|_| damaged())? })
+
+    let form = FormParts::split(questions).ok_or_else(damaged)?.read()?;
+    let student = read_number(student, "student", 0, MOST_STUDENTS)?;
+    let answers = read_answers(answers, &form).ok_or_else(damaged)?;
+    let code = u32::from_str_radix(code, 16).map_err(|_| damaged())?;
+    Ok(SheetLink { form, student, answers, code })
+}
+
+/// Reads one answer for each question. Returns `None` if the text is damaged.
+fn read_answers(text: &str, form: &Form) -> Option<Vec<Option<usize>>> {
+    let width = if form.edition == 1 { 1 } else { 2 };
+    let questions = form.own.len() + form.count as usize;
+    if text.len() != width * questions {
+        return None;
+    }
+
+    let mut answers = Vec::new();
+    for question in 0..questions {
+        let start = question * width;
+        answers.push(match (form.edition, &text[start..start + width]) {
+            (1, "0") | (_, NO_ANSWER) => None,
+            (1, letter) => Some(LETTERS.iter().position(|known| [*known] == letter.as_bytes())?),
+            (_, digits) => Some(u32::from_str_radix(digits, 16).ok()? as usize),
+        });
+    }
+    Some(answers)
 }
 
 /// Returns a text as a part of a link that no mail program changes.
@@ -145,31 +166,48 @@ fn parts(text: &str) -> Vec<&str> {
     text[..length].trim_end_matches('.').split('.').collect()
 }
 
-/// Reads the parts that name the questions. Returns `None` if they are too few or too many.
-fn form(parts: &[&str]) -> Option<Result<Form, String>> {
-    let (edition, kinds, kind, level, count, own): (_, &[&str], _, _, _, &[&str]) = match *parts {
-        ["2", kind, level, count, ref own @ ..] => (2, &KINDS_OF_EDITION_2, kind, level, count, own),
-        [kind, level, count] if kind != "2" => (1, &KINDS, kind, level, count, &[]),
-        _ => return None,
-    };
-    let read = || {
+/// The unchecked parts of a [`Form`].
+struct FormParts<'a> {
+    edition: u8,
+    kind: &'a str,
+    level: &'a str,
+    count: &'a str,
+    own: &'a [&'a str],
+}
+
+impl<'a> FormParts<'a> {
+    /// Returns `None` if the parts are too few or too many.
+    fn split(parts: &'a [&'a str]) -> Option<FormParts<'a>> {
+        match parts {
+            ["2", kind, level, count, own @ ..] if own.len() <= MOST_OWN_QUESTIONS => {
+                Some(FormParts { edition: 2, kind, level, count, own })
+            }
+            [kind, level, count] if *kind != "2" => Some(FormParts { edition: 1, kind, level, count, own: &[] }),
+            _ => None,
+        }
+    }
+
+    fn read(&self) -> Result<Form, String> {
+        let kinds: &[&str] = if self.edition == 1 { &KINDS } else { &KINDS_OF_EDITION_2 };
+        // An exam with own questions needs no drawn ones.
+        let min_count = u32::from(self.own.is_empty());
+
         Ok(Form {
-            edition,
-            kind: word(kind, "kind", kinds)?,
-            level: word(level, "level", &LEVELS)?,
-            count: number(count, "number of questions", own.is_empty().into(), MOST_QUESTIONS)?,
-            own: own.iter().map(|part| String::from(*part)).collect(),
+            edition: self.edition,
+            kind: read_word(self.kind, "kind", kinds)?,
+            level: read_word(self.level, "level", &LEVELS)?,
+            count: read_number(self.count, "number of questions", min_count, MOST_QUESTIONS)?,
+            own: self.own.iter().map(|part| String::from(*part)).collect(),
         })
-    };
-    (own.len() <= MOST_OWN_QUESTIONS).then(read)
+    }
 }
 
-fn word(given: &str, what: &str, words: &[&str]) -> Result<usize, String> {
-    let place = words.iter().position(|word| *word == given);
-    place.ok_or_else(|| format!("\"{}\" is no {what}: write one of {}", shown(given), words.join(", ")))
+fn read_word(given: &str, what: &str, words: &[&str]) -> Result<usize, String> {
+    let index = words.iter().position(|word| *word == given);
+    index.ok_or_else(|| format!("\"{}\" is no {what}: write one of {}", shown(given), words.join(", ")))
 }
 
-fn number(given: &str, what: &str, least: u32, most: u32) -> Result<u32, String> {
+fn read_number(given: &str, what: &str, least: u32, most: u32) -> Result<u32, String> {
     let number = given.parse().ok().filter(|number| (least..=most).contains(number));
     number.ok_or_else(|| format!("\"{}\" is no {what}: write a number from {least} to {most}", shown(given)))
 }

@@ -1,8 +1,11 @@
 //! Finds share links in a text, including links that a mail program broke over several lines.
+//!
+//! The search goes word by word. If a word starts an incomplete link, the next words are appended as its *pieces*.
 
 use alloc::borrow::Cow;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use core::ops::Range;
 
 use super::exam::{SHEET_LINK, read_sheet};
 use super::{SOLVED_END, SOLVED_LINK};
@@ -21,8 +24,11 @@ pub struct Found {
 /// The forms of a link, without `#`.
 const FORMS: [&str; 10] =
     ["s2.", "s1.", "demo=", "src=", "text=", "sheet=", "sheet%3D", "solved=", "solved%3D", "level="];
+/// The forms that are also found without a `#`, in a word of at least [`MIN_BARE_LINK`] bytes.
+const BARE_FORMS: [&str; 2] = ["s2.", "s1."];
+const MIN_BARE_LINK: usize = 13;
 /// The maximum number of lines for one link.
-const MOST_PIECES: usize = 400;
+const MAX_PIECES: usize = 400;
 
 /// Returns the link in a text that contains nothing else.
 pub fn only_link(text: &str) -> Option<String> {
@@ -49,11 +55,13 @@ pub fn find_link(text: &str) -> Option<Found> {
         let start = from + text[from..].find(|c| !ends_word(c))?;
         let end = end_of_word(text, start);
         let word = &text[start..end];
-        let place = match unwrapped(word) {
+
+        let link_start = match unwrapped(word) {
             Cow::Borrowed(word) => start_in(word),
-            Cow::Owned(address) => start_in(&address).and_then(|_| word.find("http")),
+            // Positions in the unwrapped URL differ from those in the text, so the link starts with its wrapper.
+            Cow::Owned(url) => start_in(&url).and_then(|_| word.find("http")),
         };
-        match place {
+        match link_start {
             Some(at) => return Some(joined_link(text, start + at, end)),
             None => from = end,
         }
@@ -65,7 +73,8 @@ fn is_cut(link: &str) -> bool {
     match link.split_once(SOLVED_LINK) {
         Some((_, solutions)) => {
             let solutions = solutions.trim_end_matches(|c: char| !c.is_ascii_alphanumeric());
-            !solutions.ends_with(SOLVED_END) && solutions != &SOLVED_END[1..]
+            let is_empty_list = solutions == &SOLVED_END[1..];
+            !solutions.ends_with(SOLVED_END) && !is_empty_list
         }
         None if link.contains(SHEET_LINK) => read_sheet(link).is_err(),
         None => super::is_cut(link),
@@ -81,59 +90,78 @@ fn end_of_word(text: &str, start: usize) -> usize {
     text[start..].find(ends_word).map_or(text.len(), |length| start + length)
 }
 
-/// Returns the original address of a link that a mail filter or a learning platform has wrapped. A `#` that is only
+/// Returns the original URL of a link that a mail filter or a learning platform has wrapped. A `#` that is only
 /// percent-encoded needs no change here.
 fn unwrapped(link: &str) -> Cow<'_, str> {
-    if let Some((_, address)) = link.split_once("urldefense.com/v3/__") {
-        return Cow::Owned(address.replacen('*', "#", 1));
+    if let Some((_, url)) = link.split_once("urldefense.com/v3/__") {
+        return Cow::Owned(url.replacen('*', "#", 1));
     }
-    if let Some((_, address)) = link.split_once("urldefense.proofpoint.com/v2/url?u=") {
-        let address = address.split('&').next().unwrap_or_default();
-        return Cow::Owned(address.replace('-', "%").replace('_', "/"));
+    if let Some((_, url)) = link.split_once("urldefense.proofpoint.com/v2/url?u=") {
+        let url = url.split('&').next().unwrap_or_default();
+        return Cow::Owned(url.replace('-', "%").replace('_', "/"));
     }
+    // `%2523` is a `#` that was encoded twice.
     if link.contains("%2523") { Cow::Owned(link.replace("%25", "%")) } else { Cow::Borrowed(link) }
 }
 
-/// Returns the start of the link in a word: the start of its address, or the `#` after other letters.
+/// Returns the start of the link in a word: the start of its URL, or the `#` after other letters.
 fn start_in(word: &str) -> Option<usize> {
-    let fragment = |mark: &str| {
-        let is_form = |at: &usize| FORMS.iter().any(|form| word[at + mark.len()..].starts_with(form));
-        word.match_indices(mark).map(|(at, _)| at).find(is_form)
-    };
-    if let Some(at) = fragment("#").or_else(|| fragment("%23")) {
-        let address = &word[..at];
-        return address.find("http").or(if address.contains('/') { Some(0) } else { Some(at) });
+    if let Some(fragment) = find_fragment(word, "#").or_else(|| find_fragment(word, "%23")) {
+        let before = &word[..fragment];
+        return Some(match before.find("http") {
+            Some(scheme) => scheme,
+            None if before.contains('/') => 0,
+            None => fragment,
+        });
     }
-    let bare = FORMS[..2].iter().any(|form| word.starts_with(form)) && word.len() > 12;
+
+    if BARE_FORMS.iter().any(|form| word.starts_with(form)) && word.len() >= MIN_BARE_LINK {
+        return Some(0);
+    }
+
     // The line can end in the middle of `#s2.`.
-    let address = word.find("http").filter(|at| word.contains('#') && is_cut(&word[*at..]));
-    if bare { Some(0) } else { address }
+    let scheme = word.find("http")?;
+    (word.contains('#') && is_cut(&word[scheme..])).then_some(scheme)
+}
+
+/// Returns the position of the first `hash_sign` that one of the [`FORMS`] follows.
+fn find_fragment(word: &str, hash_sign: &str) -> Option<usize> {
+    let precedes_form = |at: &usize| FORMS.iter().any(|form| word[at + hash_sign.len()..].starts_with(form));
+    word.match_indices(hash_sign).map(|(at, _)| at).find(precedes_form)
 }
 
 /// Adds the next lines to a link until it is complete. If it stays incomplete, returns only its first line.
 fn joined_link(text: &str, start: usize, end: usize) -> Found {
-    let (mut joined, mut last) = (text[start..end].to_string(), end);
-    for _ in 0..MOST_PIECES {
+    let mut joined = text[start..end].to_string();
+    let mut joined_end = end;
+    for _ in 0..MAX_PIECES {
         let link = unwrapped(&joined);
         if !is_cut(&link) {
-            return Found { start, end: last, link: link.into_owned() };
+            return Found { start, end: joined_end, link: link.into_owned() };
         }
-        let Some((from, to)) = next_piece(text, last) else { break };
-        // A mail has a `=` at the end of a broken line.
+
+        let Some(piece) = next_piece(text, joined_end) else { break };
+        // A mail in quoted-printable has a `=` at the end of a broken line.
         if joined.ends_with('=') && !joined.ends_with(SHEET_LINK) && !joined.ends_with(SOLVED_LINK) {
             joined.pop();
         }
-        joined.push_str(&text[from..to]);
-        last = to;
+        joined_end = piece.end;
+        joined.push_str(&text[piece]);
     }
+
     Found { start, end, link: unwrapped(&text[start..end]).into_owned() }
 }
 
-/// Returns the next word if it can continue a link. Quotation marks can be before it.
-fn next_piece(text: &str, end: usize) -> Option<(usize, usize)> {
+/// Returns the next word if it can continue a link. The `>` of a quoted mail can be before it.
+fn next_piece(text: &str, end: usize) -> Option<Range<usize>> {
     let from = end + text[end..].find(|c: char| !c.is_whitespace() && c != '>')?;
     let to = end_of_word(text, from);
     let word = &text[from..to];
-    let fits = |c: char| c.is_ascii_alphanumeric() || "-_%.=&+/~".contains(c);
-    (from > end && !word.is_empty() && word.chars().all(fits) && start_in(word).is_none()).then_some((from, to))
+    if from == end || word.is_empty() {
+        return None;
+    }
+
+    let is_link_char = |c: char| c.is_ascii_alphanumeric() || "-_%.=&+/~".contains(c);
+    let continues_link = word.chars().all(is_link_char) && start_in(word).is_none();
+    continues_link.then_some(from..to)
 }

@@ -212,6 +212,14 @@ impl Place {
         Place::Scenario(run.clone())
     }
 
+    fn of_source(source: Source) -> Place {
+        match source {
+            Source::Scenario(scenario, _) => Place::Scenario(Labelled::plain(*scenario)),
+            Source::Demo(name) => Place::Demo(name),
+            Source::Src(url) => Place::Src(url),
+        }
+    }
+
     /// Returns the place for the text in `#s2.…`.
     fn of_unpacked(text: &str) -> Result<Place, LinkError> {
         if DocumentKind::of(text) != DocumentKind::Scenario {
@@ -238,18 +246,25 @@ impl Route {
     /// Reads a URL or its fragment, also after a chat or mail tool has changed it.
     pub fn parse(url: &str) -> Result<Route, LinkError> {
         let fragment = super::fragment_of(url.trim_matches(super::is_blank));
-        // Without a `#`, "play" is a word and not a link.
-        let has_mark = url.contains('#') || url.contains("%23");
-        let read = |fragment: &str| match super::form_of(fragment) {
+        let result = Route::of_fragment(fragment, url);
+
+        // A tool may have encoded the whole fragment again.
+        if let Err(LinkError::Unknown(_)) = result
+            && let Some(decoded) = super::percent_decode(fragment)
+        {
+            return Route::of_fragment(&decoded, url);
+        }
+        result
+    }
+
+    fn of_fragment(fragment: &str, url: &str) -> Result<Route, LinkError> {
+        match super::form_of(fragment) {
             Ok(_) if url.len() > MAX_LINK => Err(LinkError::TooLong),
             Ok((form, rest)) => Route::of_run(form, rest),
             Err(LinkError::Empty) => Ok(Route::default()),
-            Err(error) => has_mark.then(|| Route::of_page(fragment)).flatten().unwrap_or(Err(error)),
-        };
-        match read(fragment) {
-            // A tool may have encoded the whole fragment again.
-            Err(error @ LinkError::Unknown(_)) => super::percent_decode(fragment).map_or(Err(error), |it| read(&it)),
-            result => result,
+            // Without a `#`, "play" is a word and not a link.
+            Err(error) if !has_hash_sign(url) => Err(error),
+            Err(error) => Route::of_page(fragment).unwrap_or(Err(error)),
         }
     }
 
@@ -259,59 +274,67 @@ impl Route {
             Ok(route) => route != Route::default(),
             Err(LinkError::Unknown(_)) => false,
             // "demo" and "s3.raft" only begin like links.
-            Err(_) => text.contains('#') || text.contains("%23") || super::form_of(text).is_ok(),
+            Err(_) => has_hash_sign(text) || super::form_of(text).is_ok(),
         }
     }
 
     /// Reads one of the forms of a share link.
     fn of_run(form: LinkForm, rest: &str) -> Result<Route, LinkError> {
-        let of_link = |link: super::Link| match link.source {
-            Source::Scenario(scenario, _) => (Place::Scenario(Labelled::plain(*scenario)), link.view),
-            Source::Demo(name) => (Place::Demo(name), link.view),
-            Source::Src(url) => (Place::Src(url), link.view),
-        };
-        let ((place, view), parts) = match form {
+        let route = |place: Place, view: View, parts: &str| Route { view, ..place.into() }.with_parts(parts);
+        match form {
             LinkForm::Short => {
-                let (text, view) = super::packed(rest, short::unpack)?;
-                ((Place::of_unpacked(&text)?, view), rest)
-            }
-            LinkForm::Demo => (of_link(super::demo(rest)?), rest),
-            LinkForm::Src => {
-                let (file, stop) = rest.split_at(end_of_src(rest));
-                (of_link(super::src(file)?), stop)
+                let (text, view) = super::read_packed(rest, short::unpack)?;
+                route(Place::of_unpacked(&text)?, view, rest)
             }
             LinkForm::Deflated => {
-                let (text, view) = super::packed(rest, super::inflate)?;
-                ((Place::Text(text), view), rest)
+                let (text, view) = super::read_packed(rest, super::inflate)?;
+                route(Place::Text(text), view, rest)
+            }
+            LinkForm::Demo => {
+                let link = super::read_demo(rest)?;
+                route(Place::of_source(link.source), link.view, rest)
+            }
+            LinkForm::Src => {
+                let (file, stop) = rest.split_at(end_of_src(rest));
+                let link = super::read_src(file)?;
+                route(Place::of_source(link.source), link.view, stop)
             }
             LinkForm::Text => {
-                let (written, parts) = split_text(rest);
-                let (text, view) = super::written(&written)?;
-                return Route { view, ..Place::Text(text).into() }.with_parts(&parts);
+                let (text_and_view, parts) = split_text(rest);
+                let (text, view) = super::read_text(&text_and_view)?;
+                route(Place::Text(text), view, &parts)
             }
-        };
-        Route { place, view, ..Route::default() }.with_parts(parts)
+        }
     }
 
     /// Reads the other forms. Returns `None` for an unknown one.
     fn of_page(fragment: &str) -> Option<Result<Route, LinkError>> {
+        let (head, rest) = fragment.split_at(first_word(fragment).len());
+        if let Some(value) = rest.strip_prefix('=') {
+            return Route::of_page_with_value(fragment, value);
+        }
+
+        // Only parts or punctuation can follow a form such as `#home`.
+        if !rest.starts_with('&') && rest.contains(|c: char| c.is_ascii_alphanumeric()) {
+            return None;
+        }
+        Some(match head {
+            "home" => Route::with_view(Place::Home, rest),
+            "sandbox" | "tools" => Route::with_view(Place::FreePlay, rest),
+            "library" => Route::from(Place::Library(String::new())).with_parts(rest),
+            "whiteboard" | "board" => Route::with_view(Place::Board(String::new()), rest),
+            _ => Ok(value_in(OVERLAYS, head)?.into()),
+        })
+    }
+
+    /// Reads a form such as `#lesson=NAME`. `value` is the rest of the fragment after the `=`.
+    fn of_page_with_value(fragment: &str, value: &str) -> Option<Result<Route, LinkError>> {
         let whole = ["#", fragment].concat();
-        let (head, rest) = fragment.split_at(word(fragment).len());
-        let Some(value) = rest.strip_prefix('=') else {
-            if !rest.starts_with('&') && rest.contains(|c: char| c.is_ascii_alphanumeric()) {
-                return None;
-            }
-            return Some(match head {
-                "home" => Route::with_view(Place::Home, rest),
-                "sandbox" | "tools" => Route::with_view(Place::FreePlay, rest),
-                "library" => Route::from(Place::Library(String::new())).with_parts(rest),
-                "whiteboard" | "board" => Route::with_view(Place::Board(String::new()), rest),
-                _ => Ok(named(OVERLAYS, head)?.into()),
-            });
-        };
-        let name = word(value).to_string();
+        let prefix = &whole[..whole.len() - value.len()];
+        let name = first_word(value).to_string();
         let parts = value.split(char::is_whitespace).next().unwrap_or_default();
-        Some(match &whole[..head.len() + 2] {
+
+        Some(match prefix {
             "#lesson=" => Route::from(Place::Lesson(name)).with_parts(parts),
             "#level=" => Route::from(Place::Level(name)).with_parts(parts),
             "#library=" => Route::from(Place::Library(name)).with_parts(parts),
@@ -328,7 +351,8 @@ impl Route {
     }
 
     fn with_view(place: Place, parts: &str) -> Result<Route, LinkError> {
-        Route { place, view: super::plain_parts(parts)?.1, ..Route::default() }.with_parts(parts)
+        let (_, view) = super::read_payload_and_view(parts)?;
+        Route { place, view, ..Route::default() }.with_parts(parts)
     }
 
     /// Reads the parts after the first `&`. Ignores unknown names, which can belong to a later version.
@@ -337,17 +361,18 @@ impl Route {
             let part = part.strip_prefix("amp;").unwrap_or(part);
             let (name, value) = part.split_once('=').unwrap_or((part, ""));
             let invalid = || LinkError::View { name: name.into(), found: characters::shown(value) };
+
             match name {
-                "try" => self.detour = Some(word(value).into()),
-                "stop" => self.stop = Some(word(value).into()),
-                "moves" => self.moves = Some(word(value).into()),
-                "in" => self.frame = Some(named(FRAMES, value).ok_or_else(invalid)?),
+                "try" => self.detour = Some(first_word(value).into()),
+                "stop" => self.stop = Some(first_word(value).into()),
+                "moves" => self.moves = Some(first_word(value).into()),
+                "in" => self.frame = Some(value_in(FRAMES, value).ok_or_else(invalid)?),
                 "of" => self.library_scenario = Some(value.into()),
-                "trial" => self.trial = Some(word(value).into()),
+                "trial" => self.trial = Some(first_word(value).into()),
                 "answer" => self.answer = Some(value.into()),
                 "rule" => self.typed_rule = Some(from_hex(value).map_err(|_| invalid())?),
                 "program" => self.needs_program = true,
-                "story" => self.saved_story = Some(word(value).into()),
+                "story" => self.saved_story = Some(first_word(value).into()),
                 // Each level of nesting would unpack another scenario.
                 "back" if value.contains(['%', '=']) || value.contains("back:") => return Err(invalid()),
                 "back" => {
@@ -355,7 +380,7 @@ impl Route {
                     self.back = Some(Box::new(Route::parse(&fragment).map_err(|_| invalid())?));
                 }
                 "until" => self.compared_until = Some(parse_time(value).ok_or_else(invalid)?),
-                "dialog" => self.overlay = Some(named(OVERLAYS, value).ok_or_else(invalid)?),
+                "dialog" => self.overlay = Some(value_in(OVERLAYS, value).ok_or_else(invalid)?),
                 _ => {}
             }
         }
@@ -369,6 +394,7 @@ impl fmt::Display for Route {
         if let Some(Solved(fragment) | Exam(fragment) | Sheet(fragment) | PossibleLogs(fragment)) = &self.overlay {
             return f.write_str(fragment);
         }
+
         let overlay = name_in(OVERLAYS, self.overlay.as_ref());
         match &self.place {
             Place::Start => return overlay.map_or(Ok(()), |name| write!(f, "#{name}")),
@@ -395,11 +421,20 @@ impl fmt::Display for Route {
             Place::Large(id) => write!(f, "#large={id}"),
             Place::Recording(id) => write!(f, "#recording={id}"),
         }?;
+
         self.view.fmt(f)?;
+        self.write_parts(f, overlay)
+    }
+}
+
+impl Route {
+    fn write_parts(&self, f: &mut fmt::Formatter<'_>, overlay: Option<&str>) -> fmt::Result {
         let rule = self.typed_rule.as_deref().map(to_hex);
         // Released readers decode `%26` before they split a link, and would take the inner moment for the outer one.
         let back = self.back.as_ref().map(|back| back.to_string().replace('#', "").replace('=', ":").replace('&', "~"));
         let until = self.compared_until.map(|time| time.to_string());
+
+        // In the order of `PARTS`.
         let values = [
             self.detour.as_deref(),
             self.stop.as_deref(),
@@ -415,11 +450,20 @@ impl fmt::Display for Route {
             until.as_deref(),
             overlay,
         ];
-        PARTS.iter().zip(values).try_for_each(|((name, _), value)| value.map_or(Ok(()), |it| write!(f, "&{name}={it}")))
+        for ((name, _), value) in PARTS.iter().zip(values) {
+            if let Some(value) = value {
+                write!(f, "&{name}={value}")?;
+            }
+        }
+        Ok(())
     }
 }
 
-fn named<T: Clone>(table: &[(&str, T)], name: &str) -> Option<T> {
+fn has_hash_sign(url: &str) -> bool {
+    url.contains('#') || url.contains("%23")
+}
+
+fn value_in<T: Clone>(table: &[(&str, T)], name: &str) -> Option<T> {
     table.iter().find(|(known, _)| *known == name).map(|(_, value)| value.clone())
 }
 
@@ -427,15 +471,17 @@ fn name_in<T: PartialEq>(table: &[(&'static str, T)], value: Option<&T>) -> Opti
     table.iter().find(|(_, known)| Some(known) == value).map(|(name, _)| *name)
 }
 
-/// Returns the word at the start of a text.
-fn word(text: &str) -> &str {
+/// Returns the letters, digits and hyphens at the start of a text.
+fn first_word(text: &str) -> &str {
     &text[..text.find(|c: char| !c.is_ascii_alphanumeric() && c != '-').unwrap_or(text.len())]
 }
 
 /// Returns the length of `src=` with its view. After a `?`, a `&stop=` is a parameter of the file's own URL.
 fn end_of_src(rest: &str) -> usize {
-    let parts = rest.rsplit_once("&stop=").filter(|(file, stop)| !file.contains('?') && word(stop) == *stop);
-    parts.map_or(rest.len(), |(file, _)| file.len())
+    match rest.rsplit_once("&stop=") {
+        Some((file, stop)) if !file.contains('?') && first_word(stop) == stop => file.len(),
+        _ => rest.len(),
+    }
 }
 
 /// Separates `text=` with its view from the other parts. The text can contain `&`, so all parts are found from the end.
@@ -447,7 +493,7 @@ fn split_text(mut rest: &str) -> (String, String) {
     {
         let group = if super::is_view_part(name) {
             &mut view
-        } else if PARTS.iter().any(|(known, _)| *known == name) && word(value) == value {
+        } else if PARTS.iter().any(|(known, _)| *known == name) && first_word(value) == value {
             &mut others
         } else {
             break;

@@ -2,24 +2,32 @@
 //!
 //! A model predicts each bit from the text before it, and an arithmetic coder stores the difference from the
 //! prediction. Both sides start with the same text, which teaches the model the language and some words of captions.
-//! The time of a step `at TIME` is coded as the difference from the previous one. The letters start with their number
-//! and a checksum. The reader can thus distinguish a link that was cut from one that was changed, before it starts the
-//! expensive part.
+//! The time of a step `at TIME` is coded as the difference from the previous one.
+//!
+//! A *letter* is a character of base64url, or its value of six bits. A link has three parts:
+//!
+//! ```text
+//! s2. Z      a2ib      AU0WO9Aaah61WN56bUGtagqxe
+//!     count  checksum  letters of the coder
+//! ```
+//!
+//! The reader can thus distinguish a link that was cut from one that was changed, before it starts the expensive part.
 //!
 //! The form is frozen, including the model, the initial text and the alphabet.
 
 mod coder;
 mod model;
+mod numbers;
 #[cfg(test)]
 mod tests;
 
 use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
 
-use coder::{Coder, Known, Reader, Writer};
-use model::{Model, TIMED};
+use coder::{Coder, LETTER_BITS, Reader, Trainer, Writer};
+use model::Model;
+use numbers::{EVEN_ODDS, NumberModel, code_adaptive_bit};
 use raft_core::Time;
 use raft_sim_scenario::{MAX_BYTES, units};
 
@@ -29,9 +37,15 @@ use super::LinkError;
 const KNOWN: &str = include_str!("short/known.txt");
 
 const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-/// The number of letters in the checksum, with six bits each.
-const SUM: usize = 4;
-/// The maximum number of letters that the model reads for one link. A time counts as one letter for each microsecond.
+const CHECKSUM_LETTERS: u32 = 4;
+
+/// The count is written in this base, lowest digit first. The base is added to each digit but the last.
+const COUNT_BASE: usize = 32;
+const MAX_COUNT_LETTERS: u32 = 5;
+
+/// The byte that replaces `at TIME` at the start of a line. The time follows as a number.
+const TIMED: u8 = 1;
+/// The maximum number of bytes that the model codes for one link.
 const MAX_READ: usize = 32 * 1024;
 
 /// Returns the letters after `s2.`; `None` if the text is too long for the model.
@@ -40,23 +54,33 @@ pub fn pack(text: &str) -> Option<String> {
     if !ScenarioCoder::new().write(&mut writer, text) {
         return None;
     }
+
     let mut letters = writer.finish();
     // A link must not end in `-` or `_`. Every release reads zeros after the end, so one more changes nothing.
     if letters.last().is_some_and(|last| !ALPHABET[usize::from(*last)].is_ascii_alphanumeric()) {
         letters.push(0);
     }
-    let mut out = String::with_capacity(letters.len() + 8);
-    let mut put = |number: usize| out.push(char::from(ALPHABET[number & 63]));
+
+    let link = header(&letters).into_iter().chain(letters);
+    Some(link.map(|letter| char::from(ALPHABET[usize::from(letter)])).collect())
+}
+
+/// Returns the count and the checksum of the coder's letters.
+fn header(letters: &[u8]) -> Vec<u8> {
+    let mut header = Vec::new();
+
     let mut count = letters.len();
-    while count >= 32 {
-        put(count & 31 | 32);
-        count >>= 5;
+    while count >= COUNT_BASE {
+        header.push((count % COUNT_BASE + COUNT_BASE) as u8);
+        count /= COUNT_BASE;
     }
-    put(count);
-    let sum = sum(&letters);
-    (0..SUM).for_each(|n| put((sum >> (6 * n)) as usize));
-    letters.iter().for_each(|letter| put(usize::from(*letter)));
-    Some(out)
+    header.push(count as u8);
+
+    let checksum = checksum(letters);
+    for n in 0..CHECKSUM_LETTERS {
+        header.push((checksum >> (LETTER_BITS * n)) as u8 % (1 << LETTER_BITS));
+    }
+    header
 }
 
 /// Returns the text for the letters after `s2.`. The times of its steps are in microseconds.
@@ -67,7 +91,7 @@ pub fn unpack(payload: &str) -> Result<String, LinkError> {
 
 /// Returns an unpacked text with the times of its steps in their usual units.
 pub fn with_usual_times(text: &str) -> String {
-    let usual = |line| match timed(line) {
+    let usual = |line| match split_time(line) {
         Some((time, rest)) => format!("at {time}{rest}\n"),
         None => format!("{line}\n"),
     };
@@ -79,52 +103,52 @@ pub fn can_restore(text: &str) -> bool {
     !text.as_bytes().contains(&TIMED) && with_usual_times(text) == text
 }
 
-/// Returns the letters after their number and checksum, and checks both.
+/// Returns the letters of the coder, after checking their count and checksum.
 pub fn letters(payload: &str) -> Result<Vec<u8>, LinkError> {
     let mut letters = Vec::with_capacity(payload.len());
     for byte in payload.bytes().filter(|byte| *byte != b'=') {
-        letters.push(number_of(byte).ok_or(LinkError::Corrupt)?);
+        letters.push(value_of(byte).ok_or(LinkError::Corrupt)?);
     }
+
     let mut rest = letters.as_slice();
-    let mut take = || {
-        let (first, others) = rest.split_first().ok_or(LinkError::Cut)?;
-        rest = others;
-        Ok(*first)
-    };
-    let (mut count, mut shift) = (0, 0);
-    loop {
-        let letter = usize::from(take()?);
-        count |= (letter & 31) << shift;
-        shift += 5;
-        match letter {
-            0..32 => break,
-            _ if shift > 20 => return Err(LinkError::Corrupt),
-            _ => {}
-        }
+    let count = take_count(&mut rest)?;
+    let mut stored_checksum = 0;
+    for n in 0..CHECKSUM_LETTERS {
+        let letter = *rest.split_off_first().ok_or(LinkError::Cut)?;
+        stored_checksum |= u32::from(letter) << (LETTER_BITS * n);
     }
-    let mut told = 0;
-    for n in 0..SUM {
-        told |= u32::from(take()?) << (6 * n);
-    }
+
     // A tool can have added letters at the end.
     let letters = rest.get(..count).ok_or(LinkError::Cut)?;
-    if sum(letters) != told {
+    if checksum(letters) != stored_checksum {
         return Err(LinkError::Corrupt);
     }
     Ok(letters.to_vec())
 }
 
+fn take_count(rest: &mut &[u8]) -> Result<usize, LinkError> {
+    let mut count = 0;
+    for n in 0..MAX_COUNT_LETTERS {
+        let letter = usize::from(*rest.split_off_first().ok_or(LinkError::Cut)?);
+        count += (letter % COUNT_BASE) * COUNT_BASE.pow(n);
+        if letter < COUNT_BASE {
+            return Ok(count);
+        }
+    }
+    Err(LinkError::Corrupt)
+}
+
 /// Returns a checksum of 24 bits. Links that differ in one letter have different checksums.
-fn sum(letters: &[u8]) -> u32 {
+fn checksum(letters: &[u8]) -> u32 {
     // FNV-1a, with its upper half folded into the lower one.
     let step = |sum: u32, letter: &u8| {
         let sum = (sum ^ u32::from(*letter)).wrapping_mul(0x0100_0193);
         sum ^ (sum >> 15)
     };
-    letters.iter().fold(0x811C_9DC5, step) & ((1 << (6 * SUM)) - 1)
+    letters.iter().fold(0x811C_9DC5, step) & ((1 << (LETTER_BITS * CHECKSUM_LETTERS)) - 1)
 }
 
-fn number_of(letter: u8) -> Option<u8> {
+fn value_of(letter: u8) -> Option<u8> {
     Some(match letter {
         b'A'..=b'Z' => letter - b'A',
         b'a'..=b'z' => letter - b'a' + 26,
@@ -136,139 +160,112 @@ fn number_of(letter: u8) -> Option<u8> {
     })
 }
 
-/// The state of the coder, which works line by line.
+/// Codes a text line by line, with a flag before each line and at the end.
+///
+/// Writing and reading use the same `code_` methods. A reader passes a dummy value, and gets the decoded one.
 struct ScenarioCoder {
     model: Model,
     numbers: NumberModel,
+    /// The probability that another line follows.
+    line_probability: u16,
     /// The time of the last `at`.
     now: u64,
-    /// The remaining number of letters.
-    left: usize,
+    bytes_left: usize,
 }
 
 impl ScenarioCoder {
     /// Creates the state after the initial text.
     fn new() -> ScenarioCoder {
-        let mut script = ScenarioCoder { model: Model::new(), numbers: NumberModel::new(), now: 0, left: usize::MAX };
-        script.write(&mut Known, KNOWN);
-        (script.now, script.left) = (0, MAX_READ);
-        script
+        let mut trained = ScenarioCoder {
+            model: Model::new(),
+            numbers: NumberModel::new(),
+            line_probability: EVEN_ODDS,
+            now: 0,
+            bytes_left: usize::MAX,
+        };
+        trained.write(&mut Trainer, KNOWN);
+        ScenarioCoder { now: 0, bytes_left: MAX_READ, ..trained }
     }
 
     /// Codes a text. Returns true if the text was within the limit.
     fn write(&mut self, coder: &mut dyn Coder, text: &str) -> bool {
         debug_assert!(!text.as_bytes().contains(&TIMED), "no text of a scenario has control characters");
+
         for line in text.lines() {
-            self.numbers.flag(coder, true);
+            self.code_has_line(coder, true);
+
+            // A time before the previous one has no positive difference, and stays text.
             let mut rest = line;
-            if let Some((time, behind)) = timed(line).filter(|(time, _)| time.0 >= self.now) {
-                self.letter(coder, TIMED);
-                self.time(coder, time.0 - self.now);
-                rest = behind;
+            if let Some((time, after_time)) = split_time(line)
+                && time.0 >= self.now
+            {
+                self.code_byte(coder, TIMED);
+                self.code_elapsed(coder, time.0 - self.now);
+                rest = after_time;
             }
-            for letter in rest.bytes().chain([b'\n']) {
-                self.letter(coder, letter);
+
+            for byte in rest.bytes().chain([b'\n']) {
+                self.code_byte(coder, byte);
             }
-            if self.left == 0 {
+            if self.bytes_left == 0 {
                 return false;
             }
         }
-        self.numbers.flag(coder, false);
+
+        self.code_has_line(coder, false);
         true
     }
 
     fn read(&mut self, coder: &mut dyn Coder) -> Result<Vec<u8>, LinkError> {
         let mut text = Vec::new();
-        while self.numbers.flag(coder, false) {
-            let line = text.len();
-            loop {
-                let letter = self.letter(coder, 0);
-                if letter == TIMED && text.len() == line {
-                    self.time(coder, 0);
-                    text.extend(format!("at {}us", self.now).bytes());
-                } else {
-                    text.push(letter);
-                }
-                if coder.is_over() {
-                    return Err(LinkError::Corrupt);
-                }
-                if text.len() > MAX_BYTES || self.left == 0 {
-                    return Err(LinkError::TooBig);
-                }
-                if letter == b'\n' {
-                    break;
-                }
-            }
+        while self.code_has_line(coder, false) {
+            self.read_line(coder, &mut text)?;
         }
         Ok(text)
     }
 
-    fn letter(&mut self, coder: &mut dyn Coder, letter: u8) -> u8 {
-        self.left = self.left.saturating_sub(1);
-        self.model.letter(coder, letter)
+    fn read_line(&mut self, coder: &mut dyn Coder, text: &mut Vec<u8>) -> Result<(), LinkError> {
+        let line_start = text.len();
+        loop {
+            let byte = self.code_byte(coder, 0);
+            if byte == TIMED && text.len() == line_start {
+                self.code_elapsed(coder, 0);
+                text.extend(format!("at {}us", self.now).bytes());
+            } else {
+                text.push(byte);
+            }
+
+            if coder.is_past_end() {
+                return Err(LinkError::Corrupt);
+            }
+            if text.len() > MAX_BYTES || self.bytes_left == 0 {
+                return Err(LinkError::TooBig);
+            }
+            if byte == b'\n' {
+                return Ok(());
+            }
+        }
     }
 
-    fn time(&mut self, coder: &mut dyn Coder, later: u64) {
-        let later = self.numbers.number(coder, later);
-        self.now = self.now.saturating_add(later);
+    fn code_has_line(&mut self, coder: &mut dyn Coder, has_line: bool) -> bool {
+        code_adaptive_bit(coder, &mut self.line_probability, has_line)
+    }
+
+    fn code_byte(&mut self, coder: &mut dyn Coder, byte: u8) -> u8 {
+        self.bytes_left = self.bytes_left.saturating_sub(1);
+        self.model.code(coder, byte)
+    }
+
+    /// Codes the microseconds since the last `at`, and advances `now` by them.
+    fn code_elapsed(&mut self, coder: &mut dyn Coder, elapsed: u64) {
+        let elapsed = self.numbers.code(coder, elapsed);
+        self.now = self.now.saturating_add(elapsed);
     }
 }
 
 /// Splits a line `at TIME …` into the time and the rest.
-fn timed(line: &str) -> Option<(Time, &str)> {
-    let behind = line.strip_prefix("at ")?;
-    let (word, rest) = behind.split_at(behind.find(' ').unwrap_or(behind.len()));
+fn split_time(line: &str) -> Option<(Time, &str)> {
+    let after_keyword = line.strip_prefix("at ")?;
+    let (word, rest) = after_keyword.split_at(after_keyword.find(' ').unwrap_or(after_keyword.len()));
     Some((units::time(word).ok()?, rest))
-}
-
-/// The model for numbers and single bits.
-struct NumberModel {
-    more: u16,
-    /// The probabilities for one more decimal zero at the end.
-    zeros: [u16; 8],
-    /// The probabilities for the length of the number, by its zeros.
-    length: Vec<u16>,
-}
-
-impl NumberModel {
-    const MAX_ZEROS: usize = 6;
-
-    fn new() -> NumberModel {
-        NumberModel { more: 1 << 15, zeros: [1 << 15; 8], length: vec![1 << 15; 64 * (Self::MAX_ZEROS + 1)] }
-    }
-
-    fn flag(&mut self, coder: &mut dyn Coder, more: bool) -> bool {
-        guessed(coder, &mut self.more, more)
-    }
-
-    /// Codes a number as `m * 10^zeros`. `m` is coded as its length and the bits after the first one.
-    fn number(&mut self, coder: &mut dyn Coder, number: u64) -> u64 {
-        let (mut rest, mut zeros, mut unit) = (number, 0, 1);
-        loop {
-            let more = zeros < Self::MAX_ZEROS && rest > 0 && rest.is_multiple_of(10);
-            if zeros == Self::MAX_ZEROS || !guessed(coder, &mut self.zeros[zeros], more) {
-                break;
-            }
-            (rest, zeros, unit) = (rest / 10, zeros + 1, unit * 10);
-        }
-        let length = 64 - rest.leading_zeros();
-        let mut node = 1;
-        for place in (0..6).rev() {
-            let bit = guessed(coder, &mut self.length[zeros << 6 | node], length >> place & 1 == 1);
-            node = node << 1 | usize::from(bit);
-        }
-        let length = node & 63;
-        let mut read = u64::from(length > 0);
-        for place in (0..length.saturating_sub(1)).rev() {
-            read = read << 1 | u64::from(coder.bit(rest >> place & 1 == 1, 1 << 15));
-        }
-        read.saturating_mul(unit)
-    }
-}
-
-/// Codes a bit with a probability, and updates the probability.
-fn guessed(coder: &mut dyn Coder, guess: &mut u16, bit: bool) -> bool {
-    let bit = coder.bit(bit, u32::from(*guess).clamp(512, 65_024));
-    model::follow(guess, bit, 4);
-    bit
 }

@@ -6,61 +6,62 @@
 use alloc::vec::Vec;
 
 /// The number of bits in the interval: five letters.
-const WIDTH: u32 = 30;
-const LETTER: u32 = 6;
-const ALL: u32 = (1 << WIDTH) - 1;
+const INTERVAL_BITS: u32 = 30;
+pub const LETTER_BITS: u32 = 6;
+const INTERVAL_MASK: u32 = (1 << INTERVAL_BITS) - 1;
 
 /// A source or a receiver of bits.
 pub trait Coder {
-    /// Codes a bit. A writer returns the given bit, and a reader ignores it and returns the decoded one. `guess` is the
-    /// probability of a one in units of 1/65536, and neither 0 nor 1.
-    fn bit(&mut self, bit: bool, guess: u32) -> bool;
+    /// Codes a bit. A writer returns the given bit, and a reader ignores it and returns the decoded one. `probability`
+    /// is that of a one in units of 1/65536, and neither 0 nor 1.
+    fn bit(&mut self, bit: bool, probability: u32) -> bool;
 
     /// Returns true if more letters were read than written.
-    fn is_over(&self) -> bool {
+    fn is_past_end(&self) -> bool {
         false
     }
 }
 
 /// A coder that only lets a model learn from the initial text.
-pub struct Known;
+pub struct Trainer;
 
-impl Coder for Known {
+impl Coder for Trainer {
     fn bit(&mut self, bit: bool, _: u32) -> bool {
         bit
     }
 }
 
-/// The current interval.
+/// The numbers that can still stand for the bits so far, including both ends.
 struct Interval {
     low: u32,
     high: u32,
 }
 
 impl Interval {
-    const WHOLE: Interval = Interval { low: 0, high: ALL };
+    const WHOLE: Interval = Interval { low: 0, high: INTERVAL_MASK };
 
-    /// Returns the last number of the part for a one.
-    fn cut(&self, guess: u32) -> u32 {
-        self.low + ((u64::from(self.high - self.low) * u64::from(guess)) >> 16) as u32
+    /// Returns the last number of the lower part, which stands for a one.
+    fn split(&self, probability: u32) -> u32 {
+        self.low + ((u64::from(self.high - self.low) * u64::from(probability)) >> 16) as u32
     }
 
-    fn narrow(&mut self, bit: bool, cut: u32) {
+    fn narrow(&mut self, bit: bool, split: u32) {
         if bit {
-            self.high = cut;
+            self.high = split;
         } else {
-            self.low = cut + 1;
+            self.low = split + 1;
         }
     }
 
-    /// Returns the first letter if all numbers in the interval share it.
-    fn letter(&mut self) -> Option<u8> {
-        let letter = self.low >> (WIDTH - LETTER);
-        if letter != self.high >> (WIDTH - LETTER) {
+    /// Removes and returns the first letter if all numbers in the interval share it.
+    fn shift_out(&mut self) -> Option<u8> {
+        let letter = self.low >> (INTERVAL_BITS - LETTER_BITS);
+        if letter != self.high >> (INTERVAL_BITS - LETTER_BITS) {
             return None;
         }
-        self.low = (self.low << LETTER) & ALL;
-        self.high = (self.high << LETTER) & ALL | ((1 << LETTER) - 1);
+
+        self.low = (self.low << LETTER_BITS) & INTERVAL_MASK;
+        self.high = (self.high << LETTER_BITS) & INTERVAL_MASK | ((1 << LETTER_BITS) - 1);
         Some(letter as u8)
     }
 }
@@ -80,17 +81,17 @@ impl Writer {
     pub fn finish(mut self) -> Vec<u8> {
         if self.interval.low > 0 {
             // The first letters of `low` and `high` differ, so this number is between them.
-            self.letters.push((self.interval.low >> (WIDTH - LETTER)) as u8 + 1);
+            self.letters.push((self.interval.low >> (INTERVAL_BITS - LETTER_BITS)) as u8 + 1);
         }
         self.letters
     }
 }
 
 impl Coder for Writer {
-    fn bit(&mut self, bit: bool, guess: u32) -> bool {
-        let cut = self.interval.cut(guess);
-        self.interval.narrow(bit, cut);
-        while let Some(letter) = self.interval.letter() {
+    fn bit(&mut self, bit: bool, probability: u32) -> bool {
+        let split = self.interval.split(probability);
+        self.interval.narrow(bit, split);
+        while let Some(letter) = self.interval.shift_out() {
             self.letters.push(letter);
         }
         bit
@@ -100,6 +101,7 @@ impl Coder for Writer {
 /// A coder that reads the output of a [`Writer`].
 pub struct Reader<'a> {
     interval: Interval,
+    /// The five letters that correspond to the interval.
     number: u32,
     letters: &'a [u8],
     /// The number of letters so far.
@@ -109,32 +111,32 @@ pub struct Reader<'a> {
 impl<'a> Reader<'a> {
     pub fn new(letters: &'a [u8]) -> Self {
         let mut reader = Reader { interval: Interval::WHOLE, number: 0, letters, read: 0 };
-        for _ in 0..WIDTH / LETTER {
-            reader.next();
+        for _ in 0..INTERVAL_BITS / LETTER_BITS {
+            reader.shift_in();
         }
         reader
     }
 
-    fn next(&mut self) {
+    fn shift_in(&mut self) {
         let letter = self.letters.get(self.read).copied().unwrap_or_default();
-        self.number = (self.number << LETTER) & ALL | u32::from(letter);
+        self.number = (self.number << LETTER_BITS) & INTERVAL_MASK | u32::from(letter);
         self.read += 1;
     }
 }
 
 impl Coder for Reader<'_> {
-    fn bit(&mut self, _: bool, guess: u32) -> bool {
-        let cut = self.interval.cut(guess);
-        let bit = self.number <= cut;
-        self.interval.narrow(bit, cut);
-        while self.interval.letter().is_some() {
-            self.next();
+    fn bit(&mut self, _: bool, probability: u32) -> bool {
+        let split = self.interval.split(probability);
+        let bit = self.number <= split;
+        self.interval.narrow(bit, split);
+        while self.interval.shift_out().is_some() {
+            self.shift_in();
         }
         bit
     }
 
-    fn is_over(&self) -> bool {
+    fn is_past_end(&self) -> bool {
         // The reader needs this number of letters in advance.
-        self.read > self.letters.len() + (WIDTH / LETTER) as usize
+        self.read > self.letters.len() + (INTERVAL_BITS / LETTER_BITS) as usize
     }
 }

@@ -1,324 +1,289 @@
-//! The prediction of the next letter in a scenario. It combines the predictions of several contexts, with weights that
-//! depend on their success. It uses only whole numbers, so all machines get the same result.
+//! Predicts the next bit of a scenario by context mixing, as the PAQ compressors do.
+//!
+//! 1. Each *context*, such as the last two bytes or the current word, selects a *state* in a hash table. A state counts
+//!    the zeros and ones that have followed this context.
+//! 2. A learned table turns each state into a probability. The `matcher` adds a prediction of its own.
+//! 3. The *mixer* converts these probabilities to logits (`stretch`), sums them with weights, and converts the sum back
+//!    (`squash`).
+//! 4. The actual bit updates the weights, the tables and the states.
+//!
+//! All numbers are fixed-point, so all machines get the same result. Probabilities have 16 fractional bits, but only 12
+//! inside the mixer. Logits have 8, and weights 16.
 //!
 //! The model is part of the form `s2.`. Any change of its predictions makes existing links unreadable. The tests with
 //! golden links of version 2 detect this.
 
+mod contexts;
+mod matcher;
+
 use alloc::vec;
 use alloc::vec::Vec;
 
+use self::contexts::{CONTEXTS, History, MAX_ORDER};
+use self::matcher::Matcher;
 use super::coder::Coder;
 
-/// A step `at TIME`; the time itself is coded as a number.
-pub const TIMED: u8 = 1;
-
-const CONTEXTS: usize = 7;
-/// The number of contexts that consist of the previous letters, including the empty one.
-const CONTEXTS_OF_LETTERS: usize = 3;
-/// The number of inputs: one for each context, one for the last occurrence of the same letters, and a constant.
+/// The mixer has an input for each context, and then these two.
+const MATCH_INPUT: usize = CONTEXTS;
+const BIAS_INPUT: usize = CONTEXTS + 1;
 const INPUTS: usize = CONTEXTS + 2;
-/// The number of buckets as a power of two. Each bucket has 16 bytes: a check byte, and 15 nodes for half a letter.
-const BUCKETS: u32 = 17;
-const HEADS: u32 = 12;
-/// The speed at which weights change.
+/// The constant input: a logit of 1.
+const BIAS: i32 = 256;
+
+/// A set of weights is chosen by the mode (statements or prose), the length class of the match, and the highest order
+/// whose context has occurred before.
+const WEIGHT_SETS: usize = MODES * MATCH_CLASSES * ORDERS;
+const MODES: usize = 2;
+const MATCH_CLASSES: usize = 4;
+const ORDERS: usize = MAX_ORDER + 1;
+
+const WEIGHT_BITS: u32 = 16;
+const INITIAL_WEIGHT: i32 = 20_000;
+/// The rate at which weights learn is `RATE / 2^RATE_BITS`.
 const RATE: i32 = 5;
-/// The number of weight sets: for the language and for texts, each by the amount of known context.
-const SETS: usize = 8 * (CONTEXTS_OF_LETTERS + 1);
+const RATE_BITS: u32 = 14;
+const STATE_SLOWNESS: u32 = 6;
 
-/// Returns a probability in units of 1/4096 from a sum of evidence: `4096 / (1 + exp(-x / 256))`.
-fn squash(x: i32) -> i32 {
-    const AT: [i32; 33] = [
-        1, 2, 3, 6, 10, 16, 27, 45, 73, 120, 194, 310, 488, 747, 1101, 1546, 2047, 2549, 2994, 3348, 3607, 3785, 3901,
-        3975, 4022, 4050, 4068, 4079, 4085, 4089, 4092, 4093, 4094,
-    ];
-    let x = x.clamp(-2047, 2047);
-    let (part, at) = (x & 127, ((x >> 7) + 16) as usize);
-    (AT[at] * (128 - part) + AT[at + 1] * part + 64) >> 7
-}
+/// The fractional bits of a probability in the mixer, and the further bits of all other probabilities.
+const MIXER_BITS: u32 = 12;
+const EXTRA_BITS: u32 = 4;
+const MAX_LOGIT: i32 = 2047;
+/// The minimum distance of a prediction from certainty.
+const MARGIN: i32 = 24;
 
-/// Returns the table of the inverse function.
-fn stretch_table() -> Vec<i16> {
-    let mut table = vec![2047; 4096];
-    let mut next = 0;
-    for x in -2047..=2047 {
-        let guess = squash(x) as usize;
-        for place in &mut table[next.min(guess + 1)..=guess] {
-            *place = x as i16;
-        }
-        next = next.max(guess + 1);
-    }
-    table
-}
-
-fn hash(a: u32, b: u32) -> u32 {
-    let h = a.wrapping_mul(0x9E37_79B1) ^ b.wrapping_mul(0x85EB_CA6B);
-    h ^ (h >> 15)
-}
-
-/// The next state after one more zero or one. A state has the counts of zeros and ones, four bits each; the other count
-/// is halved.
-const SEEN: [[u8; 256]; 2] = {
-    const LESS: [u8; 16] = [0, 1, 2, 2, 3, 3, 3, 4, 4, 4, 4, 5, 5, 5, 5, 5];
-    const fn more(count: u8) -> u8 {
-        if count < 15 { count + 1 } else { 15 }
-    }
-    let mut seen = [[0; 256]; 2];
-    let mut state = 0;
-    while state < 256 {
-        let (zeros, ones) = ((state >> 4) as u8, (state & 15) as u8);
-        seen[0][state] = more(zeros) << 4 | LESS[ones as usize];
-        seen[1][state] = LESS[zeros as usize] << 4 | more(ones);
-        state += 1;
-    }
-    seen
-};
-
-/// Moves a probability in units of 1/65536 towards the actual bit.
-pub fn follow(guess: &mut u16, bit: bool, slowness: u32) {
-    let (now, goal) = (i32::from(*guess), if bit { 65_535 } else { 0 });
-    *guess = (now + ((goal - now) >> slowness)) as u16;
-}
+/// A check byte of the context's hash, and a binary tree of 15 states for the four bits of a nibble.
+type Bucket = [u8; 16];
+const BUCKET_INDEX_BITS: u32 = 17;
+const NIBBLE_BITS: u32 = 4;
 
 /// The state of the model after the text so far.
 pub struct Model {
-    stretch: Vec<i16>,
-    buckets: Vec<[u8; 16]>,
-    /// The probability for each state and context, in the language and in texts for readers.
-    meaning: Vec<[u16; 256]>,
+    stretch_table: Vec<i16>,
+    buckets: Vec<Bucket>,
+    /// For each mode and context, the probability of a one in each state.
+    probabilities: Vec<[u16; 256]>,
     weights: Vec<[i32; INPUTS]>,
-    past: Past,
-    /// The bucket of each context.
-    at: [usize; CONTEXTS],
-    /// The bits of the current letter after a leading one.
-    partial: u32,
-    copy: Copied,
+    history: History,
+    matcher: Matcher,
+
+    /// A one, followed by the bits of the current byte so far.
+    partial_byte: u32,
+    /// The bucket of each context for the current nibble.
+    bucket_indexes: [usize; CONTEXTS],
+
+    /// The mixer's inputs, weights and result, which `predict` leaves for `learn`.
     inputs: [i32; INPUTS],
-    /// The current set of weights, and its prediction.
-    set: usize,
+    weight_set: usize,
     mixed: i32,
 }
 
 impl Model {
     pub fn new() -> Model {
-        let meaning = |state: usize| {
-            let (zeros, ones) = (state >> 4, state & 15);
+        // (ones + 0.4) / (zeros + ones + 0.8)
+        let initial_probability = |state: usize| {
+            let (zeros, ones) = counts(state);
             ((ones * 10 + 4) * 65_535 / ((zeros + ones) * 10 + 8)) as u16
         };
-        /// The initial weight in units of 1/65536.
-        const WEIGHT: i32 = 20_000;
+
         let mut model = Model {
-            stretch: stretch_table(),
-            buckets: vec![[0; 16]; 1 << BUCKETS],
-            meaning: vec![core::array::from_fn(meaning); 2 * CONTEXTS],
-            weights: vec![[WEIGHT; INPUTS]; SETS],
-            past: Past::default(),
-            at: [0; CONTEXTS],
-            partial: 1,
-            copy: Copied::new(),
+            stretch_table: stretch_table(),
+            buckets: vec![Bucket::default(); 1 << BUCKET_INDEX_BITS],
+            probabilities: vec![core::array::from_fn(initial_probability); MODES * CONTEXTS],
+            weights: vec![[INITIAL_WEIGHT; INPUTS]; WEIGHT_SETS],
+            history: History::default(),
+            matcher: Matcher::new(),
+            partial_byte: 1,
+            bucket_indexes: [0; CONTEXTS],
             inputs: [0; INPUTS],
-            set: 0,
+            weight_set: 0,
             mixed: 0,
         };
         model.find_buckets();
         model
     }
 
-    /// Codes a letter of eight bits.
-    pub fn letter(&mut self, coder: &mut dyn Coder, letter: u8) -> u8 {
-        self.partial = 1;
-        for place in (0..8).rev() {
-            let guess = self.guess();
-            let bit = coder.bit(letter >> place & 1 == 1, guess);
+    /// Codes a byte and returns it. A reader ignores `byte`.
+    pub fn code(&mut self, coder: &mut dyn Coder, byte: u8) -> u8 {
+        for shift in (0..u8::BITS).rev() {
+            let probability = self.predict();
+            let bit = coder.bit(byte >> shift & 1 == 1, probability);
             self.learn(bit);
-            self.partial = self.partial << 1 | u32::from(bit);
-            if place == 4 {
+
+            self.partial_byte = self.partial_byte << 1 | u32::from(bit);
+            if shift == NIBBLE_BITS {
                 self.find_buckets();
             }
         }
-        let letter = self.partial as u8;
-        self.past.push(letter);
-        self.copy.next(&self.past.letters);
-        self.partial = 1;
+
+        let byte = self.partial_byte as u8;
+        self.history.push(byte);
+        self.matcher.advance(&self.history.bytes);
+        self.partial_byte = 1;
         self.find_buckets();
-        letter
+        byte
     }
 
-    /// Finds the buckets for the next half of a letter.
+    /// Finds the buckets for the next nibble.
     fn find_buckets(&mut self) {
-        for (n, context) in self.past.contexts().into_iter().enumerate() {
-            let h = hash(context.wrapping_add(n as u32 * 0x0100_0193), self.partial);
-            self.at[n] = (h >> (32 - BUCKETS)) as usize;
-            let (bucket, mark) = (&mut self.buckets[self.at[n]], h as u8 | 1);
-            if bucket[0] != mark {
-                *bucket = [0; 16];
-                bucket[0] = mark;
+        const SALT: u32 = 0x0100_0193;
+
+        for (n, context) in self.history.contexts().into_iter().enumerate() {
+            let key = hash(context.wrapping_add(n as u32 * SALT), self.partial_byte);
+            let index = (key >> (u32::BITS - BUCKET_INDEX_BITS)) as usize;
+            self.bucket_indexes[n] = index;
+
+            // After a collision, the new context takes the bucket over.
+            let bucket = &mut self.buckets[index];
+            let check_byte = key as u8 | 1;
+            if bucket[0] != check_byte {
+                *bucket = Bucket::default();
+                bucket[0] = check_byte;
             }
         }
     }
 
-    /// Returns the position of a context's state in its bucket.
+    /// Returns the index of the current state in each bucket: a one, followed by the bits of the nibble so far.
     fn node(&self) -> usize {
-        match self.partial {
-            1..16 => self.partial as usize,
-            partial => {
-                let done = 27 - partial.leading_zeros();
-                (partial & ((1 << done) - 1) | 1 << done) as usize
+        let leading_one = 1 << (self.partial_byte.ilog2() % NIBBLE_BITS);
+        (leading_one | (self.partial_byte & (leading_one - 1))) as usize
+    }
+
+    /// Returns the probability that the next bit is a one.
+    fn predict(&mut self) -> u32 {
+        let mode = usize::from(self.history.is_prose);
+        let order = self.set_context_inputs(mode);
+        let match_class = self.set_match_input();
+        self.inputs[BIAS_INPUT] = BIAS;
+
+        self.weight_set = (mode * MATCH_CLASSES + match_class) * ORDERS + order;
+        let weighted = self.weights[self.weight_set].iter().zip(self.inputs);
+        let sum: i64 = weighted.map(|(weight, input)| i64::from(*weight) * i64::from(input)).sum();
+        let logit = (sum >> WEIGHT_BITS).clamp((-MAX_LOGIT).into(), MAX_LOGIT.into());
+
+        self.mixed = squash(logit as i32);
+        (self.mixed << EXTRA_BITS).clamp(MARGIN, 65_536 - MARGIN) as u32
+    }
+
+    /// Sets the input of each context. Returns the highest order whose context has occurred before.
+    fn set_context_inputs(&mut self, mode: usize) -> usize {
+        let node = self.node();
+        let tables = &self.probabilities[mode * CONTEXTS..];
+
+        let mut order = 0;
+        for (n, (bucket, probabilities)) in self.bucket_indexes.into_iter().zip(tables).enumerate() {
+            let state = usize::from(self.buckets[bucket][node]);
+            let has_occurred = state > 0;
+            self.inputs[n] = if has_occurred { self.stretch(probabilities[state]) } else { 0 };
+            if has_occurred && n <= MAX_ORDER {
+                order = n;
             }
+        }
+        order
+    }
+
+    /// Sets the input of the matcher. Returns the length class of the match, which is 0 without one.
+    fn set_match_input(&mut self) -> usize {
+        let Some((expects_one, hit_rate)) = self.matcher.predict(self.partial_byte) else {
+            self.inputs[MATCH_INPUT] = 0;
+            return 0;
+        };
+
+        let confidence = self.stretch(hit_rate);
+        self.inputs[MATCH_INPUT] = if expects_one { confidence } else { -confidence };
+        match self.matcher.length {
+            0..10 => 1,
+            10..20 => 2,
+            _ => 3,
         }
     }
 
-    fn guess(&mut self) -> u32 {
-        let node = self.node();
-        let prose = usize::from(self.past.prose);
-        let meaning = &self.meaning[CONTEXTS * prose..];
-        let mut longest = 0;
-        for (n, (bucket, meaning)) in self.at.into_iter().zip(meaning).enumerate() {
-            let state = usize::from(self.buckets[bucket][node]);
-            if state > 0 && n <= CONTEXTS_OF_LETTERS {
-                longest = n;
-            }
-            let guess = meaning[state] >> 4;
-            self.inputs[n] = if state > 0 { i32::from(self.stretch[usize::from(guess)]) } else { 0 };
-        }
-        let copied = self.copy.guess(self.partial);
-        self.inputs[CONTEXTS] = copied.map_or(0, |(bit, right)| {
-            let sure = i32::from(self.stretch[usize::from(right >> 4)]);
-            if bit { sure } else { -sure }
-        });
-        self.inputs[CONTEXTS + 1] = 256;
-        let length =
-            copied.map_or(0, |_| 1 + usize::from(self.copy.length >= 10) + usize::from(self.copy.length >= 20));
-        self.set = longest + (length + 4 * prose) * (CONTEXTS_OF_LETTERS + 1);
-        let sum: i64 = self.weights[self.set].iter().zip(self.inputs).map(|(w, x)| i64::from(*w) * i64::from(x)).sum();
-        self.mixed = squash((sum >> 16).clamp(-2047, 2047) as i32);
-        (self.mixed * 16).clamp(24, 65_536 - 24) as u32
+    fn stretch(&self, probability: u16) -> i32 {
+        i32::from(self.stretch_table[usize::from(probability >> EXTRA_BITS)])
     }
 
     fn learn(&mut self, bit: bool) {
-        // The weights stay small: the number of bits is limited, so no sum overflows.
-        let step = ((i32::from(bit) << 12) - self.mixed) * RATE;
-        for (weight, input) in self.weights[self.set].iter_mut().zip(self.inputs) {
-            *weight += (input * step + (1 << 13)) >> 14;
+        // One rounded step of gradient descent. The number of bits in a link is limited, so no weight overflows.
+        let error = (i32::from(bit) << MIXER_BITS) - self.mixed;
+        let step = error * RATE;
+        for (weight, input) in self.weights[self.weight_set].iter_mut().zip(self.inputs) {
+            *weight += (input * step + (1 << (RATE_BITS - 1))) >> RATE_BITS;
         }
+
         let node = self.node();
-        let meaning = &mut self.meaning[CONTEXTS * usize::from(self.past.prose)..];
-        let seen = &SEEN[usize::from(bit)];
-        for (bucket, meaning) in self.at.into_iter().zip(meaning) {
+        let tables = &mut self.probabilities[usize::from(self.history.is_prose) * CONTEXTS..];
+        let next_states = &NEXT_STATES[usize::from(bit)];
+        for (bucket, probabilities) in self.bucket_indexes.into_iter().zip(tables) {
             let state = &mut self.buckets[bucket][node];
             if *state > 0 {
-                follow(&mut meaning[usize::from(*state)], bit, 6);
+                adapt(&mut probabilities[usize::from(*state)], bit, STATE_SLOWNESS);
             }
-            *state = seen[usize::from(*state)];
+            *state = next_states[usize::from(*state)];
         }
-        self.copy.learn(self.partial, bit);
+
+        self.matcher.learn(self.partial_byte, bit);
     }
 }
 
-/// The previous letters with their meaning in a scenario.
-#[derive(Default)]
-struct Past {
-    letters: Vec<u8>,
-    /// The hashes of the current word and the two previous ones.
-    word: u32,
-    before: [u32; 2],
-    /// The hash of the first word in this line.
-    verb: u32,
-    /// The number of words in this line.
-    field: u32,
-    /// True if the line is a text for readers.
-    prose: bool,
+/// Returns the zeros and the ones of a state, which has a nibble for each.
+const fn counts(state: usize) -> (usize, usize) {
+    (state >> NIBBLE_BITS, state & 0xF)
 }
 
-impl Past {
-    fn contexts(&self) -> [u32; CONTEXTS] {
-        let order = |count: usize| {
-            self.letters.iter().rev().take(count).fold(count as u32, |h, letter| hash(h, u32::from(*letter) + 1))
-        };
-        let word = hash(self.word, 77);
-        let [before, earlier] = self.before;
-        let place = hash(self.verb, self.field);
-        [
-            0,
-            order(1),
-            order(2),
-            order(3),
-            word,
-            hash(word, before),
-            if self.prose { hash(hash(word, 9), earlier) } else { hash(place, hash(word, 5)) },
-        ]
+/// The next state for each bit and state. The count of the other bit is discounted, so that recent bits weigh more.
+const NEXT_STATES: [[u8; 256]; 2] = {
+    const DISCOUNTED: [u8; 16] = [0, 1, 2, 2, 3, 3, 3, 4, 4, 4, 4, 5, 5, 5, 5, 5];
+    const fn incremented(count: usize) -> u8 {
+        if count < 0xF { count as u8 + 1 } else { 0xF }
     }
 
-    fn push(&mut self, letter: u8) {
-        const PROSE: [&[u8]; 5] = [b"note", b"stop", b"about", b"title", b"ask"];
-        self.letters.push(letter);
-        let joins = letter == b'\'' || letter == b'-' && !self.prose;
-        if letter.is_ascii_alphanumeric() || letter >= 128 || joins {
-            self.word = hash(self.word, u32::from(letter.to_ascii_lowercase()));
-            return;
-        }
-        if self.word != 0 {
-            if self.field == 0 {
-                self.verb = self.word;
-                self.prose = PROSE.iter().any(|verb| verb.iter().fold(0, |h, l| hash(h, u32::from(*l))) == self.word);
-            }
-            self.field = (self.field + 1).min(15);
-            self.before = [self.word, self.before[0]];
-            self.word = 0;
-        }
-        match letter {
-            b' ' => {}
-            b'\n' => (self.before, self.verb, self.field, self.prose) = ([0; 2], 0, 0, false),
-            _ => self.before = [u32::from(letter), self.before[0]],
-        }
+    let mut next = [[0; 256]; 2];
+    let mut state = 0;
+    while state < 256 {
+        let (zeros, ones) = counts(state);
+        next[0][state] = incremented(zeros) << NIBBLE_BITS | DISCOUNTED[ones];
+        next[1][state] = DISCOUNTED[zeros] << NIBBLE_BITS | incremented(ones);
+        state += 1;
     }
+    next
+};
+
+/// Moves a probability towards the actual bit, by `1 / 2^slowness` of the distance.
+pub fn adapt(probability: &mut u16, bit: bool, slowness: u32) {
+    let current = i32::from(*probability);
+    let goal = if bit { 65_535 } else { 0 };
+    *probability = (current + ((goal - current) >> slowness)) as u16;
 }
 
-/// The letter that followed the last occurrence of the same letters.
-struct Copied {
-    /// For each hash of five letters, the position after their last occurrence.
-    heads: Vec<u32>,
-    from: usize,
-    length: usize,
-    next: u8,
-    right: [u16; 32],
+/// Returns `4096 / (1 + exp(-logit / 256))` for a logit within [`MAX_LOGIT`], by linear interpolation.
+fn squash(logit: i32) -> i32 {
+    /// The results from -2048 to 2048.
+    const SAMPLES: [i32; 33] = [
+        1, 2, 3, 6, 10, 16, 27, 45, 73, 120, 194, 310, 488, 747, 1101, 1546, 2047, 2549, 2994, 3348, 3607, 3785, 3901,
+        3975, 4022, 4050, 4068, 4079, 4085, 4089, 4092, 4093, 4094,
+    ];
+    const SPACING: i32 = 128;
+
+    let offset = logit + MAX_LOGIT + 1;
+    let below = (offset / SPACING) as usize;
+    let distance = offset % SPACING;
+    (SAMPLES[below] * (SPACING - distance) + SAMPLES[below + 1] * distance + SPACING / 2) / SPACING
 }
 
-impl Copied {
-    fn new() -> Copied {
-        Copied { heads: vec![0; 1 << HEADS], from: 0, length: 0, next: 0, right: [49_152; 32] }
-    }
-
-    fn next(&mut self, letters: &[u8]) {
-        let Some(last) = letters.last_chunk::<5>() else { return };
-        if self.length > 0 && letters[self.from] == last[4] {
-            (self.length, self.from) = (self.length + 1, self.from + 1);
-        } else {
-            self.length = 0;
-        }
-        let head = last.iter().fold(5, |h, letter| hash(h, u32::from(*letter))) >> (32 - HEADS);
-        let head = &mut self.heads[head as usize];
-        if self.length == 0 {
-            self.from = *head as usize;
-            let pairs = letters[..self.from].iter().rev().zip(letters.iter().rev());
-            self.length = pairs.take(31).take_while(|(old, new)| old == new).count();
-        }
-        *head = letters.len() as u32;
-        self.next = letters.get(self.from).copied().unwrap_or_default();
-    }
-
-    /// Returns the predicted bit, and the success of earlier predictions.
-    fn guess(&self, partial: u32) -> Option<(bool, u16)> {
-        let (whole, done) = (u32::from(self.next) | 256, 31 - partial.leading_zeros());
-        let same = self.length > 0 && whole >> (8 - done) == partial;
-        same.then(|| (whole >> (7 - done) & 1 == 1, self.right[self.length.min(31)]))
-    }
-
-    fn learn(&mut self, partial: u32, bit: bool) {
-        if let Some((guess, _)) = self.guess(partial) {
-            follow(&mut self.right[self.length.min(31)], guess == bit, 5);
-            if guess != bit {
-                self.length = 0;
-            }
+/// Returns the inverse of [`squash`]: for each probability, the lowest logit that reaches it.
+fn stretch_table() -> Vec<i16> {
+    let mut table = vec![MAX_LOGIT as i16; 1 << MIXER_BITS];
+    let mut filled = 0;
+    for logit in -MAX_LOGIT..=MAX_LOGIT {
+        let probability = squash(logit) as usize;
+        while filled <= probability {
+            table[filled] = logit as i16;
+            filled += 1;
         }
     }
+    table
+}
+
+fn hash(a: u32, b: u32) -> u32 {
+    let mixed = a.wrapping_mul(0x9E37_79B1) ^ b.wrapping_mul(0x85EB_CA6B);
+    mixed ^ (mixed >> 15)
 }

@@ -91,8 +91,8 @@ fn a_changed_letter_is_reported() {
 fn framed(letters: &[u8]) -> String {
     let count = letters.len();
     let front = [count & 31 | 32, count >> 5 & 31 | 32, count >> 10];
-    let sum = sum(letters);
-    let sum = (0..SUM).map(|n| (sum >> (6 * n)) as usize & 63);
+    let sum = checksum(letters);
+    let sum = (0..CHECKSUM_LETTERS).map(|n| (sum >> (6 * n)) as usize & 63);
     let all = front.into_iter().chain(sum).chain(letters.iter().map(|letter| usize::from(*letter)));
     all.map(|number| char::from(ALPHABET[number])).collect()
 }
@@ -131,7 +131,7 @@ fn a_bomb_is_refused() {
     let bomb = |line: &str, count: usize| {
         let mut writer = Writer::new();
         let mut script = ScenarioCoder::new();
-        script.left = usize::MAX;
+        script.bytes_left = usize::MAX;
         script.write(&mut writer, &line.repeat(count));
         framed(&writer.finish())
     };
@@ -145,7 +145,7 @@ fn a_bomb_is_refused() {
 /// not update the expected values: add a form `s3.`.
 #[test]
 fn the_form_is_frozen() {
-    let sum = sum(KNOWN.as_bytes());
+    let sum = checksum(KNOWN.as_bytes());
     let packed = packed("raft 1\nseed 7\nat 1234.567ms crash S2\nnote Nobody leads: é.\n");
     assert_eq!((KNOWN.len(), sum, packed.as_str()), (9486, 8432456, "Za2ibAU0WO9Aaah61WN56bUGtagqxe"));
     assert_eq!(unpack(&packed).as_deref(), Ok("raft 1\nseed 7\nat 1234567us crash S2\nnote Nobody leads: é.\n"));
