@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use super::report::{FullReport, Report, Shape};
 
 impl Report {
-    /// Writes all numbers except histograms: a row has a table, the name of a row in this table, a metric and its value.
+    /// Writes all numbers except histograms. A row has a table, the name of a row in it, a metric and its value.
     pub fn csv(&self) -> String {
         let mut out = String::from("table,row,metric,value\n");
         let mut add = |table: &str, row: &str, metrics: &[(&str, u64)]| {
@@ -16,6 +16,7 @@ impl Report {
                 out.push_str(&format!("{table},{row},{metric},{value}\n"));
             }
         };
+
         add(
             "run",
             "",
@@ -29,12 +30,15 @@ impl Report {
                 ("missedHeartbeats", self.missed_heartbeats),
             ],
         );
+
         for (from, to) in &self.leaderless_spans {
             add("leaderlessSpans", &format!("{from}"), &[("to", *to)]);
         }
+
         for (name, shape) in self.distributions() {
             add("distributions", name, &numbers(shape));
         }
+
         for server in &self.servers {
             add(
                 "servers",
@@ -50,32 +54,35 @@ impl Report {
                 ],
             );
         }
+
         for kind in &self.messages {
             add("messages", &kind.kind, &[("sent", kind.sent), ("bytes", kind.bytes), ("lost", kind.lost)]);
         }
-        for part in &self.series {
-            let at = format!("{}", part.at);
+
+        for column in &self.series {
+            let at = format!("{}", column.at);
             add(
                 "series",
                 &at,
                 &[
-                    ("committed", part.committed.into()),
-                    ("messages", part.messages.into()),
-                    ("traffic", part.traffic),
-                    ("inFlight", part.in_flight.into()),
-                    ("queue", part.queue),
-                    ("wishes", part.wishes.into()),
+                    ("committed", column.committed.into()),
+                    ("messages", column.messages.into()),
+                    ("traffic", column.traffic),
+                    ("inFlight", column.in_flight.into()),
+                    ("queue", column.queue),
+                    ("wishes", column.wishes.into()),
                 ],
             );
-            for (place, server) in self.servers.iter().enumerate() {
-                let gauges = [
-                    ("entries", u64::from(part.entries[place])),
-                    ("bytes", part.bytes[place]),
-                    ("lag", part.lag[place].into()),
-                    ("writes", part.writes[place].into()),
-                    ("inbox", part.inbox[place].into()),
+
+            for (index, server) in self.servers.iter().enumerate() {
+                let of_server = [
+                    ("entries", u64::from(column.entries[index])),
+                    ("bytes", column.bytes[index]),
+                    ("lag", column.lag[index].into()),
+                    ("writes", column.writes[index].into()),
+                    ("inbox", column.inbox[index].into()),
                 ];
-                for (metric, value) in gauges {
+                for (metric, value) in of_server {
                     add("series", &at, &[(&format!("{metric} {}", server.id), value)]);
                 }
             }

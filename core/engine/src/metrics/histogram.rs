@@ -23,12 +23,13 @@ pub struct Histogram {
 impl Histogram {
     /// Adds a time.
     pub(crate) fn add(&mut self, time: Time) {
-        let (row, step) = place(time.0);
+        let (row, step) = row_and_step(time.0);
         if self.rows.len() <= row {
             self.rows.resize(row + 1, Arc::new([0; STEPS]));
         }
         let count = &mut Arc::make_mut(&mut self.rows[row])[step];
         *count = count.saturating_add(1);
+
         self.least = if self.count == 0 { time } else { self.least.min(time) };
         self.most = self.most.max(time);
         self.count += 1;
@@ -40,13 +41,16 @@ impl Histogram {
         if other.count == 0 {
             return;
         }
-        let (first_row, _) = place(other.least.0);
+
+        // The other's rows below its shortest time are empty. Skipping them keeps our rows shared with clones.
+        let (first_row, _) = row_and_step(other.least.0);
         for (own, added) in self.rows.iter_mut().zip(&other.rows).skip(first_row) {
             for (count, more) in Arc::make_mut(own).iter_mut().zip(added.iter()) {
                 *count = count.saturating_add(*more);
             }
         }
         self.rows.extend_from_slice(other.rows.get(self.rows.len()..).unwrap_or_default());
+
         self.least = if self.count == 0 { other.least } else { self.least.min(other.least) };
         self.most = self.most.max(other.most);
         self.count += other.count;
@@ -82,10 +86,10 @@ impl Histogram {
     pub fn quantile(&self, thousandths: u64) -> Time {
         let rank = (self.count * thousandths).div_ceil(1_000).max(1);
         let mut seen = 0;
-        for (span, count) in self.steps() {
+        for (interval, count) in self.steps() {
             seen += u64::from(count);
             if seen >= rank {
-                return Time(span.end.0 - 1).min(self.most);
+                return Time(interval.end.0 - 1).min(self.most);
             }
         }
         self.most
@@ -98,27 +102,30 @@ impl Histogram {
 
     /// Returns the intervals that are not empty, in order, with their counts.
     pub fn steps(&self) -> impl Iterator<Item = (core::ops::Range<Time>, u32)> {
-        let all =
-            self.rows.iter().enumerate().flat_map(|(row, counts)| {
-                counts.iter().enumerate().map(move |(step, count)| (span(row, step), *count))
-            });
+        let all = self.rows.iter().enumerate().flat_map(|(row, counts)| {
+            counts.iter().enumerate().map(move |(step, count)| (interval(row, step), *count))
+        });
         all.filter(|(_, count)| *count > 0)
     }
 }
 
-fn place(micros: u64) -> (usize, usize) {
-    let bits = STEPS.trailing_zeros();
-    let row = (u64::BITS - micros.leading_zeros()).saturating_sub(bits);
-    let step = if row == 0 { micros } else { (micros >> (row - 1)) - STEPS as u64 };
-    (row as usize, step as usize)
+/// Returns the cell that counts a time. For example, 101 µs is step 18 of row 2, which counts from 64 µs in steps of 2.
+fn row_and_step(micros: u64) -> (usize, usize) {
+    if micros < STEPS as u64 {
+        return (0, micros as usize);
+    }
+
+    let doublings = micros.ilog2() - STEPS.ilog2();
+    (doublings as usize + 1, (micros >> doublings) as usize - STEPS)
 }
 
-fn span(row: usize, step: usize) -> core::ops::Range<Time> {
-    let (shift, step) = match row {
+/// Returns the times that a cell counts.
+fn interval(row: usize, step: usize) -> core::ops::Range<Time> {
+    let (doublings, start) = match row {
         0 => (0, step as u64),
         row => (row - 1, (STEPS + step) as u64),
     };
-    Time(step << shift)..Time((step + 1) << shift)
+    Time(start << doublings)..Time((start + 1) << doublings)
 }
 
 #[cfg(test)]
@@ -128,8 +135,8 @@ mod tests {
     #[test]
     fn every_time_is_in_its_interval_and_no_interval_is_wider_than_a_32nd() {
         for micros in (0..5_000).chain((0..36).map(|n| 1u64 << n)).chain((1..36).map(|n| (1u64 << n) - 1)) {
-            let (row, step) = place(micros);
-            let span = span(row, step);
+            let (row, step) = row_and_step(micros);
+            let span = interval(row, step);
             assert!(span.contains(&Time(micros)), "{micros} is not in {span:?}");
             assert!((span.end.0 - span.start.0 - 1) * 32 <= micros, "{span:?} is too wide for {micros}");
         }

@@ -37,7 +37,7 @@ use crate::world::standing::Standing;
 const KINDS: usize = MessageKind::Answer as usize + 1;
 
 /// The maximum number of listed spans without a leader. Later spans count only for the total time.
-const MOST_SPANS: usize = 256;
+const MAX_SPANS: usize = 256;
 
 /// The metrics since a moment of the run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -49,16 +49,18 @@ pub struct Metrics {
     pub(crate) writes: Option<Box<Writes>>,
     /// The current state of the servers.
     servers: Vec<ServerObservations>,
-    leaderless: Option<Time>,
+    /// The start of the present span without a leader.
+    leaderless_since: Option<Time>,
     /// The loss of a leader after which no leader has committed the entries that it had at its election.
-    awaits_commit: Option<Time>,
-    campaign: Option<Time>,
+    awaits_commit_since: Option<Time>,
+    /// The first candidacy of the election in progress.
+    election_since: Option<Time>,
     /// The commit index at the start of the open column.
     committed: Index,
     /// True if a disk write that blocks a server for long began or ended at this moment.
-    blocks: bool,
+    has_blocking_changed: bool,
     /// True if no metrics are needed.
-    off: bool,
+    is_off: bool,
 }
 
 /// The counts so far.
@@ -67,6 +69,7 @@ struct MetricCounts {
     campaigns: u64,
     elections: Histogram,
     leaderless: Histogram,
+    /// The first [`MAX_SPANS`] spans without a leader.
     spans: Arc<Vec<(Time, Time)>>,
     longest_until_commit: Time,
     commits: Histogram,
@@ -77,11 +80,13 @@ struct MetricCounts {
     entries_sent_again: u64,
     failed_elections: u64,
     answers: Histogram,
+    /// The times between two contacts of a follower with the same leader.
     silences: Histogram,
-    delays: Histogram,
+    heartbeat_delays: Histogram,
     kinds: [Counted; KINDS],
-    /// The writes of the load that a leader accepted, and those that no leader accepted.
-    load: [u64; 2],
+    /// The writes of the load that a leader accepted.
+    load_taken: u64,
+    load_refused: u64,
 }
 
 /// The number of messages of one kind.
@@ -99,24 +104,34 @@ pub struct Counted {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct ServerObservations {
     id: ServerId,
-    /// The entries that it appended as a leader and does not know to be committed, with their times.
-    appended: VecDeque<(Index, Term, Time)>,
+    /// The entries that it appended as a leader and does not know to be committed.
+    appended: VecDeque<AppendedEntry>,
     /// The last entry of earlier leaders in its log, at its last election.
     inherited: Index,
     /// The end of its log when it had committed all entries of its election.
     steady_after: Option<Index>,
-    /// The last sign of its leader: the leader, the time, and the leader's heartbeat interval.
-    heard: Option<LeaderContact>,
+    last_contact: Option<LeaderContact>,
+    /// The entries that it wrote to its disk, and their bytes.
     entries: u64,
     bytes: u64,
+    /// The heartbeats that it missed before `last_contact`.
     missed: u64,
-    most_lag: u32,
+    max_lag: u32,
 }
 
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct AppendedEntry {
+    index: Index,
+    term: Term,
+    at: Time,
+}
+
+/// A message that shows a follower that its leader is alive.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct LeaderContact {
     leader: ServerId,
     at: Time,
+    /// The leader's heartbeat interval.
     heartbeat: Time,
 }
 
@@ -127,12 +142,16 @@ impl ServerObservations {
             appended: VecDeque::new(),
             inherited: Index(0),
             steady_after: None,
-            heard: None,
+            last_contact: None,
             entries: 0,
             bytes: 0,
             missed: 0,
-            most_lag: 0,
+            max_lag: 0,
         }
+    }
+
+    fn missed_heartbeats(&self, now: Time) -> u64 {
+        self.missed + self.last_contact.map_or(0, |contact| contact.missed(now))
     }
 }
 
@@ -152,12 +171,12 @@ impl Metrics {
             series: Series::new(Time::ZERO, servers.len()),
             writes: None,
             servers,
-            leaderless: Some(Time::ZERO),
-            awaits_commit: Some(Time::ZERO),
-            campaign: None,
+            leaderless_since: Some(Time::ZERO),
+            awaits_commit_since: Some(Time::ZERO),
+            election_since: None,
             committed: Index(0),
-            blocks: false,
-            off: false,
+            has_blocking_changed: false,
+            is_off: false,
         }
     }
 
@@ -184,13 +203,12 @@ impl Metrics {
 
     /// Returns the travel times of heartbeats.
     pub fn heartbeat_ways(&self) -> &Histogram {
-        &self.tally.delays
+        &self.tally.heartbeat_delays
     }
 
     /// Returns the number of missed heartbeats.
     pub fn missed_heartbeats(&self, now: Time) -> u64 {
-        let of_one = |server: &ServerObservations| server.missed + server.heard.map_or(0, |heard| heard.missed(now));
-        self.servers.iter().map(of_one).sum()
+        self.servers.iter().map(|server| server.missed_heartbeats(now)).sum()
     }
 
     /// Returns the durations of commits, from the time at which a leader appends an entry until it commits it.
@@ -216,7 +234,7 @@ impl Metrics {
 
     /// Starts the series of the load, unless it has started before.
     pub(crate) fn start_writes(&mut self, now: Time) {
-        if !self.off && self.writes.is_none() {
+        if !self.is_off && self.writes.is_none() {
             self.writes = Some(Box::new(Writes::new(now)));
         }
     }
@@ -236,19 +254,19 @@ impl Metrics {
 
     /// Returns the listed spans without a leader. The last one may not be over.
     pub fn spans(&self, now: Time) -> impl Iterator<Item = (Time, Time)> {
-        let open = self.leaderless.map(|from| (from, now));
+        let open = self.leaderless_since.map(|from| (from, now));
         self.tally.spans.iter().copied().chain(open).filter(|(from, to)| from < to)
     }
 
     /// Returns the total time without a leader.
     pub fn leaderless(&self, now: Time) -> Time {
-        let open = self.leaderless.map_or(Time::ZERO, |from| now.since(from));
+        let open = self.leaderless_since.map_or(Time::ZERO, |from| now.since(from));
         self.tally.leaderless.sum() + open
     }
 
     /// Returns the longest time without a leader.
     pub fn longest_leaderless(&self, now: Time) -> Time {
-        let open = self.leaderless.map_or(Time::ZERO, |from| now.since(from));
+        let open = self.leaderless_since.map_or(Time::ZERO, |from| now.since(from));
         self.tally.leaderless.most().max(open)
     }
 
@@ -256,13 +274,13 @@ impl Metrics {
     /// leader, because a new leader first commits the entries that it had at its election.
     #[doc(hidden)]
     pub fn longest_until_commit(&self, now: Time) -> Time {
-        let open = self.awaits_commit.map_or(Time::ZERO, |from| now.since(from));
+        let open = self.awaits_commit_since.map_or(Time::ZERO, |from| now.since(from));
         self.tally.longest_until_commit.max(open)
     }
 
     /// Returns the number of writes of the load that no leader accepted.
     pub fn refused_load(&self) -> u64 {
-        self.tally.load[1]
+        self.tally.load_refused
     }
 
     /// Returns the messages of each kind.
@@ -276,30 +294,35 @@ impl Metrics {
         self.tally = MetricCounts::default();
         self.series = Series::new(now, self.servers.len());
         self.committed = committed;
-        self.leaderless = self.leaderless.map(|_| now);
-        self.awaits_commit = self.awaits_commit.map(|_| now);
+        self.leaderless_since = self.leaderless_since.map(|_| now);
+        self.awaits_commit_since = self.awaits_commit_since.map(|_| now);
+
         for server in &mut self.servers {
-            (server.entries, server.bytes, server.missed, server.most_lag) = (0, 0, 0, 0);
+            server.entries = 0;
+            server.bytes = 0;
+            server.missed = 0;
+            server.max_lag = 0;
         }
     }
 
     /// Returns true if the metrics are counted.
     pub(crate) fn counts(&self) -> bool {
-        !self.off
+        !self.is_off
     }
 
     /// Counts the entries of a message that arrives. A leader repeats its messages to a crashed server without end, so
     /// lost ones do not count.
     pub(crate) fn arrived(&mut self, flight: &Flight) {
         self.tally.entries_in_votes += flight.vote.as_ref().map_or(0, |vote| vote.entries.len() as u64);
+
         if let Parcel::Raft(Envelope { from, message, .. }) = &flight.parcel
             && let Message::AppendEntries { previous, entries, .. } | Message::StreamEntries { previous, entries, .. } =
                 message
             && !entries.is_empty()
             && let Some(leader) = self.server_mut(*from)
         {
-            let old = leader.inherited.0.saturating_sub(previous.index.0);
-            self.tally.entries_sent_again += old.min(entries.len() as u64);
+            let inherited_after_previous = leader.inherited.0.saturating_sub(previous.index.0);
+            self.tally.entries_sent_again += inherited_after_previous.min(entries.len() as u64);
         }
     }
 
@@ -316,30 +339,37 @@ impl Metrics {
     }
 
     /// Records the travel time of a heartbeat.
-    pub(crate) fn heartbeat(&mut self, way: Time) {
-        if !self.off {
-            self.tally.delays.add(way);
+    pub(crate) fn heartbeat(&mut self, delay: Time) {
+        if !self.is_off {
+            self.tally.heartbeat_delays.add(delay);
         }
     }
 
     /// Records a write of the load, and whether a leader accepted it.
     pub(crate) fn loaded(&mut self, taken: bool) {
-        self.tally.load[usize::from(!taken)] += 1;
+        if taken {
+            self.tally.load_taken += 1;
+        } else {
+            self.tally.load_refused += 1;
+        }
     }
 
     /// Records the waiting time of a client's successful operation.
     pub(crate) fn answered(&mut self, after: Time) {
-        if !self.off {
+        if !self.is_off {
             self.tally.answers.add(after);
         }
     }
 
     /// Records that a server wrote entries to its disk.
     pub(crate) fn stored(&mut self, id: ServerId, entries: usize, bytes: usize) {
-        let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
-        let (server, column) = (&mut self.servers[place], &mut self.series.open.servers[place]);
+        let Some(index) = self.servers.iter().position(|server| server.id == id) else { return };
+
+        let server = &mut self.servers[index];
         server.entries += entries as u64;
         server.bytes += bytes as u64;
+
+        let column = &mut self.series.open.servers[index];
         column.entries += entries as u32;
         column.bytes += bytes as u64;
     }
@@ -348,71 +378,71 @@ impl Metrics {
         self.servers.iter_mut().find(|server| server.id == id)
     }
 
-    /// Records that a leader appended entries.
-    fn appended(&mut self, now: Time, id: ServerId, term: Term, from: Index, to: Index) {
-        let Some(server) = self.server_mut(id) else { return };
-        server.appended.extend(Index::all(from.next()..=to).map(|index| (index, term, now)));
-    }
+    /// Counts the latencies of a server's appended entries up to its new commit index.
+    fn record_commit(&mut self, now: Time, id: ServerId, commit: Index, term_at: impl Fn(Index) -> Option<Term>) {
+        let Some(server) = self.servers.iter_mut().find(|server| server.id == id) else { return };
 
-    /// Records the commit index of a server.
-    fn committed(&mut self, now: Time, id: ServerId, commit: Index, term_at: impl Fn(Index) -> Option<Term>) {
-        let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
-        let ServerObservations { appended: waiting, steady_after, .. } = &mut self.servers[place];
-        while let Some((index, term, since)) = waiting.pop_front_if(|(index, ..)| *index <= commit) {
+        while let Some(entry) = server.appended.pop_front_if(|entry| entry.index <= commit) {
             // An overwritten entry does not count, and neither does one that a snapshot has replaced.
-            if term_at(index) == Some(term) {
-                self.tally.commits.add(now.since(since));
-                if steady_after.is_some_and(|last| index > last) {
-                    self.tally.steady_commits.add(now.since(since));
-                }
+            if term_at(entry.index) != Some(entry.term) {
+                continue;
+            }
+
+            let latency = now.since(entry.at);
+            self.tally.commits.add(latency);
+            if server.steady_after.is_some_and(|last| entry.index > last) {
+                self.tally.steady_commits.add(latency);
             }
         }
     }
 
-    /// Records a sign of a server's leader; `None` if the server has no leader or does not run.
-    fn hears(&mut self, now: Time, id: ServerId, of: Option<(ServerId, Time)>) {
-        let Some(place) = self.servers.iter().position(|server| server.id == id) else { return };
-        let server = &mut self.servers[place];
-        if let Some(heard) = &server.heard {
-            server.missed += heard.missed(now);
-            if of.is_some_and(|(leader, _)| leader == heard.leader) {
-                self.tally.silences.add(now.since(heard.at));
+    /// Ends a server's silence. `contact` is `None` if the server has lost its leader or does not run.
+    fn record_contact(&mut self, now: Time, id: ServerId, contact: Option<LeaderContact>) {
+        let Some(server) = self.servers.iter_mut().find(|server| server.id == id) else { return };
+
+        if let Some(previous) = &server.last_contact {
+            server.missed += previous.missed(now);
+            if contact.is_some_and(|contact| contact.leader == previous.leader) {
+                self.tally.silences.add(now.since(previous.at));
             }
         }
-        server.heard = of.map(|(leader, heartbeat)| LeaderContact { leader, at: now, heartbeat });
+        server.last_contact = contact;
     }
 
-    /// Records the change of a server's role.
-    fn changed(&mut self, now: Time, before: Standing, after: Standing) {
-        let stands = |role| matches!(role, RoleName::PreCandidate | RoleName::Candidate);
-        if stands(after.role) {
-            self.campaign.get_or_insert(now);
+    /// Counts the election that a server starts, loses or wins with a change of its role or term.
+    fn record_transition(&mut self, now: Time, before: Standing, after: Standing) {
+        if matches!(after.role, RoleName::PreCandidate | RoleName::Candidate) {
+            self.election_since.get_or_insert(now);
         }
-        if after.role == RoleName::Candidate && (before.role, before.term) != (after.role, after.term) {
+
+        if after.role == RoleName::Candidate {
             self.tally.campaigns += 1;
             if let Some(writes) = &mut self.writes {
                 writes.count_election();
             }
         }
-        self.tally.failed_elections += u64::from(before.role == RoleName::Candidate && after.leads().is_none());
+
         if after.leads().is_some() {
-            self.tally.elections.add(now.since(self.campaign.take().unwrap_or(now)));
+            let start = self.election_since.take().unwrap_or(now);
+            self.tally.elections.add(now.since(start));
+        } else if before.role == RoleName::Candidate {
+            self.tally.failed_elections += 1;
         }
     }
 
-    /// Records whether there is a leader now.
-    fn led(&mut self, now: Time, led: bool) {
-        match (led, self.leaderless) {
+    /// Starts or ends a span without a leader.
+    fn record_availability(&mut self, now: Time, has_leader: bool) {
+        match (has_leader, self.leaderless_since) {
             (true, Some(from)) => {
-                self.leaderless = None;
+                self.leaderless_since = None;
                 self.tally.leaderless.add(now.since(from));
-                if self.tally.spans.len() < MOST_SPANS {
+                if self.tally.spans.len() < MAX_SPANS {
                     Arc::make_mut(&mut self.tally.spans).push((from, now));
                 }
             }
             (false, None) => {
-                self.leaderless = Some(now);
-                self.awaits_commit.get_or_insert(now);
+                self.leaderless_since = Some(now);
+                self.awaits_commit_since.get_or_insert(now);
             }
             _ => {}
         }

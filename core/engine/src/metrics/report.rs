@@ -176,19 +176,20 @@ impl From<&Histogram> for Shape {
     }
 }
 
-/// Returns a rate per second.
-fn rate(count: u64, over: Time) -> u64 {
-    u64::try_from(u128::from(count) * 1_000_000 / u128::from(over.0.max(1))).unwrap_or(u64::MAX)
+fn per_second(count: u64, elapsed: Time) -> u64 {
+    u64::try_from(u128::from(count) * 1_000_000 / u128::from(elapsed.0.max(1))).unwrap_or(u64::MAX)
 }
 
 impl Report {
     /// Returns the metrics of a world until now.
     pub fn of(world: &World) -> Report {
-        let (metrics, now) = (&world.metrics, world.now());
+        let metrics = &world.metrics;
+        let now = world.now();
         let tally = &metrics.tally;
         let gauges = world.gauges(now);
         let servers = server_reports(metrics, &gauges, now);
         let kinds = metrics.messages().filter(|(_, counted)| counted.sent > 0);
+
         Report {
             from: metrics.since.0,
             to: now.0,
@@ -197,10 +198,10 @@ impl Report {
             leaderless: metrics.leaderless(now).0,
             leaderless_spans: metrics.spans(now).map(|(from, to)| (from.0, to.0)).collect(),
             commits: Shape::from(&tally.commits),
-            load_taken: tally.load[0],
-            load_refused: tally.load[1],
+            load_taken: tally.load_taken,
+            load_refused: tally.load_refused,
             answers: Shape::from(&tally.answers),
-            heartbeat_ways: Shape::from(&tally.delays),
+            heartbeat_ways: Shape::from(&tally.heartbeat_delays),
             silences: Shape::from(&tally.silences),
             missed_heartbeats: servers.iter().map(|server| server.missed_heartbeats).sum(),
             servers,
@@ -216,31 +217,34 @@ fn message_report(kind: MessageKind, Counted { sent, bytes, lost }: Counted) -> 
 }
 
 fn server_reports(metrics: &Metrics, gauges: &Column, now: Time) -> Vec<ServerReport> {
-    let over = now.since(metrics.since);
+    let elapsed = now.since(metrics.since);
     let servers = metrics.servers.iter().zip(&gauges.servers);
     let report = servers.map(|(server, gauges)| ServerReport {
         id: server.id.to_string(),
         entries: server.entries,
         bytes: server.bytes,
-        entries_per_second: rate(server.entries, over),
-        bytes_per_second: rate(server.bytes, over),
+        entries_per_second: per_second(server.entries, elapsed),
+        bytes_per_second: per_second(server.bytes, elapsed),
         lag: gauges.lag,
-        most_lag: server.most_lag.max(gauges.lag),
-        missed_heartbeats: server.missed + server.heard.map_or(0, |heard| heard.missed(now)),
+        most_lag: server.max_lag.max(gauges.lag),
+        missed_heartbeats: server.missed_heartbeats(now),
     });
     report.collect()
 }
 
 fn column_reports(metrics: &Metrics, gauges: Column, committed: Index) -> Vec<ColumnReport> {
     let series = &metrics.series;
+
+    // The last column is still open, so a copy of it gets the present values.
     let mut open = series.open.clone();
     open.committed = (committed.0 - metrics.committed.0) as u32;
-    open.gauge(&gauges);
+    open.set_gauges(&gauges);
+
     let last = series.columns().count() - 1;
-    let report = series.columns().enumerate().map(|(place, column)| {
-        let column = if place == last { &open } else { column };
+    let report = series.columns().enumerate().map(|(index, column)| {
+        let column = if index == last { &open } else { column };
         ColumnReport {
-            at: series.since().0 + series.width().0 * place as u64,
+            at: series.since().0 + series.width().0 * index as u64,
             committed: column.committed,
             messages: column.messages,
             traffic: column.traffic,

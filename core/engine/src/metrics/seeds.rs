@@ -41,7 +41,7 @@ use crate::world::client::Verdict as Answer;
 use crate::world::event_log::Trace;
 use crate::world::run::{Failure, Run};
 
-/// The most events of one run. A longer run ends there, and has a [`Problem`].
+/// The maximum number of events in one run. A longer run ends there, and has a [`Problem`].
 pub const MOST_EVENTS: u64 = 50_000_000;
 
 /// A scenario, and the part of each run that is measured.
@@ -51,7 +51,7 @@ pub struct Plan {
     lines: Lines,
     from: Time,
     until: Option<Time>,
-    most_events: u64,
+    max_events: u64,
 }
 
 /// The metrics of one run. All times are in microseconds.
@@ -139,7 +139,7 @@ impl Plan {
     /// Creates a plan. Its runs end at `until`, or else with their last step. The metrics count from `from` on.
     pub fn new(Parsed { scenario, lines }: Parsed, from: Time, until: Option<Time>) -> Plan {
         let until = until.map(|until| until.min(LONGEST));
-        Plan { scenario, lines, from: from.min(LONGEST), until, most_events: MOST_EVENTS }
+        Plan { scenario, lines, from: from.min(LONGEST), until, max_events: MOST_EVENTS }
     }
 
     /// Returns the plan for a comparison of the protocols, or the first statement that this protocol does not have.
@@ -174,7 +174,7 @@ impl Plan {
     pub fn sample_with_extras(&self, seed: u64) -> (Sample, ExtraMetrics) {
         let mut run = SeedRun::new(self, seed);
         loop {
-            if let Some(sample) = run.go(self, usize::MAX) {
+            if let Some(sample) = run.advance(self, usize::MAX) {
                 return (sample, run.extras());
             }
         }
@@ -186,7 +186,7 @@ impl Plan {
 pub struct Samples {
     plan: Plan,
     seeds: Range<u64>,
-    present: Option<SeedRun>,
+    current: Option<SeedRun>,
     found: Vec<Sample>,
     extras: Vec<ExtraMetrics>,
 }
@@ -194,7 +194,7 @@ pub struct Samples {
 impl Samples {
     /// Creates the runs. None of them has started.
     pub fn new(plan: Plan, seeds: Range<u64>) -> Samples {
-        Samples { plan, seeds, present: None, found: Vec::new(), extras: Vec::new() }
+        Samples { plan, seeds, current: None, found: Vec::new(), extras: Vec::new() }
     }
 
     /// Returns the plan.
@@ -216,32 +216,33 @@ impl Samples {
     /// Continues for about this many events, at most to the end of the present run. Returns true after the last run.
     pub fn go(&mut self, events: usize) -> bool {
         let Some(seed) = self.seeds.clone().next() else { return true };
-        let run = self.present.get_or_insert_with(|| SeedRun::new(&self.plan, seed));
-        if let Some(sample) = run.go(&self.plan, events) {
+        let run = self.current.get_or_insert_with(|| SeedRun::new(&self.plan, seed));
+
+        if let Some(sample) = run.advance(&self.plan, events) {
             self.found.push(sample);
             self.extras.push(run.extras());
-            self.present = None;
+            self.current = None;
             self.seeds.next();
         }
         self.seeds.is_empty()
     }
 }
 
-/// One run, as far as it is carried out.
+/// One run in progress.
 struct SeedRun {
     run: Run,
     trace: Trace,
     stage: SeedRunStage,
     /// True if there was a leader before the measured part.
-    was_led: bool,
+    had_leader: bool,
 }
 
 enum SeedRunStage {
     /// The part before the metrics count.
-    Before,
-    Measures,
+    WarmingUp,
+    Measuring,
     /// The run is over, and its clients' operations are checked.
-    Checks(Box<Check>),
+    Checking(Box<Check>),
 }
 
 impl core::fmt::Debug for SeedRun {
@@ -254,35 +255,36 @@ impl SeedRun {
     fn new(plan: &Plan, seed: u64) -> SeedRun {
         let mut trace = Trace::silent();
         let run = Run::new(Arc::new(plan.of_seed(seed)), &mut trace);
-        let stage = if plan.from > Time::ZERO { SeedRunStage::Before } else { SeedRunStage::Measures };
-        SeedRun { run, trace, stage, was_led: false }
+        let stage = if plan.from > Time::ZERO { SeedRunStage::WarmingUp } else { SeedRunStage::Measuring };
+        SeedRun { run, trace, stage, had_leader: false }
     }
 
     /// Continues for about this many events. Returns the metrics at the end.
-    fn go(&mut self, plan: &Plan, events: usize) -> Option<Sample> {
-        let left = plan.most_events.saturating_sub(self.run.world().events());
-        let budget = events.min(usize::try_from(left).unwrap_or(usize::MAX));
-        let is_late = budget == 0;
+    fn advance(&mut self, plan: &Plan, events: usize) -> Option<Sample> {
+        let events_left = plan.max_events.saturating_sub(self.run.world().events());
+        let budget = events.min(usize::try_from(events_left).unwrap_or(usize::MAX));
+        let is_out_of_events = budget == 0;
+
         match &mut self.stage {
-            SeedRunStage::Before => {
-                if self.run.advance(plan.from, budget, &mut self.trace) || is_late {
-                    self.was_led = self.run.world().metrics().elections().count() > 0;
+            SeedRunStage::WarmingUp => {
+                if self.run.advance(plan.from, budget, &mut self.trace) || is_out_of_events {
+                    self.had_leader = self.run.world().metrics().elections().count() > 0;
                     self.run.measure_anew();
-                    self.stage = SeedRunStage::Measures;
+                    self.stage = SeedRunStage::Measuring;
                 }
                 None
             }
-            SeedRunStage::Measures => {
+            SeedRunStage::Measuring => {
                 let is_over = match plan.until {
                     Some(until) => self.run.advance(until, budget, &mut self.trace),
                     None => self.run.finish(budget, &mut self.trace),
                 };
-                if is_over || is_late {
-                    self.stage = SeedRunStage::Checks(Box::new(Check::new(self.run.world().history(), MOST_WORK)));
+                if is_over || is_out_of_events {
+                    self.stage = SeedRunStage::Checking(Box::new(Check::new(self.run.world().history(), MOST_WORK)));
                 }
                 None
             }
-            SeedRunStage::Checks(check) => {
+            SeedRunStage::Checking(check) => {
                 let verdict = check.go(events)?;
                 Some(self.sample(plan, matches!(verdict, Verdict::Broken(_))))
             }
@@ -291,9 +293,11 @@ impl SeedRun {
 
     fn sample(&self, plan: &Plan, is_not_linearizable: bool) -> Sample {
         let world = self.run.world();
+        // The first election of a run is no change of leader.
+        let initial_elections = u64::from(!self.had_leader);
         Sample {
             seed: self.run.scenario().seed,
-            leader_changes: world.metrics().elections().count().saturating_sub(u64::from(!self.was_led)),
+            leader_changes: world.metrics().elections().count().saturating_sub(initial_elections),
             violations: violations(world, is_not_linearizable),
             problems: self.problems(plan),
             ..Sample::of(world)
@@ -311,6 +315,7 @@ impl SeedRun {
             at: failure.at.0,
             text: failure.text.clone(),
         });
+
         let late = self.run.late().iter().map(|late| Problem {
             kind: ProblemKind::Late,
             line: Some(plan.lines.trigger(late.step)),
@@ -321,14 +326,16 @@ impl SeedRun {
                 at = Text::verbatim(late.at)
             ),
         });
+
         let world = self.run.world();
-        let is_cut = world.events() >= plan.most_events;
+        let is_cut = world.events() >= plan.max_events;
         let length = is_cut.then(|| Problem {
             kind: ProblemKind::Length,
             line: None,
             at: world.now().0,
-            text: text!("the run ends early, after {n} events", n = plan.most_events),
+            text: text!("the run ends early, after {n} events", n = plan.max_events),
         });
+
         failures.chain(late).chain(length).collect()
     }
 
@@ -342,9 +349,11 @@ impl SeedRun {
 impl Sample {
     /// Returns the metrics of a world, without its seed, its violations and its problems.
     pub fn of(world: &World) -> Sample {
-        let (metrics, now) = (world.metrics(), world.now());
+        let metrics = world.metrics();
+        let now = world.now();
         let elected = metrics.elections().count();
-        let (failed, open) = writes(world, metrics.since());
+        let (failed, open) = failed_and_open_writes(world, metrics.since());
+
         Sample {
             seed: 0,
             from: metrics.since().0,
@@ -364,21 +373,25 @@ impl Sample {
     }
 }
 
-/// Returns the number of writes that ended without success since a time, and of those without an answer. A retry belongs
-/// to the same write.
-fn writes(world: &World, since: Time) -> (u64, u64) {
+/// Returns the number of writes that ended without success since a time, and of those without an answer.
+fn failed_and_open_writes(world: &World, since: Time) -> (u64, u64) {
     let (mut failed, mut open) = (0, 0);
     for client in world.clients() {
         let mut calls = client.history().filter(|call| !call.operation.is_read()).peekable();
         while let Some(call) = calls.next() {
-            if calls.peek().is_some_and(|next| next.serial == call.serial) {
+            // Only the last attempt of a write counts.
+            let is_retried = calls.peek().is_some_and(|next| next.serial == call.serial);
+            if is_retried {
                 continue;
             }
             match &call.result {
                 None => open += 1,
-                Some((at, answer)) => failed += u64::from(*at >= since && !matches!(answer, Answer::Ok(_))),
+                Some((_, Answer::Ok(_))) => {}
+                Some((at, _)) => failed += u64::from(*at >= since),
             }
         }
+
+        // These writes are not sent yet.
         open += client.wishes.iter().filter(|wish| !wish.operation.is_read()).count() as u64;
     }
     (failed, open)

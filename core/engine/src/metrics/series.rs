@@ -1,4 +1,6 @@
 //! Values over time, in a bounded number of columns of equal width. If there are too many columns, each pair is merged.
+//!
+//! A column has *counts*, which grow while it is open, and *gauges*, which describe the state at its end.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -8,8 +10,7 @@ use raft_core::Time;
 /// The first width of a column.
 const FIRST_WIDTH: Time = Time::millis(10);
 
-/// The maximum number of columns.
-const MOST: usize = 128;
+const MAX_COLUMNS: usize = 128;
 
 /// The columns so far. Clones share the complete ones.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -82,19 +83,20 @@ impl Series {
     }
 
     /// Returns the end of the open column.
-    pub(super) fn turns(&self) -> Time {
+    pub(super) fn open_until(&self) -> Time {
         Time(self.since.0 + self.width.0 * (self.complete.len() as u64 + 1))
     }
 
     /// Completes the open column with the state at its end.
-    pub(super) fn turn(&mut self, gauges: &Column) {
+    pub(super) fn complete_column(&mut self, gauges: &Column) {
         let empty = Column::empty(self.open.servers.len());
         let mut column = core::mem::replace(&mut self.open, empty);
-        column.gauge(gauges);
+        column.set_gauges(gauges);
         self.complete.push(Arc::new(column));
-        if self.complete.len() == MOST {
-            let halves = self.complete.chunks(2).map(|pair| Arc::new(pair[0].with(&pair[1])));
-            self.complete = halves.collect();
+
+        if self.complete.len() == MAX_COLUMNS {
+            let merged = self.complete.chunks(2).map(|pair| Arc::new(pair[0].merged_with(&pair[1])));
+            self.complete = merged.collect();
             self.width = Time(self.width.0 * 2);
         }
     }
@@ -105,17 +107,19 @@ impl Column {
         Column { servers: alloc::vec![ServerColumn::default(); servers], ..Column::default() }
     }
 
-    /// Copies the state fields and keeps the counts.
-    pub(super) fn gauge(&mut self, gauges: &Column) {
-        (self.in_flight, self.queue, self.wishes) = (gauges.in_flight, gauges.queue, gauges.wishes);
+    /// Copies the gauges and keeps the counts.
+    pub(super) fn set_gauges(&mut self, gauges: &Column) {
+        self.in_flight = gauges.in_flight;
+        self.queue = gauges.queue;
+        self.wishes = gauges.wishes;
         for (server, gauges) in self.servers.iter_mut().zip(&gauges.servers) {
             let ServerColumn { entries, bytes, .. } = *server;
             *server = ServerColumn { entries, bytes, ..*gauges };
         }
     }
 
-    /// Merges this column with the next one.
-    fn with(&self, next: &Column) -> Column {
+    /// Adds the counts of two columns, and keeps the higher gauges.
+    fn merged_with(&self, next: &Column) -> Column {
         let servers = self.servers.iter().zip(&next.servers).map(|(a, b)| ServerColumn {
             entries: a.entries + b.entries,
             bytes: a.bytes + b.bytes,
@@ -148,13 +152,13 @@ mod tests {
             let lag = if n == 777 { 9 } else { 0 };
             let gauges =
                 Column { servers: alloc::vec![ServerColumn { lag, ..ServerColumn::default() }], ..Column::default() };
-            series.turn(&gauges);
+            series.complete_column(&gauges);
         }
-        assert!(series.columns().count() <= MOST);
+        assert!(series.columns().count() <= MAX_COLUMNS);
         assert_eq!(series.columns().map(|column| column.messages).sum::<u32>(), 2_000);
         assert_eq!(series.columns().map(|column| column.servers[0].entries).sum::<u32>(), 4_000);
         assert_eq!(series.columns().map(|column| column.servers[0].lag).max(), Some(9));
         let columns = series.columns().count() as u64;
-        assert_eq!(series.turns(), Time(series.width().0 * columns));
+        assert_eq!(series.open_until(), Time(series.width().0 * columns));
     }
 }

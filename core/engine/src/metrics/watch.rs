@@ -1,9 +1,12 @@
-//! The observations from which a world computes its metrics.
+//! The hooks through which a world updates its metrics.
+//!
+//! `measure` follows each step of a server. `look_around` checks the whole cluster for a leader and candidates, and
+//! `turn_columns` advances the time series. A *gauge* is a value at one moment, such as the length of a queue.
 
 use raft_core::{Index, RoleName, Rules, ServerId, Time};
 use raft_sim_scenario::Protocol;
 
-use super::{Column, Metrics, ServerColumn};
+use super::{AppendedEntry, Column, LeaderContact, Metrics, ServerColumn};
 use crate::world::World;
 use crate::world::node_host::{Condition, Host, Server};
 use crate::world::progress::Progress;
@@ -34,30 +37,34 @@ impl World {
     /// Stops the metrics, for callers that try many worlds.
     #[doc(hidden)]
     pub fn measure_no_more(&mut self) {
-        self.metrics = Metrics { off: true, ..Metrics::new(core::iter::empty()) };
+        self.metrics = Metrics { is_off: true, ..Metrics::new(core::iter::empty()) };
         self.progress = Progress::default();
     }
 
     /// Records that a disk write of a server begins or ends, if it blocks the server for long.
     pub(crate) fn measure_block(&mut self, id: ServerId) {
-        self.metrics.blocks |= !self.metrics.off && self.is_blocked_for_long(id);
+        self.metrics.has_blocking_changed |= !self.metrics.is_off && self.is_blocked_for_long(id);
     }
 
     /// Completes the columns that end before a time.
     pub(crate) fn turn_columns(&mut self, until: Time) {
-        if self.metrics.off {
+        if self.metrics.is_off {
             return;
         }
+
         // After a write, a server handles all that waited for its disk. Only the result counts.
-        if until > self.now && core::mem::take(&mut self.metrics.blocks) {
+        if until > self.now && core::mem::take(&mut self.metrics.has_blocking_changed) {
             self.look_around();
         }
-        while self.metrics.series.turns() <= until {
-            self.turn_column();
+
+        while self.metrics.series.open_until() <= until {
+            self.complete_column();
         }
+
         let committed = self.committed();
         if let Some(writes) = &mut self.metrics.writes {
-            writes.advance(until, committed, self.setup.protocol != Protocol::MultiPaxos);
+            let terms_are_final = self.setup.protocol != Protocol::MultiPaxos;
+            writes.advance(until, committed, terms_are_final);
         }
     }
 
@@ -74,16 +81,18 @@ impl World {
         last_writes.map(|write| write.due.since(self.now)).max().unwrap_or_default()
     }
 
-    fn turn_column(&mut self) {
-        let gauges = self.gauges(self.metrics.series.turns());
+    fn complete_column(&mut self) {
+        let gauges = self.gauges(self.metrics.series.open_until());
         let committed = self.committed();
-        let Metrics { series, servers, committed: before, .. } = &mut self.metrics;
-        series.open.committed = (committed.0 - before.0) as u32;
-        *before = committed;
+
+        let Metrics { series, servers, committed: committed_before, .. } = &mut self.metrics;
+        series.open.committed = (committed.0 - committed_before.0) as u32;
+        *committed_before = committed;
+
         for (server, gauges) in servers.iter_mut().zip(&gauges.servers) {
-            server.most_lag = server.most_lag.max(gauges.lag);
+            server.max_lag = server.max_lag.max(gauges.lag);
         }
-        series.turn(&gauges);
+        series.complete_column(&gauges);
     }
 
     /// Returns the state at a time before the next event.
@@ -98,102 +107,138 @@ impl World {
             let lag = committed.0.saturating_sub(server.log().last_index().0) as u32;
             ServerColumn { lag, writes: writes as u32, inbox: inbox as u32, ..ServerColumn::default() }
         };
+
         let moving = self.queue.arrivals().count();
-        let wishes = self.clients.iter().map(|client| client.wishes.len() + usize::from(client.current.is_some()));
+        let open_operations =
+            self.clients.iter().map(|client| client.wishes.len() + usize::from(client.current.is_some()));
         Column {
             in_flight: (moving + self.network.held.len()) as u32,
             queue: self.network.longest_queue(at),
-            wishes: wishes.sum::<usize>() as u32,
+            wishes: open_operations.sum::<usize>() as u32,
             servers: self.servers.iter().map(of_server).collect(),
             ..Column::default()
         }
     }
 
-    /// Records a step of a server. `sign` is the server whose message showed that there is a leader.
-    pub(crate) fn measure(&mut self, id: ServerId, before: Standing, after: Standing, sign: Option<ServerId>) {
-        if self.metrics.off {
+    /// Records a step of a server. `heartbeat_from` is the server whose message showed that there is a leader.
+    pub(crate) fn measure(
+        &mut self,
+        id: ServerId,
+        before: Standing,
+        after: Standing,
+        heartbeat_from: Option<ServerId>,
+    ) {
+        if self.metrics.is_off {
             return;
         }
-        let now = self.now;
-        if after.leads().is_some()
-            && before != after
-            && let Some(leader) = self.metrics.server_mut(id)
-        {
-            let empty = u64::from(self.settings.no_op());
-            if before.leads() != after.leads() {
-                // Only a leader of Multi-Paxos gets entries with its election.
-                (leader.inherited, leader.steady_after) =
-                    (before.last.max(Index(after.last.0.saturating_sub(empty))), None);
-            }
-            if after.commit.0 >= leader.inherited.0 + empty {
-                leader.steady_after.get_or_insert(after.last);
-            }
-            let from = before.last.max(leader.inherited);
-            self.metrics.appended(now, id, after.term, from, after.last);
+
+        let has_committed = after.commit > before.commit;
+        let has_new_role_or_term = (before.role, before.term) != (after.role, after.term);
+
+        if after.leads().is_some() && before != after {
+            self.measure_leader_log(id, before, after);
         }
-        if after.commit > before.commit
-            && let Some(server) = self.servers.iter().find(|server| server.id == id)
-        {
-            self.metrics.committed(now, id, after.commit, |index| server.log().term(index));
+        if has_committed && let Some(server) = self.servers.iter().find(|server| server.id == id) {
+            self.metrics.record_commit(self.now, id, after.commit, |index| server.log().term(index));
         }
-        let follows = if after.role == RoleName::Follower { after.leader } else { None };
-        if let Some(leader) = follows.filter(|leader| sign == Some(*leader)) {
-            let heartbeat = self.settings.heartbeat(leader);
-            self.metrics.hears(now, id, Some((leader, heartbeat)));
-        } else if follows != before.leader {
-            self.metrics.hears(now, id, None);
-        }
+        self.measure_contact(id, before, after, heartbeat_from);
         self.record_progress(id, before, after);
-        let changed = (before.role, before.term) != (after.role, after.term);
-        if changed {
-            self.metrics.changed(now, before, after);
+        if has_new_role_or_term {
+            self.metrics.record_transition(self.now, before, after);
         }
-        if changed || before.members != after.members {
+
+        if has_new_role_or_term || before.members != after.members {
             self.look_around();
-        } else if after.commit > before.commit {
+        } else if has_committed {
             self.measure_next_commit();
+        }
+    }
+
+    /// Records the entries that a leader has inherited and appended. It is *steady* once it has committed the inherited
+    /// ones and its no-op.
+    fn measure_leader_log(&mut self, id: ServerId, before: Standing, after: Standing) {
+        let Some(leader) = self.metrics.server_mut(id) else { return };
+        let no_op_entries = u64::from(self.settings.no_op());
+
+        let is_newly_elected = before.leads() != after.leads();
+        if is_newly_elected {
+            // Only a leader of Multi-Paxos gets entries with its election.
+            let last_without_no_op = Index(after.last.0.saturating_sub(no_op_entries));
+            leader.inherited = before.last.max(last_without_no_op);
+            leader.steady_after = None;
+        }
+
+        if after.commit.0 >= leader.inherited.0 + no_op_entries {
+            leader.steady_after.get_or_insert(after.last);
+        }
+
+        let first_new = before.last.max(leader.inherited).next();
+        let new_indexes = Index::all(first_new..=after.last);
+        leader.appended.extend(new_indexes.map(|index| AppendedEntry { index, term: after.term, at: self.now }));
+    }
+
+    /// Records that a server has heard from its leader, or no longer follows it.
+    fn measure_contact(&mut self, id: ServerId, before: Standing, after: Standing, heartbeat_from: Option<ServerId>) {
+        let followed = if after.role == RoleName::Follower { after.leader } else { None };
+        if let Some(leader) = followed
+            && heartbeat_from == followed
+        {
+            let contact = LeaderContact { leader, at: self.now, heartbeat: self.settings.heartbeat(leader) };
+            self.metrics.record_contact(self.now, id, Some(contact));
+        } else if followed != before.leader {
+            self.metrics.record_contact(self.now, id, None);
         }
     }
 
     /// Ends the wait for a commit if a leader reaches a majority, and has committed the entries of its election.
     fn measure_next_commit(&mut self) {
-        if self.metrics.awaits_commit.is_none() || self.metrics.leaderless.is_some() {
+        if self.metrics.awaits_commit_since.is_none() || self.metrics.leaderless_since.is_some() {
             return;
         }
+
         let leader = self.leader().and_then(|leader| self.metrics.server_mut(leader));
         if leader.is_some_and(|leader| leader.steady_after.is_some()) {
             self.metrics.tally.longest_until_commit = self.metrics.longest_until_commit(self.now);
-            self.metrics.awaits_commit = None;
+            self.metrics.awaits_commit_since = None;
         }
     }
 
     /// Records which servers lead, are candidates, or run.
     pub(crate) fn look_around(&mut self) {
-        if self.metrics.off {
+        if self.metrics.is_off {
             return;
         }
+
         let runs = |id| self.server(id).is_some_and(Server::runs);
         let has_leader = self.has_leader_among(runs);
         let is_available = has_leader && self.has_leader_among(|id| runs(id) && !self.is_blocked_for_long(id));
-        self.metrics.led(self.now, is_available);
+        self.metrics.record_availability(self.now, is_available);
         self.measure_next_commit();
         // A leader can commit between its long disk writes. If it does not, the stall is a missing commit.
         self.progress.led(self.now, has_leader);
-        let stands = |server: &Server| {
+
+        // An election ends without a result when its last candidate is gone.
+        let is_candidate = |server: &Server| {
             let role = server.view().map(|view| view.role);
             server.is_up() && matches!(role, Some(RoleName::PreCandidate | RoleName::Candidate))
         };
-        if !self.servers.iter().any(stands) {
-            self.metrics.campaign = None;
+        if !self.servers.iter().any(is_candidate) {
+            self.metrics.election_since = None;
         }
+
+        self.measure_stopped_servers();
+    }
+
+    /// Stops counting missed heartbeats for servers that do not run, and commit latencies for those that are down.
+    fn measure_stopped_servers(&mut self) {
         for server in &self.servers {
             if !server.runs() {
-                self.metrics.hears(self.now, server.id, None);
+                self.metrics.record_contact(self.now, server.id, None);
             }
             if server.condition() == Condition::Down
-                && let Some(watched) = self.metrics.server_mut(server.id)
+                && let Some(observations) = self.metrics.server_mut(server.id)
             {
-                watched.appended.clear();
+                observations.appended.clear();
             }
         }
     }
@@ -207,15 +252,17 @@ impl World {
         })
     }
 
-    /// Returns true if a disk write blocks a server for longer than the shortest election timeout of the others. For the
-    /// clients and the other servers, it is then the same as a paused server. A shorter write only makes it slow.
+    /// Returns true if a disk write blocks a server for longer than the shortest election timeout of the others. For
+    /// the clients and the other servers, it is then the same as a paused server. A shorter write only makes it slow.
     fn is_blocked_for_long(&self, id: ServerId) -> bool {
         let blocked = self.blocked_time(id);
         if blocked == Time::ZERO {
             return false;
         }
+
         let timeout = |server: &Server| server.pace().lasts(self.settings.election_timeout(server.id).start);
-        let others = self.servers.iter().filter(|server| server.id != id).map(timeout).min();
-        blocked > others.or_else(|| self.server(id).map(timeout)).unwrap_or_default()
+        let shortest_timeout = self.servers.iter().filter(|server| server.id != id).map(timeout).min();
+        // A single server is measured by its own timeout.
+        blocked > shortest_timeout.or_else(|| self.server(id).map(timeout)).unwrap_or_default()
     }
 }

@@ -127,10 +127,12 @@ struct OpenWrite {
 /// The series of a run's load. Clones share the complete ticks and columns.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Writes {
+    /// The width of a column.
     width: Time,
     /// All complete ticks since the start of the run. The last column can be narrower than the others.
     columns: Arc<Vec<Arc<Span>>>,
     latest_ticks: Arc<Vec<Arc<Span>>>,
+    /// The present tick, which is incomplete.
     tick: Span,
     recent: WriteFigures,
     /// In the order of their serial numbers.
@@ -147,6 +149,8 @@ impl Writes {
         while start > width * MAX_COLUMNS as u64 {
             width *= 2;
         }
+
+        // Empty columns cover the time before the load.
         let column = |number: u64| Arc::new(Span::empty(Time(number * width), Time(start.min((number + 1) * width))));
         Writes {
             width: Time(width),
@@ -180,6 +184,7 @@ impl Writes {
     pub fn between(&self, from: Time, to: Time) -> WriteFigures {
         let has_ticks = self.latest_ticks.first().is_some_and(|first| first.counts.from <= from);
         let spans = if has_ticks { &self.latest_ticks } else { &self.columns };
+
         let first = spans.partition_point(|span| span.counts.from < from);
         let end = spans.partition_point(|span| span.counts.to <= to);
         if first < end { Span::merged(&spans[first..end]).figures() } else { Span::empty(from, from).counts }
@@ -187,8 +192,8 @@ impl Writes {
 
     /// Returns the series before the present tick. All columns but the last are at least `min_width` wide.
     pub fn columns(&self, min_width: Time) -> Vec<WriteFigures> {
-        let group = min_width.0.div_ceil(self.width.0).clamp(1, MAX_COLUMNS as u64);
-        self.columns.chunks(group as usize).map(|spans| Span::merged(spans).figures()).collect()
+        let columns_per_group = min_width.0.div_ceil(self.width.0).clamp(1, MAX_COLUMNS as u64);
+        self.columns.chunks(columns_per_group as usize).map(|spans| Span::merged(spans).figures()).collect()
     }
 
     /// Writes one row for each column that ends after `since`. Times are in microseconds.
@@ -220,11 +225,11 @@ impl Writes {
 
     /// Records the entry of a write, or `None` if its server refuses it.
     pub(crate) fn answer(&mut self, serial: u64, entry: Option<Position>) {
-        let Some(place) = self.place_of(serial) else { return };
+        let Some(index) = self.index_of(serial) else { return };
         if entry.is_some() {
-            self.open[place].entry = entry;
+            self.open[index].entry = entry;
         } else {
-            self.open.remove(place);
+            self.open.remove(index);
             self.tick.counts.refused += 1;
         }
     }
@@ -232,8 +237,9 @@ impl Writes {
     /// Records the commit of an entry. Returns its latency if it is a write of the load, and so has a serial number.
     pub(super) fn commit(&mut self, now: Time, term: Term, serial: Option<u64>) -> Option<Time> {
         self.committed_term = term;
-        let write = self.open.remove(self.place_of(serial?)?)?;
+        let write = self.open.remove(self.index_of(serial?)?)?;
         let latency = now.since(write.offered);
+
         self.tick.counts.committed += 1;
         self.tick.counts.last_commit = now;
         self.tick.latencies.add(latency);
@@ -254,36 +260,54 @@ impl Writes {
         if self.tick.counts.to > until {
             return;
         }
-        // The terms in a log never decrease, so an entry cannot follow a committed entry of a later term.
+
+        // A waiting write is lost if another entry was committed at its index. It is also lost if an entry of a later
+        // term was committed before it, because the terms in a log never decrease.
         let min_term = if terms_are_final { self.committed_term } else { Term(0) };
         self.lose(|write| write.entry.is_some_and(|entry| entry.index <= committed || entry.term < min_term));
+
         while self.tick.counts.to <= until {
             self.complete_tick();
         }
-        let per_second = (Time::seconds(1).0 / TICK.0) as usize;
-        self.recent = Span::merged(&self.latest_ticks[self.latest_ticks.len().saturating_sub(per_second)..]).figures();
+
+        let ticks_per_second = (Time::seconds(1).0 / TICK.0) as usize;
+        let last_second = &self.latest_ticks[self.latest_ticks.len().saturating_sub(ticks_per_second)..];
+        self.recent = Span::merged(last_second).figures();
     }
 
     fn complete_tick(&mut self) {
         self.tick.counts.waiting = self.waiting();
-        let WriteFigures { from, to, last_commit, .. } = self.tick.counts;
-        let tick = Arc::new(core::mem::replace(&mut self.tick, Span::empty(to, to + TICK)));
-        self.tick.counts.previous_commit = last_commit;
-        self.tick.counts.last_commit = last_commit;
-        let columns = Arc::make_mut(&mut self.columns);
-        if from.0 == self.width.0 * MAX_COLUMNS as u64 {
-            *columns = columns.chunks(2).map(|pair| Arc::new(Span::merged(pair))).collect();
-            self.width = self.width + self.width;
-        }
-        match columns.last_mut() {
-            Some(last) if !from.0.is_multiple_of(self.width.0) => Arc::make_mut(last).extend(&tick),
-            _ => columns.push(tick.clone()),
-        }
+        let WriteFigures { to, last_commit, .. } = self.tick.counts;
+
+        let mut next = Span::empty(to, to + TICK);
+        next.counts.previous_commit = last_commit;
+        next.counts.last_commit = last_commit;
+        let tick = Arc::new(core::mem::replace(&mut self.tick, next));
+
+        self.add_to_columns(&tick);
+
         let ticks = Arc::make_mut(&mut self.latest_ticks);
         if ticks.len() == KEPT_TICKS {
             ticks.remove(0);
         }
         ticks.push(tick);
+    }
+
+    fn add_to_columns(&mut self, tick: &Arc<Span>) {
+        let start = tick.counts.from.0;
+        let columns = Arc::make_mut(&mut self.columns);
+
+        let are_all_full = start == self.width.0 * MAX_COLUMNS as u64;
+        if are_all_full {
+            *columns = columns.chunks(2).map(|pair| Arc::new(Span::merged(pair))).collect();
+            self.width = self.width + self.width;
+        }
+
+        let starts_column = start.is_multiple_of(self.width.0);
+        match columns.last_mut() {
+            Some(last) if !starts_column => Arc::make_mut(last).extend(tick),
+            _ => columns.push(tick.clone()),
+        }
     }
 
     fn lose(&mut self, is_lost: impl Fn(&OpenWrite) -> bool) {
@@ -292,7 +316,7 @@ impl Writes {
         self.tick.counts.lost += before - self.waiting();
     }
 
-    fn place_of(&self, serial: u64) -> Option<usize> {
+    fn index_of(&self, serial: u64) -> Option<usize> {
         self.open.binary_search_by_key(&serial, |write| write.serial).ok()
     }
 }

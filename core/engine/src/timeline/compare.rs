@@ -20,7 +20,7 @@ use crate::world::World;
 use crate::world::client::Verdict;
 use crate::world::event_log::{Record, Trace, What};
 use crate::world::kv_store::{ClientId, caption};
-use crate::world::node_host::Condition;
+use crate::world::node_host::{Condition, Server};
 use crate::world::run::Run;
 
 /// Two runs that advance together.
@@ -30,6 +30,7 @@ pub struct Pair {
     traces: [Trace; 2],
     /// The first difference; `None` if there is none so far.
     divergence: Option<Divergence>,
+    /// The number of events that were the same in both.
     same: u64,
 }
 
@@ -124,15 +125,9 @@ impl Pair {
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
         for _ in 0..budget {
             if self.divergence.is_some() {
-                // After the first difference, the runs need not advance in lockstep, and their records are not
-                // compared.
-                let mut both_arrived = true;
-                for (run, trace) in self.runs.iter_mut().zip(&mut self.traces) {
-                    both_arrived &= run.advance(time, budget, trace);
-                    trace.drain().for_each(drop);
-                }
-                return both_arrived;
+                return self.advance_separately(time, budget);
             }
+
             let due = self.runs.each_ref().map(|run| run.next_due().filter(|due| *due <= time));
             let Some(next) = due.into_iter().flatten().min() else {
                 // No event is left before the time, so this only moves the clocks.
@@ -141,9 +136,10 @@ impl Pair {
                 }
                 return true;
             };
-            for (n, due) in due.into_iter().enumerate() {
+
+            for (side, due) in due.into_iter().enumerate() {
                 if due == Some(next) {
-                    self.runs[n].step(&mut self.traces[n]);
+                    self.runs[side].step(&mut self.traces[side]);
                 }
             }
             self.compare_records(next);
@@ -151,18 +147,30 @@ impl Pair {
         false
     }
 
+    /// Advances the runs after their first difference, when they need no lockstep and their records are not compared.
+    fn advance_separately(&mut self, time: Time, budget: usize) -> bool {
+        let mut both_arrived = true;
+        for (run, trace) in self.runs.iter_mut().zip(&mut self.traces) {
+            both_arrived &= run.advance(time, budget, trace);
+            trace.drain().for_each(drop);
+        }
+        both_arrived
+    }
+
     /// Compares the records of the latest events, and stores the first difference.
     fn compare_records(&mut self, at: Time) {
         // The log lines of a program change nothing, and can contain the real time.
-        let counts = |record: &Record| !matches!(record.what, What::Notes(..));
-        let [first, second] = self.traces.each_mut().map(|trace| trace.drain().filter(counts).collect::<Vec<Record>>());
+        let is_compared = |record: &Record| !matches!(record.what, What::Notes(..));
+        let [first, second] =
+            self.traces.each_mut().map(|trace| trace.drain().filter(is_compared).collect::<Vec<Record>>());
         if first == second {
             self.same = self.runs[0].world().events().min(self.runs[1].world().events());
             return;
         }
-        let differs = first.iter().zip(&second).position(|(a, b)| a != b).unwrap_or(first.len().min(second.len()));
-        let first = [first.into_iter().nth(differs), second.into_iter().nth(differs)];
-        self.divergence = Some(Divergence { same: self.same, at, first });
+
+        let common = first.iter().zip(&second).take_while(|(a, b)| a == b).count();
+        let differing = [first.into_iter().nth(common), second.into_iter().nth(common)];
+        self.divergence = Some(Divergence { same: self.same, at, first: differing });
     }
 
     /// Returns the current differences.
@@ -173,43 +181,69 @@ impl Pair {
 
 /// Returns the differences between two worlds: the cluster, then its servers, then its clients.
 pub fn differences(first: &World, second: &World) -> Vec<Difference> {
-    let mut found = Vec::new();
-    let mut differ = |of, aspect, values: [String; 2]| {
-        if values[0] != values[1] {
-            found.push(Difference { of, aspect, values });
-        }
-    };
     let worlds = [first, second];
-    differ(None, Aspect::Leader, worlds.map(|world| world.leader().map_or("–".into(), |id| id.to_string())));
-    differ(None, Aspect::Promises, worlds.map(violated_properties));
+    let mut found = Differences(Vec::new());
+
+    found.compare(None, Aspect::Leader, worlds.map(|world| name_or_dash(world.leader())));
+    found.compare(None, Aspect::Promises, worlds.map(violated_properties));
+
+    for id in server_ids(worlds) {
+        found.compare_servers(id, worlds.map(|world| world.server(id)));
+    }
+
+    let clients = first.clients().len().max(second.clients().len()) as u32;
+    for id in (1..=clients).map(ClientId) {
+        found.compare(Some(Owner::Client(id)), Aspect::Answer, worlds.map(|world| last_answer(world, id)));
+    }
+    found.0
+}
+
+struct Differences(Vec<Difference>);
+
+impl Differences {
+    /// Adds an aspect if its two values differ.
+    fn compare(&mut self, of: Option<Owner>, aspect: Aspect, values: [String; 2]) {
+        if values[0] != values[1] {
+            self.0.push(Difference { of, aspect, values });
+        }
+    }
+
+    fn compare_servers(&mut self, id: ServerId, servers: [Option<&Server>; 2]) {
+        let of = Some(Owner::Server(id));
+        let [Some(a), Some(b)] = servers else {
+            self.compare(of, Aspect::Presence, servers.map(|server| presence(server.is_some())));
+            return;
+        };
+
+        let servers = [a, b];
+        self.compare(of, Aspect::Role, servers.map(describe_role));
+        self.compare(of, Aspect::Term, servers.map(|server| server.term().to_string()));
+        self.compare(of, Aspect::Vote, servers.map(|server| name_or_dash(server.voted_for())));
+        if let Some(from) = first_difference(a.log(), b.log()) {
+            self.compare(of, Aspect::Log, servers.map(|server| describe_entries(server.log(), from)));
+        }
+        self.compare(of, Aspect::Commit, servers.map(|server| server.commit().to_string()));
+        self.compare(of, Aspect::Store, servers.map(|server| server.store().map_or(String::new(), describe_store)));
+    }
+}
+
+/// Returns the servers of either world, in ascending order.
+fn server_ids(worlds: [&World; 2]) -> Vec<ServerId> {
     let mut ids: Vec<ServerId> = worlds.iter().flat_map(|world| world.servers()).map(|server| server.id).collect();
     compact::sort(&mut ids);
     ids.dedup();
-    for id in ids {
-        let of = Some(Owner::Server(id));
-        let both = worlds.map(|world| world.server(id));
-        let [Some(a), Some(b)] = both else {
-            differ(of, Aspect::Presence, both.map(|server| presence(server.is_some())));
-            continue;
-        };
-        let servers = [a, b];
-        differ(of, Aspect::Role, servers.map(role));
-        differ(of, Aspect::Term, servers.map(|server| server.term().to_string()));
-        differ(of, Aspect::Vote, servers.map(|server| server.voted_for().map_or("–".into(), |vote| vote.to_string())));
-        let from = first_difference(a.log(), b.log());
-        differ(of, Aspect::Log, servers.map(|server| from.map_or(String::new(), |from| entries(server.log(), from))));
-        differ(of, Aspect::Commit, servers.map(|server| server.commit().to_string()));
-        differ(of, Aspect::Store, servers.map(|server| server.store().map_or(String::new(), values)));
+    ids
+}
+
+fn name_or_dash(server: Option<ServerId>) -> String {
+    server.map_or("–".into(), |id| id.to_string())
+}
+
+fn last_answer(world: &World, id: ClientId) -> String {
+    match world.clients().iter().find(|client| client.id == id) {
+        Some(client) => client.last_call().map_or("–".into(), describe_call),
+        None => presence(false),
     }
-    let clients = first.clients().len().max(second.clients().len()) as u32;
-    for id in (1..=clients).map(ClientId) {
-        let answers = worlds.map(|world| {
-            let client = world.clients().iter().find(|client| client.id == id);
-            client.map_or_else(|| presence(false), |client| client.last_call().map_or("–".into(), describe_call))
-        });
-        differ(Some(Owner::Client(id)), Aspect::Answer, answers);
-    }
-    found
 }
 
 fn presence(exists: bool) -> String {
@@ -217,11 +251,11 @@ fn presence(exists: bool) -> String {
 }
 
 fn violated_properties(world: &World) -> String {
-    let names: Vec<&str> = world.checker().violations().iter().map(|v| v.property().name()).collect();
+    let names: Vec<&str> = world.checker().violations().iter().map(|violation| violation.property().name()).collect();
     if names.is_empty() { "–".into() } else { names.join(", ") }
 }
 
-fn role(server: &crate::world::node_host::Server) -> String {
+fn describe_role(server: &Server) -> String {
     let role = server.view().map_or("", |view| view.role.name());
     match server.condition() {
         Condition::Up => role.into(),
@@ -241,11 +275,12 @@ fn first_difference(a: &raft_core::Log, b: &raft_core::Log) -> Option<Index> {
 /// The maximum number of entries in the text.
 const MAX_SHOWN_ENTRIES: u64 = 4;
 
-fn entries(log: &raft_core::Log, from: Index) -> String {
+fn describe_entries(log: &raft_core::Log, from: Index) -> String {
     let last = log.last_index();
     if last < from {
         return format!("ends at index {last}");
     }
+
     let shown = Index::all(from..=last.min(Index(from.0 + MAX_SHOWN_ENTRIES - 1)));
     let words = shown.filter_map(|index| {
         let entry = log.entry(index)?;
@@ -255,7 +290,7 @@ fn entries(log: &raft_core::Log, from: Index) -> String {
     words.collect::<Vec<_>>().join(", ") + &more
 }
 
-fn values(store: &crate::world::kv_store::Store) -> String {
+fn describe_store(store: &crate::world::kv_store::Store) -> String {
     let all: Vec<String> = store.iter().map(|(key, value)| format!("{key}={value}")).collect();
     if all.is_empty() { "–".into() } else { all.join(" ") }
 }

@@ -36,9 +36,7 @@ pub struct Election {
 #[derive(Clone, Debug)]
 pub struct Elections {
     setup: Scenario,
-    /// The run in progress, after the number of terms that it started with.
-    current: Option<(u64, Run)>,
-    events_in_run: usize,
+    current: Option<ElectionRun>,
     found: Vec<Election>,
     silent: Trace,
 }
@@ -46,7 +44,7 @@ pub struct Elections {
 impl Elections {
     /// Creates the sample without any run.
     pub fn new(setup: Scenario) -> Elections {
-        Elections { setup, current: None, events_in_run: 0, found: Vec::new(), silent: Trace::silent() }
+        Elections { setup, current: None, found: Vec::new(), silent: Trace::silent() }
     }
 
     /// Returns the results so far, by seed.
@@ -61,29 +59,50 @@ impl Elections {
             if seed > RUNS {
                 return true;
             }
-            let (before, run) = self.current.get_or_insert_with(|| {
-                let run = Run::new(Arc::new(of_seed(&self.setup, seed)), &mut self.silent);
-                (term(&run), run)
-            });
-            let before = *before;
-            let leads = run.world().leader().is_some() && run.steps_done() > 0;
-            let more = !leads && self.events_in_run < MAX_EVENTS && run.next_due().is_some_and(|due| due <= PATIENCE);
-            if more {
-                self.events_in_run += 1;
-                run.step(&mut self.silent);
-            } else {
-                let took = leads.then(|| run.world().now());
-                self.found.push(Election { seed, took, terms: term(run).saturating_sub(before) });
+
+            let current = self.current.get_or_insert_with(|| ElectionRun::new(&self.setup, seed, &mut self.silent));
+            if let Some(election) = current.step(&mut self.silent) {
+                self.found.push(election);
                 self.current = None;
-                self.events_in_run = 0;
             }
         }
         self.found.len() as u64 >= RUNS
     }
 }
 
-/// Returns the number of terms so far.
-fn term(run: &Run) -> u64 {
+/// A run in progress.
+#[derive(Clone, Debug)]
+struct ElectionRun {
+    seed: u64,
+    run: Run,
+    initial_terms: u64,
+    events: usize,
+}
+
+impl ElectionRun {
+    fn new(setup: &Scenario, seed: u64, trace: &mut Trace) -> ElectionRun {
+        let run = Run::new(Arc::new(of_seed(setup, seed)), trace);
+        ElectionRun { seed, initial_terms: count_terms(&run), run, events: 0 }
+    }
+
+    /// Executes one event, or returns the result if there is a leader or a limit is reached.
+    fn step(&mut self, trace: &mut Trace) -> Option<Election> {
+        // A leader counts only after the first step, which has the crash.
+        let has_leader = self.run.world().leader().is_some() && self.run.steps_done() > 0;
+        let is_over = has_leader || self.events >= MAX_EVENTS || self.run.next_due().is_none_or(|due| due > PATIENCE);
+        if is_over {
+            let took = has_leader.then(|| self.run.world().now());
+            let terms = count_terms(&self.run).saturating_sub(self.initial_terms);
+            return Some(Election { seed: self.seed, took, terms });
+        }
+
+        self.events += 1;
+        self.run.step(trace);
+        None
+    }
+}
+
+fn count_terms(run: &Run) -> u64 {
     // Multi-Paxos skips the terms of other servers, and each candidate uses its own.
     if run.world().protocol() == Protocol::MultiPaxos {
         return run.world().metrics().campaigns();
@@ -98,15 +117,18 @@ pub fn setup(scenario: &Scenario, done: usize) -> Scenario {
         Action::Set(set) => Some(set),
         _ => None,
     });
+
     // The last line of each setting applies.
     let mut last: BTreeMap<(&str, _), &Set> = BTreeMap::new();
     for set in scenario.settings.iter().chain(sets) {
         last.insert((set.change.name(), set.on), set);
     }
+
     // No user is there to deliver messages, and writes do not affect an election.
     let is_relevant =
         |set: &&Set| !matches!(set.change, Change::Network(Network::Manual) | Change::Load(_) | Change::Speed(_));
-    let about = if loses_its_leader(scenario) { LOST } else { STARTED };
+
+    let about = if loses_its_leader(scenario) { ABOUT_CRASH } else { ABOUT_START };
     Scenario {
         title: String::from("How long until there is a new leader?"),
         about: vec![String::from(about)],
@@ -118,9 +140,9 @@ pub fn setup(scenario: &Scenario, done: usize) -> Scenario {
     }
 }
 
-const LOST: &str = "The leader crashes right after a heartbeat to every server. The others wait, start an election \
+const ABOUT_CRASH: &str = "The leader crashes right after a heartbeat to every server. The others wait, start an election \
     and vote (§5.2, §9.3).";
-const STARTED: &str = "The servers start. They wait, start an election and vote (§5.2).";
+const ABOUT_START: &str = "The servers start. They wait, start an election and vote (§5.2).";
 
 /// Returns true if the leader can crash: a majority of three or more servers remains.
 fn loses_its_leader(scenario: &Scenario) -> bool {
@@ -133,9 +155,10 @@ fn steps(scenario: &Scenario) -> Vec<Step> {
     if loses_its_leader(scenario) {
         crash.actions.push(Action::Crash(Who::Server(scenario.servers[0])));
     }
-    let leads = Trigger::When { predicate: Predicate::SomeLeader, within: Some(PATIENCE) };
-    let leads = Step { trigger: leads, actions: vec![Action::Mark("a leader".into())] };
-    vec![crash, leads]
+
+    let trigger = Trigger::When { predicate: Predicate::SomeLeader, within: Some(PATIENCE) };
+    let wait_for_leader = Step { trigger, actions: vec![Action::Mark("a leader".into())] };
+    vec![crash, wait_for_leader]
 }
 
 /// Returns the setup with another setting.

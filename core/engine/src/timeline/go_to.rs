@@ -128,11 +128,13 @@ impl Search {
         if let Goal::Previous(stop) = self.goal {
             return self.look_back(stop, timeline);
         }
+
         for _ in 0..budget {
             if timeline.run().next_due().is_none_or(|due| due > self.limit) {
                 timeline.approach(self.limit, budget);
                 return Progress::Nowhere;
             }
+
             let first_new_record = timeline.place();
             timeline.step();
             let found = match &self.goal {
@@ -154,19 +156,21 @@ impl Search {
     /// Searches the stored records, then those of the part before them.
     fn look_back(&mut self, stop: Stop, timeline: &mut Timeline) -> Progress {
         let records = timeline.records();
-        let known = &records[..records.partition_point(|record| record.event < self.before)];
-        if let Some(record) = known.iter().rev().find(|record| stop.is(record)) {
+        let unsearched = &records[..records.partition_point(|record| record.event < self.before)];
+        if let Some(record) = unsearched.iter().rev().find(|record| stop.is(record)) {
             timeline.seek_event(record.event);
             return Progress::Found;
         }
-        let from = timeline.recent.from();
-        if from == 0 {
+
+        let events_before_records = timeline.recent.from();
+        if events_before_records == 0 {
             timeline.seek(Time::ZERO);
             return Progress::Nowhere;
         }
+
         // Seeking to an event before the stored records makes the timeline replay, and store, the part before them.
-        self.before = from + 1;
-        timeline.seek_event(from - 1);
+        self.before = events_before_records + 1;
+        timeline.seek_event(events_before_records - 1);
         // The search continues backwards from the event with the first stored record.
         timeline.step();
         Progress::Open

@@ -2,6 +2,9 @@
 //!
 //! A seek replays from the last keyframe before its target. Distances are therefore measured in *effort*: the number of
 //! events, plus a share for the entries that they apply.
+//!
+//! *Regular* keyframes cover the whole run, and are thinned out as it grows. A few *near* keyframes then fill the gap
+//! behind the current event, so that a step back stays fast.
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -31,7 +34,7 @@ const LOAD_PER_SPACING: u64 = 8;
 /// The effort that a seek may add to get earlier records, unless the keyframes are further apart than this.
 const LONG_REPLAY: u64 = 2_048;
 
-/// The number of additional keyframes shortly before the current event. They make steps back fast.
+/// The maximum number of near keyframes. The limits of memory also leave this many regular ones.
 const MAX_NEAR: usize = 8;
 
 /// A copy of the run at one of its events.
@@ -64,38 +67,41 @@ impl Keyframe {
     }
 }
 
-/// The keyframes of a run. Their distance grows with its length. Some additional ones are close together.
+/// The keyframes of a run.
 #[derive(Clone, Debug)]
 pub(super) struct Keyframes {
-    /// The keyframes in order; the first one is the start of the run.
-    all: Vec<Keyframe>,
-    /// The effort between two new keyframes.
+    /// In order; the first one is the start of the run.
+    regular: Vec<Keyframe>,
+    /// The effort between two new regular keyframes.
     spacing: u64,
+    /// The memory of the regular keyframes.
     bytes: usize,
-    /// The additional keyframes in order. No gap between them is longer than the initial distance.
+    /// In order.
     near: VecDeque<Keyframe>,
 }
 
 impl Keyframes {
     /// Creates the list with the start of the run.
     pub(super) fn new(start: Keyframe) -> Keyframes {
-        Keyframes { bytes: start.bytes, all: alloc::vec![start], spacing: FIRST_SPACING, near: VecDeque::new() }
+        Keyframes { bytes: start.bytes, regular: alloc::vec![start], spacing: FIRST_SPACING, near: VecDeque::new() }
     }
 
     /// Returns the number of events at the latest keyframe.
     pub(super) fn latest(&self) -> u64 {
-        self.all.last().map_or(0, Keyframe::events)
+        self.regular.last().map_or(0, Keyframe::events)
     }
 
     /// Adds a keyframe after an event if the distance is large enough.
     pub(super) fn add_if_due(&mut self, run: &Run, records: impl Fn() -> usize) {
         let effort = run.world().effort();
         let min_spacing = FIRST_SPACING.max(u64::from(run.world().settings().all().load) / LOAD_PER_SPACING);
-        if self.all.last().is_none_or(|last| effort >= last.effort + self.spacing.max(min_spacing)) {
+
+        let is_due = self.regular.last().is_none_or(|last| effort >= last.effort + self.spacing.max(min_spacing));
+        if is_due {
             let keyframe = Keyframe::new(run, records());
             self.bytes += keyframe.bytes;
-            self.all.push(keyframe);
-            while self.all.len() > MAX_KEYFRAMES || (self.is_too_large() && self.all.len() > MAX_NEAR) {
+            self.regular.push(keyframe);
+            while self.regular.len() > MAX_KEYFRAMES || (self.is_too_large() && self.regular.len() > MAX_NEAR) {
                 self.thin_out();
             }
         } else if self.spacing > min_spacing {
@@ -105,23 +111,32 @@ impl Keyframes {
     }
 
     fn is_too_large(&self) -> bool {
+        if self.bytes > MAX_BYTES {
+            return true;
+        }
+
+        // The sum below visits every keyframe, so skip it until the run has compacted enough entries.
+        if self.regular.last().is_none_or(|last| last.entries.start <= MAX_COMPACTED_ENTRIES) {
+            return false;
+        }
+
+        // Each keyframe is charged for its entries that the next one no longer has.
         let compacted = |pair: &[Keyframe]| {
             let Range { start, end } = pair[0].entries;
             end.min(pair[1].entries.start).saturating_sub(start)
         };
-        let is_long = self.all.last().is_some_and(|last| last.entries.start > MAX_COMPACTED_ENTRIES);
-        self.bytes > MAX_BYTES || (is_long && self.all.windows(2).map(compacted).sum::<usize>() > MAX_COMPACTED_ENTRIES)
+        self.regular.windows(2).map(compacted).sum::<usize>() > MAX_COMPACTED_ENTRIES
     }
 
     /// Removes the first keyframe whose neighbours are close enough to each other. Without one, the distance doubles.
     fn thin_out(&mut self) {
-        match self.all.windows(3).position(|three| three[2].effort <= three[0].effort + self.spacing) {
-            Some(before) => self.bytes -= self.all.remove(before + 1).bytes,
+        match self.regular.windows(3).position(|three| three[2].effort <= three[0].effort + self.spacing) {
+            Some(before) => self.bytes -= self.regular.remove(before + 1).bytes,
             None => self.spacing *= 2,
         }
     }
 
-    /// Maintains the additional keyframes as a sliding window behind the current event.
+    /// Maintains the near keyframes as a sliding window behind the current event.
     fn add_near_if_due(&mut self, run: &Run, spacing: u64, records: impl Fn() -> usize) {
         let effort = run.world().effort();
         if let Some(first) = self.near.front()
@@ -134,11 +149,13 @@ impl Keyframes {
                 return;
             }
         }
+
         // A seek starts at a keyframe, and a second one right after it would save nothing.
-        let before = self.all.partition_point(|keyframe| keyframe.effort <= effort).saturating_sub(1);
-        if self.near.is_empty() && effort < self.all[before].effort + spacing {
+        let before = self.regular.partition_point(|keyframe| keyframe.effort <= effort).saturating_sub(1);
+        if self.near.is_empty() && effort < self.regular[before].effort + spacing {
             return;
         }
+
         if self.near.len() == MAX_NEAR {
             self.near.pop_front();
         }
@@ -146,34 +163,39 @@ impl Keyframes {
     }
 
     /// Returns the last keyframe for which the condition holds. It also holds for all earlier ones.
-    pub(super) fn last(&self, before: impl Fn(&Run) -> bool) -> &Keyframe {
-        let far = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
-        let near = self.near.partition_point(|keyframe| before(&keyframe.run)).checked_sub(1);
-        let far = &self.all[far];
+    pub(super) fn last(&self, is_before_target: impl Fn(&Run) -> bool) -> &Keyframe {
+        let regular = self.regular.partition_point(|keyframe| is_before_target(&keyframe.run)).saturating_sub(1);
+        let near = self.near.partition_point(|keyframe| is_before_target(&keyframe.run)).checked_sub(1);
+        let regular = &self.regular[regular];
         match near {
-            Some(index) if self.near[index].events() > far.events() => &self.near[index],
-            _ => far,
+            Some(index) if self.near[index].events() > regular.events() => &self.near[index],
+            _ => regular,
         }
     }
 
-    /// Returns the last keyframe for which the condition holds. If the distance from there to `than` is long, returns a
-    /// later one between them.
-    pub(super) fn earlier<'k>(&'k self, than: &'k Keyframe, before: impl Fn(&Run) -> bool) -> &'k Keyframe {
-        let min_effort = than.effort.saturating_sub(self.spacing.max(LONG_REPLAY));
-        let first_affordable = self.all.partition_point(|keyframe| keyframe.effort < min_effort);
-        let wanted = self.all.partition_point(|keyframe| before(&keyframe.run)).saturating_sub(1);
-        let found = self.all.get(wanted.max(first_affordable)).unwrap_or(than);
-        if found.events() < than.events() { found } else { than }
+    /// Returns the last regular keyframe for which the condition holds, or a later one if the replay from there to
+    /// `nearest` would be too long. The result is never after `nearest`.
+    pub(super) fn earlier<'k>(
+        &'k self,
+        nearest: &'k Keyframe,
+        is_before_target: impl Fn(&Run) -> bool,
+    ) -> &'k Keyframe {
+        let min_effort = nearest.effort.saturating_sub(self.spacing.max(LONG_REPLAY));
+        let first_affordable = self.regular.partition_point(|keyframe| keyframe.effort < min_effort);
+        let wanted = self.regular.partition_point(|keyframe| is_before_target(&keyframe.run)).saturating_sub(1);
+
+        let found = self.regular.get(wanted.max(first_affordable)).unwrap_or(nearest);
+        if found.events() < nearest.events() { found } else { nearest }
     }
 
     /// Removes the keyframes after this number of events, because the run changes there.
     pub(super) fn cut(&mut self, events: u64, rewrite: impl Fn(&mut Run)) {
         self.near.clear();
-        self.all.retain(|keyframe| keyframe.events() <= events);
-        for keyframe in &mut self.all {
+        self.regular.retain(|keyframe| keyframe.events() <= events);
+        for keyframe in &mut self.regular {
             rewrite(&mut keyframe.run);
         }
-        self.bytes = self.all.iter().map(|keyframe| keyframe.bytes).sum();
+        self.bytes = self.regular.iter().map(|keyframe| keyframe.bytes).sum();
     }
 }
 
@@ -195,7 +217,7 @@ mod tests {
         while run.world().events() < EVENTS && run.step(&mut trace) {
             keyframes.add_if_due(&run, || 0);
         }
-        assert_eq!(keyframes.all.len(), MAX_KEYFRAMES);
+        assert_eq!(keyframes.regular.len(), MAX_KEYFRAMES);
         assert!(keyframes.spacing > FIRST_SPACING);
         let way = |event: u64| event - keyframes.last(|run| run.world().events() <= event).events();
         let longest = (0..EVENTS).map(way).max();

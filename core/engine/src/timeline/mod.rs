@@ -111,6 +111,7 @@ impl Timeline {
     pub fn new(scenario: Scenario) -> Timeline {
         let mut recording = Trace::new();
         let run = Run::new(Arc::new(scenario), &mut recording);
+
         let opening: Arc<[Record]> = recording.drain().collect();
         Timeline {
             keyframes: Keyframes::new(Keyframe::new(&run, opening.len())),
@@ -192,11 +193,12 @@ impl Timeline {
     pub fn approach(&mut self, time: Time, budget: usize) -> bool {
         let time = time.min(LONGEST);
         if time < self.now() {
-            let near = time.since(RECENT_PAST);
-            self.restore(|run| run.world().now() <= time, |run| run.world().now() <= near);
+            let recent_past = time.since(RECENT_PAST);
+            self.restore(|run| run.world().now() <= time, |run| run.world().now() <= recent_past);
         } else if self.keyframes.latest() > self.events() {
             self.jump_ahead(time);
         }
+
         for _ in 0..budget {
             if self.run.next_due().is_none_or(|due| due > time) {
                 // No event is left before the time, so this only moves the clock.
@@ -216,6 +218,7 @@ impl Timeline {
         let keyframe = self.keyframes.last(|run| run.world().now() <= time);
         let is_nearer = self.now() <= time && self.events() >= keyframe.events();
         let mut run = Run::clone(if is_nearer { &self.run } else { &keyframe.run });
+
         let has_arrived = run.advance(time, budget, &mut Trace::silent());
         let waits_for_program = run.world().question().is_some();
         if has_arrived && !waits_for_program { Some(run) } else { None }
@@ -248,8 +251,8 @@ impl Timeline {
     pub fn seek_event(&mut self, event: u64) {
         // The clock can have moved before the first event, so event 0 is always restored.
         if event < self.events() || event == 0 {
-            let near = event.saturating_sub(RECENT_EVENTS);
-            self.restore(|run| run.world().events() <= event, |run| run.world().events() <= near);
+            let recent_past = event.saturating_sub(RECENT_EVENTS);
+            self.restore(|run| run.world().events() <= event, |run| run.world().events() <= recent_past);
         }
         while self.events() < event && self.step() {}
     }
@@ -271,18 +274,10 @@ impl Timeline {
         if scenario.steps.len() >= MAX_STEPS {
             return Err(Refused::TooManySteps);
         }
-        // The actions are tried on a copy, so an impossible one changes nothing.
-        let mut trial = self.run.world().clone();
-        for action in &actions {
-            if let Action::Request { by: Some(client), .. } = action
-                && client.0 == scenario.clients + 1
-            {
-                scenario.clients = client.0.min(MAX_CLIENTS);
-            }
-            trial.add_clients(scenario.clients);
-            trial.act(action, &mut Trace::silent()).map_err(Refused::Impossible)?;
-        }
+
+        self.try_actions(&actions, &mut scenario)?;
         scenario.steps.push(Step { trigger: Trigger::At(self.now()), actions });
+
         if self.run.is_halted() {
             // The failed step is not part of the new scenario, so its effects must not remain.
             let now = self.now();
@@ -290,10 +285,27 @@ impl Timeline {
             self.seek(now);
             return Ok(());
         }
+
         self.fork(scenario);
-        let steps = self.run.steps_done();
+        let steps_before = self.run.steps_done();
         // The new step need not be the next event: the deadline of an expectation at the same time comes first.
-        while self.run.steps_done() == steps && !self.run.is_halted() && self.execute_event() {}
+        while self.run.steps_done() == steps_before && !self.run.is_halted() && self.execute_event() {}
+        Ok(())
+    }
+
+    /// Tries actions on a copy of the world, so that an impossible one changes nothing. If a request names the client
+    /// after the last one, adds this client to the scenario.
+    fn try_actions(&self, actions: &[Action], scenario: &mut Scenario) -> Result<(), Refused> {
+        let mut world = self.run.world().clone();
+        for action in actions {
+            if let Action::Request { by: Some(client), .. } = action
+                && client.0 == scenario.clients + 1
+            {
+                scenario.clients = client.0.min(MAX_CLIENTS);
+            }
+            world.add_clients(scenario.clients);
+            world.act(action, &mut Trace::silent()).map_err(Refused::Impossible)?;
+        }
         Ok(())
     }
 
@@ -309,6 +321,7 @@ impl Timeline {
         if self.scenario().steps.len() >= MAX_STEPS {
             return Err(Refused::TooManySteps);
         }
+
         let scenario = self.run.with_action_now(text);
         self.rewrite(scenario);
         self.execute_event();
@@ -393,6 +406,7 @@ impl Timeline {
         let now = self.now();
         let events = self.events();
         let scenario = Arc::new(scenario);
+
         self.keyframes.cut(events, |run| run.rewrite(scenario.clone()));
         self.run.rewrite(scenario.clone());
         self.recent.cut(events);
@@ -435,9 +449,11 @@ impl Timeline {
         if index >= self.branches.len() {
             return None;
         }
+
         let taken = self.branches.remove(index);
         let name = core::mem::take(&mut self.name);
         self.branches.push(Branch { scenario: self.run.scenario().clone(), from: taken.from, end: self.end, name });
+
         self.begin_anew(Scenario::clone(&taken.scenario));
         self.name = taken.name;
         Some((taken.end, taken.from))
@@ -465,18 +481,20 @@ impl Timeline {
         if is_unrecorded {
             self.recent.add(self.run.world().events(), self.recording.drain());
         }
+
         self.end = self.end.max(self.now());
         let Timeline { keyframes, run, recent, .. } = self;
         keyframes.add_if_due(run, || recent.first() + recent.until(run.world().events()));
         true
     }
 
-    /// Returns to the last keyframe for which `before` holds. If the records of the recent past are not stored there,
-    /// returns to an earlier one instead, so that the replay produces them.
-    fn restore(&mut self, before: impl Fn(&Run) -> bool, before_recent_past: impl Fn(&Run) -> bool) {
-        let nearest = self.keyframes.last(before);
-        let early = self.keyframes.earlier(nearest, before_recent_past);
+    /// Returns to the last keyframe before a target. If the records of the recent past are not stored there, returns to
+    /// an earlier one instead, so that the replay produces them.
+    fn restore(&mut self, is_before_target: impl Fn(&Run) -> bool, is_before_recent_past: impl Fn(&Run) -> bool) {
+        let nearest = self.keyframes.last(is_before_target);
+        let early = self.keyframes.earlier(nearest, is_before_recent_past);
         let keyframe = if self.recent.covers(early.events()) { nearest } else { early };
+
         if !self.recent.covers(keyframe.events()) {
             self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);
         }
@@ -493,9 +511,10 @@ impl Timeline {
             self.run = Run::clone(&nearest.run);
             return;
         }
+
         // The records there are not stored, so the replay starts early enough to produce those of the recent past.
-        let near = time.since(RECENT_PAST);
-        let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= near);
+        let recent_past = time.since(RECENT_PAST);
+        let keyframe = self.keyframes.earlier(nearest, |run| run.world().now() <= recent_past);
         if keyframe.events() > self.events() {
             self.run = Run::clone(&keyframe.run);
             self.recent = Recent::after(keyframe.events(), keyframe.records, &self.opening);

@@ -24,8 +24,10 @@ impl Recent {
     /// Creates an empty part after this number of events and records. At the start of the run it has the opening
     /// records.
     pub(super) fn after(events: u64, records: usize, opening: &[Record]) -> Recent {
-        let (records, first) = if events == 0 { (opening.to_vec(), 0) } else { (Vec::new(), records) };
-        Recent { records, first, from: events, to: events }
+        if events == 0 {
+            return Recent { records: opening.to_vec(), ..Recent::default() };
+        }
+        Recent { records: Vec::new(), first: records, from: events, to: events }
     }
 
     pub(super) fn all(&self) -> &[Record] {
@@ -63,6 +65,7 @@ impl Recent {
         if self.records.len() <= MAX_RECORDS {
             return;
         }
+
         // The cut must lie between two events.
         let middle = self.records[self.records.len() / 2].event;
         let dropped = self.records.partition_point(|record| record.event < middle);

@@ -1,4 +1,6 @@
 //! The steps of a scenario that were written for one protocol, and cannot happen with the other one.
+//!
+//! The scenario is played until it halts, the step at which it halts is changed, and the scenario is played again.
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -12,62 +14,79 @@ use super::Plan;
 use crate::world::event_log::{Failure, Trace};
 use crate::world::run::Run;
 
-/// The most events of a run that looks for such steps.
-const EVENTS: usize = 200_000;
+const MAX_EVENTS_PER_RUN: usize = 200_000;
 
-/// The events of all these runs after which no further one starts. The page waits for them.
-const ALL_EVENTS: u64 = 2_000_000;
+/// No further run starts after this many events in all runs, because the page waits for them.
+const MAX_TOTAL_EVENTS: u64 = 2_000_000;
 
 impl Plan {
     /// Changes the steps at which this plan stops and the original one does not, and returns their lines.
     #[doc(hidden)]
     pub fn adapt_to(&mut self, original: &Plan) -> Vec<u32> {
-        let changed = adapt(&mut self.scenario, &original.scenario);
-        let mut lines: Vec<u32> = changed.into_iter().map(|(place, _)| self.lines.trigger(place)).collect();
+        let changes = adapt(&mut self.scenario, &original.scenario);
+        let mut lines: Vec<u32> = changes.into_iter().map(|change| self.lines.trigger(change.step)).collect();
         lines.dedup();
         lines
     }
 }
 
-/// Changes the steps at which a scenario stops and the original one does not. Returns the place of each such step, and
-/// the words that it has lost. Both scenarios run with their own seed for this.
-///
-/// A step whose condition never holds waits as long as it does in the original. An impossible `timeout` is left out: it
-/// repeats an election that the server has already won.
-pub(crate) fn adapt(scenario: &mut Scenario, original: &Scenario) -> Vec<(usize, String)> {
-    let can_change = |step: &Step| {
-        matches!(step.trigger, Trigger::When { .. }) || step.actions.iter().any(|it| matches!(it, Action::Timeout(_)))
-    };
+/// The removal of a condition or an action.
+pub(crate) struct StepChange {
+    step: usize,
+    pub(crate) lost_words: String,
+}
+
+/// Changes the steps at which a scenario stops and the original one does not. Both run with their own seed for this.
+pub(crate) fn adapt(scenario: &mut Scenario, original: &Scenario) -> Vec<StepChange> {
     if !scenario.steps.iter().any(can_change) {
         return Vec::new();
     }
-    let waits = LazyCell::new(|| waits(original));
-    let (mut changed, mut events) = (Vec::new(), 0);
-    // Each round removes a condition or an action.
-    while events < ALL_EVENTS {
-        let (run, _) = Run::played(scenario.clone(), EVENTS);
+
+    let original_waits = LazyCell::new(|| waits(original));
+    let mut changes = Vec::new();
+    let mut events = 0;
+    while events < MAX_TOTAL_EVENTS {
+        let (run, _) = Run::played(scenario.clone(), MAX_EVENTS_PER_RUN);
         events += run.world().events();
-        let Some(&Failure { step: place, action, .. }) = halt(&run) else { break };
-        let (Some(step), Some(wait)) = (scenario.steps.get_mut(place), waits.get(place)) else { break };
-        let words = match action {
-            None => {
-                let trigger = core::mem::replace(&mut step.trigger, Trigger::After(*wait));
-                format_step(&Step { trigger, actions: Vec::new() })
-            }
-            Some(at) if matches!(step.actions[at], Action::Timeout(_)) => format_action(&step.actions.remove(at)),
-            Some(_) => break,
-        };
-        changed.push((place, words.trim_end().into()));
+
+        let Some(failure) = halting_failure(&run) else { break };
+        let Some(change) = change_step(scenario, failure, &original_waits) else { break };
+        changes.push(change);
     }
-    changed
+    changes
+}
+
+fn can_change(step: &Step) -> bool {
+    matches!(step.trigger, Trigger::When { .. })
+        || step.actions.iter().any(|action| matches!(action, Action::Timeout(_)))
+}
+
+/// Removes the cause of a failure. Returns `None` if that is impossible, or if the original does not get further.
+fn change_step(scenario: &mut Scenario, failure: &Failure, original_waits: &[Time]) -> Option<StepChange> {
+    let step = scenario.steps.get_mut(failure.step)?;
+    let original_wait = *original_waits.get(failure.step)?;
+
+    let words = match failure.action {
+        // The condition never holds, so the step waits as long as it does in the original.
+        None => {
+            let trigger = core::mem::replace(&mut step.trigger, Trigger::After(original_wait));
+            format_step(&Step { trigger, actions: Vec::new() })
+        }
+        // An impossible `timeout` repeats an election that the server has already won.
+        Some(index) if matches!(step.actions[index], Action::Timeout(_)) => format_action(&step.actions.remove(index)),
+        Some(_) => return None,
+    };
+    Some(StepChange { step: failure.step, lost_words: words.trim_end().into() })
 }
 
 /// Returns the time from the previous step to each step that happens.
 fn waits(scenario: &Scenario) -> Vec<Time> {
     let trace = &mut Trace::silent();
     let mut run = Run::new(Arc::new(scenario.clone()), trace);
-    let (mut waits, mut previous) = (Vec::new(), Time::ZERO);
-    for _ in 0..EVENTS {
+
+    let mut waits = Vec::new();
+    let mut previous = Time::ZERO;
+    for _ in 0..MAX_EVENTS_PER_RUN {
         if run.is_over() || !run.step(trace) {
             break;
         }
@@ -81,6 +100,9 @@ fn waits(scenario: &Scenario) -> Vec<Time> {
 }
 
 /// Returns the failure at which the steps of a run have ended early.
-fn halt(run: &Run) -> Option<&Failure> {
-    run.failures().iter().rfind(|failure| run.is_halted() && failure.step == run.steps_done())
+fn halting_failure(run: &Run) -> Option<&Failure> {
+    if !run.is_halted() {
+        return None;
+    }
+    run.failures().iter().rfind(|failure| failure.step == run.steps_done())
 }

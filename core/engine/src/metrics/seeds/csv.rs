@@ -18,35 +18,70 @@ pub fn csv_with_extras(
     summary: &Summary,
     link: impl Fn(u64) -> String,
 ) -> String {
-    let of_load = ExtraMeasure::of_load(extras);
-    let names = cells(MEASURES.iter().map(|measure| Some(measure.name)));
-    let load_names = cells(of_load.iter().map(|measure| Some(measure.name)));
-    let mut out = format!("row,seed,from,to{names},violations,problems,link{load_names}\n");
-    for (place, run) in samples.iter().enumerate() {
-        let values = cells(MEASURES.iter().map(|measure| (measure.of)(run)));
-        let load_values = cells(of_load.iter().map(|measure| extras.get(place).and_then(measure.of)));
-        let Sample { seed, from, to, violations, problems, .. } = run;
-        let problems = problems.iter().map(word).collect::<Vec<_>>().join(" ");
-        let violations = violations.iter().map(|property| property.name()).collect::<Vec<_>>().join(" ");
-        let link = cell(&link(*seed));
-        out.push_str(&format!("run,{seed},{from},{to}{values},{violations},{problems},{link}{load_values}\n"));
+    let table = Table { summary, extras, load_measures: ExtraMeasure::of_load(extras) };
+    let mut out = table.header();
+
+    for (index, run) in samples.iter().enumerate() {
+        out += &table.run_row(run, extras.get(index), &link(run.seed));
     }
-    let mut total = |row: &str, value: fn(&Spread) -> u64, violations: usize, problems: usize| {
-        let spread = |name| summary.metrics.iter().find(|spread| spread.metric == name);
-        let values = cells(MEASURES.iter().map(|measure| spread(measure.name).map(value)));
-        let load_values = cells(of_load.iter().map(|measure| measure.spread(extras).as_ref().map(value)));
-        let count = |n: usize| if n == 0 { String::new() } else { n.to_string() };
-        out.push_str(&format!("{row},,,{values},{},{},{load_values}\n", count(violations), count(problems)));
+
+    let blank = RunCounts::default();
+    out += &table.summary_row("p50", |spread| spread.p50.value, &blank);
+    out += &table.summary_row("p90", |spread| spread.p90.value, &blank);
+    out += &table.summary_row("p99", |spread| spread.p99.value, &blank);
+    out += &table.summary_row("max", |spread| spread.max.value, &blank);
+    out += &table.summary_row("seed of max", |spread| spread.max.seed, &blank);
+
+    let counts = RunCounts {
+        with_violations: samples.iter().filter(|run| !run.violations.is_empty()).count(),
+        with_problems: samples.iter().filter(|run| !run.problems.is_empty()).count(),
     };
-    let runs = |has: fn(&Sample) -> bool| samples.iter().filter(|run| has(run)).count();
-    let (violated, different) = (runs(|run| !run.violations.is_empty()), runs(|run| !run.problems.is_empty()));
-    total("p50", |spread| spread.p50.value, 0, 0);
-    total("p90", |spread| spread.p90.value, 0, 0);
-    total("p99", |spread| spread.p99.value, 0, 0);
-    total("max", |spread| spread.max.value, 0, 0);
-    total("seed of max", |spread| spread.max.seed, 0, 0);
-    total("runs above 0", |spread| spread.above_zero as u64, violated, different);
+    out += &table.summary_row("runs above 0", |spread| spread.above_zero as u64, &counts);
     out
+}
+
+/// The columns `violations` and `problems` of a summary row. A 0 leaves its cell blank.
+#[derive(Default)]
+struct RunCounts {
+    with_violations: usize,
+    with_problems: usize,
+}
+
+struct Table<'a> {
+    summary: &'a Summary,
+    extras: &'a [ExtraMetrics],
+    /// The last columns; empty if no run has a load.
+    load_measures: &'a [ExtraMeasure],
+}
+
+impl Table<'_> {
+    fn header(&self) -> String {
+        let names = cells(MEASURES.iter().map(|measure| Some(measure.name)));
+        let load_names = cells(self.load_measures.iter().map(|measure| Some(measure.name)));
+        format!("row,seed,from,to{names},violations,problems,link{load_names}\n")
+    }
+
+    fn run_row(&self, run: &Sample, extra: Option<&ExtraMetrics>, link: &str) -> String {
+        let values = cells(MEASURES.iter().map(|measure| (measure.of)(run)));
+        let load_values = cells(self.load_measures.iter().map(|measure| extra.and_then(measure.of)));
+
+        let Sample { seed, from, to, violations, problems, .. } = run;
+        let problems = problems.iter().map(problem_label).collect::<Vec<_>>().join(" ");
+        let violations = violations.iter().map(|property| property.name()).collect::<Vec<_>>().join(" ");
+        let link = escaped(link);
+        format!("run,{seed},{from},{to}{values},{violations},{problems},{link}{load_values}\n")
+    }
+
+    /// Returns a row with one statistic of each metric. It has no seed, times or link.
+    fn summary_row(&self, row: &str, statistic: fn(&Spread) -> u64, counts: &RunCounts) -> String {
+        let spread_of = |name| self.summary.metrics.iter().find(|spread| spread.metric == name);
+        let values = cells(MEASURES.iter().map(|measure| spread_of(measure.name).map(statistic)));
+        let load_values =
+            cells(self.load_measures.iter().map(|measure| measure.spread(self.extras).as_ref().map(statistic)));
+
+        let cell = |count: usize| if count == 0 { String::new() } else { count.to_string() };
+        format!("{row},,,{values},{},{},{load_values}\n", cell(counts.with_violations), cell(counts.with_problems))
+    }
 }
 
 /// Returns a cell for each value, with the comma before it.
@@ -60,12 +95,12 @@ fn cells(values: impl Iterator<Item = Option<impl ToString>>) -> String {
 }
 
 /// Returns the kind and the line of a problem: `step:14`.
-fn word(problem: &Problem) -> String {
+fn problem_label(problem: &Problem) -> String {
     let line = problem.line.map(|line| format!(":{line}")).unwrap_or_default();
     format!("{}{line}", problem.kind.name())
 }
 
 /// Returns a text as one cell.
-fn cell(text: &str) -> String {
+fn escaped(text: &str) -> String {
     if text.contains([',', '"', '\n', '\r']) { format!("\"{}\"", text.replace('"', "\"\"")) } else { text.to_string() }
 }

@@ -34,8 +34,10 @@ impl SummedProblem {
             ProblemKind::Late => "The step is late",
             ProblemKind::Length => "The run is too long",
         };
-        let (at, reason) = (length(Time(self.first.at)), &self.first.text);
-        let (runs, seed) = (self.runs, self.seed);
+
+        let SummedProblem { runs, seed, .. } = *self;
+        let at = length(Time(self.first.at));
+        let reason = &self.first.text;
         let sentence = text!(
             "{what} in {runs} of {all} runs. First seed: {seed}, at {at}: {reason}.",
             what,
@@ -45,6 +47,7 @@ impl SummedProblem {
             at = Text::verbatim(at),
             reason
         );
+
         match self.first.line {
             Some(line) => text!("Line {line}: {sentence}", line, sentence),
             None => sentence,

@@ -92,27 +92,11 @@ pub struct SummedProblem {
 impl Summary {
     /// Summarises runs of a scenario in ascending order of their seeds.
     pub fn of(scenario: &Scenario, samples: &[Sample]) -> Summary {
-        let mut violations: BTreeMap<SafetyProperty, SummedViolation> = BTreeMap::new();
-        let mut problems: BTreeMap<(Option<u32>, ProblemKind), SummedProblem> = BTreeMap::new();
-        for Sample { seed, violations: violated, problems: found, .. } in samples {
-            for property in violated.iter().copied() {
-                let is_expected = scenario.expects_violation(property);
-                let first = SummedViolation { property, name: property.name(), is_expected, runs: 0, seed: *seed };
-                violations.entry(property).or_insert(first).runs += 1;
-            }
-            for (place, problem) in found.iter().enumerate() {
-                let is_same = |other: &Problem| (other.line, other.kind) == (problem.line, problem.kind);
-                if !found[..place].iter().any(is_same) {
-                    let first = || SummedProblem { runs: 0, seed: *seed, first: problem.clone() };
-                    problems.entry((problem.line, problem.kind)).or_insert_with(first).runs += 1;
-                }
-            }
-        }
         Summary {
             runs: samples.len(),
             metrics: MEASURES.iter().filter_map(|measure| Spread::of(measure, samples)).collect(),
-            violations: violations.into_values().collect(),
-            problems: problems.into_values().collect(),
+            violations: sum_violations(scenario, samples),
+            problems: sum_problems(samples),
         }
     }
 
@@ -121,6 +105,34 @@ impl Summary {
         self.problems.iter().all(|problem| problem.first.kind == ProblemKind::Late)
             && self.violations.iter().all(|violation| violation.is_expected)
     }
+}
+
+fn sum_violations(scenario: &Scenario, samples: &[Sample]) -> Vec<SummedViolation> {
+    let mut sums: BTreeMap<SafetyProperty, SummedViolation> = BTreeMap::new();
+    for run in samples {
+        for &property in &run.violations {
+            let is_expected = scenario.expects_violation(property);
+            let first = SummedViolation { property, name: property.name(), is_expected, runs: 0, seed: run.seed };
+            sums.entry(property).or_insert(first).runs += 1;
+        }
+    }
+    sums.into_values().collect()
+}
+
+/// Counts the runs for each line and kind of problem.
+fn sum_problems(samples: &[Sample]) -> Vec<SummedProblem> {
+    let mut sums: BTreeMap<(Option<u32>, ProblemKind), SummedProblem> = BTreeMap::new();
+    for run in samples {
+        for (index, problem) in run.problems.iter().enumerate() {
+            let key = (problem.line, problem.kind);
+            let is_run_counted = run.problems[..index].iter().any(|earlier| (earlier.line, earlier.kind) == key);
+            if !is_run_counted {
+                let first = || SummedProblem { runs: 0, seed: run.seed, first: problem.clone() };
+                sums.entry(key).or_insert_with(first).runs += 1;
+            }
+        }
+    }
+    sums.into_values().collect()
 }
 
 impl Spread {
@@ -134,16 +146,18 @@ impl Spread {
     #[doc(hidden)]
     pub fn of_values(metric: &'static str, mut values: Vec<Ranked>) -> Option<Spread> {
         values.sort_unstable();
-        let first_with = |value| values.partition_point(|ranked| ranked.value < value);
+        let first_at_least = |value| values.partition_point(|ranked| ranked.value < value);
+
         // The nearest rank: the value of a run, and never a mean of two.
         let quantile = |percent: usize| {
             let rank = (values.len() * percent).div_ceil(100).saturating_sub(1);
-            values.get(rank).map(|ranked| values[first_with(ranked.value)])
+            values.get(rank).map(|ranked| values[first_at_least(ranked.value)])
         };
+
         Some(Spread {
             metric,
             runs: values.len(),
-            above_zero: values.len() - first_with(1),
+            above_zero: values.len() - first_at_least(1),
             min: quantile(0)?,
             p50: quantile(50)?,
             p90: quantile(90)?,
@@ -152,8 +166,8 @@ impl Spread {
         })
     }
 
-    /// Returns the run with the highest value. `None` if all runs have the same value, because then no run is worse than
-    /// the others.
+    /// Returns the run with the highest value. `None` if all runs have the same value, because then no run is worse
+    /// than the others.
     pub fn worst(&self) -> Option<Ranked> {
         let is_worse = if self.runs == 1 { self.max.value > 0 } else { self.max.value > self.min.value };
         is_worse.then_some(self.max)

@@ -130,7 +130,7 @@ fn failed_writes_are_those_without_success_also_of_a_load() {
 #[test]
 fn a_run_that_is_too_long_ends_with_a_problem() {
     let mut plan = plan("servers 3", Some(Time::seconds(1_000)));
-    plan.most_events = 500;
+    plan.max_events = 500;
     let sample = plan.sample(1);
     let [Problem { kind: ProblemKind::Length, line: None, text, .. }] = &*sample.problems else { panic!("{sample:?}") };
     assert_eq!(text.to_string(), "the run ends early, after 500 events");

@@ -27,7 +27,7 @@ pub struct Contrast {
 }
 
 /// The load for a run without requests, in writes per second. Without it the protocols hardly differ.
-const LOAD: u32 = 20;
+const DEFAULT_LOAD: u32 = 20;
 const MAX_LOAD: u32 = 100_000;
 
 /// The possible numbers of servers.
@@ -78,6 +78,7 @@ impl Knob {
         let Some(setting) = self.setting() else {
             return SERVERS.iter().position(|count| original.servers == Scenario::first_servers(*count));
         };
+
         let set = original.settings.iter().rev().find(|set| set.change.name() == setting.name);
         let value = set.map_or_else(|| setting.default.into(), |set| set.change.to_string());
         setting.words.iter().position(|word| *word == value)
@@ -110,11 +111,11 @@ fn set_throughout(scenario: &mut Scenario, change: Change) {
 /// Returns true if clients write or read in a run.
 fn has_work(original: &Scenario) -> bool {
     let mut actions = original.steps.iter().flat_map(|step| &step.actions);
-    let loaded = |set: &Set| matches!(set.change, Change::Load(rate) if rate > 0);
-    original.settings.iter().any(loaded)
+    let sets_load = |set: &Set| matches!(set.change, Change::Load(rate) if rate > 0);
+    original.settings.iter().any(sets_load)
         || actions.any(|action| match action {
             Action::Request { .. } => true,
-            Action::Set(set) => loaded(set),
+            Action::Set(set) => sets_load(set),
             _ => false,
         })
 }
@@ -123,15 +124,16 @@ impl Contrast {
     /// Returns the default comparison: the value of the run, beside the next value that fits it.
     pub fn default_for(knob: Knob, original: &Scenario) -> Contrast {
         let own = knob.of(original).unwrap_or(0);
-        let load = (!has_work(original)).then_some(LOAD);
+        let load = (!has_work(original)).then_some(DEFAULT_LOAD);
         // A run that only one protocol can play gets an error, and no comparison with itself.
         if knob == Knob::PROTOCOL {
             return Contrast { knob, sides: [0, 1], load };
         }
-        let with = |other| Contrast { knob, sides: [own, other], load };
+
+        let against = |other| Contrast { knob, sides: [own, other], load };
         // The values before the run's own are tried first, the nearest one first.
-        let mut others = (0..own).rev().chain(own + 1..knob.values().len()).map(with);
-        others.find(|contrast| contrast.scenarios(original).is_ok()).unwrap_or(with(own))
+        let mut others = (0..own).rev().chain(own + 1..knob.values().len()).map(against);
+        others.find(|contrast| contrast.scenarios(original).is_ok()).unwrap_or(against(own))
     }
 
     /// Returns the words of its two values.
@@ -149,31 +151,38 @@ impl Contrast {
     /// one protocol can be impossible with the other one.
     #[doc(hidden)]
     pub fn adapted(&self, original: &Scenario) -> Result<[(Scenario, Vec<String>); 2], Box<ParseError>> {
-        let side = |value: usize| {
-            let mut variant = original.clone();
-            self.knob.set_value(&mut variant, value);
-            if let Some(rate) = self.load {
-                set_throughout(&mut variant, Change::Load(rate));
-            }
-            // The parser checks that the script is still valid with the new value.
-            parse(&format(&variant)).map(|parsed| parsed.scenario).map_err(Box::new)
-        };
         let [first, second] = self.sides;
-        Ok([side(first)?, side(second)?].map(|mut variant| {
-            let changed = if self.knob == Knob::PROTOCOL { adapt(&mut variant, original) } else { Vec::new() };
-            (variant, changed.into_iter().map(|(_, words)| words).collect())
+        let variants = [self.variant(original, first)?, self.variant(original, second)?];
+
+        Ok(variants.map(|mut variant| {
+            let changes = if self.knob == Knob::PROTOCOL { adapt(&mut variant, original) } else { Vec::new() };
+            (variant, changes.into_iter().map(|change| change.lost_words).collect())
         }))
+    }
+
+    /// Returns the scenario of one side. `value` is an index into [`Knob::values`].
+    fn variant(&self, original: &Scenario, value: usize) -> Result<Scenario, Box<ParseError>> {
+        let mut variant = original.clone();
+        self.knob.set_value(&mut variant, value);
+        if let Some(rate) = self.load {
+            set_throughout(&mut variant, Change::Load(rate));
+        }
+
+        // The parser checks that the script is still valid with the new value.
+        parse(&format(&variant)).map(|parsed| parsed.scenario).map_err(Box::new)
     }
 
     /// Parses the form in a link: `replication.stop-and-wait.streaming.20`.
     pub fn parse(text: &str) -> Option<Contrast> {
         let mut words = text.split('.');
         let knob = Knob::find(words.next()?)?;
+
         let mut value = || {
             let word = words.next()?;
             knob.values().iter().position(|value| *value == word)
         };
         let sides = [value()?, value()?];
+
         let load = match words.next() {
             Some(rate) => Some(u32::try_from(units::number(rate)?).ok().filter(|rate| *rate <= MAX_LOAD)?),
             None => None,

@@ -1,5 +1,7 @@
 //! The metrics for the comparison of two runs. `docs/formats.md` explains each number.
 
+use raft_core::Time;
+
 use crate::world::World;
 
 /// A number of a run.
@@ -70,10 +72,11 @@ impl Measure {
         let metrics = world.metrics();
         let now = world.now();
         let commits = metrics.commits();
+
         match self {
             Measure::CommitHalf => commits.quantile_if_any(500),
             Measure::CommitMost => commits.quantile_if_any(990),
-            Measure::Rate => Some(commits.count() * 1_000_000 / now.since(metrics.since()).0.max(1)),
+            Measure::Rate => Some(commits.count() * Time::seconds(1).0 / now.since(metrics.since()).0.max(1)),
             Measure::Committed => Some(commits.count()),
             Measure::HeartbeatMost => metrics.heartbeat_ways().quantile_if_any(990),
             Measure::Missed => Some(metrics.missed_heartbeats(now)),
