@@ -75,7 +75,7 @@ pub(super) fn ambiguity(line: &[char], at: usize, wanted: &str) -> Option<Ambigu
         ("m", _) if wants_size => Vec::from([with_unit("MB"), with_unit("MiB")]),
         // `5m` can be milliseconds or minutes.
         ("m", None) if wants_time => {
-            let seconds = low.number.parse::<u64>().ok()? * 60;
+            let seconds = low.number.parse::<u64>().ok()?.checked_mul(60)?;
             Vec::from([with_unit("ms"), format!("{seconds}s")])
         }
         // `10-20` lacks its unit.

@@ -247,3 +247,9 @@ fn work_is_bounded() {
     let entries = "1, ".repeat(9_000);
     assert!(read(&format!("raft 1\nstart S1 log {entries}\n")).is_ok());
 }
+
+#[test]
+fn minutes_that_overflow_get_no_suggestion() {
+    let mistakes = read("raft 1\nset fsync 999999999999999999m\n").expect_err("no time");
+    assert!(mistakes[0].wanted().is_some_and(|wanted| wanted.contains("time")), "{}", mistakes[0]);
+}
