@@ -56,8 +56,9 @@ pub fn caption_under(entry: &Entry, rules: Option<&RuleTable>) -> Text {
 
 /// Returns true for the first entry of a change if a rule lets only the old voters count, so that nothing is joint.
 pub(crate) fn only_announces_change(entry: &Entry, rules: Option<&RuleTable>) -> bool {
-    matches!(&entry.payload, Payload::Membership(members) if members.is_joint())
-        && rules.is_some_and(|rules| rules.joint_agreement(false, true) && !rules.joint_agreement(true, false))
+    let is_joint = matches!(&entry.payload, Payload::Membership(members) if members.is_joint());
+    // The arguments say whether the new voters agree, and whether the old ones do.
+    is_joint && rules.is_some_and(|rules| rules.joint_agreement(false, true) && !rules.joint_agreement(true, false))
 }
 
 /// Returns the text of an entry. In Multi-Paxos, a log has term 0 where its server has accepted nothing yet.

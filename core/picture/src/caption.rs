@@ -37,6 +37,7 @@ impl<'a> Caption<'a> {
         if text.is_empty() || text::only_announces_change(entry, moment.rules) {
             return Caption::plain(text);
         }
+
         if let Payload::Membership(new) = &entry.payload {
             let Wording { long, short } = text::configuration(moment.members_before(new), new);
             return Caption { text: long, source: Source::Configuration { short } };
@@ -66,6 +67,7 @@ impl<'a> Caption<'a> {
         if let Source::Configuration { .. } = self.source {
             return say(&self.text).rsplit_once(' ').map(|(server, verb)| (server.into(), verb.into()));
         }
+
         let (key, value) = self.text.split_at(self.text.find('=')?);
         Some((key.into(), value.into()))
     }

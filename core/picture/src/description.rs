@@ -17,36 +17,37 @@ const MAX_ENTRIES: usize = 20;
 
 /// Returns a sentence for each server and for each client with a request, with only the parts that the picture shows.
 pub fn in_words(moment: &Moment<'_>) -> Vec<Text> {
-    let part = |part, words: Text| if moment.parts.has(part) { words } else { Text::default() };
-    let server = |server: &ServerState<'_>| {
-        let role = Text::from(server.role_word());
-        let entries = log_bar_in_words(moment, server).unwrap_or_else(|| entries_in_words(moment, server));
-        listed(vec![
-            server.id.into(),
-            if server.condition == Condition::Up { part(RaftPart::Roles, role) } else { role },
-            part(RaftPart::Terms, text!("term {term}", term = server.term)),
-            server.vote.map(drawn::vote).unwrap_or_default(),
-            server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
-            if entries.is_empty() { entries } else { part(RaftPart::Logs, text!("log: {entries}", entries)) },
-        ])
-    };
-    let asking = moment.clients.iter().filter_map(|it| Some((it, it.operation?)));
-    let clients = asking
-        .map(|(it, operation)| listed(vec![it.id.into(), drawn::operation(operation), drawn::heard(it, moment.parts)]));
-    moment
-        .servers
-        .iter()
-        .map(server)
-        .chain(clients)
-        .map(|fact| text!("{fact}.", fact))
-        .chain(mechanisms_in_words(moment))
-        .collect()
+    let mut facts: Vec<Text> = moment.servers.iter().map(|server| server_in_words(moment, server)).collect();
+    for client in &moment.clients {
+        let Some(operation) = client.operation else { continue };
+        facts.push(listed(vec![client.id.into(), drawn::operation(operation), drawn::heard(client, moment.parts)]));
+    }
+
+    let sentences = facts.into_iter().map(|fact| text!("{fact}.", fact));
+    sentences.chain(mechanisms_in_words(moment)).collect()
+}
+
+fn server_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Text {
+    let if_shown = |part, words: Text| if moment.parts.has(part) { words } else { Text::default() };
+    let role = Text::from(server.role_word());
+    let entries = log_bar_in_words(moment, server).unwrap_or_else(|| entries_in_words(moment, server));
+
+    listed(vec![
+        server.id.into(),
+        // A fault is named even in a picture without roles.
+        if server.condition == Condition::Up { if_shown(RaftPart::Roles, role) } else { role },
+        if_shown(RaftPart::Terms, text!("term {term}", term = server.term)),
+        server.vote.map(drawn::vote).unwrap_or_default(),
+        server.store.map(|store| drawn::value(moment.key, store.value(moment.key))).unwrap_or_default(),
+        if entries.is_empty() { entries } else { if_shown(RaftPart::Logs, text!("log: {entries}", entries)) },
+    ])
 }
 
 fn entries_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Text {
     let Some(log) = server.log else { return Text::default() };
     let length = log.iter().count();
     let omitted = if length > MAX_ENTRIES { length - MAX_ENTRIES / 2 } else { 0 };
+
     let mut parts = Vec::new();
     if omitted > 0 {
         parts.push(text!("{count} earlier entries", count = omitted));
@@ -76,15 +77,20 @@ pub fn log_bar_in_words(moment: &Moment<'_>, server: &ServerState<'_>) -> Option
 #[doc(hidden)]
 pub fn mechanisms_in_words(moment: &Moment<'_>) -> Vec<Text> {
     let mut facts = moment.mechanisms.in_words();
+
     for server in &moment.servers {
-        let clock =
-            server.pace.as_deref().map(|pace| text!("clock at {speed}", speed = &drawn::clock_speed(pace).long));
-        let link = server.link_speed.clone().map(|speed| listed(vec![drawn::SLOW_LINK.into(), speed]));
-        facts.extend(clock.into_iter().chain(link).map(|fact| about(server.id, fact)));
+        if let Some(pace) = server.pace.as_deref() {
+            facts.push(about(server.id, text!("clock at {speed}", speed = &drawn::clock_speed(pace).long)));
+        }
+        if let Some(speed) = &server.link_speed {
+            facts.push(about(server.id, listed(vec![drawn::SLOW_LINK.into(), speed.clone()])));
+        }
     }
+
     for message in moment.messages.iter().filter(|message| message.is_subject()) {
         facts.push(message_in_words(message_name(moment, message), message));
     }
+
     facts.into_iter().map(|fact| text!("{fact}.", fact)).collect()
 }
 

@@ -11,9 +11,10 @@ use crate::moment::sides;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Extent {
     pub(crate) servers: usize,
+    /// The number of groups into which cuts divide the servers.
     pub(crate) islands: usize,
     pub(crate) clients: usize,
-    /// The number of letters in the longest operation of a client.
+    /// The length in bytes of the longest operation of a client.
     pub(crate) longest_request: usize,
     pub(crate) has_cuts: bool,
 }
@@ -23,14 +24,15 @@ impl Extent {
     pub fn include(&mut self, world: &World) {
         let servers: Vec<_> = world.ids().collect();
         let cuts: Vec<_> = world.network().cuts.iter().copied().collect();
+        self.servers = self.servers.max(servers.len());
+        self.islands = self.islands.max(sides(&cuts, &servers).len());
+        self.has_cuts |= !cuts.is_empty();
+
         let calls = world.clients().iter().filter_map(|client| client.last_call());
         let calls = calls.filter(|call| &**call.operation.key() != FILLER);
         let lengths = calls.clone().map(|call| alloc::format!("{}", call.operation).len());
         self.longest_request = lengths.fold(self.longest_request, usize::max);
-        self.servers = self.servers.max(servers.len());
-        self.islands = self.islands.max(sides(&cuts, &servers).len());
         self.clients = self.clients.max(calls.count());
-        self.has_cuts |= !cuts.is_empty();
     }
 
     /// Returns true if it has the moments of a story.

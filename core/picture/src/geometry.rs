@@ -45,10 +45,13 @@ impl Point {
         point((other.x - self.x) / length, (other.y - self.y) / length)
     }
 
-    /// Returns the distance to the straight line between two points.
+    /// Returns the distance to the line segment between two points.
     pub fn off(self, from: Point, to: Point) -> f64 {
-        let (x, y) = (to.x - from.x, to.y - from.y);
-        let share = ((self.x - from.x) * x + (self.y - from.y) * y) / (x * x + y * y).max(f64::MIN_POSITIVE);
+        let (dx, dy) = (to.x - from.x, to.y - from.y);
+        let squared_length = (dx * dx + dy * dy).max(f64::MIN_POSITIVE);
+
+        // The projection onto the line, as a share of the segment.
+        let share = ((self.x - from.x) * dx + (self.y - from.y) * dy) / squared_length;
         self.distance(from.towards(to, bounded(share, 0.0, 1.0)))
     }
 }
@@ -126,7 +129,7 @@ impl Rect {
     }
 }
 
-/// Adds steps to a path: each is a command and a number.
+/// Adds steps to an SVG path, each a command and a number: `[("M", 1.0), (" ", 2.0)]` and `"z"` add `M1.0 2.0z`.
 pub fn draw(path: &mut String, steps: &[(&str, f64)], end: &str) {
     for (command, number) in steps {
         path.push_str(command);
@@ -142,7 +145,7 @@ pub fn path(steps: &[(&str, f64)], end: &str) -> String {
     path
 }
 
-/// Adds a circle to a path.
+/// Adds a circle to a path, as two arcs.
 pub fn circle(path: &mut String, at: Point, r: f64) {
     draw(path, &[("M", at.x - r), (" ", at.y), ("a", r), (" ", r), (" 0 1 0 ", 2.0 * r)], " 0");
     draw(path, &[("a", r), (" ", r), (" 0 1 0 ", -2.0 * r)], " 0z");
@@ -160,18 +163,28 @@ pub fn translate(to: Point) -> String {
 
 /// Writes a number with one decimal place. The formatter of `core` for `f64` is slow, and has 20 KB of code.
 fn write(text: &mut String, number: f64) {
-    let mut left = (number.abs() * 10.0 + 0.5) as u32;
-    if number < 0.0 && left > 0 {
+    const DECIMAL_POINT: usize = 10;
+
+    let tenths = (number.abs() * 10.0 + 0.5) as u32;
+    if number < 0.0 && tenths > 0 {
         text.push('-');
     }
+
     let mut digits = *b"          .0";
-    digits[11] += (left % 10) as u8;
-    let mut first = 10;
-    while first == 10 || left >= 10 {
-        left /= 10;
+    digits[DECIMAL_POINT + 1] += (tenths % 10) as u8;
+
+    // The whole part is written from the right, and has at least one digit.
+    let mut whole = tenths / 10;
+    let mut first = DECIMAL_POINT;
+    loop {
         first -= 1;
-        digits[first] = b'0' + (left % 10) as u8;
+        digits[first] = b'0' + (whole % 10) as u8;
+        whole /= 10;
+        if whole == 0 {
+            break;
+        }
     }
+
     text.push_str(core::str::from_utf8(&digits[first..]).expect("digits are ASCII"));
 }
 

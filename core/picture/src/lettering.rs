@@ -51,15 +51,16 @@ impl Font {
     pub fn width(self, text: &str) -> f64 {
         let widths = if self.is_bold { &BOLD } else { &REGULAR };
         let width = |letter: char| match letter {
-            ' '..='~' => u32::from(widths[letter as usize - 32]),
+            ' '..='~' => u32::from(widths[letter as usize - ' ' as usize]),
             '·' => 38,
             '–' => 50,
             '−' => 84,
             '→' => 90,
-            '…' | '\u{3000}'..='\u{ffef}' => 100,
-            '\u{1f000}'.. => 130,
+            '…' | '\u{3000}'..='\u{ffef}' => 100, // Chinese characters and full-width forms
+            '\u{1f000}'.. => 130,                 // emoji
             _ => 110,
         };
+
         f64::from(text.chars().map(width).sum::<u32>()) * self.size / 100.0
     }
 
@@ -68,10 +69,15 @@ impl Font {
         if self.width(&text) <= width {
             return text;
         }
+
         // No letter is narrower than a quarter of the size.
-        let most = (width * 4.0 / self.size) as usize;
-        text.truncate(text.char_indices().nth(most).map_or(text.len(), |(at, _)| at));
-        while self.width(&text) + self.size > width && text.pop().is_some() {}
+        let max_letters = (width * 4.0 / self.size) as usize;
+        text.truncate(text.char_indices().nth(max_letters).map_or(text.len(), |(at, _)| at));
+
+        let ellipsis_width = self.size;
+        while !text.is_empty() && self.width(&text) + ellipsis_width > width {
+            text.pop();
+        }
         if !text.is_empty() {
             text.push('…');
         }
@@ -81,27 +87,36 @@ impl Font {
     /// Returns a text such as `key=value` that fits into a width. A long key gives way before its value.
     pub(crate) fn fit_pair(self, text: String, width: f64) -> String {
         match text.find('=') {
-            Some(at @ 3..) if self.width(&text) > width => self.fit_long_key(text, at, width),
+            Some(key_length @ 3..) if self.width(&text) > width => self.fit_long_key(text, key_length, width),
             _ => self.fit(text, width),
         }
     }
 
-    fn fit_long_key(self, text: String, at: usize, width: f64) -> String {
-        let (key, value) = text.split_at(at);
-        let beside = width - self.width(value);
-        // A bare number would pass for a term.
-        let alone = if beside < 0.0 && value[1..].starts_with(|it: char| it.is_ascii_lowercase()) {
-            &value[1..]
-        } else {
-            value
-        };
-        if beside < self.size && self.width(alone) <= width {
-            return alone.into();
+    /// Shortens `key=value`. With less and less room, `temperature=21` becomes `te…=21`, `…=21`, `=21` and `t…`.
+    fn fit_long_key(self, text: String, key_length: usize, width: f64) -> String {
+        // The value includes its `=`.
+        let (key, value) = text.split_at(key_length);
+        let mut key_width = width - self.width(value);
+
+        let ellipsis_width = self.size;
+        if key_width < ellipsis_width {
+            // Try the value alone. Only a word may lose its `=`, because a bare number would pass for a term.
+            let is_word = value[1..].starts_with(|letter: char| letter.is_ascii_lowercase());
+            let alone = if key_width < 0.0 && is_word { &value[1..] } else { value };
+            if self.width(alone) <= width {
+                return alone.into();
+            }
+
+            // Both parts must be cut. The key gets 40 %, and at least the room for about one letter and `…`.
+            key_width = (width * 0.4).max(self.size * 1.7);
         }
-        let key = self.fit(key.into(), if beside >= self.size { beside } else { (width * 0.4).max(self.size * 1.7) });
+
+        let key = self.fit(key.into(), key_width);
         let key = if key.is_empty() { "…".into() } else { key };
         let value = self.fit(value.into(), width - self.width(&key));
-        if value.is_empty() || value == "=…" { self.fit(text, width) } else { key + &value }
+
+        let is_value_lost = value.is_empty() || value == "=…";
+        if is_value_lost { self.fit(text, width) } else { key + &value }
     }
 
     /// Returns the largest font down to a size in which a text fits into a width.
@@ -120,21 +135,32 @@ pub(crate) const NARROWER: f64 = 0.94;
 pub(crate) fn wrapped(mut text: &str, font: Font, width: f64) -> Vec<&str> {
     let mut lines = Vec::new();
     while !text.is_empty() {
-        let (mut used, mut end, mut last_break) = (0.0, text.len(), None);
-        for (at, letter) in text.char_indices() {
-            if at > 0 && (letter == ' ' || ('\u{4e00}'..='\u{9fff}').contains(&letter)) {
-                last_break = Some(at);
-            }
-            used += font.width(letter.encode_utf8(&mut [0; 4])) * if letter.is_ascii() { NARROWER } else { 1.0 };
-            if used > width && at > 0 {
-                end = last_break.unwrap_or(at);
-                break;
-            }
-        }
+        let end = end_of_first_line(text, font, width);
         lines.push(&text[..end]);
         text = text[end..].trim_start();
     }
     lines
+}
+
+/// Returns the byte offset at which the first line ends. A line has at least one letter, and a word that is wider than
+/// the line is split.
+fn end_of_first_line(text: &str, font: Font, width: f64) -> usize {
+    let mut used_width = 0.0;
+    let mut last_break = None;
+
+    for (offset, letter) in text.char_indices() {
+        let is_chinese = ('\u{4e00}'..='\u{9fff}').contains(&letter);
+        if offset > 0 && (letter == ' ' || is_chinese) {
+            last_break = Some(offset);
+        }
+
+        let scale = if letter.is_ascii() { NARROWER } else { 1.0 };
+        used_width += font.width(letter.encode_utf8(&mut [0; 4])) * scale;
+        if used_width > width && offset > 0 {
+            return last_break.unwrap_or(offset);
+        }
+    }
+    text.len()
 }
 
 #[cfg(test)]

@@ -14,7 +14,7 @@ const IN_SVG: (&str, &str) = ("<metadata id=\"raft-link\">", "</metadata>");
 /// The type and the keyword of the chunk with the link in a PNG. `www/film.js` writes it.
 const IN_PNG: &[u8] = b"tEXtRaft link\0";
 
-/// Returns a picture that contains a link.
+/// Returns an SVG with a link inserted after its first line.
 pub fn linked(svg: &str, link: &str) -> String {
     let (start, rest) = svg.split_at(svg.find('\n').map_or(0, |end| end + 1));
     format!("{start}{}{}{}\n{rest}", IN_SVG.0, escaped(link), IN_SVG.1)
@@ -22,18 +22,26 @@ pub fn linked(svg: &str, link: &str) -> String {
 
 /// Returns the link in the bytes of an SVG or a PNG, if the picture has one.
 pub fn link_in(picture: &[u8]) -> Option<String> {
-    let find = |bytes: &[u8], part: &[u8]| bytes.windows(part.len()).position(|window| window == part);
-    if picture.starts_with(b"\x89PNG") {
-        // The length of a chunk stands before its type, and does not count the four letters of the type.
-        let at = find(picture, IN_PNG)?;
-        let length = u32::from_be_bytes(*picture[..at].last_chunk()?) as usize;
-        let link = picture[at..].get(IN_PNG.len()..length.checked_add(4)?)?;
-        return Some(String::from_utf8_lossy(link).into());
-    }
+    if picture.starts_with(b"\x89PNG") { link_in_png(picture) } else { link_in_svg(picture) }
+}
+
+fn link_in_png(picture: &[u8]) -> Option<String> {
+    // A chunk has its length, four letters for its type, and its data. The length counts only the data.
+    let type_start = find(picture, IN_PNG)?;
+    let length = u32::from_be_bytes(*picture[..type_start].last_chunk()?) as usize;
+    let link = picture[type_start..].get(IN_PNG.len()..length.checked_add(4)?)?;
+    Some(String::from_utf8_lossy(link).into())
+}
+
+fn link_in_svg(picture: &[u8]) -> Option<String> {
     // A drawing program that saves the picture again may add attributes.
     let element = &picture[find(picture, b"id=\"raft-link\"")?..];
     let link = element.get(find(element, b">")? + 1..find(element, b"<")?)?;
     Some(String::from_utf8_lossy(link).trim().replace("&#39;", "'").replace("&amp;", "&"))
+}
+
+fn find(haystack: &[u8], needle: &[u8]) -> Option<usize> {
+    haystack.windows(needle.len()).position(|window| window == needle)
 }
 
 #[cfg(test)]

@@ -64,15 +64,15 @@ impl Picture {
 
     /// Returns all texts with the areas that they cover at most.
     pub fn labels(&self) -> Vec<(&Label, Rect)> {
-        let mut all = Vec::new();
+        let mut labels = Vec::new();
         self.visit(&mut |mark, origin, _| {
             if let Mark::Label(label) = mark
                 && !label.words.is_empty()
             {
-                all.push((label, label.area().moved(origin)));
+                labels.push((label, label.area().moved(origin)));
             }
         });
-        all
+        labels
     }
 
     /// Returns the area of the entry in [`View::deciding`](crate::View::deciding).
@@ -102,15 +102,15 @@ impl Picture {
 pub(crate) fn visit<'p>(
     marks: &'p [Mark],
     origin: Point,
-    around: &mut Vec<Subject>,
+    ancestors: &mut Vec<Subject>,
     call: &mut dyn FnMut(&'p Mark, Point, &[Subject]),
 ) {
     for mark in marks {
-        call(mark, origin, around);
+        call(mark, origin, ancestors);
         if let Mark::Group(group) = mark {
-            around.push(group.subject);
-            visit(&group.marks, origin.plus(group.at.x, group.at.y), around, call);
-            around.pop();
+            ancestors.push(group.subject);
+            visit(&group.marks, origin.plus(group.at.x, group.at.y), ancestors, call);
+            ancestors.pop();
         }
     }
 }

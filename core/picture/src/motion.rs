@@ -1,5 +1,7 @@
 //! The memory that joins the frames of a moving picture, so that no message jumps.
 //!
+//! A *token* is the drawn shape of one or more messages, and a *still* is a picture in which time does not run.
+//!
 //! A still puts each token where it can be read, and not where its time alone would put it. A moving token therefore
 //! goes on from its place in the previous picture, and heads for its place at the coming stop, if that is known. A
 //! still never takes a place from here: it depends on the moment and the view alone.
@@ -109,7 +111,7 @@ impl Motion {
     }
 
     pub(crate) fn forget_ended(&mut self, moment: &Moment<'_>) {
-        let is_in_flight = |id| moment.messages.iter().chain(&moment.tucked_away).any(|it| it.id == id);
+        let is_in_flight = |id| moment.messages.iter().chain(&moment.tucked_away).any(|message| message.id == id);
         self.earlier.retain(|spot| is_in_flight(spot.id));
     }
 

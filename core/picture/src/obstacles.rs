@@ -25,12 +25,19 @@ impl Solid {
         if !self.area.overlaps(token) {
             return false;
         }
-        // Each shape is a core with a margin of its radius.
-        let radius = token.height().min(token.width()) / 2.0;
-        let (own, other) = (self.area.grown(-self.corner), token.grown(-radius));
-        let across = (own.left - other.right).max(other.left - own.right).max(0.0);
-        let down = (own.top - other.bottom).max(other.top - own.bottom).max(0.0);
+
         // The texts of a token reach into its corners, so it keeps off other texts with its whole box.
-        self.corner == 0.0 || libm::sqrt(across * across + down * down) < self.corner + radius
+        if self.corner == 0.0 {
+            return true;
+        }
+
+        // Each shape is a rectangular core with a margin of its radius. The shapes touch if the distance between the
+        // cores is less than both radii together.
+        let token_radius = token.height().min(token.width()) / 2.0;
+        let token_core = token.grown(-token_radius);
+        let core = self.area.grown(-self.corner);
+        let gap_x = (core.left - token_core.right).max(token_core.left - core.right).max(0.0);
+        let gap_y = (core.top - token_core.bottom).max(token_core.top - core.bottom).max(0.0);
+        libm::sqrt(gap_x * gap_x + gap_y * gap_y) < self.corner + token_radius
     }
 }

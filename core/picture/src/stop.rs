@@ -75,6 +75,7 @@ impl StopPicture<'_> {
             translate: self.translate,
             ..View::new(width, height, self.arrangement).with_eight_hues()
         };
+
         match surface {
             Surface::Viewer | Surface::Embed => View { has_wide_lane: true, ..view },
             Surface::Slide => View { is_slide: true, has_progress: self.is_drawn, ..view },
@@ -90,6 +91,7 @@ fn is_about_logs(scenario: &Scenario) -> bool {
             Action::Request { .. } | Action::Reconfigure { .. } | Action::Snapshot(_) | Action::Lose { .. }
         )
     };
+
     // Only rows have disks and snapshots.
     let mechanisms = MechanismSet::of_text(scenario);
     mechanisms.has(Mechanism::Durability)

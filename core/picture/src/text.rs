@@ -106,6 +106,7 @@ pub(crate) fn configuration(old: Option<&Membership>, new: &Membership) -> Wordi
     if new.is_joint() {
         return Wording::same(text!("joint"));
     }
+
     old.filter(|old| !old.is_joint())
         .and_then(|old| single_change(old, new))
         .unwrap_or_else(|| Wording::same(text!("config")))
@@ -116,6 +117,7 @@ fn single_change(old: &Membership, new: &Membership) -> Option<Wording> {
     let mut changed = [old.all(), new.all()].concat();
     changed.retain(|id| seat(*id, old) != seat(*id, new));
     changed.dedup();
+
     match changed[..] {
         [server] if !new.contains(server) => Some(Wording::same(text!("−{server}", server))),
         [server] if !old.contains(server) => Some(Wording::same(text!("+{server}", server))),
@@ -142,15 +144,17 @@ pub(crate) fn short_operation(operation: &Operation) -> Option<Text> {
 
 /// Guesses short forms for a value from the log file of another implementation, which exists only as text.
 pub(crate) fn short_logged_value(logged: &str) -> Vec<Text> {
-    let (first, rest) = logged.split_once(' ').unwrap_or((logged, ""));
+    // For example, "append x 7" has all three parts, and "read x" has no value.
+    let (verb, rest) = logged.split_once(' ').unwrap_or((logged, ""));
     let (key, value) = rest.split_once(' ').unwrap_or((rest, ""));
-    let short = match (first, key) {
+
+    let short = match (verb, key) {
         (NO_OP, _) => Text::verbatim("noop"),
         ("old", "+") => text!("joint"),
         ("append", _) => Text::verbatim([key, "+", value].concat()),
         ("read", _) => Text::verbatim(["get ", key].concat()),
-        ("cas" | "delete" | "expire", _) => Text::verbatim([&first[..3], " ", key].concat()),
-        (_, "voter" | "voters") if first.parse::<usize>().is_ok() => text!("config"),
+        ("cas" | "delete" | "expire", _) => Text::verbatim([&verb[..3], " ", key].concat()),
+        (_, "voter" | "voters") if verb.parse::<usize>().is_ok() => text!("config"),
         _ => return Vec::new(),
     };
     [short].into()
@@ -202,6 +206,7 @@ pub(crate) fn majority(count: Counted, is_exam: bool) -> Wording {
         Some(old) => text!("{old} old, {new} new", old = tally(old), new),
         None => new,
     };
+
     match count.agreed {
         true if is_exam => Wording { long: text!("{have} · a majority", have), short: "a majority".into() },
         false if is_exam => Wording { long: text!("{have} · no majority", have), short: "no majority".into() },
@@ -272,16 +277,14 @@ pub fn operation(operation: &Operation) -> Text {
 /// Returns the words for what a client has heard.
 pub fn heard(client: &ClientState<'_>, parts: ShownParts) -> Text {
     let Some(operation) = client.operation else { return "no request".into() };
-    let found = |found: &Option<Arc<str>>| value(operation.key(), found.as_deref());
+    let show = |found: &Option<Arc<str>>| value(operation.key(), found.as_deref());
+    let names_stale_read = client.is_wronged && !client.follows_doubled_write && parts.has(RaftPart::Names);
+
     match client.verdict {
         None => "waiting".into(),
-        Some(Verdict::Ok(Outcome::Value(read)))
-            if client.is_wronged && !client.follows_doubled_write && parts.has(RaftPart::Names) =>
-        {
-            text!("stale: {value}", value = found(read))
-        }
-        Some(Verdict::Ok(Outcome::Value(read))) => text!("hears {value}", value = found(read)),
-        Some(Verdict::Ok(Outcome::Mismatch(other))) => text!("refused: {value}", value = found(other)),
+        Some(Verdict::Ok(Outcome::Value(read))) if names_stale_read => text!("stale: {value}", value = show(read)),
+        Some(Verdict::Ok(Outcome::Value(read))) => text!("hears {value}", value = show(read)),
+        Some(Verdict::Ok(Outcome::Mismatch(other))) => text!("refused: {value}", value = show(other)),
         Some(Verdict::Ok(Outcome::OldToken)) => "refused".into(),
         Some(Verdict::Ok(Outcome::Expired) | Verdict::Expired) => "expired".into(),
         Some(Verdict::Ok(_)) if client.is_wronged => "saved, but lost".into(),

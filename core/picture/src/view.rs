@@ -24,8 +24,8 @@ pub enum Arrangement {
     /// The servers on a ring, with clients and messages, and without logs.
     #[default]
     Ring,
-    /// The whole picture: a row for each server, with clients, messages and logs. The servers stand on a ring beside the
-    /// logs if there is room, and otherwise above each other.
+    /// The whole picture: a row for each server, with clients, messages and logs. The servers stand on a ring beside
+    /// the logs if there is room, and otherwise above each other.
     Rows,
     /// The rows without clients and messages.
     Logs,
@@ -204,6 +204,7 @@ impl View<'_> {
         if font.width(&words) <= width {
             return words;
         }
+
         for short in caption.short_forms() {
             words = self.say(short);
             if font.width(&words) <= width {

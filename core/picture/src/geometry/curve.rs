@@ -5,22 +5,22 @@ use alloc::string::String;
 use super::{Point, draw};
 
 /// The greatest number of points: a client's line has up to four corners.
-const MOST_POINTS: usize = 6;
+const MAX_POINTS: usize = 6;
 
-/// The radius of a corner.
-const CORNER: f64 = 10.0;
+const CORNER_RADIUS: f64 = 10.0;
 
-/// A line of straight segments, which is drawn with round corners. A share of it is a share of its length.
+/// A line of straight segments, which is drawn with round corners. A *share* is a fraction of its length: 0 is its
+/// start, and 1 its end.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Curve {
-    points: [Point; MOST_POINTS],
+    points: [Point; MAX_POINTS],
     segment_count: usize,
 }
 
 impl Curve {
     /// Creates the line through up to six points.
     pub(crate) fn through(points: &[Point]) -> Curve {
-        let mut curve = Curve { points: [points[0]; MOST_POINTS], segment_count: 0 };
+        let mut curve = Curve { points: [points[0]; MAX_POINTS], segment_count: 0 };
         for point in &points[1..] {
             curve.extend_to(*point);
         }
@@ -85,6 +85,7 @@ impl Curve {
     pub(crate) fn until(&self, share: f64) -> Curve {
         let mut part = Curve::through(&self.points[..1]);
         let mut remaining = share * self.length();
+
         for (from, to) in self.segments() {
             let length = from.distance(to);
             if remaining <= length {
@@ -132,10 +133,12 @@ impl Curve {
     /// Adds the curve to a path.
     pub fn trace(self, path: &mut String) {
         let mut add = |command, at: Point| draw(path, &[(command, at.x), (" ", at.y)], "");
+
         add("M", self.points[0]);
         for around in self.points().windows(3) {
+            // A quadratic curve rounds the corner, and takes at most half of each segment.
             let corner = around[1];
-            let near_corner = |other| corner.towards(other, (CORNER / corner.distance(other)).min(0.5));
+            let near_corner = |other| corner.towards(other, (CORNER_RADIUS / corner.distance(other)).min(0.5));
             add("L", near_corner(around[0]));
             add("Q", corner);
             add(" ", near_corner(around[2]));
@@ -147,8 +150,10 @@ impl Curve {
     pub(crate) fn trace_tip(&self, path: &mut String) {
         let end = self.end();
         let back = end.heading(self.last_corner());
+        // A barb is 8 px behind the tip, and `side` px beside the line.
         let barb = |side: f64| end.plus(8.0 * back.x - side * back.y, 8.0 * back.y + side * back.x);
         let (left, right) = (barb(4.0), barb(-4.0));
+
         draw(path, &[("M", left.x), (" ", left.y), ("L", end.x), (" ", end.y), (" ", right.x), (" ", right.y)], "z");
     }
 }
