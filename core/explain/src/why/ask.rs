@@ -76,54 +76,45 @@ impl fmt::Display for AskError {
 
 /// Parses a question about a world.
 pub fn ask(text: &str, world: &World) -> Result<Question, AskError> {
-    let shown = || AskError::NotUnderstood(text.chars().take(80).collect());
-    let lower = text.to_lowercase();
-    let words = &keywords(&lower)[..];
-    let number = |word: &str, letter| word.strip_prefix(letter).and_then(|n| n.parse().ok()).ok_or_else(shown);
+    let unknown = || not_understood(text);
+    let number = |word: &str, prefix| word.strip_prefix(prefix).and_then(|n| n.parse().ok()).ok_or_else(unknown);
     let server = |word| number(word, "s").map(ServerId);
     let client = |word| number(word, "c").map(ClientId);
-    let entry = |word: &str| word.parse().map(Index).map_err(|_| shown());
-    let question = match words {
+    let parse_index = |word: &str| word.parse().map(Index).map_err(|_| unknown());
+
+    let question = match &keywords(&text.to_lowercase())[..] {
         ["is", "nobody" | "none", "leader" | "leading"]
         | ["is", "there", "no", "leader"]
         | ["does", "nobody", "lead"] => Question::NoLeader,
         ["is", id, "not", "leader" | "leading"] | ["does", id, "not", "lead"] => Question::NotLeader(server(id)?),
-        ["is", "entry", index, "not", "committed"] => Question::NotCommitted(entry(index)?),
+        ["is", "entry", index, "not", "committed"] => Question::NotCommitted(parse_index(index)?),
         ["is", "entry", index, "not", "committed", "on", id]
         | ["does", id, "not", "know", "entry", index, "is", "committed"] => {
-            Question::NotKnown(server(id)?, entry(index)?)
+            Question::NotKnown(server(id)?, parse_index(index)?)
         }
         ["does" | "did", id, "wait"] | ["is", id, "waiting"] => Question::Waits(client(id)?, None),
         ["does" | "did", id, serial, "wait"] | ["is", id, serial, "waiting"] => {
-            let serial = serial.trim_start_matches('#').parse().map_err(|_| shown())?;
+            let serial = serial.trim_start_matches('#').parse().map_err(|_| unknown())?;
             Question::Waits(client(id)?, Some(serial))
         }
-        _ => return Err(shown()),
+        _ => return Err(unknown()),
     };
-    possible(question, world)
+
+    validate(question, world)
 }
 
 /// Parses a question of the forms in [`ASKED_ABOUT`].
 pub fn ask_about(text: &str, world: &World) -> Result<Asked, AskError> {
-    let unknown = || AskError::NotUnderstood(text.chars().take(80).collect());
-    let entry = |word: &str| {
-        let (index, term) = word.split_once('@').map_or((word, None), |(index, term)| (index, Some(term)));
-        let index = index.parse().map(Index).map_err(|_| unknown())?;
-        possible(Question::NotCommitted(index), world)?;
-        Ok(match term {
-            Some(term) => {
-                Position { term: term.parse().ok().filter(|term| *term > 0).map(Term).ok_or_else(unknown)?, index }
-            }
-            None => meant(world, index),
-        })
-    };
+    let unknown = || not_understood(text);
+    let entry = |word| parse_entry(word, text, world);
+
     match keywords(&text.to_lowercase())[..] {
         ["is", id, "leader" | "leading"]
         | ["is", id, "still", "leader" | "leading"]
         | ["does", id, "lead"]
         | ["does", id, "still", "lead"] => {
             let server = id.strip_prefix('s').and_then(|id| id.parse().ok()).map(ServerId).ok_or_else(unknown)?;
-            possible(Question::NotLeader(server), world)?;
+            validate(Question::NotLeader(server), world)?;
             Ok(Asked::Leader(server))
         }
         ["is", "entry", word, "committed"] => entry(word).map(Asked::Committed),
@@ -134,14 +125,32 @@ pub fn ask_about(text: &str, world: &World) -> Result<Asked, AskError> {
     }
 }
 
-/// Returns the words of a question in lower case that tell its form.
+/// Parses a word of a question as `index` or `index@term`.
+fn parse_entry(word: &str, question: &str, world: &World) -> Result<Position, AskError> {
+    let (index, term) = word.split_once('@').map_or((word, None), |(index, term)| (index, Some(term)));
+    let index = index.parse().map(Index).map_err(|_| not_understood(question))?;
+    validate(Question::NotCommitted(index), world)?;
+
+    match term.map(str::parse) {
+        None => Ok(meant(world, index)),
+        Some(Ok(0) | Err(_)) => Err(not_understood(question)),
+        Some(Ok(term)) => Ok(Position { term: Term(term), index }),
+    }
+}
+
+fn not_understood(question: &str) -> AskError {
+    const MAX_QUOTED_CHARS: usize = 80;
+    AskError::NotUnderstood(question.chars().take(MAX_QUOTED_CHARS).collect())
+}
+
+/// Splits a lower-case question into words, without the leading "why", filler words and final punctuation.
 fn keywords(question: &str) -> Vec<&str> {
     let words = question.trim().trim_end_matches(['?', '.', ' ']).split_whitespace();
     words.filter(|word| !["the", "a", "that"].contains(word)).skip_while(|word| *word == "why").collect()
 }
 
 /// Returns an error if the server, client or entry of a question does not exist.
-fn possible(question: Question, world: &World) -> Result<Question, AskError> {
+fn validate(question: Question, world: &World) -> Result<Question, AskError> {
     match question {
         Question::NotLeader(id) | Question::NotKnown(id, _) if world.server(id).is_none() => {
             Err(AskError::NoServer(id))

@@ -14,7 +14,7 @@ use raft_sim_scenario::{Action, Heal, Predicate, Who};
 use super::takes::{Found, Step, take};
 
 /// The maximum number of events after one action.
-const MOST_EVENTS: usize = 20_000;
+const MAX_EVENTS: usize = 20_000;
 
 /// The progress of the search.
 #[derive(Clone, Debug)]
@@ -22,22 +22,31 @@ pub struct Averting {
     root: World,
     predicate: Predicate,
     until: Time,
-    /// The actions that are still to be tried, the next one last.
-    left: Vec<Option<Step>>,
-    /// The action that is being tried, the world after it, and the number of events so far.
-    now: Option<(Option<Step>, World, usize)>,
+    /// The actions that are still to be tried, the next one last. `None` stands for doing nothing.
+    untried: Vec<Option<Step>>,
+    current: Option<Attempt>,
     found: Found,
     trace: Trace,
+}
+
+/// The run after one action.
+#[derive(Clone, Debug)]
+struct Attempt {
+    step: Option<Step>,
+    world: World,
+    /// The number of events since the action.
+    events: usize,
 }
 
 impl Averting {
     /// Starts the search for an action after which the condition does not become true until a moment, inclusive.
     pub fn new(world: &World, predicate: Predicate, until: Time) -> Averting {
-        let mut left: Vec<Option<Step>> = actions(world).into_iter().map(|action| Some(Step::Do(action))).collect();
-        left.insert(0, None);
-        left.reverse();
-        let (root, trace) = (world.clone(), Trace::silent());
-        Averting { root, predicate, until, left, now: None, found: Found::NotYet, trace }
+        let mut untried: Vec<Option<Step>> = actions(world).into_iter().map(|action| Some(Step::Do(action))).collect();
+        untried.insert(0, None);
+        untried.reverse();
+
+        let root = world.clone();
+        Averting { root, predicate, until, untried, current: None, found: Found::NotYet, trace: Trace::silent() }
     }
 
     /// Finishes the search and returns the action. The result has no steps if the condition does not occur without the
@@ -53,35 +62,42 @@ impl Averting {
             if self.found != Found::NotYet {
                 break;
             }
-            match self.now.take() {
-                Some((step, world, count)) => self.look_on(step, world, count),
-                None => match self.left.pop() {
-                    Some(step) => self.begin(step),
-                    None => self.found = Found::None { within: 1 },
-                },
+
+            if let Some(attempt) = self.current.take() {
+                self.continue_attempt(attempt);
+            } else if let Some(step) = self.untried.pop() {
+                self.begin_attempt(step);
+            } else {
+                self.found = Found::None { within: 1 };
             }
         }
         &self.found
     }
 
-    fn begin(&mut self, step: Option<Step>) {
+    fn begin_attempt(&mut self, step: Option<Step>) {
         let mut world = self.root.clone();
-        if step.as_ref().is_none_or(|step| take(&mut world, step, &mut self.trace)) {
-            self.now = Some((step, world, 0));
+        let is_possible = match &step {
+            Some(step) => take(&mut world, step, &mut self.trace),
+            None => true,
+        };
+        if is_possible {
+            self.current = Some(Attempt { step, world, events: 0 });
         }
     }
 
     /// Executes the next event. Gives up an action that does not help.
-    fn look_on(&mut self, step: Option<Step>, mut world: World, count: usize) {
-        if world.holds(&self.predicate) || count == MOST_EVENTS {
+    fn continue_attempt(&mut self, mut attempt: Attempt) {
+        if attempt.world.holds(&self.predicate) || attempt.events == MAX_EVENTS {
             return;
         }
-        if world.next_due().is_none_or(|due| due > self.until) {
-            self.found = Found::Way(step.into_iter().collect());
+        if attempt.world.next_due().is_none_or(|due| due > self.until) {
+            self.found = Found::Way(attempt.step.into_iter().collect());
             return;
         }
-        world.step(&mut self.trace);
-        self.now = Some((step, world, count + 1));
+
+        attempt.world.step(&mut self.trace);
+        attempt.events += 1;
+        self.current = Some(attempt);
     }
 }
 
@@ -98,11 +114,13 @@ fn actions(world: &World) -> Vec<Action> {
             Condition::Up => {}
         }
     }
-    let picked = || world.flights().into_iter().filter_map(|flight| world.select(flight.id));
-    actions.extend(picked().map(Action::Deliver));
-    actions.extend(picked().map(Action::Drop));
-    let up = world.servers().iter().filter(|server| server.runs());
-    actions.extend(up.map(|server| Action::Crash(Who::Server(server.id))));
+
+    let messages = || world.flights().into_iter().filter_map(|flight| world.select(flight.id));
+    actions.extend(messages().map(Action::Deliver));
+    actions.extend(messages().map(Action::Drop));
+
+    let running = world.servers().iter().filter(|server| server.runs());
+    actions.extend(running.map(|server| Action::Crash(Who::Server(server.id))));
     actions
 }
 

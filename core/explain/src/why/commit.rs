@@ -1,4 +1,7 @@
 //! The reasons why an entry is not committed, or why a server does not know that it is (§5.3, §5.4.2).
+//!
+//! Each function lists its reasons in the order in which the answer shows them. The checker knows which entries are
+//! committed, even when no running server does.
 
 use alloc::vec::Vec;
 
@@ -12,14 +15,14 @@ use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
 use super::goal::{meant, stored};
-use super::past::Past;
+use super::past::{Past, decision};
 use crate::figure_2::commit_after;
 
 /// The messages that carry entries to a follower.
-const THERE: [MessageKind; 3] = [MessageKind::Append, MessageKind::Stream, MessageKind::Snapshot];
+const TO_FOLLOWER: [MessageKind; 3] = [MessageKind::Append, MessageKind::Stream, MessageKind::Snapshot];
 
 /// The messages that acknowledge entries to a leader.
-const BACK: [MessageKind; 5] = [
+const TO_LEADER: [MessageKind; 5] = [
     MessageKind::AppendReply,
     MessageKind::StreamAck,
     MessageKind::SnapshotReply,
@@ -28,28 +31,35 @@ const BACK: [MessageKind; 5] = [
 ];
 
 impl Past<'_> {
+    /// Returns the reasons why the entry at an index is not committed, or the evidence that it is.
     pub(super) fn not_committed(&self, index: Index) -> Vec<Reason> {
         let servers = self.world.servers();
-        let knows = servers.iter().max_by_key(|server| server.commit()).filter(|server| server.commit() >= index);
-        if knows.is_some() || self.world.checker().committed() >= index {
-            let mut reasons = knows.map_or_else(|| self.forgotten(index), |knows| [self.knows(knows, index)].into());
-            reasons.extend(servers.iter().filter_map(|server| self.replaced(server, index)));
+        let witness = servers.iter().max_by_key(|server| server.commit()).filter(|server| server.commit() >= index);
+        if witness.is_some() || self.world.checker().committed() >= index {
+            let mut reasons = match witness {
+                Some(witness) => [self.knows(witness, index)].into(),
+                None => self.forgotten(index),
+            };
+            reasons.extend(servers.iter().filter_map(|server| self.conflict(server, index)));
             return reasons;
         }
+
         let longest = servers.iter().map(|server| server.log().last()).max_by_key(|last| last.index);
         let longest = longest.unwrap_or_default();
         if longest.index < index {
             return [Fact::NoEntry { index, last: longest }.alone()].into();
         }
+
         let Some(leader) = self.world.leading() else {
             let mut reasons: Vec<Reason> = [Fact::NobodyLeads.alone()].into();
-            reasons.extend(self.stored(meant(self.world, index)));
+            reasons.extend(self.count_copies(meant(self.world, index)));
             reasons.extend(self.no_leader());
             return reasons;
         };
-        let mut reasons: Vec<Reason> = self.out(leader).into_iter().collect();
+
+        let mut reasons: Vec<Reason> = self.outage(leader).into_iter().collect();
         let Some(at) = leader.log().position(index) else {
-            reasons.push(self.ends(leader, index));
+            reasons.push(self.log_ends(leader, index));
             reasons.extend(self.leads(leader));
             return reasons;
         };
@@ -60,60 +70,81 @@ impl Past<'_> {
     /// Returns the reasons why a server has not committed the entry that it appended for a client. Other servers can
     /// have another entry at its index (§5.3).
     pub(super) fn write_not_committed(&self, server: &Server, index: Index, waiting: &Waiting) -> Vec<Reason> {
-        let (at, checker) = (Position { term: waiting.term, index }, &self.world.checker);
-        let (committed, leader) = (checker.committed_entry(index), self.world.leading());
+        let at = Position { term: waiting.term, index };
+        let leader = self.world.leading();
+        let committed = self.world.checker.committed_entry(index);
+
         // Two leaders of one term can have different entries at one position.
         let own = server.log().entry(index).filter(|own| own.term == waiting.term);
-        let is_its =
+        let is_the_write =
             |entry: &Entry| self.world.is_awaited(entry, waiting) && own.is_none_or(|own| own.payload == entry.payload);
-        let is_kept = server.log().entry(index).is_some_and(is_its);
+
+        // If the write is the entry that prevails at its index, the general answer applies.
+        let prevailing = committed.or_else(|| leader?.log().entry(index));
+        if prevailing.is_some_and(is_the_write) {
+            return self.not_committed(index);
+        }
+
+        // Otherwise, show a conflict with the committed entries, and the removal of the write.
         let mut reasons = Vec::new();
-        match committed {
-            Some(entry) if is_its(entry) => return self.not_committed(index),
-            Some(entry) => {
-                let theirs = Position { term: entry.term, index };
-                reasons.push(Fact::OtherEntry { server: server.id, has: at, theirs }.alone());
-            }
-            None if leader.and_then(|leader| leader.log().entry(index)).is_some_and(is_its) => {
-                return self.not_committed(index);
-            }
-            None => reasons.extend(self.replaced(server, checker.committed())),
+        if let Some(entry) = committed {
+            let theirs = Position { term: entry.term, index };
+            reasons.push(Fact::OtherEntry { server: server.id, has: at, theirs }.alone());
+        } else {
+            reasons.extend(self.conflict(server, self.world.checker.committed()));
         }
+        let is_kept = server.log().entry(index).is_some_and(is_the_write);
         if !is_kept {
-            let removes = |note: &Note| matches!(note, Note::Truncates { from, last, .. } if (from.index..=*last).contains(&index));
-            let removed = self.decided(server.id, removes);
-            reasons.extend(removed.map(|(note, since)| Fact::Decided { server: server.id, note }.since(Some(since))));
+            reasons.extend(self.truncation(server.id, index));
         }
+
         match leader {
             Some(leader) if leader.id != server.id => {
                 reasons.extend(self.leads(leader));
-                reasons.extend((leader.log().last_index() < index).then(|| self.ends(leader, index)));
+                if leader.log().last_index() < index {
+                    reasons.push(self.log_ends(leader, index));
+                }
                 reasons.extend(self.cut(leader.id, server.id));
             }
             Some(_) => {}
             None => {
                 reasons.push(Fact::NobodyLeads.alone());
                 if is_kept && committed.is_none() {
-                    reasons.extend(self.stored(server.log().position(index).unwrap_or(at)));
+                    reasons.extend(self.count_copies(server.log().position(index).unwrap_or(at)));
                 }
                 reasons.extend(self.no_leader());
             }
         }
+
         if is_kept && server.leads() {
             reasons.extend(self.not_counted(server, at));
         }
         reasons
     }
 
+    /// Returns the last decision with which a server removed its entry at an index.
+    fn truncation(&self, id: ServerId, index: Index) -> Option<Reason> {
+        let (note, since) = self.last_decision(id, |note| match note {
+            Note::Truncates { from, last, .. } => (from.index..=*last).contains(&index),
+            _ => false,
+        })?;
+        Some(decision(id, note, since))
+    }
+
     /// Returns a reason if a server's entry is not the committed entry at its index.
-    fn replaced(&self, server: &Server, index: Index) -> Option<Reason> {
-        let own = server.log().entry(index).filter(|own| **own != raft_paxos::HOLE && server.commit() < index)?;
+    fn conflict(&self, server: &Server, index: Index) -> Option<Reason> {
+        let own = server.log().entry(index)?;
+        if *own == raft_paxos::HOLE || server.commit() >= index {
+            return None;
+        }
         let committed = self.world.checker().committed_entry(index)?;
+
         // In Multi-Paxos, a later leader can have given the entry another term.
         let is_same = match self.world.protocol() {
             Protocol::Raft => own.term == committed.term,
             Protocol::MultiPaxos => own.payload == committed.payload,
         };
+
         let [has, theirs] = [own, committed].map(|entry| Position { term: entry.term, index });
         (!is_same).then(|| Fact::OtherEntry { server: server.id, has, theirs }.alone())
     }
@@ -122,19 +153,25 @@ impl Past<'_> {
     fn not_counted(&self, leader: &Server, at: Position) -> Vec<Reason> {
         let Some(view) = leader.view() else { return Vec::new() };
         let mut reasons = Vec::from_iter(self.old_term(leader, at.index));
-        let renews = |note: &raft_paxos::Note| matches!(note, TakesOver { last, term, .. } if *term == at.term && at.index <= *last);
-        reasons.extend(self.told_of_paxos(leader.id, renews));
-        let has = |id: ServerId| stored(&view, id) >= at.index;
-        reasons.extend(self.counts(view.members, Counted::Copies(at.index), has));
-        if !has(leader.id) {
-            reasons.extend(self.disk(leader));
+        let takes_over_entry = |note: &raft_paxos::Note| match note {
+            TakesOver { last, term, .. } => *term == at.term && at.index <= *last,
+            _ => false,
+        };
+        reasons.extend(self.paxos_decision(leader.id, takes_over_entry));
+
+        let has_copy = |id: ServerId| stored(&view, id) >= at.index;
+        reasons.extend(self.counts(view.members, Counted::Copies(at.index), has_copy));
+        if !has_copy(leader.id) {
+            reasons.extend(self.pending_disk_write(leader));
         }
-        let since = self.appended(leader.id, at);
+
+        let since = self.append_time(leader.id, at);
         for voter in view.members.all_voters() {
-            if voter != leader.id && !has(voter) {
+            if voter != leader.id && !has_copy(voter) {
                 let matches = Fact::Matches { leader: leader.id, follower: voter, matched: stored(&view, voter) };
-                let news = |note: &Note| matches!(note, Note::Matches { follower, .. } if *follower == voter);
-                reasons.push(matches.since(self.when_decided(leader.id, news)));
+                let is_match_update =
+                    |note: &Note| matches!(note, Note::Matches { follower, .. } if *follower == voter);
+                reasons.push(matches.since(self.when_decided(leader.id, is_match_update)));
                 reasons.extend(self.no_copy(leader.id, voter, since));
             }
         }
@@ -149,66 +186,75 @@ impl Past<'_> {
         if counts || leader.commit() >= index || self.world.protocol() != Protocol::Raft {
             return None;
         }
+
         let noted = |note: &Note| matches!(note, Note::NotCommitted { at: other, .. } if *other == at);
         let leads = |note: &Note| matches!(note, Note::Leads { .. });
         let since = self.when_decided(leader.id, noted).or_else(|| self.when_decided(leader.id, leads));
         Some(Fact::OldTerm { at, leader: leader.id, current }.since(since))
     }
 
-    fn appended(&self, leader: ServerId, entry: Position) -> Time {
-        let of = |note: &Note| match note {
+    /// Returns the time at which a leader appended an entry, or zero if the records do not show it.
+    fn append_time(&self, leader: ServerId, entry: Position) -> Time {
+        let appends_entry = |note: &Note| match note {
             Note::AppendsCommand { at } | Note::AppendsNoop { at } | Note::ChangesMembers { at, .. } => *at == entry,
             _ => false,
         };
-        self.decided(leader, of).map_or(Time::ZERO, |(_, since)| since.at)
+        self.last_decision(leader, appends_entry).map_or(Time::ZERO, |(_, since)| since.at)
     }
 
     /// Returns the reasons why a follower's copy is missing, or the message about it.
     fn no_copy(&self, leader: ServerId, voter: ServerId, since: Time) -> Vec<Reason> {
         let Some(server) = self.world.server(voter) else { return Vec::new() };
-        let (here, there) = (Place::Server(leader), Place::Server(voter));
-        let mut reasons: Vec<Reason> = self.out(server).into_iter().collect();
+        let leader_end = Place::Server(leader);
+        let voter_end = Place::Server(voter);
+
+        let mut reasons: Vec<Reason> = self.outage(server).into_iter().collect();
         reasons.extend(self.cut(leader, voter));
         reasons.extend(self.cut(voter, leader));
-        reasons.extend(self.flights(there, here, &BACK));
-        reasons.extend(self.flights(here, there, &THERE));
-        reasons.extend(self.disk(server));
+        reasons.extend(self.flights(voter_end, leader_end, &TO_LEADER));
+        reasons.extend(self.flights(leader_end, voter_end, &TO_FOLLOWER));
+        reasons.extend(self.pending_disk_write(server));
+
+        // Nothing is in the way now, so an earlier message may have been lost.
         if reasons.is_empty() {
-            let lost = self.lost(there, here, &BACK[..2], since);
-            reasons.extend(lost.or_else(|| self.lost(here, there, &THERE[..2], since)));
+            let acks = [MessageKind::AppendReply, MessageKind::StreamAck];
+            let appends = [MessageKind::Append, MessageKind::Stream];
+            let lost_ack = self.lost(voter_end, leader_end, &acks, since);
+            reasons.extend(lost_ack.or_else(|| self.lost(leader_end, voter_end, &appends, since)));
         }
         reasons
     }
 
     /// Returns the servers that store an entry while there is no leader. With term 0, any entry at the index counts.
-    fn stored(&self, at: Position) -> Vec<Reason> {
+    fn count_copies(&self, at: Position) -> Vec<Reason> {
         let index = at.index;
-        let has = |log: &Log| match at.term.0 {
+        let has_copy = |log: &Log| match at.term.0 {
             0 => log.last_index() >= index && log.entry(index) != Some(&raft_paxos::HOLE),
             _ => log.holds(at),
         };
-        let holds = |id| self.world.server(id).is_some_and(|server| has(&server.disk().log));
+        let holds = |id| self.world.server(id).is_some_and(|server| has_copy(&server.disk().log));
         self.counts(self.latest_members(), Counted::Copies(index), holds)
     }
 
-    fn ends(&self, server: &Server, index: Index) -> Reason {
+    fn log_ends(&self, server: &Server, index: Index) -> Reason {
         Fact::LogEnds { server: server.id, last: server.log().last(), index }.alone()
     }
 
     /// Explains a committed entry that no running server knows to be committed: names the last server that knew it, and
     /// the reason why it no longer does.
     fn forgotten(&self, index: Index) -> Vec<Reason> {
-        let knew = self.last(|what| match what {
+        let last_commit = self.find_last(|what| match what {
             What::Decided(
                 server,
                 note @ (Note::Commits { index: known, .. } | Note::LearnsCommit { index: known }),
             ) if *known >= index => Some((*server, note.clone())),
             _ => None,
         });
+
         let mut reasons = Vec::new();
-        if let Some(((id, note), since)) = knew {
-            reasons.push(Fact::Decided { server: id, note }.since(Some(since)));
-            reasons.extend(self.world.server(id).and_then(|server| self.out(server)));
+        if let Some(((id, note), since)) = last_commit {
+            reasons.push(decision(id, note, since));
+            reasons.extend(self.world.server(id).and_then(|server| self.outage(server)));
         }
         reasons.push(Fact::CommitForgotten { index }.alone());
         reasons
@@ -216,11 +262,11 @@ impl Past<'_> {
 
     /// Returns the commit index of a server that has passed an index. With a broken rule, it has another entry there.
     fn knows(&self, server: &Server, index: Index) -> Reason {
-        let (id, commit) = (server.id, server.commit());
-        let both = server.log().entry(index).zip(self.world.checker().committed_entry(index));
-        let fact = match both.is_none_or(|(own, committed)| own.payload == committed.payload) {
-            true => Fact::KnowsCommitted { server: id, commit },
-            false => Fact::Commit { server: id, commit },
+        let id = server.id;
+        let commit = server.commit();
+        let fact = match (server.log().entry(index), self.world.checker().committed_entry(index)) {
+            (Some(own), Some(committed)) if own.payload != committed.payload => Fact::Commit { server: id, commit },
+            _ => Fact::KnowsCommitted { server: id, commit },
         };
         fact.since(self.first_known(id, index))
     }
@@ -245,58 +291,76 @@ impl Past<'_> {
         first
     }
 
+    /// Returns the reasons why a server does not know that an entry is committed, or the evidence that it does.
     pub(super) fn not_known(&self, id: ServerId, index: Index) -> Vec<Reason> {
         let Some(server) = self.world.server(id) else { return Vec::new() };
         if server.commit() >= index {
             return [self.knows(server, index)].into();
         }
-        let mut reasons: Vec<Reason> = self.out(server).into_iter().collect();
+
+        let mut reasons: Vec<Reason> = self.outage(server).into_iter().collect();
         if server.is_up() {
             reasons.push(Fact::Commit { server: id, commit: server.commit() }.alone());
         }
         reasons.extend(self.world.leading().and_then(|leader| self.old_term(leader, index)));
-        let others = self.world.servers().iter();
-        let knows = others.max_by_key(|other| (other.commit(), other.term())).filter(|other| other.commit() >= index);
-        let Some(knows) = knows else {
+
+        // A witness is a server that does know.
+        let most_advanced = self.world.servers().iter().max_by_key(|other| (other.commit(), other.term()));
+        let Some(witness) = most_advanced.filter(|other| other.commit() >= index) else {
             reasons.extend(self.not_committed(index));
             return reasons;
         };
-        reasons.push(self.knows(knows, index));
-        reasons.extend(self.replaced(server, index));
-        let Some(leader) = self.world.leader().filter(|leader| *leader != id) else {
-            reasons.extend(self.no_leader());
-            return reasons;
-        };
-        let Some(leading) = self.world.server(leader) else { return reasons };
-        reasons.extend(self.out(leading));
-        if server.log().last_index() < index {
-            reasons.push(self.ends(server, index));
-        }
-        let sends_to = |view: &raft_core::View<'_>| view.followers.iter().any(|follower| follower.server == id);
-        if leading.view().is_some_and(|view| !sends_to(&view)) {
-            reasons.push(Fact::SendsNothing { leader, server: id }.alone());
-            return reasons;
-        }
-        reasons.extend(self.cut(leader, id));
-        if leading.commit() < index {
-            reasons.push(Fact::Commit { server: leader, commit: leading.commit() }.alone());
-            return reasons;
-        }
-        let mut telling = self.world.flights();
-        telling.retain(|flight| flight.to == Place::Server(id) && tells_commit(self.world, flight, index));
-        reasons.extend(telling.iter().map(|flight| self.flight(flight)));
-        // A follower takes over the commit index only as far as its log is known to match.
-        let is_matched = leading.view().is_some_and(|view| stored(&view, id) >= index);
-        let is_reached = leading.runs() && server.runs() && !self.world.is_cut(leader, id);
-        let would_learn =
-            is_matched && is_reached && server.term() <= leading.term() && server.log().last_index() >= index;
-        if telling.is_empty()
-            && would_learn
-            && let Some((_, due)) = leading.heartbeat_timer()
-        {
-            reasons.push(Fact::NextWord { leader, server: id, left: due.since(self.now()) }.alone());
+        reasons.push(self.knows(witness, index));
+        reasons.extend(self.conflict(server, index));
+
+        match self.world.leading() {
+            Some(leader) if leader.id != id => reasons.extend(self.not_informed(leader, server, index)),
+            _ => reasons.extend(self.no_leader()),
         }
         reasons
+    }
+
+    /// Returns the reasons why the leader has not told a server that an entry is committed.
+    fn not_informed(&self, leader: &Server, server: &Server, index: Index) -> Vec<Reason> {
+        let id = server.id;
+        let mut reasons: Vec<Reason> = self.outage(leader).into_iter().collect();
+        if server.log().last_index() < index {
+            reasons.push(self.log_ends(server, index));
+        }
+
+        let is_outsider = leader.view().is_some_and(|view| view.followers.iter().all(|follower| follower.server != id));
+        if is_outsider {
+            reasons.push(Fact::SendsNothing { leader: leader.id, server: id }.alone());
+            return reasons;
+        }
+
+        reasons.extend(self.cut(leader.id, id));
+        if leader.commit() < index {
+            reasons.push(Fact::Commit { server: leader.id, commit: leader.commit() }.alone());
+            return reasons;
+        }
+
+        let mut with_commit = self.world.flights();
+        with_commit.retain(|flight| flight.to == Place::Server(id) && tells_commit(self.world, flight, index));
+        reasons.extend(with_commit.iter().map(|flight| self.flight(flight)));
+        if with_commit.is_empty() {
+            reasons.extend(self.next_heartbeat(leader, server, index));
+        }
+        reasons
+    }
+
+    /// Returns a reason if the leader's next heartbeat will tell a server that an entry is committed.
+    fn next_heartbeat(&self, leader: &Server, server: &Server, index: Index) -> Option<Reason> {
+        // A follower takes over the commit index only as far as its log is known to match.
+        let is_matched = stored(&leader.view()?, server.id) >= index;
+        let is_reachable = leader.runs() && server.runs() && !self.world.is_cut(leader.id, server.id);
+        let would_accept = server.term() <= leader.term() && server.log().last_index() >= index;
+        if !(is_matched && is_reachable && would_accept) {
+            return None;
+        }
+
+        let (_, due) = leader.heartbeat_timer()?;
+        Some(Fact::NextWord { leader: leader.id, server: server.id, left: due.since(self.now()) }.alone())
     }
 }
 

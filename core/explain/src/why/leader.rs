@@ -1,4 +1,7 @@
 //! The reasons why a server is not the leader, or why there is no leader (§5.2, §5.4.1, §6).
+//!
+//! Each function lists its reasons in the order in which the answer shows them. A server *stands* when it asks for
+//! votes or pre-votes.
 
 use alloc::vec::Vec;
 
@@ -11,100 +14,131 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::{MessageKind, Protocol};
 
 use super::fact::{Counted, Fact, Reason, Since};
-use super::past::Past;
+use super::past::{Past, decision};
 
 impl Past<'_> {
+    /// Returns the reasons why a server is not the leader, or how it won if it is.
     pub(super) fn not_leader(&self, id: ServerId) -> Vec<Reason> {
         let Some(server) = self.world.server(id) else { return Vec::new() };
         if let Some(leads) = self.leads(server) {
-            let won = self.won(id);
-            return if won.is_empty() { [leads].into() } else { won };
+            let victory = self.won(id);
+            return if victory.is_empty() { [leads].into() } else { victory };
         }
-        let mut reasons: Vec<Reason> = self.out(server).or_else(|| self.led_until_crash(id)).into_iter().collect();
-        let other = self.world.leading().filter(|leader| leader.id != id);
-        reasons.extend(other.and_then(|other| self.leads(other)));
-        reasons.extend(other.and_then(|other| self.hands_over(other)));
-        let Some(view) = server.view().filter(|_| server.runs()) else { return reasons };
+
+        let mut reasons: Vec<Reason> = self.outage(server).or_else(|| self.led_until_crash(id)).into_iter().collect();
+        if let Some(leader) = self.world.leading().filter(|leader| leader.id != id) {
+            reasons.extend(self.leads(leader));
+            reasons.extend(self.hands_over(leader));
+        }
+        if !server.runs() {
+            return reasons;
+        }
+
+        let Some(view) = server.view() else { return reasons };
         if !view.members.votes(id) {
             let listens = view.members.listens(id);
-            reasons.insert(0, Fact::NoVoter { server: id, listens }.since(self.membership(&view)));
+            reasons.insert(0, Fact::NoVoter { server: id, listens }.since(self.last_membership_change(&view)));
             // Until its removal is committed, a server can still win an election, without its own vote (§6).
             if !is_candidate(&view) {
                 return reasons;
             }
         }
-        match view.role {
-            RoleName::Candidate | RoleName::PreCandidate => {
-                // The server's own candidacy is the more direct reason, even if there is another leader.
-                let rest = core::mem::take(&mut reasons);
-                reasons = self.stands(server, &view);
-                reasons.extend(rest);
-            }
-            _ => reasons.extend(self.waits_to_stand(server, &view)),
+
+        if is_candidate(&view) {
+            // The server's own candidacy is the more direct reason, even if there is another leader.
+            let rest = core::mem::replace(&mut reasons, self.missing_votes(server, &view));
+            reasons.extend(rest);
+        } else {
+            reasons.extend(self.waits_to_stand(server, &view));
         }
-        let links = view.members.all_voters().into_iter().flat_map(|voter| [(id, voter), (voter, id)]);
-        reasons.extend(links.filter_map(|(from, to)| self.cut(from, to)));
+
+        for voter in view.members.all_voters() {
+            reasons.extend(self.cut(id, voter));
+            reasons.extend(self.cut(voter, id));
+        }
         reasons
     }
 
     /// Returns a reason if the last leadership of a server ended with a crash.
     fn led_until_crash(&self, id: ServerId) -> Option<Reason> {
-        let (note, led) = self.decided(id, |note| matches!(note, Note::Leads { .. }))?;
+        let (note, led) = self.last_decision(id, |note| matches!(note, Note::Leads { .. }))?;
         let Note::Leads { term, .. } = note else { return None };
-        let ends = |what: &What| match what {
+
+        let ends_leadership = |what: &What| match what {
             What::Crashed(other, _) => *other == id,
             What::Decided(other, Note::StepsDown { led: true, .. }) => *other == id,
             _ => false,
         };
+        // The records are read backwards, so `last` finds the first end after the election.
         let later = self.records.iter().rev().take_while(|record| record.event > led.event);
-        let end = later.filter(|record| ends(&record.what)).last()?;
+        let end = later.filter(|record| ends_leadership(&record.what)).last()?;
+
         let since = Since { event: end.event, at: end.at };
         matches!(end.what, What::Crashed(..)).then(|| Fact::LedUntilCrash { server: id, term }.since(Some(since)))
     }
 
     /// Returns the end of the last leadership: the leader crashed or stepped down.
     fn last_leader_lost(&self) -> Option<Reason> {
-        let stepped_down = self.last(|what| match what {
+        let stepped_down = self.find_last(|what| match what {
             What::Decided(id, note @ Note::StepsDown { led: true, .. }) => Some((*id, note.clone())),
             _ => None,
         });
-        let stepped_down =
-            stepped_down.map(|((server, note), since)| Fact::Decided { server, note }.since(Some(since)));
+        let stepped_down = stepped_down.map(|((server, note), since)| decision(server, note, since));
+
         let crashed = self.world.servers().iter().filter_map(|server| self.led_until_crash(server.id));
-        crashed.chain(stepped_down).max_by_key(when)
+        crashed.chain(stepped_down).max_by_key(cause_event)
     }
 
+    /// Returns the reasons why there is no leader, or the leader if there is one.
     pub(super) fn no_leader(&self) -> Vec<Reason> {
         if let Some(leader) = self.world.leading() {
             return self.leads(leader).into_iter().collect();
         }
-        let mut reasons: Vec<Reason> = self.world.servers().iter().filter_map(|server| self.out(server)).collect();
+
+        let mut reasons: Vec<Reason> = self.world.servers().iter().filter_map(|server| self.outage(server)).collect();
         reasons.extend(self.last_leader_lost());
-        compact::sort_by_key(&mut reasons, when);
+        compact::sort_by_key(&mut reasons, cause_event);
+
         let members = self.latest_members();
         let runs = |id| self.world.server(id).is_some_and(Server::runs);
         reasons.extend(self.counts(members, Counted::Up, runs));
-        let voters = members.all_voters();
-        let up: Vec<ServerId> = voters.iter().copied().filter(|id| runs(*id)).collect();
-        for id in &up {
-            let reach = |other| other == *id || runs(other) && !self.parted(*id, other);
-            if voters.iter().any(|other| runs(*other) && !reach(*other)) {
-                reasons.extend(self.counts(members, Counted::InReach(*id), reach));
+
+        // Each running voter that is cut off from another one gets a count of the voters that it reaches.
+        let running_voters: Vec<ServerId> = members.all_voters().into_iter().filter(|id| runs(*id)).collect();
+        for &id in &running_voters {
+            let reaches = |other| other == id || (runs(other) && !self.is_cut_either_way(id, other));
+            if !running_voters.iter().copied().all(reaches) {
+                reasons.extend(self.counts(members, Counted::InReach(id), reaches));
             }
         }
-        let mut next: Option<(Time, ServerId)> = None;
+
+        reasons.extend(self.elections(&running_voters));
+        reasons
+    }
+
+    /// Returns the open candidacies, the voters that never stand, and the next election timeout among the others.
+    fn elections(&self, running_voters: &[ServerId]) -> Vec<Reason> {
+        let mut reasons = Vec::new();
+        let mut next_timeout: Option<(Time, ServerId)> = None;
+
         for server in self.world.servers().iter().filter(|server| server.runs()) {
-            match (server.view(), self.never_stands(server.id)) {
-                (Some(view), _) if is_candidate(&view) => reasons.extend(self.stands(server, &view)),
-                _ if !up.contains(&server.id) => {}
-                (_, Some(reason)) => reasons.push(reason),
-                _ => {
-                    let left = server.election_timer().map(|(_, due)| (due.since(self.now()), server.id));
-                    next = [next, left].into_iter().flatten().min();
-                }
+            if let Some(view) = server.view().filter(is_candidate) {
+                reasons.extend(self.missing_votes(server, &view));
+                continue;
+            }
+            if !running_voters.contains(&server.id) {
+                continue;
+            }
+
+            if let Some(reason) = self.never_stands(server.id) {
+                reasons.push(reason);
+            } else if let Some((_, due)) = server.election_timer() {
+                let timeout = (due.since(self.now()), server.id);
+                next_timeout = Some(next_timeout.unwrap_or(timeout).min(timeout));
             }
         }
-        reasons.extend(next.map(|(left, server)| Fact::TimerRuns { server, left }.alone()));
+
+        reasons.extend(next_timeout.map(|(left, server)| Fact::TimerRuns { server, left }.alone()));
         reasons
     }
 
@@ -116,7 +150,7 @@ impl Past<'_> {
         })
     }
 
-    fn parted(&self, one: ServerId, other: ServerId) -> bool {
+    fn is_cut_either_way(&self, one: ServerId, other: ServerId) -> bool {
         self.world.is_cut(one, other) || self.world.is_cut(other, one)
     }
 
@@ -127,28 +161,31 @@ impl Past<'_> {
         Some(Fact::Leads { server: server.id, term: view.term }.since(since))
     }
 
-    /// Returns how it became the leader: its candidacy, the votes with their reasons, and the majority.
+    /// Returns how a server became the leader: its candidacy, the votes with their reasons, and the majority.
     fn won(&self, id: ServerId) -> Vec<Reason> {
-        let Some((note, won)) = self.decided(id, |note| matches!(note, Note::Leads { .. })) else { return Vec::new() };
+        let Some((note, won)) = self.last_decision(id, |note| matches!(note, Note::Leads { .. })) else {
+            return Vec::new();
+        };
         let Note::Leads { votes, .. } = &note else { return Vec::new() };
-        let stood = self.decided(id, |note| matches!(note, Note::Campaigns { .. }));
-        let stood = stood.map(|(note, since)| Fact::Decided { server: id, note }.since(Some(since)));
-        let granted = votes.iter().filter_map(|voter| {
-            if self.world.protocol() == Protocol::MultiPaxos {
-                return self.told_of_paxos(*voter, |note| matches!(note, Promises { to, .. } if *to == id));
-            }
-            let gives = |note: &Note| matches!(note, Note::GrantsVote { to, .. } if *to == id);
-            match self.decided(*voter, gives)? {
-                (Note::GrantsVote { theirs, ours, .. }, since) => {
-                    Some(Fact::Granted { voter: *voter, candidate: id, theirs, ours }.since(Some(since)))
-                }
-                _ => None,
-            }
-        });
-        let mut reasons: Vec<Reason> = stood.into_iter().chain(granted).collect();
-        reasons.push(Fact::Decided { server: id, note: note.clone() }.since(Some(won)));
+        let candidacy = self.last_decision(id, |note| matches!(note, Note::Campaigns { .. }));
+
+        let mut reasons = Vec::from_iter(candidacy.map(|(note, since)| decision(id, note, since)));
+        reasons.extend(votes.iter().filter_map(|voter| self.granted_vote(*voter, id)));
+        reasons.push(decision(id, note, won));
         reasons.extend(self.took_over(id));
         reasons
+    }
+
+    /// Returns a voter's last vote for a candidate, which is a promise in Multi-Paxos.
+    fn granted_vote(&self, voter: ServerId, candidate: ServerId) -> Option<Reason> {
+        if self.world.protocol() == Protocol::MultiPaxos {
+            return self.paxos_decision(voter, |note| matches!(note, Promises { to, .. } if *to == candidate));
+        }
+
+        let (note, since) =
+            self.last_decision(voter, |note| matches!(note, Note::GrantsVote { to, .. } if *to == candidate))?;
+        let Note::GrantsVote { theirs, ours, .. } = note else { return None };
+        Some(Fact::Granted { voter, candidate, theirs, ours }.since(Some(since)))
     }
 
     fn hands_over(&self, leader: &Server) -> Option<Reason> {
@@ -157,7 +194,7 @@ impl Past<'_> {
         Some(Fact::HandsOver { from: leader.id, to }.since(since))
     }
 
-    fn membership(&self, view: &View<'_>) -> Option<super::Since> {
+    fn last_membership_change(&self, view: &View<'_>) -> Option<super::Since> {
         let changes = |note: &Note| {
             matches!(note, Note::HasMembers { .. } | Note::HasSnapshotMembers { .. } | Note::ChangesMembers { .. })
         };
@@ -165,69 +202,90 @@ impl Past<'_> {
     }
 
     /// Returns the reasons why a candidate has not enough votes.
-    fn stands(&self, server: &Server, view: &View<'_>) -> Vec<Reason> {
+    fn missing_votes(&self, server: &Server, view: &View<'_>) -> Vec<Reason> {
         let id = server.id;
-        let first = view.role == RoleName::PreCandidate;
+        let is_pre_vote = view.role == RoleName::PreCandidate;
         let since = self.when_decided(id, |note| matches!(note, Note::Campaigns { .. } | Note::AsksFirst { .. }));
-        let fact = if first {
+
+        let fact = if is_pre_vote {
             Fact::AsksFirst { server: id, next: view.term.next() }
         } else {
             Fact::Stands { server: id, term: view.term }
         };
         let mut reasons: Vec<Reason> = [fact.since(since)].into();
-        let what = if first { Counted::WouldVote } else { Counted::Votes };
+
+        let what = if is_pre_vote { Counted::WouldVote } else { Counted::Votes };
         reasons.extend(self.counts(view.members, what, |voter| view.votes.contains(&voter)));
         if !view.votes.contains(&id) {
-            reasons.extend(self.disk(server));
+            reasons.extend(self.pending_disk_write(server));
         }
+
         let since = since.map_or(Time::ZERO, |since| since.at);
         for voter in view.members.all_voters() {
             if voter != id && !view.votes.contains(&voter) {
-                reasons.extend(self.no_vote(id, voter, first, since));
+                reasons.extend(self.no_vote(id, voter, is_pre_vote, since));
             }
         }
         reasons
     }
 
-    /// Returns the reasons why one voter's vote is missing.
-    fn no_vote(&self, id: ServerId, voter: ServerId, first: bool, since: Time) -> Vec<Reason> {
+    /// Returns the reasons why one voter's vote is missing in a candidacy that started at `since`.
+    fn no_vote(&self, candidate: ServerId, voter: ServerId, is_pre_vote: bool, since: Time) -> Vec<Reason> {
         let Some(server) = self.world.server(voter) else { return Vec::new() };
-        let (asks, replies) = if first {
+        if let Some(refusal) = self.refusal(candidate, voter, since) {
+            return [refusal].into();
+        }
+
+        let (requests, replies) = if is_pre_vote {
             ([MessageKind::PreVote], [MessageKind::PreVoteReply])
         } else {
             ([MessageKind::Vote], [MessageKind::VoteReply])
         };
-        let (here, there) = (Place::Server(id), Place::Server(voter));
-        let said = self.decided(voter, |note| {
-            matches!(note, Note::RefusesVote { to, .. } | Note::WouldNotVote { to, .. } if *to == id)
-                || matches!(note, Note::IgnoresCandidate { from, .. } | Note::KeepsPromise { from } if *from == id)
-        });
-        if let Some((note, when)) = said.filter(|(_, when)| when.at >= since) {
-            let fact = match note {
-                Note::RefusesVote { reason, .. } => Fact::Refused { voter, candidate: id, reason },
-                Note::IgnoresCandidate { leader, .. } if leader != voter && leader != ServerId(0) => {
-                    Fact::Ignored { voter, candidate: id }
-                }
-                note => Fact::Decided { server: voter, note },
-            };
-            return [fact.since(Some(when))].into();
-        }
-        let mut reasons = self.flights(there, here, &replies);
+        let candidate_end = Place::Server(candidate);
+        let voter_end = Place::Server(voter);
+
+        let mut reasons = self.flights(voter_end, candidate_end, &replies);
         if reasons.is_empty() {
-            reasons = self.flights(here, there, &asks);
+            reasons = self.flights(candidate_end, voter_end, &requests);
         }
-        reasons.extend(self.out(server));
-        reasons.extend(self.cut(id, voter));
-        reasons.extend(self.cut(voter, id));
+        reasons.extend(self.outage(server));
+        reasons.extend(self.cut(candidate, voter));
+        reasons.extend(self.cut(voter, candidate));
+
+        // If none of that applies, look for a lost message, and then at the voter's disk.
         if reasons.is_empty() {
-            reasons.extend(self.lost(there, here, &replies, since).or_else(|| self.lost(here, there, &asks, since)));
+            let lost_reply = self.lost(voter_end, candidate_end, &replies, since);
+            let lost = lost_reply.or_else(|| self.lost(candidate_end, voter_end, &requests, since));
+            reasons.extend(lost.or_else(|| self.pending_disk_write(server)));
         }
-        if reasons.is_empty() {
-            reasons.extend(self.disk(server));
-        }
-        let part = self.told_of_paxos(id, |note| matches!(note, AsksForRest { from, .. } if *from == voter));
-        reasons.extend(part.filter(|part| part.since.is_some_and(|when| when.at >= since)));
+
+        // In Multi-Paxos, a promise can come in several parts.
+        let follow_up =
+            self.paxos_decision(candidate, |note| matches!(note, AsksForRest { from, .. } if *from == voter));
+        reasons.extend(follow_up.filter(|reason| reason.since.is_some_and(|when| when.at >= since)));
         reasons
+    }
+
+    /// Returns a reason if a voter has refused or ignored a candidate since a time.
+    fn refusal(&self, candidate: ServerId, voter: ServerId, since: Time) -> Option<Reason> {
+        let (note, when) = self.last_decision(voter, |note| match note {
+            Note::RefusesVote { to, .. } | Note::WouldNotVote { to, .. } => *to == candidate,
+            Note::IgnoresCandidate { from, .. } | Note::KeepsPromise { from } => *from == candidate,
+            _ => false,
+        })?;
+        if when.at < since {
+            return None;
+        }
+
+        let fact = match note {
+            Note::RefusesVote { reason, .. } => Fact::Refused { voter, candidate, reason },
+            // `Ignored` says that the voter hears from a leader, so the note must name another server.
+            Note::IgnoresCandidate { leader, .. } if leader != voter && leader != ServerId(0) => {
+                Fact::Ignored { voter, candidate }
+            }
+            note => Fact::Decided { server: voter, note },
+        };
+        Some(fact.since(Some(when)))
     }
 
     /// Returns the reasons why a follower is not a candidate: its timer is still running, and some voters would reject
@@ -237,61 +295,74 @@ impl Past<'_> {
         let mut reasons = Vec::new();
         if let Some(leader) = view.leader {
             // With a broken rule, a server follows the leader of another term.
-            let (term, since) = match self.decided(id, |note| matches!(note, Note::Follows { .. })) {
+            let (term, since) = match self.last_decision(id, |note| matches!(note, Note::Follows { .. })) {
                 Some((Note::Follows { term, .. }, since)) => (term, Some(since)),
                 _ => (view.term, None),
             };
             reasons.push(Fact::Follows { server: id, leader, term }.since(since));
         }
+
         reasons.extend(self.never_stands(id));
-        reasons.extend(self.last_try(id, view.term));
+        reasons.extend(self.recent_candidacy(id, view.term));
         if let Some((_, due)) = server.election_timer() {
             reasons.push(Fact::TimerRuns { server: id, left: due.since(self.now()) }.alone());
         }
+
         // In Multi-Paxos, no voter compares logs.
-        if self.world.protocol() == Protocol::MultiPaxos {
-            return reasons;
-        }
-        let rules = &self.world.in_force().rules;
-        let theirs = rules.last_told(view.last, view.term);
-        let would = |voter: ServerId| {
-            voter == id || self.world.server(voter).is_some_and(|other| rules.up_to_date(theirs, other.log().last()))
-        };
-        let behind: Vec<Reason> = (view.members.all_voters().into_iter())
-            .filter(|voter| !would(*voter))
-            .filter_map(|voter| self.world.server(voter))
-            .map(|other| {
-                let stored = |note: &Note| {
-                    matches!(note, Note::Stores { .. } | Note::AppendsCommand { .. } | Note::AppendsNoop { .. })
-                };
-                let since = self.when_decided(other.id, stored);
-                Fact::WouldRefuse { voter: other.id, candidate: id, ours: other.log().last(), theirs }.since(since)
-            })
-            .collect();
-        if !behind.is_empty() {
-            reasons.extend(behind);
-            reasons.extend(self.counts(view.members, Counted::LogsBehind(id), would));
+        if self.world.protocol() != Protocol::MultiPaxos {
+            reasons.extend(self.newer_logs(id, view));
         }
         reasons
     }
 
-    /// Returns the end of its last candidacy, if its term is still the term of that candidacy.
-    fn last_try(&self, id: ServerId, term: Term) -> Vec<Reason> {
-        let stood = self.decided(id, |note| matches!(note, Note::Campaigns { .. } | Note::AsksFirst { .. }));
-        let Some((note, since)) = stood else { return Vec::new() };
-        let of = match &note {
+    /// Returns the voters that would reject a server because of its log, and the count of the others (§5.4.1).
+    fn newer_logs(&self, id: ServerId, view: &View<'_>) -> Vec<Reason> {
+        let rules = &self.world.in_force().rules;
+        // As in a voter's notes, `theirs` is the end of the candidate's log.
+        let theirs = rules.last_told(view.last, view.term);
+        let would_vote = |voter: ServerId| {
+            voter == id || self.world.server(voter).is_some_and(|other| rules.up_to_date(theirs, other.log().last()))
+        };
+        let extends_log =
+            |note: &Note| matches!(note, Note::Stores { .. } | Note::AppendsCommand { .. } | Note::AppendsNoop { .. });
+
+        let mut reasons = Vec::new();
+        for voter in view.members.all_voters() {
+            if !would_vote(voter)
+                && let Some(server) = self.world.server(voter)
+            {
+                let fact = Fact::WouldRefuse { voter, candidate: id, ours: server.log().last(), theirs };
+                reasons.push(fact.since(self.when_decided(voter, extends_log)));
+            }
+        }
+
+        if !reasons.is_empty() {
+            reasons.extend(self.counts(view.members, Counted::LogsBehind(id), would_vote));
+        }
+        reasons
+    }
+
+    /// Returns the start and the end of a server's last candidacy, if that was at most one election before `term`.
+    fn recent_candidacy(&self, id: ServerId, term: Term) -> Vec<Reason> {
+        let candidacy = self.last_decision(id, |note| matches!(note, Note::Campaigns { .. } | Note::AsksFirst { .. }));
+        let Some((note, start)) = candidacy else { return Vec::new() };
+        let candidacy_term = match &note {
             Note::Campaigns { term, .. } => *term,
             Note::AsksFirst { next } => *next,
             _ => return Vec::new(),
         };
-        let next = if self.world.protocol() == Protocol::Raft { 1 } else { raft_paxos::term::OWNERS };
-        if Term(of.0 + next) < term {
+
+        let terms_per_election = if self.world.protocol() == Protocol::Raft { 1 } else { raft_paxos::term::OWNERS };
+        if Term(candidacy_term.0 + terms_per_election) < term {
             return Vec::new();
         }
-        let ended = self.decided(id, |note| matches!(note, Note::StepsDown { .. }));
-        let mut reasons: Vec<Reason> = [Fact::Decided { server: id, note }.since(Some(since))].into();
-        let ended = ended.filter(|(_, when)| when.event >= since.event);
-        reasons.extend(ended.map(|(note, when)| Fact::Decided { server: id, note }.since(Some(when))));
+
+        let mut reasons: Vec<Reason> = [decision(id, note, start)].into();
+        if let Some((note, end)) = self.last_decision(id, |note| matches!(note, Note::StepsDown { .. }))
+            && end.event >= start.event
+        {
+            reasons.push(decision(id, note, end));
+        }
         reasons
     }
 }
@@ -301,6 +372,6 @@ fn is_candidate(view: &View<'_>) -> bool {
 }
 
 /// Returns the number of the event that caused a fact.
-fn when(reason: &Reason) -> u64 {
+fn cause_event(reason: &Reason) -> u64 {
     reason.since.map_or(0, |since| since.event)
 }

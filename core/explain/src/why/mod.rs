@@ -6,6 +6,7 @@ mod ask;
 mod averted;
 pub(crate) mod causes;
 mod commit;
+mod distance;
 mod fact;
 mod goal;
 mod leader;
@@ -71,6 +72,8 @@ impl Answer {
             Question::NotKnown(id, index) => past.not_known(id, index),
             Question::Waits(client, serial) => past.waits(client, serial),
         };
+
+        // Several explanations can arrive at the same fact, which then keeps its first position.
         let mut reasons: Vec<Reason> = Vec::new();
         for reason in all {
             if !reasons.iter().any(|other| other.fact == reason.fact) {

@@ -15,7 +15,7 @@ use super::goal::Goal;
 use super::takes::{Step, take};
 
 /// The time that the cluster gets after a repair, in its longest election timeouts.
-const TIMEOUTS: u64 = 10;
+const MAX_TIMEOUTS: u64 = 10;
 
 /// The maximum number of events after a repair.
 const MAX_EVENTS: usize = 20_000;
@@ -28,6 +28,18 @@ pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
     if !is_progress || world.settings().network() == Network::Manual || world.has_programs() {
         return Vec::new();
     }
+
+    // In the order of trying: nothing, each action alone, and all actions together.
+    let actions = helpful_actions(world, goal);
+    let mut repairs = Vec::from([actions.clone()]);
+    repairs.extend(actions.into_iter().rev().map(|action| Vec::from([action])));
+    repairs.push(Vec::new());
+    repairs.dedup();
+    repairs
+}
+
+/// Returns the actions that undo crashes, pauses and cuts, and a write if the goal can need a commit.
+fn helpful_actions(world: &World, goal: &Goal) -> Vec<Action> {
     let mut actions = Vec::new();
     for server in world.servers() {
         match server.condition() {
@@ -39,15 +51,14 @@ pub(super) fn repairs(world: &World, goal: &Goal) -> Vec<Vec<Action>> {
     if !world.network().cuts.is_empty() {
         actions.push(Action::Heal(Heal::All));
     }
-    actions.extend(world.clients().iter().filter(|it| it.is_paused()).map(|it| Action::ResumeClient(it.id)));
+    actions.extend(
+        world.clients().iter().filter(|client| client.is_paused()).map(|client| Action::ResumeClient(client.id)),
+    );
+
     if matches!(goal, Goal::Committed(_) | Goal::Known(..) | Goal::Answered(..)) {
         actions.extend(write(world));
     }
-    let mut repairs = Vec::from([actions.clone()]);
-    repairs.extend(actions.into_iter().rev().map(|action| Vec::from([action])));
-    repairs.push(Vec::new());
-    repairs.dedup();
-    repairs
+    actions
 }
 
 /// Returns a write, with which a leader commits the entries of earlier terms (§5.4.2).
@@ -60,30 +71,36 @@ fn write(world: &World) -> Option<Action> {
 
 /// Returns the steps with which a repair reaches the goal, without the actions that it does not need.
 pub(super) fn shortest_way(world: &World, goal: &Goal, mut repair: Vec<Action>) -> Option<Vec<Step>> {
-    let mut shortest = way(world, goal, &repair)?;
-    for place in (0..repair.len()).rev() {
+    let mut shortest = simulate(world, goal, &repair)?;
+
+    for index in (0..repair.len()).rev() {
         // Each action has already failed alone.
         if repair.len() <= 2 {
             break;
         }
-        let action = repair.remove(place);
-        match way(world, goal, &repair) {
+
+        let action = repair.remove(index);
+        match simulate(world, goal, &repair) {
             Some(shorter) => shortest = shorter,
-            None => repair.insert(place, action),
+            None => repair.insert(index, action),
         }
     }
     Some(shortest)
 }
 
-fn way(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> {
+/// Applies a repair to a copy of the world and lets the cluster run. Returns the steps if it reaches the goal in time.
+fn simulate(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> {
     let mut world = start.clone();
     let mut trace = Trace::silent();
     let mut steps: Vec<Step> = repair.iter().cloned().map(Step::Do).collect();
-    if !steps.iter().all(|step| take(&mut world, step, &mut trace)) {
-        return None;
+    for step in &steps {
+        if !take(&mut world, step, &mut trace) {
+            return None;
+        }
     }
+
     let timeout = world.ids().map(|id| world.settings().election_timeout(id).end).max()?;
-    let deadline = start.now() + Time(timeout.0.saturating_mul(TIMEOUTS));
+    let deadline = start.now() + Time(timeout.0.saturating_mul(MAX_TIMEOUTS));
     while !goal.is_reached(&world) {
         let due = world.next_due().filter(|due| *due <= deadline)?;
         world.step_until(due, MAX_EVENTS, &mut trace);
@@ -91,12 +108,16 @@ fn way(start: &World, goal: &Goal, repair: &[Action]) -> Option<Vec<Step>> {
             return None;
         }
     }
+
     // A client that has given up no longer waits either.
     if let Goal::Answered(id, None) = goal
         && !matches!(world.client(*id)?.last_call()?.result, Some((_, Verdict::Ok(_))))
     {
         return None;
     }
-    steps.extend((world.now() > start.now()).then_some(Step::Wait(world.now())));
+
+    if world.now() > start.now() {
+        steps.push(Step::Wait(world.now()));
+    }
     Some(steps)
 }

@@ -2,6 +2,7 @@
 //! search that starts at the current world. It first tries the plain repairs of `repairs.rs`.
 //!
 //! The search executes the steps on copies of the world, so the same steps have the same effect in the world itself.
+//! A node stores only its last step, and its world is rebuilt from the root when the search expands it.
 
 use alloc::collections::{BTreeSet, BinaryHeap};
 use alloc::vec::Vec;
@@ -21,13 +22,13 @@ use super::goal::Goal;
 use super::repairs::{repairs, shortest_way};
 
 /// The maximum number of steps in a solution.
-pub const MOST_STEPS: u32 = 16;
+const MAX_STEPS: u32 = 16;
 
 /// The maximum number of worlds that a search visits.
-const MOST_WORLDS: usize = 30_000;
+const MAX_WORLDS: usize = 30_000;
 
 /// The maximum number of events at one instant.
-const MOST_AT_ONCE: usize = 1_000;
+const MAX_EVENTS_AT_ONCE: usize = 1_000;
 
 /// One step of a solution.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -62,8 +63,8 @@ pub struct Search {
     /// The wait after which the cluster reaches the goal by itself.
     unaided: Option<Vec<Step>>,
     nodes: Vec<SearchNode>,
-    /// The worlds to visit, ordered by the lower bound of all steps, then by the number of steps so far, then by age.
-    open: BinaryHeap<(Reverse<u32>, u32, Reverse<u32>)>,
+    open: BinaryHeap<OpenNode>,
+    /// The fingerprints of the worlds of all nodes.
     seen: BTreeSet<u64>,
     found: Found,
     trace: Trace,
@@ -71,8 +72,22 @@ pub struct Search {
 
 #[derive(Clone, Debug)]
 struct SearchNode {
-    before: u32,
+    /// An index into [`Search::nodes`].
+    parent: u32,
+    /// The step from the parent; `None` for the root.
     step: Option<Step>,
+}
+
+/// A node that is yet to be expanded. Field order matters: the heap yields the lowest estimate, among those the
+/// deepest node, and among those the oldest.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+struct OpenNode {
+    /// The lower bound for the length of a solution through this node.
+    estimate: Reverse<u32>,
+    /// The number of steps from the root.
+    depth: u32,
+    /// An index into [`Search::nodes`].
+    node: Reverse<u32>,
 }
 
 impl Search {
@@ -81,16 +96,17 @@ impl Search {
         let mut root = world.clone();
         let mut trace = Trace::silent();
         settle(&mut root, &mut trace);
+
         let found = if goal.is_reached(&root) { Found::Way(Vec::new()) } else { Found::NotYet };
         let seen = BTreeSet::from([fingerprint(&root)]);
-        let open = BinaryHeap::from([(Reverse(goal.distance(&root)), 0, Reverse(0))]);
+        let open = BinaryHeap::from([OpenNode { estimate: Reverse(goal.distance(&root)), depth: 0, node: Reverse(0) }]);
         let repairs = repairs(&root, &goal);
         Search {
             goal,
             root,
             repairs,
             unaided: None,
-            nodes: [SearchNode { before: 0, step: None }].into(),
+            nodes: [SearchNode { parent: 0, step: None }].into(),
             open,
             seen,
             found,
@@ -105,8 +121,7 @@ impl Search {
     }
 
     /// Visits about this number of additional worlds.
-    pub fn advance(&mut self, worlds: usize) -> &Found {
-        let mut worlds = worlds;
+    pub fn advance(&mut self, mut worlds: usize) -> &Found {
         while self.found == Found::NotYet
             && worlds > 0
             && let Some(repair) = self.repairs.pop()
@@ -114,16 +129,17 @@ impl Search {
             self.try_repair(repair);
             worlds -= 1;
         }
+
         let until = self.nodes.len().saturating_add(worlds);
         while self.found == Found::NotYet && self.nodes.len() < until {
-            match self.open.pop() {
-                Some((Reverse(steps), taken, Reverse(place)))
-                    if steps <= MOST_STEPS && self.nodes.len() < MOST_WORLDS =>
-                {
-                    self.look_on(place, taken);
-                }
-                Some((Reverse(steps), ..)) => self.give_up(steps.saturating_sub(1)),
-                None => self.give_up(MOST_STEPS),
+            let Some(OpenNode { estimate: Reverse(estimate), depth, node: Reverse(node) }) = self.open.pop() else {
+                self.give_up(MAX_STEPS);
+                break;
+            };
+            if estimate <= MAX_STEPS && self.nodes.len() < MAX_WORLDS {
+                self.expand(node, depth);
+            } else {
+                self.give_up(estimate.saturating_sub(1));
             }
         }
         &self.found
@@ -132,6 +148,7 @@ impl Search {
     fn try_repair(&mut self, repair: Vec<Action>) {
         let is_unaided = repair.is_empty();
         let Some(way) = shortest_way(&self.root, &self.goal, repair) else { return };
+
         self.repairs.clear();
         if is_unaided {
             // The deliveries that the search finds say more than "wait".
@@ -145,36 +162,43 @@ impl Search {
         self.found = self.unaided.take().map_or(Found::None { within }, Found::Way);
     }
 
-    fn look_on(&mut self, place: u32, taken: u32) {
-        let way = self.way(place);
+    /// Adds a child for each step that leads from a node to a new world, and ends the search if one reaches the goal.
+    fn expand(&mut self, node: u32, depth: u32) {
         let mut world = self.root.clone();
-        for step in &way {
+        for step in &self.steps_to(node) {
             take(&mut world, step, &mut self.trace);
         }
+
         for step in choices(&world, &self.goal) {
             let mut next = world.clone();
-            if !take(&mut next, &step, &mut self.trace) || !self.seen.insert(fingerprint(&next)) {
+            if !take(&mut next, &step, &mut self.trace) {
                 continue;
             }
-            let number = self.nodes.len() as u32;
-            self.nodes.push(SearchNode { before: place, step: Some(step) });
+            let is_new = self.seen.insert(fingerprint(&next));
+            if !is_new {
+                continue;
+            }
+
+            let child = self.nodes.len() as u32;
+            self.nodes.push(SearchNode { parent: node, step: Some(step) });
             if self.goal.is_reached(&next) {
-                self.found = Found::Way(self.way(number));
+                self.found = Found::Way(self.steps_to(child));
                 return;
             }
-            let least = taken + 1 + self.goal.distance(&next);
-            self.open.push((Reverse(least), taken + 1, Reverse(number)));
+
+            let estimate = depth + 1 + self.goal.distance(&next);
+            self.open.push(OpenNode { estimate: Reverse(estimate), depth: depth + 1, node: Reverse(child) });
         }
     }
 
-    fn way(&self, mut place: u32) -> Vec<Step> {
-        let mut way = Vec::new();
-        while let Some(SearchNode { before, step: Some(step) }) = self.nodes.get(place as usize) {
-            way.push(step.clone());
-            place = *before;
+    fn steps_to(&self, mut node: u32) -> Vec<Step> {
+        let mut steps = Vec::new();
+        while let Some(SearchNode { parent, step: Some(step) }) = self.nodes.get(node as usize) {
+            steps.push(step.clone());
+            node = *parent;
         }
-        way.reverse();
-        way
+        steps.reverse();
+        steps
     }
 }
 
@@ -190,6 +214,7 @@ fn choices(world: &World, goal: &Goal) -> Vec<Step> {
     let mut choices = Vec::new();
     let flights = world.flights().into_iter().filter(|flight| goal.concerns(world, flight) && arrives(world, flight));
     choices.extend(flights.filter_map(|flight| world.select(flight.id)).map(Action::Deliver));
+
     for server in world.servers() {
         let who = Who::Server(server.id);
         match server.condition() {
@@ -203,61 +228,69 @@ fn choices(world: &World, goal: &Goal) -> Vec<Step> {
     if !world.network().cuts.is_empty() {
         choices.push(Action::Heal(Heal::All));
     }
+
     let mut steps: Vec<Step> = choices.into_iter().map(Step::Do).collect();
-    let syncs = world.servers().iter().filter_map(|server| server.process()?.disk.unsynced.front());
-    steps.extend(syncs.map(|write| write.due).min().map(Step::Wait));
+    let disk_writes = world.servers().iter().filter_map(|server| server.process()?.disk.unsynced.front());
+    steps.extend(disk_writes.map(|write| write.due).min().map(Step::Wait));
     steps
 }
 
 /// Returns true if a message would arrive if it were delivered now.
 fn arrives(world: &World, flight: &Flight) -> bool {
-    let there = flight.to.server().is_none_or(|id| world.server(id).is_some_and(Server::runs));
-    flight.lost.is_none() && !world.network().is_cut(flight.from, flight.to) && there
+    let is_receiver_running = flight.to.server().is_none_or(|id| world.server(id).is_some_and(Server::runs));
+    flight.lost.is_none() && !world.network().is_cut(flight.from, flight.to) && is_receiver_running
 }
 
-/// Executes a step like the page and a scenario: first all events that are due, then the action.
+/// Executes a step, and then all events that are due. Returns false if the world refuses the action.
 pub(super) fn take(world: &mut World, step: &Step, trace: &mut Trace) -> bool {
-    let done = match step {
+    let is_accepted = match step {
         Step::Do(action) => world.act(action, trace).is_ok(),
         Step::Wait(until) => {
-            world.step_until(*until, MOST_AT_ONCE, trace);
+            world.step_until(*until, MAX_EVENTS_AT_ONCE, trace);
             world.reach(*until);
             true
         }
     };
     settle(world, trace);
-    done
+    is_accepted
 }
 
 fn settle(world: &mut World, trace: &mut Trace) {
-    world.step_until(world.now(), MOST_AT_ONCE, trace);
+    world.step_until(world.now(), MAX_EVENTS_AT_ONCE, trace);
 }
 
 /// Returns a number that identifies a world in this search. The order of its events does not matter.
 fn fingerprint(world: &World) -> u64 {
-    let mut all = Digest::new();
-    world.now().hash(&mut all);
+    let mut digest = Digest::new();
+    world.now().hash(&mut digest);
+
     for server in world.servers() {
-        server.runs().hash(&mut all);
+        server.runs().hash(&mut digest);
         let Some(view) = server.view() else { continue };
-        (view.role, view.term, view.voted_for, view.leader, view.last, view.durable).hash(&mut all);
-        (view.commit, view.applied, view.in_touch, view.transfer, view.followers).hash(&mut all);
-        (view.members_index, view.reads, view.stream).hash(&mut all);
+        (view.role, view.term, view.voted_for, view.leader, view.last, view.durable).hash(&mut digest);
+        (view.commit, view.applied, view.in_touch, view.transfer, view.followers).hash(&mut digest);
+        (view.members_index, view.reads, view.stream).hash(&mut digest);
         let mut votes = view.votes.to_vec();
         compact::sort(&mut votes);
-        votes.hash(&mut all);
+        votes.hash(&mut digest);
     }
-    world.network().cuts.hash(&mut all);
-    world.clients().iter().for_each(|client| (&client.current, client.serial).hash(&mut all));
-    let flights = world.flights().into_iter().map(|flight| {
-        let mut one = Digest::new();
-        (flight.from, flight.to, flight.lost.is_some()).hash(&mut one);
-        match &flight.parcel {
-            Parcel::Raft(envelope) => (envelope, &flight.vote).hash(&mut one),
-            other => other.hash(&mut one),
-        }
-        one.finish()
-    });
-    all.write_u64(flights.fold(0, u64::wrapping_add));
-    all.finish()
+
+    world.network().cuts.hash(&mut digest);
+    for client in world.clients() {
+        (&client.current, client.serial).hash(&mut digest);
+    }
+
+    // A sum does not depend on the order of the messages.
+    digest.write_u64(world.flights().into_iter().map(flight_fingerprint).fold(0, u64::wrapping_add));
+    digest.finish()
+}
+
+fn flight_fingerprint(flight: &Flight) -> u64 {
+    let mut digest = Digest::new();
+    (flight.from, flight.to, flight.lost.is_some()).hash(&mut digest);
+    match &flight.parcel {
+        Parcel::Raft(envelope) => (envelope, &flight.vote).hash(&mut digest),
+        other => other.hash(&mut digest),
+    }
+    digest.finish()
 }
