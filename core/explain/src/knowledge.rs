@@ -47,34 +47,36 @@ pub struct Said {
 }
 
 /// The maximum number of records to read. Newer messages have replaced older knowledge.
-const MOST: usize = 100_000;
+const MAX_RECORDS: usize = 100_000;
 
 impl Knowledge {
     /// Returns the possible knowledge of a server at a time, from the records up to that time.
     pub fn of(server: ServerId, now: Time, servers: &[ServerId], records: &[Record]) -> Knowledge {
         // For each server and client, the latest moment that can have influenced this server.
-        let mut past = BTreeMap::from([(Place::Server(server), now)]);
+        let mut known_until = BTreeMap::from([(Place::Server(server), now)]);
         let mut said: BTreeMap<ServerId, Said> = BTreeMap::new();
-        let mut remembers = true;
-        for record in records.iter().rev().take(MOST) {
+        let mut is_after_last_crash = true;
+
+        for record in records.iter().rev().take(MAX_RECORDS) {
             match &record.what {
                 What::Arrived(trip) => {
-                    if past.get(&trip.to).is_some_and(|until| *until >= record.at) {
-                        let sent = past.entry(trip.from).or_insert(trip.sent);
+                    if known_until.get(&trip.to).is_some_and(|until| *until >= record.at) {
+                        let sent = known_until.entry(trip.from).or_insert(trip.sent);
                         *sent = trip.sent.max(*sent);
                     }
-                    if remembers && trip.to == Place::Server(server) {
-                        hear(&mut said, trip);
+                    if is_after_last_crash && trip.to == Place::Server(server) {
+                        merge_message(&mut said, trip);
                     }
                 }
                 // A crash loses the data in memory.
-                What::Crashed(id, _) if *id == server => remembers = false,
+                What::Crashed(id, _) if *id == server => is_after_last_crash = false,
                 _ => {}
             }
         }
+
         let others = servers.iter().filter(|id| **id != server).map(|id| Heard {
             server: *id,
-            until: past.get(&Place::Server(*id)).copied(),
+            until: known_until.get(&Place::Server(*id)).copied(),
             said: said.get(id).copied(),
         });
         Knowledge { server, others: others.collect() }
@@ -82,25 +84,29 @@ impl Knowledge {
 
     /// Returns true if this server can know about an event at a server and time.
     pub fn covers(&self, server: ServerId, at: Time) -> bool {
-        server == self.server
-            || (self.others.iter()).any(|heard| heard.server == server && heard.until.is_some_and(|until| at <= until))
+        let is_known = |heard: &Heard| heard.server == server && heard.until.is_some_and(|until| at <= until);
+        server == self.server || self.others.iter().any(is_known)
     }
 }
 
-/// Adds a message. Messages that were delivered later are already included.
-fn hear(said: &mut BTreeMap<ServerId, Said>, trip: &Trip) {
+/// Merges a message into the knowledge about its sender. Messages can overtake each other, so the term and the time of
+/// sending decide which one is newer.
+fn merge_message(said: &mut BTreeMap<ServerId, Said>, trip: &Trip) {
     let (Place::Server(from), Some(role)) = (trip.from, role(trip.kind)) else { return };
-    let (term, log) = (trip.gist.term(), trip.gist.last());
-    let this = Said { sent: trip.sent, term, role, log, first: trip.gist.first() };
-    let known = said.entry(from).or_insert(this);
-    if this.term > known.term {
-        *known = this;
-    } else if this.term == known.term && this.sent > known.sent {
-        *known = Said { log: known.log, first: known.first, ..this };
+    let message =
+        Said { sent: trip.sent, term: trip.gist.term(), role, log: trip.gist.last(), first: trip.gist.first() };
+
+    let known = said.entry(from).or_insert(message);
+    if message.term > known.term {
+        *known = message;
+    } else if message.term == known.term && message.sent > known.sent {
+        *known = Said { log: known.log, first: known.first, ..message };
     }
+
     // Within a term a log only grows, so the longer position is the newer one.
-    if this.term == known.term && this.log.index > known.log.index {
-        (known.log, known.first) = (this.log, this.first);
+    if message.term == known.term && message.log.index > known.log.index {
+        known.log = message.log;
+        known.first = message.first;
     }
 }
 

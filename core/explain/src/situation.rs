@@ -2,7 +2,8 @@
 //!
 //! A caption follows from the present moment and the records before it, so it is the same after playing, stepping and
 //! opening a link. It names a phase and not a single event, because the automatic pace waits for each caption. Where
-//! the outcome is open, it says how things are and predicts nothing. `tests/it/judge/situations.rs` checks each sentence.
+//! the outcome is open, it says how things are and predicts nothing. `tests/it/judge/situations.rs` checks each
+//! sentence.
 
 mod cluster;
 mod elections;
@@ -66,6 +67,7 @@ impl Caption {
         self.situation == earlier.situation && (self.situation == Situation::Measured || self.text == earlier.text)
     }
 
+    /// Appends a sentence, if there is one.
     fn with(self, remark: Option<Text>) -> Caption {
         let Some(remark) = remark else { return self };
         let mut sentences = match self.text.form() {
@@ -85,12 +87,15 @@ impl Situation {
 
 /// Returns the caption of a run. `past` has its records without the routine ones, the latest first.
 pub fn caption<'r>(run: &Run, past: impl Iterator<Item = &'r Record> + Clone) -> Caption {
-    if let Some(failure) = run.failures().last().filter(|_| run.is_halted()) {
+    if run.is_halted()
+        && let Some(failure) = run.failures().last()
+    {
         return Situation::Note.says(text!("The scenario fails: {reason}.", reason = &failure.text));
     }
-    match latest_note(run).filter(|_| !have_roles_changed_since_note(past.clone())) {
-        Some(note) => Situation::Note.says(note),
-        None => without_notes(run.world(), &mut { past }),
+
+    match latest_note(run) {
+        Some(note) if !have_roles_changed_since_note(past.clone()) => Situation::Note.says(note),
+        _ => without_notes(run.world(), &mut { past }),
     }
 }
 
@@ -100,6 +105,7 @@ pub fn without_notes(world: &World, past: &mut dyn Iterator<Item = &Record>) -> 
     if let Some(caption) = cluster.repeated_elections() {
         return caption;
     }
+
     let recent = Vec::from_iter(past.take(RECENT));
     match cluster.leader_or_caption(&recent) {
         Ok(leader) => {
@@ -121,6 +127,7 @@ fn latest_note(run: &Run) -> Option<Text> {
         if notes.clone().next().is_some() {
             return Some(Text::sentences(notes));
         }
+
         let has_effect = |action: &Action| !action.is_remark() || action.makes_stop();
         // A note often announces the actions of the same instant.
         if step.trigger != Trigger::After(Time::ZERO) && step.actions.iter().any(has_effect) {
@@ -132,6 +139,7 @@ fn latest_note(run: &Run) -> Option<Text> {
 
 /// Returns true if a server has changed its role later than the latest note, which may then be false.
 fn have_roles_changed_since_note<'r>(past: impl Iterator<Item = &'r Record>) -> bool {
+    // The records come the latest first. A change at the same instant as the note does not count.
     let mut changed_at = None;
     for record in past {
         match &record.what {

@@ -50,23 +50,33 @@ impl Cluster<'_> {
 
     pub(super) fn link(&self, from: ServerId, to: ServerId) -> Link {
         let ends = (Place::Server(from), Place::Server(to));
-        match self.world.settings().of_link(from, to).loss_percent {
-            _ if from == to => Link::Clear,
-            loss if loss >= 100 || self.world.is_cut(from, to) => Link::Dead,
-            _ if self.world.network().holds.iter().any(|hold| hold.link.is_none_or(|link| link == ends)) => Link::Held,
-            0 => Link::Clear,
-            _ => Link::Lossy,
+        let loss_percent = self.world.settings().of_link(from, to).loss_percent;
+
+        if from == to {
+            Link::Clear
+        } else if loss_percent >= 100 || self.world.is_cut(from, to) {
+            Link::Dead
+        } else if self.world.network().holds.iter().any(|hold| hold.link.is_none_or(|link| link == ends)) {
+            Link::Held
+        } else if loss_percent > 0 {
+            Link::Lossy
+        } else {
+            Link::Clear
         }
     }
 
-    /// Returns the state of the way of a request and its reply.
+    /// Returns the worse state of the links that a request and its reply take.
     pub(super) fn round_trip(&self, from: ServerId, to: ServerId) -> Link {
         if self.runs(from) && self.runs(to) { self.link(from, to).min(self.link(to, from)) } else { Link::Dead }
     }
 
     /// Returns the best state in which a server has connections to a majority.
     pub(super) fn link_to_majority(&self, server: &Server) -> Link {
-        let Some(members) = configuration(server).filter(|_| server.runs()) else { return Link::Dead };
+        if !server.runs() {
+            return Link::Dead;
+        }
+
+        let Some(members) = configuration(server) else { return Link::Dead };
         let suffices = |state: &Link| self.tally(members, &|voter| self.round_trip(server.id, voter) >= *state).agreed;
         [Link::Clear, Link::Lossy, Link::Held].into_iter().find(suffices).unwrap_or(Link::Dead)
     }
@@ -89,12 +99,10 @@ impl Cluster<'_> {
     /// program may commit anyway, and a membership change may bring another majority.
     pub(super) fn is_predictable(&self) -> bool {
         let world = self.world;
+        let mut views = world.servers().iter().filter_map(Server::view);
         let is_changing = world.waiting_newcomers().next().is_some()
-            || world
-                .servers()
-                .iter()
-                .filter_map(Server::view)
-                .any(|view| view.members.is_joint() || view.joining.is_some());
+            || views.any(|view| view.members.is_joint() || view.joining.is_some());
+
         world.bugs().is_empty() && world.edited_rules().is_empty() && !world.has_programs() && !is_changing
     }
 }

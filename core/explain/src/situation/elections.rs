@@ -1,4 +1,7 @@
 //! The captions of a cluster that has no undisputed leader.
+//!
+//! A server is *cut off* if it cannot exchange messages with a majority. A *rival* is a candidate in a term after the
+//! leader's, and an *outdated* leader still leads an older term than the newest leader.
 
 use alloc::vec::Vec;
 
@@ -15,7 +18,7 @@ use super::{Caption, Cluster, Situation};
 use crate::narration::names;
 
 /// The greatest number of candidates that a caption names.
-const NAMED_CANDIDATES: usize = 3;
+const MAX_NAMED_CANDIDATES: usize = 3;
 
 impl<'w> Cluster<'w> {
     /// Returns the only leader if it reaches a majority, and otherwise the caption that says why there is none.
@@ -23,6 +26,7 @@ impl<'w> Cluster<'w> {
         if let Some(text) = self.leaders_of_one_term() {
             return Err(UnderWay.says(text));
         }
+
         if self.world.servers().iter().all(|server| self.is_cut_off(server)) {
             return Err(self.too_few_running().unwrap_or_else(|| {
                 self.trouble_with_links().says(match self.is_predictable() {
@@ -31,10 +35,14 @@ impl<'w> Cluster<'w> {
                 })
             }));
         }
+
         let Some(leader) = self.world.leading() else {
             return Err(UnderWay.says(self.hopeless_candidate(recent).unwrap_or_else(|| self.election())));
         };
-        self.dispute(leader).map_or(Ok(leader), Err)
+        match self.dispute(leader) {
+            Some(caption) => Err(caption),
+            None => Ok(leader),
+        }
     }
 
     fn leaders(&self) -> impl Iterator<Item = &Server> {
@@ -63,12 +71,15 @@ impl<'w> Cluster<'w> {
                 false => text!("All servers are down."),
             }));
         };
+
         let runs: &dyn Fn(ServerId) -> bool = &|id| self.runs(id);
+        // In joint consensus, this is the tally of the set of voters that is worse off.
         let worst @ Tally { have: up, of: all, need, agreed } = self.tally(members, runs);
         // An edited rule can refuse the majorities of both sets of voters.
         if agreed || up >= need {
             return None;
         }
+
         Some(TooFewUp.says(match members.joint_tally(&self.world.in_force().rules, runs) {
             None => text!("Too few voters are running: {up} of {all}, and a majority needs {need}.", up, all, need),
             Some((_, new)) if new == worst => {
@@ -91,8 +102,9 @@ impl<'w> Cluster<'w> {
                 (None, None) => "No server leads. Who times out first?".into(),
             };
         };
+
         let names = match candidates.len() {
-            ..=NAMED_CANDIDATES => names(&candidates),
+            ..=MAX_NAMED_CANDIDATES => names(&candidates),
             count => text!("{count} candidates", count),
         };
         match (&candidates[..], self.are_votes_under_way(), self.down) {
@@ -114,10 +126,12 @@ impl<'w> Cluster<'w> {
         if !newest.runs() {
             return Some(UnderWay.says(text!("The leader {leader} is paused, so it sends no heartbeats.", leader)));
         }
+
         // A candidate of the leader's own term has lost, and hears of it in a moment.
         if let Some((_, rivals)) = self.latest_candidates().filter(|(theirs, _)| *theirs > term) {
             return Some(self.challenge(&view, &rivals));
         }
+
         let link = self.link_to_majority(newest);
         if link == Link::Dead {
             return Some(self.too_few_running().unwrap_or_else(|| {
@@ -127,14 +141,24 @@ impl<'w> Cluster<'w> {
                 })
             }));
         }
+
         let outdated = self.leaders().find(|server| server.term() < term)?;
-        let old = outdated.id;
+        Some(self.two_leaders(outdated, newest, link))
+    }
+
+    /// Describes an outdated leader beside the newest one, whose connection to a majority is in the state `link`.
+    fn two_leaders(&self, outdated: &Server, newest: &Server, link: Link) -> Caption {
         let is_stuck = outdated.runs() && self.is_cut_off(outdated);
         let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
         if is_stuck && let Some(text) = self.retry_elsewhere(outdated, newest) {
-            return Some(situation.says(text));
+            return situation.says(text);
         }
-        Some(situation.says(match (is_stuck && link == Link::Clear, self.conflict(outdated, newest)) {
+
+        let old = outdated.id;
+        let leader = newest.id;
+        let term = newest.term();
+        let only_newest_has_majority = is_stuck && link == Link::Clear;
+        situation.says(match (only_newest_has_majority, self.conflict(outdated, newest)) {
             (true, None) => {
                 text!("{old} and {leader} both lead, but only the newer one reaches a majority.", old, leader)
             }
@@ -153,7 +177,7 @@ impl<'w> Cluster<'w> {
                 leader,
                 index
             ),
-        }))
+        })
     }
 
     /// Describes the candidates of a term after the leader's. It gives a reason only if the moment shows one.
@@ -162,6 +186,7 @@ impl<'w> Cluster<'w> {
         let is_stuck = rivals.iter().filter_map(|id| self.world.server(*id)).all(|rival| self.is_cut_off(rival));
         // A removed server gets heartbeats until its removal is committed.
         let is_outside = |id| !view.members.contains(id) && view.followers.iter().all(|follower| follower.server != id);
+
         let situation = if is_stuck { self.trouble_with_links() } else { UnderWay };
         situation.says(match *rivals {
             [rival] if view.transfer == Some(rival) => {
@@ -185,7 +210,13 @@ impl<'w> Cluster<'w> {
     /// Returns the highest term that has candidates, and these candidates.
     pub(super) fn latest_candidates(&self) -> Option<(Term, Vec<ServerId>)> {
         let term = self.with_role(RoleName::Candidate).map(Server::term).max()?;
-        Some((term, self.with_role(RoleName::Candidate).filter(|it| it.term() == term).map(|it| it.id).collect()))
+        Some((
+            term,
+            self.with_role(RoleName::Candidate)
+                .filter(|server| server.term() == term)
+                .map(|server| server.id)
+                .collect(),
+        ))
     }
 
     fn with_role(&self, role: RoleName) -> impl Iterator<Item = &Server> {

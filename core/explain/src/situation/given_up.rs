@@ -1,7 +1,7 @@
 //! The remarks about a transfer or a request that has just been given up. Without them, a click seems to do nothing.
 
 use raft_core::{Note, Time};
-use raft_sim_engine::world::client::{Client, MOST_ATTEMPTS, Verdict};
+use raft_sim_engine::world::client::{MOST_ATTEMPTS, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
@@ -37,18 +37,20 @@ impl Cluster<'_> {
         if self.world.leader().is_some() {
             return None;
         }
+
         let now = self.world.now();
-        let (since, _) = self.world.metrics().spans(now).last().filter(|(_, end)| *end == now)?;
-        let of_client = |client: &Client| {
-            let call = client.last_call().filter(|call| call.tries >= MOST_ATTEMPTS)?;
-            matches!(call.result, Some((at, Verdict::Failed | Verdict::Unknown)) if at > since).then(|| {
-                text!(
-                    "{client} has given up after {count} attempts, before a leader was elected.",
-                    client = client.id,
-                    count = call.tries
-                )
-            })
-        };
-        self.clients().find_map(of_client)
+        let (leaderless_since, _) = self.world.metrics().spans(now).last().filter(|(_, end)| *end == now)?;
+        let (client, call) = self.calls().find(|(_, call)| match call.result {
+            Some((ended, Verdict::Failed | Verdict::Unknown)) => {
+                call.tries >= MOST_ATTEMPTS && ended > leaderless_since
+            }
+            _ => false,
+        })?;
+
+        Some(text!(
+            "{client} has given up after {count} attempts, before a leader was elected.",
+            client,
+            count = call.tries
+        ))
     }
 }

@@ -21,11 +21,18 @@ const MANY_ELECTIONS: u64 = 4;
 /// The length from which a queue is worth a sentence.
 const LONG_QUEUE: Time = Time::millis(250);
 
+/// The start of a load, which only fills the pipeline.
+const WARM_UP: Time = Time::seconds(1);
+
+/// The time over which a slowly growing backlog is measured.
+const BACKLOG_WINDOW: Time = Time::seconds(3);
+
 impl Cluster<'_> {
     /// Returns the caption of a working leader under load.
     pub(super) fn under_load(&self, leader: &Server) -> Caption {
         let rate = self.world.settings().all().load.into();
         let recent = self.world.metrics().writes().map(Writes::recent).unwrap_or_default();
+
         // Figures from before a change of the load would contradict the setting.
         let is_measured = recent.to >= self.world.load_since() + Time::seconds(1);
         let caption = if is_measured {
@@ -37,8 +44,10 @@ impl Cluster<'_> {
                 rate = grouped(rate)
             ))
         };
+
         let remark = self.longest_queue().or_else(|| self.fault(leader));
-        Caption { text: Text::sentences([caption.text].into_iter().chain(limit(&recent)).chain(remark)), ..caption }
+        let sentences = [caption.text].into_iter().chain(simulator_limit(&recent)).chain(remark);
+        Caption { text: Text::sentences(sentences), ..caption }
     }
 
     /// Compares the commits of the last second with the load.
@@ -46,15 +55,20 @@ impl Cluster<'_> {
         let rate = u64::from(self.world.settings().all().load);
         // The picture shows the present backlog, and `recent` has that of the last tick.
         let waiting = self.world.metrics().writes().map_or(0, Writes::waiting);
-        // Commits come in batches, so a second has a few more or fewer than were offered.
-        let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= rate / 20 + 1;
-        let has_backlog = self.is_backlog_growing(recent) || recent.waiting > rate / 4 + 1;
-        let committed = grouped(recent.committed);
+
+        // Commits come in batches, so a second may have 5 % more or fewer than were offered.
+        let tolerance = rate / 20 + 1;
+        let is_steady = recent.committed > 0 && recent.committed.abs_diff(rate) <= tolerance;
+        let writes_per_quarter_second = rate / 4 + 1;
+        let has_backlog = self.is_backlog_growing(recent) || recent.waiting > writes_per_quarter_second;
         let is_catching_up = recent.committed > rate;
+
+        let committed = grouped(recent.committed);
         let rate = grouped(rate);
         if is_steady && !has_backlog && recent.refused + recent.lost == 0 {
             return Measured.says(text!("The cluster keeps up with {rate} writes per second.", rate));
         }
+
         let text = if is_catching_up {
             text!("The cluster commits {committed} writes per second, while {rate} are offered.", committed, rate)
         } else if has_backlog && waiting > 1 {
@@ -73,11 +87,16 @@ impl Cluster<'_> {
     /// Returns true if a load is slightly too high, which the figures of one second do not show.
     fn is_backlog_growing(&self, recent: &WriteFigures) -> bool {
         let Some(writes) = self.world.metrics().writes() else { return false };
-        // The first second of a load only fills the pipeline.
-        let from = recent.to.since(Time::seconds(3));
+        let from = recent.to.since(BACKLOG_WINDOW);
+        if from < self.world.load_since() + WARM_UP {
+            return false;
+        }
+
+        // The backlog grows if more than about 2 % of the offered writes have not ended.
         let figures = writes.between(from, recent.to);
         let ended = figures.committed + figures.refused + figures.lost;
-        from >= self.world.load_since() + Time::seconds(1) && figures.offered > ended + figures.offered / 50 + 2
+        let tolerance = figures.offered / 50 + 2;
+        figures.offered > ended + tolerance
     }
 
     /// Returns the caption of a load during which elections go on although no fault explains them.
@@ -87,11 +106,13 @@ impl Cluster<'_> {
         if recent.offered == 0 || recent.elections == 0 || self.has_cuts {
             return None;
         }
+
         let from = recent.to.since(ELECTION_WINDOW);
         // The series has no elections from before the load.
         if from < self.world.load_since() {
             return None;
         }
+
         let count = writes.between(from, recent.to).elections;
         // One split vote has several candidates too, but is soon over.
         let began_early = writes.between(from, recent.to.since(Time(ELECTION_WINDOW.0 / 2))).elections > 0;
@@ -99,6 +120,7 @@ impl Cluster<'_> {
         if count < MANY_ELECTIONS || !began_early || !has_majority {
             return None;
         }
+
         let elections = text!("Elections repeat: {count} in the last 3 seconds.", count);
         let caption = self.throughput(&recent);
         let text = Text::sentences([elections, caption.text].into_iter().chain(self.longest_queue()));
@@ -119,7 +141,7 @@ impl Cluster<'_> {
     }
 }
 
-fn limit(recent: &WriteFigures) -> Option<Text> {
+fn simulator_limit(recent: &WriteFigures) -> Option<Text> {
     if recent.over_limit == 0 {
         return None;
     }

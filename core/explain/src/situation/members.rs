@@ -18,19 +18,24 @@ impl Cluster<'_> {
         if let Some(learner) = view.joining.filter(|server| view.members.listens(*server)) {
             return Some(self.catch_up(leader, learner));
         }
+
         // A new leader may not know yet that its configuration was committed long ago.
         if view.members_index > view.commit.max(self.world.checker().committed()) {
             let voters = payload(&Payload::Membership(view.members.clone().into()));
             return Some(text!("{leader} replicates a new configuration with {voters}.", leader, voters));
         }
+
         let server = self.world.waiting_newcomers().find(|id| self.is_up(*id) && !view.members.votes(*id))?;
         Some(text!("{server} has started, and waits until {leader} can add it.", server, leader))
     }
 
     fn joint_consensus(&self, members: &Membership) -> Text {
         let rules = &self.world.in_force().rules;
-        let (old, new) = (names(&members.outgoing), names(&members.voters));
-        match rules.joint_agreement(true, false) || rules.joint_agreement(false, true) {
+        let one_majority_suffices = rules.joint_agreement(true, false) || rules.joint_agreement(false, true);
+        let old = names(&members.outgoing);
+        let new = names(&members.voters);
+
+        match one_majority_suffices {
             true => text!(
                 "Joint consensus of the old servers ({old}) and the new servers ({new}), with a changed rule.",
                 old,

@@ -14,12 +14,18 @@ use super::replication::index_of_write;
 impl Cluster<'_> {
     /// Describes a client that has left its write with a cut-off leader. That copy would else seem to be the saved one.
     pub(super) fn retry_elsewhere(&self, outdated: &Server, newest: &Server) -> Option<Text> {
-        let (old, leader) = (outdated.id, newest.id);
+        let old = outdated.id;
+        let leader = newest.id;
+
+        // The latest call must be a retried write, with an uncommitted copy in the conflicting part of the old log.
         let (client, call) = self.calls().max_by_key(|(_, call)| call.invoked)?;
         let index = index_of_write(outdated, client, call).filter(|index| *index > outdated.commit())?;
-        if self.conflict(outdated, newest)? > index || call.operation.is_read() || call.tries == 1 {
+        let is_in_conflict = self.conflict(outdated, newest)? <= index;
+        let is_retried_write = !call.operation.is_read() && call.tries != 1;
+        if !is_in_conflict || !is_retried_write {
             return None;
         }
+
         let write = Text::verbatim(&call.operation);
         if let Some(attempt) = self.world.client(client)?.waits_for() {
             return self.world.is_cut(old, attempt.asked).then(|| {
@@ -31,9 +37,10 @@ impl Cluster<'_> {
                 )
             });
         }
-        let saved = self.world.checker().first_applied(client, call.serial)?;
+
+        let saved_index = self.world.checker().first_applied(client, call.serial)?;
         let is_saved =
-            matches!(call.result, Some((_, Verdict::Ok(_)))) && newest.log().term(saved) == Some(newest.term());
+            matches!(call.result, Some((_, Verdict::Ok(_)))) && newest.log().term(saved_index) == Some(newest.term());
         (is_saved && self.world.is_cut(old, leader)).then(|| {
             text!(
                 "{old} could not commit {write}. {client} retried on the other side, where {leader} saved it.",
@@ -53,6 +60,7 @@ impl Cluster<'_> {
         if request.operation == Operation::filler() {
             return None;
         }
+
         let client = request.client?;
         let is_lost = checker.committed_term(removed.index)? != removed.term
             && checker.first_applied(client, request.serial).is_none();
@@ -84,12 +92,14 @@ impl Cluster<'_> {
         let (term, candidates) = self.latest_candidates()?;
         let [candidate] = candidates[..] else { return None };
         let view = self.world.server(candidate)?.view()?;
+
         let rules = &self.world.in_force().rules;
         let accepts = |voter: &Server| rules.up_to_date(view.last, voter.log().last());
         let can_win = self.tally(view.members, &|id| self.world.server(id).is_none_or(accepts)).agreed;
         if can_win || self.world.protocol() != Protocol::Raft || !self.is_predictable() {
             return None;
         }
+
         let deposed = recent.iter().find_map(|record| match record.what {
             What::Decided(old, Note::StepsDown { led: true, reason: StepDown::HigherTerm { term: newer, .. } }) => {
                 (newer == term).then_some(old)

@@ -1,8 +1,10 @@
 //! The captions of a cluster with a working leader: repairs of logs, the requests of clients, and tolerated faults.
+//!
+//! [`Cluster::replication`] tries the subjects by their priority, and the first that applies is the caption.
 
 use alloc::vec::Vec;
 
-use raft_core::{Index, Note, Payload, Progress, ServerId, State, View};
+use raft_core::{Index, Note, Payload, Position, Progress, ServerId, State, View};
 use raft_sim_engine::world::client::{Call, Client, Verdict};
 use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::{ClientId, Operation, Request};
@@ -18,12 +20,25 @@ use super::cluster::{Link, configuration};
 use super::{Caption, Cluster, RECENT};
 
 /// The number of missing committed entries from which a follower is behind. The slowest one often lacks one.
-const BEHIND: u64 = 2;
+const MIN_LAG: u64 = 2;
+
+/// A request for which a client waits.
+struct OpenRequest<'a> {
+    client: ClientId,
+    call: &'a Call,
+    /// The index of its entry in the leader's log, if it has one there.
+    index: Option<Index>,
+    /// True if the client's current attempt went to the leader.
+    asks_leader: bool,
+    /// True if its entry is uncommitted and of an older term, so that a majority alone does not commit it (Figure 8).
+    is_of_old_term: bool,
+}
 
 impl Cluster<'_> {
     /// Returns the caption of a cluster with this leader.
     pub(super) fn replication(&self, leader: &Server, recent: &[&Record]) -> Caption {
         let Some(view) = leader.view() else { return Calm.says(self.calm(leader, recent)) };
+
         if let Some(server) = view.transfer {
             return UnderWay.says(text!(
                 "{leader} tries to hand its leadership over to {server}.",
@@ -37,14 +52,18 @@ impl Cluster<'_> {
         if self.world.settings().all().load > 0 {
             return self.under_load(leader);
         }
-        if let Some(text) = self.repair(leader, &view, recent).or_else(|| self.open_request(leader)) {
+        if let Some(text) = self.repair(leader, &view, recent).or_else(|| self.waiting_clients(leader)) {
             return UnderWay.says(text);
         }
-        let (log, term) = (leader.log(), leader.term());
-        if log.last().term == term && log.term(leader.commit()) != Some(term) {
+
+        let log = leader.log();
+        let term = leader.term();
+        let awaits_first_commit = log.last().term == term && log.term(leader.commit()) != Some(term);
+        if awaits_first_commit {
             return Elected.says(text!("{leader} is elected for term {term}.", leader = leader.id, term));
         }
-        let is_behind = |(follower, _): &(&Server, _)| follower.log().last_index().0 + BEHIND <= view.commit.0;
+
+        let is_behind = |(follower, _): &(&Server, _)| follower.log().last_index().0 + MIN_LAG <= view.commit.0;
         match self.followers(&view).find(is_behind) {
             Some((Server { id: server, .. }, _)) => UnderWay.says(text!(
                 "{server} is behind, and needs the missing entries from {leader}.",
@@ -57,35 +76,33 @@ impl Cluster<'_> {
 
     /// Describes a follower whose log the leader cannot simply extend.
     fn repair(&self, leader: &Server, view: &View<'_>, recent: &[&Record]) -> Option<Text> {
-        let (log, leader) = (leader.log(), leader.id);
+        let log = leader.log();
+
         let gets_snapshot = |(_, progress): &(_, &Progress)| matches!(progress.state, State::Snapshot { .. });
         // An edited rule can make a leader send a snapshot although its log is complete.
-        if let Some((follower, _)) = self.followers(view).find(gets_snapshot).filter(|_| log.base().index > Index(0)) {
+        let is_compacted = log.base().index > Index(0);
+        if is_compacted && let Some((follower, _)) = self.followers(view).find(gets_snapshot) {
             let server = follower.id;
             return Some(text!(
                 "{leader} sends {server} a snapshot: the entries that {server} needs are compacted.",
-                leader,
+                leader = leader.id,
                 server
             ));
         }
+
         // A leader of Multi-Paxos gives old entries its own term, which is no conflict.
         if self.world.protocol() != Protocol::Raft {
             return None;
         }
-        let replaced = recent.iter().find_map(|record| {
-            let What::Decided(server, Note::Truncates { from, .. }) = &record.what else { return None };
-            let (follower, progress) = self.followers(view).find(|(follower, _)| follower.id == *server)?;
-            // The new entry can be that of an earlier leader, or with a broken rule the same one again.
-            let term = follower.log().term(from.index).filter(|term| *term != from.term)?;
-            (progress.matched < from.index && log.term(from.index) == Some(term)).then_some((*server, *from))
-        });
-        if let Some((server, removed)) = replaced {
+
+        if let Some((server, removed)) = recent.iter().find_map(|record| self.overwritten_entry(leader, view, record)) {
             return self.lost_write(server, removed).or(Some(text!(
                 "{server} has overwritten its log from entry {index} on with the leader's entries.",
                 server,
                 index = removed.index
             )));
         }
+
         self.followers(view).find_map(|(follower, _)| {
             let index = first_conflict(follower.log(), log)?;
             Some(text!(
@@ -96,101 +113,129 @@ impl Cluster<'_> {
         })
     }
 
+    /// Returns a follower and the first entry that it has removed in this record, if the leader's entry has replaced
+    /// that entry and the leader has no acknowledgement of it yet.
+    fn overwritten_entry(&self, leader: &Server, view: &View<'_>, record: &Record) -> Option<(ServerId, Position)> {
+        let What::Decided(server, Note::Truncates { from: removed, .. }) = record.what else { return None };
+        let (follower, progress) = self.followers(view).find(|(follower, _)| follower.id == server)?;
+
+        // The new entry can be that of an earlier leader, or with a broken rule the same one again.
+        let new_term = follower.log().term(removed.index)?;
+        let is_from_leader = new_term != removed.term && leader.log().term(removed.index) == Some(new_term);
+        (is_from_leader && progress.matched < removed.index).then_some((server, removed))
+    }
+
     /// Returns the followers that the leader reaches and whose logs are known.
     fn followers<'a>(&'a self, view: &'a View<'_>) -> impl Iterator<Item = (&'a Server, &'a Progress)> {
         let is_seen = |progress: &&Progress| {
             self.round_trip(view.id, progress.server) != Link::Dead && !self.world.hides_log(progress.server)
         };
-        view.followers.iter().filter(is_seen).filter_map(|it| Some((self.world.server(it.server)?, it)))
+        view.followers
+            .iter()
+            .filter(is_seen)
+            .filter_map(|progress| Some((self.world.server(progress.server)?, progress)))
     }
 
     /// Describes the requests for which clients wait.
-    fn open_request(&self, leader: &Server) -> Option<Text> {
-        let open = self.calls().filter(|(_, call)| call.result.is_none());
-        let open: Vec<_> = open.map(|(client, call)| (client, call, index_of_write(leader, client, call))).collect();
-        let is_commit_backed = || self.is_commit_backed(leader);
-        let (log, commit, term, leader) = (leader.log(), leader.commit(), leader.term(), leader.id);
-        let asks_leader =
-            |client| self.world.client(client).and_then(Client::waits_for).is_some_and(|it| it.asked == leader);
-        // A majority alone does not commit an entry of an older term: Figure 8.
-        let is_old = |index: Index| index > commit && log.term(index) < Some(term);
-        if let Some((client, call, _)) =
-            open.iter().find(|(client, _, index)| asks_leader(*client) && index.is_some_and(is_old))
-        {
-            let write = Text::verbatim(&call.operation);
+    fn waiting_clients(&self, leader: &Server) -> Option<Text> {
+        let open = self.open_requests(leader);
+        if let Some(request) = open.iter().find(|request| request.asks_leader && request.is_of_old_term) {
             return Some(text!(
                 "{leader} has {write} from an older term. {client} waits for its commit.",
-                leader,
-                write,
-                client
+                leader = leader.id,
+                write = Text::verbatim(&request.call.operation),
+                client = request.client
             ));
         }
         if let Some(text) = self.wait_for_crashed_server() {
             return Some(text);
         }
-        let [(client, call, index)] = open[..] else {
-            return (!open.is_empty()).then(|| self.several_requests(leader));
-        };
-        let write = Text::verbatim(&call.operation);
-        Some(match index {
-            _ if !matches!(call.operation, Operation::Set { .. }) => {
-                text!("{client} waits for the answer to {request}.", client, request = write)
-            }
-            _ if !asks_leader(client) && index.is_none_or(is_old) => {
-                text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader)
-            }
-            Some(index) if index <= commit && !is_commit_backed() => {
-                text!(
-                    "{leader} counts {write} as committed. {client} still waits for the answer.",
-                    leader,
-                    write,
-                    client
-                )
-            }
-            Some(index) if index <= commit => {
-                text!("{write} is committed. {client} still waits for the answer.", write, client)
-            }
-            _ => text!(
-                "{client} writes {write}, which the leader {leader} must store on a majority.",
-                client,
-                write,
-                leader
-            ),
-        })
+
+        match &open[..] {
+            [] => None,
+            [request] => Some(self.single_request(leader, request)),
+            _ => Some(self.several_requests(leader.id)),
+        }
+    }
+
+    fn open_requests(&self, leader: &Server) -> Vec<OpenRequest<'_>> {
+        let mut open = Vec::new();
+        for (client, call) in self.calls().filter(|(_, call)| call.result.is_none()) {
+            let index = index_of_write(leader, client, call);
+            let attempt = self.world.client(client).and_then(Client::waits_for);
+            let asks_leader = attempt.is_some_and(|attempt| attempt.asked == leader.id);
+            let is_of_old_term =
+                index.is_some_and(|index| index > leader.commit() && leader.log().term(index) < Some(leader.term()));
+            open.push(OpenRequest { client, call, index, asks_leader, is_of_old_term });
+        }
+        open
+    }
+
+    /// Describes how far the only open request has come.
+    fn single_request(&self, leading: &Server, request: &OpenRequest<'_>) -> Text {
+        let leader = leading.id;
+        let client = request.client;
+        let write = Text::verbatim(&request.call.operation);
+        let seeks_leader = !request.asks_leader && (request.index.is_none() || request.is_of_old_term);
+        let counts_as_committed = request.index.is_some_and(|index| index <= leading.commit());
+
+        if !matches!(request.call.operation, Operation::Set { .. }) {
+            text!("{client} waits for the answer to {request}.", client, request = write)
+        } else if seeks_leader {
+            text!("{client} wants to write {write}, and needs the leader {leader}.", client, write, leader)
+        } else if !counts_as_committed {
+            text!("{client} writes {write}, which the leader {leader} must store on a majority.", client, write, leader)
+        } else if self.is_commit_backed(leading) {
+            text!("{write} is committed. {client} still waits for the answer.", write, client)
+        } else {
+            text!("{leader} counts {write} as committed. {client} still waits for the answer.", leader, write, client)
+        }
     }
 
     /// Returns true if the logs show that a leader's commit index is right: a majority has that entry, and it is of the
     /// leader's term (§5.4.2). A broken rule or somebody's program can count an entry as committed without that.
     fn is_commit_backed(&self, leader: &Server) -> bool {
-        let (index, term) = (leader.commit(), leader.term());
-        let has_it = |server: &Server| server.log().term(index) == Some(term) || server.log().base().index > index;
-        let stores = |id| self.world.server(id).is_some_and(has_it);
-        has_it(leader) && configuration(leader).is_some_and(|members| self.tally(members, &stores).agreed)
+        let index = leader.commit();
+        let term = leader.term();
+        let has_entry = |server: &Server| server.log().term(index) == Some(term) || server.log().base().index > index;
+        let stores = |id| self.world.server(id).is_some_and(has_entry);
+        has_entry(leader) && configuration(leader).is_some_and(|members| self.tally(members, &stores).agreed)
     }
 
     /// Describes a cluster in which nothing is under way.
     fn calm(&self, leader: &Server, recent: &[&Record]) -> Text {
-        let last = leader.log().entry(leader.log().last_index()).map(|entry| &entry.payload);
-        let latest_result = match last {
-            _ if leader.commit() != leader.log().last_index() || !self.is_commit_backed(leader) => None,
-            Some(members @ Payload::Membership(_)) => {
-                Some(text!("The new configuration with {voters} is committed.", voters = payload(members)))
-            }
-            Some(Payload::Command(_)) => self
-                .saved_write(leader)
-                .map(|(client, write)| text!("{client} hears “saved”: {write} is committed.", client, write)),
-            _ => None,
-        };
-        let is_alone = || configuration(leader).is_some_and(|members| members.all() == [leader.id]);
         let news = self
             .fault(leader)
             .or_else(|| self.latest_loss(recent))
-            .or(latest_result)
+            .or_else(|| self.latest_commit(leader))
             .or_else(|| self.doubtful_majority(leader));
-        news.unwrap_or_else(|| match is_alone() {
-            true => text!("{leader} is the only member, so it is a majority by itself.", leader = leader.id),
-            false => text!("{leader} is the leader. Its followers wait for its heartbeats.", leader = leader.id),
-        })
+
+        if let Some(news) = news {
+            news
+        } else if configuration(leader).is_some_and(|members| members.all() == [leader.id]) {
+            text!("{leader} is the only member, so it is a majority by itself.", leader = leader.id)
+        } else {
+            text!("{leader} is the leader. Its followers wait for its heartbeats.", leader = leader.id)
+        }
+    }
+
+    /// Reports a configuration or a write if the leader's log ends with one, and all of that log is committed.
+    fn latest_commit(&self, leader: &Server) -> Option<Text> {
+        let last_index = leader.log().last_index();
+        if leader.commit() != last_index || !self.is_commit_backed(leader) {
+            return None;
+        }
+
+        match &leader.log().entry(last_index)?.payload {
+            members @ Payload::Membership(_) => {
+                Some(text!("The new configuration with {voters} is committed.", voters = payload(members)))
+            }
+            Payload::Command(_) => {
+                let (client, write) = self.saved_write(leader)?;
+                Some(text!("{client} hears “saved”: {write} is committed.", client, write))
+            }
+            Payload::Noop => None,
+        }
     }
 
     /// Describes a fault that has not cut the leader off.
@@ -214,6 +259,7 @@ impl Cluster<'_> {
         let leader = leading.id;
         let members = configuration(leading)?;
         let answers: &dyn Fn(ServerId) -> bool = &|voter| self.round_trip(leader, voter) != Link::Dead;
+
         Some(match self.link_to_majority(leading) {
             Link::Held => text!("{leader} leads, but the network holds messages back.", leader),
             Link::Lossy => {
@@ -257,6 +303,7 @@ impl Cluster<'_> {
 
 /// Returns the index at which the leader has the write of a call.
 pub(super) fn index_of_write(leader: &Server, client: ClientId, call: &Call) -> Option<Index> {
-    let is_it = |index: &Index| leader.log().entry(*index).is_some_and(|it| Request::is_in(it, client, call.serial));
-    (1..=leader.log().last_index().0).rev().take(RECENT).map(Index).find(is_it)
+    let has_write =
+        |index: &Index| leader.log().entry(*index).is_some_and(|entry| Request::is_in(entry, client, call.serial));
+    (1..=leader.log().last_index().0).rev().take(RECENT).map(Index).find(has_write)
 }

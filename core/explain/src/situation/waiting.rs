@@ -17,6 +17,7 @@ impl Cluster<'_> {
         let mut stuck = self.waiting().filter(|(client, attempt)| {
             attempt.open && !self.is_up(attempt.asked) && !client.is_paused() && !has_answer(client)
         });
+
         let (Client { id: client, .. }, attempt) = stuck.next()?;
         let server = attempt.asked;
         let time = Text::verbatim(duration(self.world.settings().client_timeout()));
