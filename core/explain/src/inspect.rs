@@ -128,15 +128,16 @@ pub fn holders(world: &World, entry: Position) -> Vec<ServerId> {
 
 fn holds(world: &World, server: &Server, entry: Position) -> bool {
     let is_committed = world.checker().committed_term(entry.index) == Some(entry.term);
-    server.log().term(entry.index) == Some(entry.term) || is_committed && entry.index < server.log().base().index
+    let is_in_snapshot = is_committed && entry.index < server.log().base().index;
+    server.log().term(entry.index) == Some(entry.term) || is_in_snapshot
 }
 
 /// Returns the last request for a vote or pre-vote that a server has refused or ignored.
 pub fn refused_request(voter: ServerId, timeline: &Timeline) -> Option<Followed> {
     let inspector = Inspector::new(timeline);
-    let (place, _) = inspector.last_decision(voter, &|note| {
+    let (refusal, _) = inspector.last_decision(voter, &|note| {
         matches!(note, Note::RefusesVote { .. } | Note::WouldNotVote { .. })
             || matches!(note, Note::IgnoresCandidate { .. } | Note::KeepsPromise { .. })
     })?;
-    inspector.message_of(place)
+    inspector.message_of(refusal)
 }

@@ -1,10 +1,13 @@
 //! The reason for a client's wait, or the outcome of its request (§8, thesis §6.3, §6.4).
+//!
+//! A *call* is one operation of a client, and an *attempt* is one sending of it to a server. While that server works on
+//! the request, the client gets the cause of the entry or the read that it waits for.
 
 use alloc::vec::Vec;
 
 use raft_core::{Note, Position, ServerId, Time};
 use raft_sim_engine::world::client::{Attempt, Call, Client, Verdict};
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Trip, What};
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 use raft_sim_engine::world::network::{Flight, Loss, Parcel, Place, Reply};
 use raft_sim_engine::world::node_host::{Reading, Server};
@@ -26,6 +29,7 @@ impl Inspector<'_> {
         if client.is_paused() && serial >= client.serial {
             return Some(Reason::plain(text!("{client} is paused.", client = client.id)).claiming(Claim::Blocked));
         }
+
         let call = client.calls(serial).last()?;
         let reason = match &call.result {
             Some((ended, verdict)) => self.result(client, call, *ended, verdict),
@@ -42,58 +46,38 @@ impl Inspector<'_> {
         let server = attempt.asked;
         let request = quoted(&attempt.wish.operation);
         let state = text!("{client} waits for the answer to {request}", client, request = &request);
-        let answer = self.flight(Place::Server(server), Place::Client(client), &|it| is_of(it, waiting, attempt));
+
+        let answer = self
+            .flight(Place::Server(server), Place::Client(client), &|flight| is_of_attempt(flight, waiting, attempt));
         if let Some(flight @ Flight { parcel: Parcel::Answer { reply: Reply::Outcome(_), .. }, .. }) = answer {
             let cause = in_flight(flight, text!("the answer of {server}", server));
             return Some(Reason::new(Claim::Announced, state, cause).see("§8"));
         }
+
         let host = self.world.server(server)?;
-        if host.runs()
-            && attempt.open
-            && answer.is_none()
-            && let Some(process) = host.process()
-        {
-            let is_own = |id, serial| (id, serial) == (client, waiting.serial);
-            let mut writes = process.waiting.iter();
-            if let Some((index, write)) =
-                writes.find(|(_, it)| is_own(it.client, it.serial) && it.tries == attempt.tries)
-            {
-                let entry = Position { term: write.term, index: *index };
-                if *index > process.applied {
-                    let state = text!(
-                        "{client} waits for {server} to commit {request} as entry {index}",
-                        client,
-                        server,
-                        request,
-                        index
-                    );
-                    return Some(self.wait_for_entry(host, entry, state));
-                }
+        let may_be_working = host.runs() && attempt.open && answer.is_none();
+        if may_be_working {
+            if let Some(entry) = pending_entry(host, waiting, attempt) {
+                let index = entry.index;
+                let state = text!(
+                    "{client} waits for {server} to commit {request} as entry {index}",
+                    client,
+                    server,
+                    request,
+                    index
+                );
+                return Some(self.wait_for_entry(host, entry, state));
             }
-            if let Some(read) = process.reads.values().find(|it| is_own(it.client, it.serial)) {
+            if let Some(read) = pending_read(host, waiting) {
                 return self.wait_for_read(host, read, state);
             }
         }
-        let cause = match (answer, self.fault(server, server)) {
-            (Some(flight), _) => both(self.refusal(server), in_flight(flight, text!("the refusal"))),
-            (None, _) if !attempt.open => {
-                let reaction = match waiting.avoided_leader(waiting.serial, attempt.tries) {
-                    Some(leader) => {
-                        text!("{client} ignores a repeated redirect to the outdated leader {leader}", client, leader)
-                    }
-                    None => text!("{client} pauses before it goes on", client),
-                };
-                both(self.refusal(server), reaction)
-            }
-            (None, Some(fault)) => {
-                text!("it has asked {server}, but {fault}", server, fault = fault.clause(server, &[server]))
-            }
-            (None, None) => self.missing_answer(waiting, attempt),
-        };
-        // No server would do better, so the fate of this attempt is not the reason.
+
+        let cause = self.stalled_attempt(waiting, attempt, answer);
         let needs_majority =
             !attempt.wish.operation.is_read() || matches!(self.world.settings().all().reads, Reads::Log | Reads::Index);
         Some(match self.nobody_can_win() {
+            // No server would do better, so the fate of this attempt is not the reason.
             Some(reason) if needs_majority => {
                 reason.explaining(text!("{client} finds no leader with a majority for {request}", client, request))
             }
@@ -102,6 +86,28 @@ impl Inspector<'_> {
             }
             _ => Reason::new(Claim::Waiting, state, cause).see("§8"),
         })
+    }
+
+    /// Says why no server works on an attempt. `refusal` is the server's answer, if one is in flight.
+    fn stalled_attempt(&self, client: &Client, attempt: &Attempt, refusal: Option<&Flight>) -> Text {
+        let server = attempt.asked;
+        if let Some(flight) = refusal {
+            both(self.refusal(server), in_flight(flight, text!("the refusal")))
+        } else if !attempt.open {
+            let reaction = match client.avoided_leader(client.serial, attempt.tries) {
+                Some(leader) => text!(
+                    "{client} ignores a repeated redirect to the outdated leader {leader}",
+                    client = client.id,
+                    leader
+                ),
+                None => text!("{client} pauses before it goes on", client = client.id),
+            };
+            both(self.refusal(server), reaction)
+        } else if let Some(fault) = self.fault(server, server) {
+            text!("it has asked {server}, but {fault}", server, fault = fault.clause(server, &[server]))
+        } else {
+            self.missing_answer(client, attempt)
+        }
     }
 
     /// Says why a server has last turned a client away.
@@ -126,29 +132,34 @@ impl Inspector<'_> {
         } else {
             self.entry(entry)
         };
+
         // The claims about an entry do not carry over, because a client can also get its answer from another server.
         let claim = if reason.claim == Claim::Blocked { Claim::Blocked } else { Claim::Waiting };
         reason.claiming(claim).explaining(state)
     }
 
+    /// Names the next step of a read, and the fault that keeps it from happening.
     fn wait_for_read(&self, host: &Server, read: &Reading, state: Text) -> Option<Reason> {
         let server = host.id;
         let leader = host.view()?.leader.unwrap_or(server);
         let leading = self.world.server(leader)?;
-        let view = if leading.leads() { leading.view() } else { None };
+        let leader_view = if leading.leads() { leading.view() } else { None };
+
         let need = match read.from {
             Some(index) => text!("{server} must first apply the log up to index {index}", server, index),
-            None if view.is_some_and(|it| leading.log().term(it.commit) != Some(it.term)) => {
+            None if leader_view.is_some_and(|view| leading.log().term(view.commit) != Some(view.term)) => {
                 text!("{leader} must first commit an entry of its own term", leader)
             }
             None if leader == server => text!("a majority must first confirm that {server} still leads", server),
             None => text!("{server} must first get a read index from {leader}", server, leader),
         };
-        let fault = match (self.fault(server, leader), view) {
+
+        let fault = match (self.fault(server, leader), leader_view) {
             (Some(fault), _) => Some(fault.clause(server, &[leader])),
             (None, Some(view)) if read.from.is_none() => self.lost_majority(&view).map(|shortfall| shortfall.cause),
             (None, _) => None,
         };
+
         let cause = match fault {
             Some(fault) => text!("{need}, but {fault}", need, fault),
             None => need,
@@ -160,7 +171,7 @@ impl Inspector<'_> {
     fn missing_answer(&self, client: &Client, attempt: &Attempt) -> Text {
         let server = attempt.asked;
         let is_own = |flight: &&&Flight| [flight.from, flight.to].contains(&Place::Client(client.id));
-        match self.flights.iter().filter(is_own).rfind(|flight| is_of(flight, client, attempt)) {
+        match self.flights.iter().filter(is_own).rfind(|flight| is_of_attempt(flight, client, attempt)) {
             Some(flight) if flight.to == Place::Server(server) => {
                 in_flight(flight, text!("its request to {server}", server))
             }
@@ -169,45 +180,48 @@ impl Inspector<'_> {
         }
     }
 
-    /// Says why a client's last attempt before a place got no answer.
+    /// Says why a client's last attempt before the record `end` got no answer.
     fn silence_until(&self, client: ClientId, end: usize) -> Text {
-        let asked = self.records[..end].iter().enumerate().rev().find_map(|(place, record)| match record.what {
-            What::Asks { client: id, server, .. } if id == client => Some((place, server)),
+        let asked = self.records[..end].iter().enumerate().rev().find_map(|(record_index, record)| match record.what {
+            What::Asks { client: id, server, .. } if id == client => Some((record_index, server)),
             _ => None,
         });
         let Some((start, server)) = asked else { return text!("no answer has arrived") };
+
         let link = (Place::Client(client), Place::Server(server));
+        let is_request = |trip: Trip| (trip.from, trip.to) == link;
+        let is_answer = |trip: Trip| (trip.to, trip.from) == link;
         let cause = self.records[start..end].iter().find_map(|record| match record.what {
-            What::Lost(trip, Loss::Down) if (trip.from, trip.to) == link => {
+            What::Lost(trip, Loss::Down) if is_request(trip) => {
                 Some(text!("{server} was down when the request arrived", server))
             }
-            What::Waits(trip) if (trip.from, trip.to) == link => {
+            What::Waits(trip) if is_request(trip) => {
                 Some(text!("{server} was paused when the request arrived", server))
             }
-            What::Lost(trip, _) if (trip.from, trip.to) == link => Some(lost(text!("its request to {server}", server))),
-            What::Lost(trip, _) if (trip.to, trip.from) == link => Some(lost(text!("the answer of {server}", server))),
+            What::Lost(trip, _) if is_request(trip) => Some(lost(text!("its request to {server}", server))),
+            What::Lost(trip, _) if is_answer(trip) => Some(lost(text!("the answer of {server}", server))),
             What::Crashed(id, _) if id == server => Some(text!("{server} crashed before it answered", server)),
             What::Decided(id, Note::StepsDown { led: true, .. }) if id == server => {
                 Some(text!("{server} stepped down before it answered", server))
             }
-            What::Arrived(trip) if (trip.to, trip.from) == link => Some(text!("{server} refused the request", server)),
+            What::Arrived(trip) if is_answer(trip) => Some(text!("{server} refused the request", server)),
             _ => None,
         });
         cause.unwrap_or_else(|| text!("{server} did not answer in time", server))
     }
 
+    /// Explains a call that has ended.
     fn result(&self, caller: &Client, call: &Call, ended: Time, verdict: &Verdict) -> Reason {
         let client = caller.id;
         let request = quoted(&call.operation);
-        let until = self.records.partition_point(|record| record.at <= ended);
-        let end = self.records[..until].iter().rposition(|record| {
-            matches!(&record.what, What::Ended { client: id, operation, .. } if *id == client && *operation == call.operation)
-        });
+
+        let end = self.end_record(client, call, ended);
         let answerer = end.and_then(|end| self.trigger(end)?.from.server());
         let applied = self.world.checker().first_applied(client, call.serial);
-        let told = outcome(client, &call.operation, verdict);
+        let summary = outcome(client, &call.operation, verdict);
+
         let reason = match (verdict, applied) {
-            (Verdict::Expired, _) => Reason::plain(told).see("thesis §6.3"),
+            (Verdict::Expired, _) => Reason::plain(summary).see("thesis §6.3"),
             (Verdict::Ok(Outcome::Done), Some(index)) => {
                 let state = text!("{client} has heard that {request} is saved", client, request);
                 Reason::new(Claim::State, state, text!("it was committed as entry {index}", index)).see("§8")
@@ -217,9 +231,9 @@ impl Inspector<'_> {
                 let cause = match (applied, answerer) {
                     (Some(index), _) => text!("it was committed as entry {index}", index),
                     (None, Some(server)) => self.read_source(caller, server, call, ended),
-                    (None, None) => return Reason::plain(told),
+                    (None, None) => return Reason::plain(summary),
                 };
-                Reason::new(Claim::State, state, cause).and(told).see("§8")
+                Reason::new(Claim::State, state, cause).and(summary).see("§8")
             }
             (Verdict::Failed | Verdict::Unknown, _) => {
                 let cause = match answerer {
@@ -235,19 +249,34 @@ impl Inspector<'_> {
                 self.with_fate(Reason::new(Claim::State, state, cause), client, call).see("§8")
             }
         };
-        applied.and_then(|index| self.committed_at(index)).into_iter().fold(reason, Reason::naming)
+
+        match applied.and_then(|index| self.committed_at(index)) {
+            Some(entry) => reason.naming(entry),
+            None => reason,
+        }
+    }
+
+    /// Returns the index of the record with which a call has ended at a time.
+    fn end_record(&self, caller: ClientId, call: &Call, ended: Time) -> Option<usize> {
+        let until = self.records.partition_point(|record| record.at <= ended);
+        self.records[..until].iter().rposition(|record| match &record.what {
+            What::Ended { client, operation, .. } => *client == caller && *operation == call.operation,
+            _ => false,
+        })
     }
 
     /// Says where the answer to a read without an entry came from.
     fn read_source(&self, client: &Client, server: ServerId, call: &Call, ended: Time) -> Text {
         let is_this_call = |(position, _): &(usize, _)| client.history().nth(*position) == Some(call);
         let missed = self.stale_reads(client).into_iter().find(is_this_call).map(|(_, index)| index);
+
         let mut meanwhile = self.records.iter().filter(|record| (call.invoked..=ended).contains(&record.at));
         let is_confirmed = meanwhile.any(|record| matches!(record.what, What::Decided(_, Note::AnswersRead { .. })));
         let source = match is_confirmed {
             true => text!("{server} read its own state, without a log entry", server),
             false => text!("{server} read locally, without checking with a majority", server),
         };
+
         match missed {
             Some(index) => {
                 text!("{source}, and this stale answer lacks the committed write at index {index}", source, index)
@@ -261,6 +290,7 @@ impl Inspector<'_> {
         if let Some(index) = self.world.checker().first_applied(client, call.serial) {
             return reason.and(text!("It has taken effect all the same, as entry {index}.", index));
         }
+
         let entries = self.entries_of_request(client, call.serial);
         let Some(&last) = entries.last() else { return reason };
         let fate = self.entry(last);
@@ -274,7 +304,9 @@ impl Inspector<'_> {
 
     /// Returns the recorded entries of a request, the oldest first.
     pub(super) fn entries_of_request(&self, client: ClientId, serial: u64) -> Vec<Position> {
-        let is_own = |entry| self.request_in(entry).is_some_and(|it| (it.client, it.serial) == (Some(client), serial));
+        let is_own = |entry| {
+            self.request_in(entry).is_some_and(|request| (request.client, request.serial) == (Some(client), serial))
+        };
         Vec::from_iter(self.records.iter().filter_map(|record| match record.what {
             What::Decided(_, Note::AppendsCommand { at }) if is_own(at) => Some(at),
             _ => None,
@@ -282,8 +314,21 @@ impl Inspector<'_> {
     }
 }
 
+/// Returns the entry that a server has appended for the present attempt, unless it has applied that index.
+fn pending_entry(host: &Server, client: &Client, attempt: &Attempt) -> Option<Position> {
+    let process = host.process()?;
+    let (index, write) = process.waiting.iter().find(|(_, write)| {
+        write.client == client.id && write.serial == client.serial && write.tries == attempt.tries
+    })?;
+    (*index > process.applied).then_some(Position { term: write.term, index: *index })
+}
+
+fn pending_read<'a>(host: &'a Server, client: &Client) -> Option<&'a Reading> {
+    host.process()?.reads.values().find(|read| read.client == client.id && read.serial == client.serial)
+}
+
 /// Returns true if a message between a client and a server belongs to the present attempt.
-fn is_of(flight: &Flight, client: &Client, attempt: &Attempt) -> bool {
+fn is_of_attempt(flight: &Flight, client: &Client, attempt: &Attempt) -> bool {
     let (Parcel::Request { serial, tries, .. } | Parcel::Answer { serial, tries, .. }) = flight.parcel else {
         return false;
     };

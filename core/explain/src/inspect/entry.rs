@@ -1,4 +1,7 @@
 //! The reason why an entry is committed, lost or still open (§5.3, §5.4).
+//!
+//! An entry is *lost* once a committed entry rules it out, and *open* while it is neither committed nor lost. Only a
+//! run without a *deviation*, such as a bug or a damaged disk, gets promises about the future.
 
 use alloc::vec::Vec;
 
@@ -17,12 +20,14 @@ impl Inspector<'_> {
         let checker = self.world.checker();
         let committed = self.committed_at(index);
         let exists = checker.created_payload(entry).is_some() || !holders(self.world, entry).is_empty();
+
         let reason = if committed == Some(entry) {
             self.committed(entry)
         } else if committed.is_none() && index <= checker.committed() {
             let state = text!("Index {index} is committed, but its entry is no longer known", index);
             return Reason::new(Claim::State, state, text!("snapshots have replaced it")).see("§7");
         } else if !exists && term.0 == 0 {
+            // A question about an index has term 0 if no log has an entry there.
             return Reason::plain(text!("No log has an entry at index {index}.", index));
         } else if !exists {
             return Reason::plain(text!("No leader has appended entry {index} of term {term}.", index, term));
@@ -31,7 +36,12 @@ impl Inspector<'_> {
         } else {
             self.open(entry)
         };
-        self.with_twin(reason.naming(entry), entry)
+
+        let reason = reason.naming(entry);
+        match self.duplicate(entry) {
+            Some(sentence) => reason.and(sentence),
+            None => reason,
+        }
     }
 
     fn committed(&self, entry: Position) -> Reason {
@@ -45,23 +55,9 @@ impl Inspector<'_> {
             Reason::new(Claim::State, text!("Entry {index} is committed", index), cause).see("§5.4")
         });
         if self.deviation().is_some() {
-            let conflicts = |it: &&Server| it.leads() && it.term() > entry.term && !holds(self.world, it, entry);
-            let state = match self.world.leading().filter(conflicts) {
-                _ if holders(self.world, entry).is_empty() => {
-                    text!("Entry {index} is lost, although it was committed", index)
-                }
-                Some(Server { id: leader, .. }) => {
-                    text!(
-                        "The leader {leader} lacks entry {index} of term {term}, although it was committed",
-                        leader,
-                        index,
-                        term = entry.term
-                    )
-                }
-                None => return reason.and(self.danger(entry)),
-            };
-            return reason.explaining(state).and(self.removal(entry));
+            return self.without_guarantee(reason, entry);
         }
+
         let reason = reason.claiming(Claim::Committed);
         let reason = reason.and(text!("Every future leader has it, because no majority votes for a log without it."));
         match self.world.servers().iter().any(|server| server.commit() >= index) {
@@ -70,18 +66,41 @@ impl Inspector<'_> {
         }
     }
 
+    /// Adapts the reason for a commit to a run with a deviation, in which the entry may be gone or in danger.
+    fn without_guarantee(&self, reason: Reason, entry: Position) -> Reason {
+        let Position { index, term } = entry;
+        let state = if holders(self.world, entry).is_empty() {
+            text!("Entry {index} is lost, although it was committed", index)
+        } else if let Some(leader) = self.world.leading()
+            && leader.term() > term
+            && !holds(self.world, leader, entry)
+        {
+            text!(
+                "The leader {leader} lacks entry {index} of term {term}, although it was committed",
+                leader = leader.id,
+                index,
+                term
+            )
+        } else {
+            return reason.and(self.danger(entry));
+        };
+        reason.explaining(state).and(self.removal(entry))
+    }
+
     pub(super) fn is_given_as_committed(&self, index: Index) -> bool {
         self.starts.iter().any(|start| start.commit >= index)
     }
 
     /// Explains a commit with the count of the leader that made it; `None` if the records do not have it.
     fn counted(&self, entry: Position) -> Option<Reason> {
-        let place = self.commit_of(entry)?;
-        let What::Decided(leader, Note::Commits { index: last, copies, of }) = self.records[place].what else {
+        let record_index = self.commit_of(entry)?;
+        let What::Decided(leader, Note::Commits { index: last, copies, of }) = self.records[record_index].what else {
             return None;
         };
         let counted = self.committed_at(last)?;
-        let copies = match self.records[place.saturating_sub(1)].what {
+
+        // In joint consensus, the record before the commit has the counts of both sets of voters.
+        let copies = match self.records[record_index.saturating_sub(1)].what {
             What::Decided(_, Note::CountsJointCopies { old, new, .. }) => text!(
                 "copies on {old} of {all_old} old and {new} of {all_new} new voters",
                 old = old.have,
@@ -91,17 +110,22 @@ impl Inspector<'_> {
             ),
             _ => text!("{copies} of {all} copies", copies, all = of),
         };
-        let is_old = self.trigger(place).is_some_and(|reply| reply.gist.term() > counted.term);
-        let cause = match counted == entry {
-            _ if is_old => text!("{leader} counted {copies} of an entry from an older term", leader, copies),
-            true => text!("{leader} counted {copies} in its own term", leader, copies),
-            false => text!(
+
+        // The reply that has completed the majority shows the leader's term at that time.
+        let is_of_older_term = self.trigger(record_index).is_some_and(|reply| reply.gist.term() > counted.term);
+        let cause = if is_of_older_term {
+            text!("{leader} counted {copies} of an entry from an older term", leader, copies)
+        } else if counted == entry {
+            text!("{leader} counted {copies} in its own term", leader, copies)
+        } else {
+            text!(
                 "{leader} counted {copies} for the later entry {last} in its own term, which commits all before it",
                 leader,
                 copies,
                 last
-            ),
+            )
         };
+
         let state = text!("Entry {index} is committed", index = entry.index);
         let section = if counted.term == entry.term { "§5.4" } else { "§5.4.2" };
         Some(Reason::new(Claim::State, state, cause).naming(counted).see(section))
@@ -112,10 +136,11 @@ impl Inspector<'_> {
         if let Some(committed) = self.committed_at(entry.index) {
             return (committed != entry).then_some(committed);
         }
+
         // Terms never decrease within a log, so a newer term at an earlier index excludes the entry too.
         let last = self.world.checker().committed();
         let earlier = (1..=last.0).rev().map_while(|index| self.committed_at(Index(index)));
-        earlier.take_while(|it| it.index < entry.index && it.term > entry.term).last()
+        earlier.take_while(|committed| committed.index < entry.index && committed.term > entry.term).last()
     }
 
     fn lost(&self, entry: Position, winner: Position) -> Reason {
@@ -124,34 +149,29 @@ impl Inspector<'_> {
             true => text!("entry {index} of term {term} is committed in its place", index, term),
             false => text!("it cannot follow the newer entry {index} of term {term}, which is committed", index, term),
         };
+
         let Position { index, term } = entry;
-        let reason = match self.deviation() {
-            None => Reason::new(
-                Claim::Lost,
-                text!("Entry {index} of term {term} will never be committed", index, term),
-                cause,
-            ),
-            Some(_) if self.world.servers().iter().any(|it| it.commit() >= index && it.log().holds(entry)) => {
-                let state =
-                    text!("Entry {index} of term {term} is applied, but conflicts with an earlier commit", index, term);
-                Reason::new(Claim::State, state, cause)
-            }
-            Some(_) => {
-                Reason::new(Claim::State, text!("Entry {index} of term {term} is not committed", index, term), cause)
-            }
+        let has_applied = |server: &Server| server.commit() >= index && server.log().holds(entry);
+        let (claim, state) = if self.deviation().is_none() {
+            (Claim::Lost, text!("Entry {index} of term {term} will never be committed", index, term))
+        } else if self.world.servers().iter().any(has_applied) {
+            (
+                Claim::State,
+                text!("Entry {index} of term {term} is applied, but conflicts with an earlier commit", index, term),
+            )
+        } else {
+            (Claim::State, text!("Entry {index} of term {term} is not committed", index, term))
         };
-        reason.and(self.removal(entry)).see("§5.3")
+        Reason::new(claim, state, cause).and(self.removal(entry)).see("§5.3")
     }
 
     fn open(&self, entry: Position) -> Reason {
         let index = entry.index;
         let state = text!("Entry {index} is not committed", index);
         let reason = match self.world.leading().filter(|leader| leader.term() >= entry.term) {
-            Some(leader) if holds(self.world, leader, entry) => {
-                return self.uncommitted(leader, entry).and(self.removal(entry));
-            }
+            Some(leader) if holds(self.world, leader, entry) => self.uncommitted(leader, entry),
             _ if holders(self.world, entry).is_empty() => {
-                return Reason::new(Claim::State, state, text!("no log has it any more")).and(self.removal(entry));
+                Reason::new(Claim::State, state, text!("no log has it any more"))
             }
             Some(leader) => {
                 let cause =
@@ -171,7 +191,14 @@ impl Inspector<'_> {
             let accepts = |voter: &Server| world.in_force().rules.up_to_date(rival.log().last(), voter.log().last());
             members.votes(rival.id) && self.tally(members, &|id| world.server(id).is_some_and(accepts)).agreed
         };
-        world.servers().iter().filter(|it| !holds(world, it, entry)).filter(can_win).map(|it| it.id).collect()
+
+        world
+            .servers()
+            .iter()
+            .filter(|server| !holds(world, server, entry))
+            .filter(can_win)
+            .map(|server| server.id)
+            .collect()
     }
 
     /// Names the servers that could still replace an entry, as in Figure 8.
@@ -189,10 +216,10 @@ impl Inspector<'_> {
     fn removal(&self, entry: Position) -> Text {
         let mut servers = Vec::new();
         let mut leaders = Vec::new();
-        for place in self.events_of_entry(entry) {
-            if let What::Decided(server, Note::Truncates { .. }) = self.records[place].what
+        for record_index in self.events_of_entry(entry) {
+            if let What::Decided(server, Note::Truncates { .. }) = self.records[record_index].what
                 && !servers.contains(&server)
-                && let Some(leader) = self.trigger(place).and_then(|trip| trip.from.server())
+                && let Some(leader) = self.trigger(record_index).and_then(|trip| trip.from.server())
             {
                 servers.push(server);
                 if !leaders.contains(&leader) {
@@ -200,6 +227,7 @@ impl Inspector<'_> {
                 }
             }
         }
+
         if servers.is_empty() {
             return Text::default();
         }
@@ -213,23 +241,24 @@ impl Inspector<'_> {
         }
     }
 
-    /// Adds the other entry of a request that was sent twice (thesis §6.3).
-    fn with_twin(&self, reason: Reason, entry: Position) -> Reason {
-        let Some(Request { client: Some(client), serial, sessions, operation }) = self.request_in(entry) else {
-            return reason;
+    /// Names the other entry of a request that was sent twice (thesis §6.3).
+    fn duplicate(&self, entry: Position) -> Option<Text> {
+        let Request { client, serial, sessions, operation } = self.request_in(entry)?;
+        let client = client?;
+
+        // Prefer the entry through which a write has taken effect, and otherwise name the request's first entry.
+        let applied = self.world.checker().first_applied(client, serial).and_then(|index| self.committed_at(index));
+        let Some(applied) = applied.filter(|applied| *applied != entry && !operation.is_read()) else {
+            let first = *self.entries_of_request(client, serial).first()?;
+            let Position { index, term } = first;
+            return (first < entry)
+                .then(|| text!("It is {client}'s retry of entry {index} of term {term}.", client, index, term));
         };
-        let twin = self.world.checker().first_applied(client, serial).and_then(|index| self.committed_at(index));
-        let Some(twin) = twin.filter(|twin| *twin != entry && !operation.is_read()) else {
-            return match self.entries_of_request(client, serial).first().filter(|first| **first < entry) {
-                Some(Position { index, term }) => {
-                    reason.and(text!("It is {client}'s retry of entry {index} of term {term}.", client, index, term))
-                }
-                None => reason,
-            };
-        };
-        let Position { index, term } = twin;
-        reason.and(match self.committed_at(entry.index) == Some(entry) {
-            false if twin > entry => {
+
+        let Position { index, term } = applied;
+        let is_committed = self.committed_at(entry.index) == Some(entry);
+        Some(match is_committed {
+            false if applied > entry => {
                 text!("{client}'s retry was saved as entry {index} of term {term}.", client, index, term)
             }
             false => text!("It repeats the request in entry {index} of term {term}.", index, term),

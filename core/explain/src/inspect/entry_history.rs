@@ -5,102 +5,75 @@
 
 use alloc::vec::Vec;
 
-use raft_core::{NotYet, Note, Position, ServerId, Time};
+use raft_core::{NotYet, Note, Position, ServerId, Term, Time};
 use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::kv_store::ClientId;
 
 use super::Inspector;
 
 impl Inspector<'_> {
-    /// Returns the places of the records about an entry, in order.
+    /// Returns the indexes of the records about an entry, in order.
     pub(super) fn events_of_entry(&self, entry: Position) -> Vec<usize> {
-        let index = entry.index;
-        let is_committed = self.committed_at(index) == Some(entry);
-        let decision = if is_committed { Some(entry) } else { self.ruled_out_by(entry) };
-        let decision = decision.and_then(|committed| self.commit_of(committed));
-        let start = self.creation_of(entry);
-        let mut client = start.and_then(|place| self.waiting_client(entry, self.records[place].at));
-        let mut holders = self.initial_holders(entry);
-        // The terms whose leaders have the entry.
-        let mut terms = Vec::from([entry.term]);
-        let mut informed = Vec::from_iter(self.starts.iter().filter(|it| it.commit >= index).map(|it| it.server));
-        let mut places = Vec::new();
-        for (place, record) in self.records.iter().enumerate().skip(start.unwrap_or(0)) {
-            if let What::Decided(
-                server,
-                Note::Commits { index: known, .. } | Note::InstallsSnapshot { last: Position { index: known, .. }, .. },
-            ) = record.what
-                && known >= index
-            {
-                set_membership(&mut informed, server, true);
-            }
-            let is_about_it = match record.what {
-                _ if Some(place) == decision => true,
-                What::Decided(server, Note::Leads { term, .. }) => {
-                    terms.extend(holders.contains(&server).then_some(term));
-                    false
-                }
-                What::Decided(server, Note::Stores { first, last }) if (first..=last).contains(&index) => {
-                    let is_it = self.trigger(place).is_some_and(|request| terms.contains(&request.gist.term()));
-                    set_membership(&mut holders, server, is_it);
-                    is_it
-                }
-                What::Decided(server, Note::Truncates { from, last, .. }) if (from.index..=last).contains(&index) => {
-                    set_membership(&mut holders, server, false) || from == entry
-                }
-                What::Decided(server, Note::InstallsSnapshot { last, kept: false }) => {
-                    let has_it = is_committed && last.index >= index;
-                    set_membership(&mut holders, server, has_it) != has_it
-                }
-                What::LostEntries { server, first, .. } if first <= index => {
-                    set_membership(&mut holders, server, false)
-                }
-                What::Wiped(server) => set_membership(&mut holders, server, false),
-                What::Decided(server, Note::LearnsCommit { index: commit }) if is_committed && commit >= index => {
-                    holders.contains(&server) && !set_membership(&mut informed, server, true)
-                }
-                What::Decided(_, Note::NotCommitted { at, why: NotYet::OldTerm { .. } }) => at == entry,
-                What::Asks { client: id, .. } => client == Some(id),
-                What::Ended { client: id, .. } => client.take_if(|it| *it == id).is_some(),
-                _ => appended(&record.what).filter(|(_, at)| at.index == index).is_some_and(|(leader, at)| {
-                    // A leader that appends another entry here has lost this one in a crash.
-                    terms.retain(|term| at == entry || *term != at.term);
-                    set_membership(&mut holders, leader, at == entry);
-                    at == entry
-                }),
-            };
-            if is_about_it {
-                places.push(place);
+        // The commit of the entry settles its fate, or else the commit of one that rules it out.
+        let is_committed = self.committed_at(entry.index) == Some(entry);
+        let winner = if is_committed { Some(entry) } else { self.ruled_out_by(entry) };
+        let deciding_commit = winner.and_then(|winner| self.commit_of(winner));
+
+        let creation = self.creation_of(entry);
+        let mut tracker = Tracker {
+            entry,
+            is_committed,
+            holders: self.initial_holders(entry),
+            leader_terms: Vec::from([entry.term]),
+            informed: self
+                .starts
+                .iter()
+                .filter(|start| start.commit >= entry.index)
+                .map(|start| start.server)
+                .collect(),
+            client: creation.and_then(|creation| self.waiting_client(entry, self.records[creation].at)),
+        };
+
+        let mut found = Vec::new();
+        for record_index in creation.unwrap_or(0)..self.records.len() {
+            let concerns_entry = tracker.advance(self, record_index);
+            if concerns_entry || Some(record_index) == deciding_commit {
+                found.push(record_index);
             }
         }
-        places
+        found
     }
 
+    /// Returns the index of the record in which a leader appends an entry.
     pub(super) fn creation_of(&self, entry: Position) -> Option<usize> {
-        self.last(&|what| appended(what).is_some_and(|(_, at)| at == entry))
+        self.last_record(&|what| appended(what).is_some_and(|(_, at)| at == entry))
     }
 
     /// Returns the servers whose logs have an entry at the start of the scenario.
     pub(super) fn initial_holders(&self, entry: Position) -> Vec<ServerId> {
+        // Logs start at index 1. Index 0 wraps around to an offset that no log has.
         let offset = (entry.index.0 as usize).wrapping_sub(1);
-        let starts = self.starts.iter().filter(|it| it.log.get(offset).is_some_and(|(term, _)| *term == entry.term));
+        let starts =
+            self.starts.iter().filter(|start| start.log.get(offset).is_some_and(|(term, _)| *term == entry.term));
         starts.map(|start| start.server).collect()
     }
 
-    /// Returns the place of the first commit of a committed entry; `None` if the records may lack it.
+    /// Returns the index of the record that first commits a committed entry; `None` if the records may lack it.
     pub(super) fn commit_of(&self, entry: Position) -> Option<usize> {
         let is_given = self.has_all_records && !self.initial_holders(entry).is_empty();
         let start = self.creation_of(entry).or(is_given.then_some(0))?;
         if self.is_given_as_committed(entry.index) {
             return None;
         }
-        let place = (start..self.records.len()).find(|place| match &self.records[*place].what {
-            What::Decided(_, Note::Commits { index, .. }) => *index >= entry.index,
-            // Commits under load have no records, so the next recorded one may be a later one.
-            What::Changed(line) => line.starts_with("set load"),
-            _ => false,
-        })?;
-        matches!(self.records[place].what, What::Decided(..)).then_some(place)
+
+        let record_index =
+            (start..self.records.len()).find(|record_index| match &self.records[*record_index].what {
+                What::Decided(_, Note::Commits { index, .. }) => *index >= entry.index,
+                // Commits under load have no records, so the next recorded one may be a later one.
+                What::Changed(line) => line.starts_with("set load"),
+                _ => false,
+            })?;
+        matches!(self.records[record_index].what, What::Decided(..)).then_some(record_index)
     }
 
     /// Returns the client of an entry, unless it had given up before the entry was appended.
@@ -108,8 +81,99 @@ impl Inspector<'_> {
         let request = self.request_in(entry)?;
         let mut calls = self.world.client(request.client?)?.calls(request.serial);
         let waits =
-            calls.any(|it| it.invoked <= appended && it.result.as_ref().is_none_or(|(end, _)| *end >= appended));
+            calls.any(|call| call.invoked <= appended && call.result.as_ref().is_none_or(|(end, _)| *end >= appended));
         if waits { request.client } else { None }
+    }
+}
+
+/// The whereabouts of an entry while the records are read in order.
+struct Tracker {
+    entry: Position,
+    /// True if the entry is committed at the inspected moment.
+    is_committed: bool,
+    /// The servers that have the entry.
+    holders: Vec<ServerId>,
+    /// The terms whose leaders have the entry.
+    leader_terms: Vec<Term>,
+    /// The servers that have learned that its index is committed.
+    informed: Vec<ServerId>,
+    /// The client that still waits for the entry.
+    client: Option<ClientId>,
+}
+
+impl Tracker {
+    /// Applies the next record, and returns true if it belongs to the entry's history.
+    fn advance(&mut self, inspector: &Inspector<'_>, record_index: usize) -> bool {
+        let what = &inspector.records[record_index].what;
+        let index = self.entry.index;
+        if let Some((leader, new_entry)) = appended(what) {
+            return self.apply_append(leader, new_entry);
+        }
+
+        match *what {
+            What::Decided(server, Note::Stores { first, last }) if (first..=last).contains(&index) => {
+                let request = inspector.trigger(record_index);
+                let is_copy = request.is_some_and(|request| self.leader_terms.contains(&request.gist.term()));
+                set_contains(&mut self.holders, server, is_copy);
+                is_copy
+            }
+            What::Decided(server, ref note) => self.apply_decision(server, note),
+            What::LostEntries { server, first, .. } if first <= index => remove(&mut self.holders, server),
+            What::Wiped(server) => remove(&mut self.holders, server),
+            What::Asks { client, .. } => self.client == Some(client),
+            What::Ended { client, .. } if self.client == Some(client) => {
+                self.client = None;
+                true
+            }
+            _ => false,
+        }
+    }
+
+    fn apply_append(&mut self, leader: ServerId, new_entry: Position) -> bool {
+        if new_entry == self.entry {
+            insert(&mut self.holders, leader);
+        } else if new_entry.index == self.entry.index {
+            // A leader that appends another entry here has lost this one in a crash.
+            self.leader_terms.retain(|term| *term != new_entry.term);
+            remove(&mut self.holders, leader);
+        }
+        new_entry == self.entry
+    }
+
+    fn apply_decision(&mut self, server: ServerId, note: &Note) -> bool {
+        let index = self.entry.index;
+        let was_holder = self.holders.contains(&server);
+
+        match *note {
+            Note::Leads { term, .. } if was_holder => {
+                self.leader_terms.push(term);
+                false
+            }
+            Note::Truncates { from, last, .. } if (from.index..=last).contains(&index) => {
+                remove(&mut self.holders, server);
+                was_holder || from == self.entry
+            }
+            Note::InstallsSnapshot { last, kept: keeps_log } => {
+                let covers_index = last.index >= index;
+                if covers_index {
+                    insert(&mut self.informed, server);
+                }
+
+                let is_holder = if keeps_log { was_holder } else { self.is_committed && covers_index };
+                set_contains(&mut self.holders, server, is_holder);
+                is_holder != was_holder
+            }
+            Note::Commits { index: commit, .. } if commit >= index => {
+                insert(&mut self.informed, server);
+                false
+            }
+            // Only the first time that a holder learns of the commit is news.
+            Note::LearnsCommit { index: commit } if self.is_committed && was_holder && commit >= index => {
+                insert(&mut self.informed, server)
+            }
+            Note::NotCommitted { at, why: NotYet::OldTerm { .. } } => at == self.entry,
+            _ => false,
+        }
     }
 }
 
@@ -124,10 +188,26 @@ fn appended(what: &What) -> Option<(ServerId, Position)> {
     }
 }
 
-/// Adds a server to a set or removes it, and returns true if it was in the set before.
-fn set_membership(servers: &mut Vec<ServerId>, server: ServerId, is_member: bool) -> bool {
+/// Adds a server to a set, and returns true if it is new there.
+fn insert(servers: &mut Vec<ServerId>, server: ServerId) -> bool {
+    let is_new = !servers.contains(&server);
+    if is_new {
+        servers.push(server);
+    }
+    is_new
+}
+
+/// Removes a server from a set, and returns true if it was there.
+fn remove(servers: &mut Vec<ServerId>, server: ServerId) -> bool {
     let was_member = servers.contains(&server);
     servers.retain(|other| *other != server);
-    servers.extend(is_member.then_some(server));
     was_member
+}
+
+fn set_contains(servers: &mut Vec<ServerId>, server: ServerId, is_member: bool) {
+    if is_member {
+        insert(servers, server);
+    } else {
+        remove(servers, server);
+    }
 }

@@ -21,9 +21,9 @@ const MAX_RECORDS: usize = 2_000;
 #[derive(Clone, Copy)]
 pub(super) struct FailedElection {
     pub term: Term,
-    /// The place of its first candidacy.
+    /// The index of the record of its first candidacy.
     pub start: usize,
-    /// The place of the first candidacy for a later term.
+    /// The index of the record of the first candidacy for a later term.
     pub end: usize,
 }
 
@@ -32,25 +32,30 @@ impl Inspector<'_> {
     pub(super) fn failed_elections(&self) -> Vec<FailedElection> {
         let mut failed: Vec<FailedElection> = Vec::new();
         let mut newest = Term(0);
-        let mut open = None;
-        for (place, record) in self.records.iter().enumerate() {
+        // The first candidacy of the newest term, while that term has no winner.
+        let mut undecided_since = None;
+
+        for (record_index, record) in self.records.iter().enumerate() {
             match record.what {
                 What::Decided(_, Note::Campaigns { term, .. }) if term > newest => {
-                    failed.extend(open.map(|start| FailedElection { term: newest, start, end: place }));
+                    if let Some(start) = undecided_since {
+                        failed.push(FailedElection { term: newest, start, end: record_index });
+                    }
                     newest = term;
-                    open = Some(place);
+                    undecided_since = Some(record_index);
                 }
-                What::Decided(_, Note::Leads { term, .. }) if term == newest => open = None,
-                What::Decided(_, Note::Leads { term, .. }) => failed.retain(|it| it.term != term),
+                What::Decided(_, Note::Leads { term, .. }) if term == newest => undecided_since = None,
+                What::Decided(_, Note::Leads { term, .. }) => failed.retain(|election| election.term != term),
                 // A term of which a message was sent before its first stored candidacy may have had a winner.
-                What::Arrived(trip) if open.is_none() => newest = newest.max(trip.gist.term()),
+                What::Arrived(trip) if undecided_since.is_none() => newest = newest.max(trip.gist.term()),
                 _ => {}
             }
         }
+
         // Delayed votes can still elect a candidate of an old term.
-        for view in self.world.servers().iter().filter_map(Server::view).filter(|it| it.role == RoleName::Candidate) {
-            if self.missing_votes(&view).is_none_or(|it| it.deciding > Obstacle::Lost) {
-                failed.retain(|it| it.term != view.term);
+        for view in self.world.servers().iter().filter_map(Server::view) {
+            if view.role == RoleName::Candidate && self.can_still_win(&view) {
+                failed.retain(|election| election.term != view.term);
             }
         }
         failed
@@ -63,6 +68,8 @@ impl Inspector<'_> {
             What::Decided(server, Note::Campaigns { term, .. }) if term == election.term => Some(server),
             _ => None,
         }));
+
+        // The greatest obstacle is the most fleeting one.
         match candidates.iter().map(|server| (self.defeat(*server, election), *server)).max() {
             Some((Obstacle::VotedForOther, _)) if candidates.len() > 1 => {
                 text!("{candidates} split the vote", candidates = names(&candidates))
@@ -78,29 +85,49 @@ impl Inspector<'_> {
 
     /// Returns the obstacle that has cost a candidate its majority. Any unreachable voter is [`Obstacle::Down`].
     fn defeat(&self, candidate: ServerId, election: FailedElection) -> Obstacle {
-        let is_of_election = |trip: &Trip, kind| trip.kind == kind && trip.gist.term() == election.term;
-        let here = Place::Server(candidate);
-        let mut fates: Vec<(ServerId, Obstacle)> = Vec::new();
-        for (place, record) in self.records.iter().enumerate().skip(election.start).take(MAX_RECORDS) {
+        let fates = self.fates_of_votes(candidate, election);
+        let worst_fate = |voter| fates.iter().filter(|(id, _)| *id == voter).map(|(_, obstacle)| *obstacle).min();
+
+        // The configuration of that time is gone, but the candidate has asked each of its voters.
+        let voters = self.world.ids().filter(|id| *id == candidate || worst_fate(*id).is_some()).collect();
+        let members = Membership { voters, ..Membership::default() };
+        self.shortfall(candidate, &members, &worst_fate)
+            .map_or(Obstacle::RequestInFlight, |shortfall| shortfall.deciding)
+    }
+
+    /// Returns what became of a candidate's requests and their replies. A voter can occur several times.
+    fn fates_of_votes(&self, candidate: ServerId, election: FailedElection) -> Vec<(ServerId, Obstacle)> {
+        let mut fates = Vec::new();
+        for (record_index, record) in self.records.iter().enumerate().skip(election.start).take(MAX_RECORDS) {
             let (trip, obstacle) = match (&record.what, fate_of_request(&record.what)) {
                 (What::Lost(trip, Loss::Cut | Loss::Down) | What::Waits(trip), _) => (Some(trip), Obstacle::Down),
                 (What::Lost(trip, _), _) => (Some(trip), Obstacle::Lost),
-                (_, Some((.., obstacle))) => (self.trigger(place), obstacle),
+                (_, Some(fate)) => (self.trigger(record_index), fate.obstacle),
                 _ => continue,
             };
-            let voter = match trip {
-                Some(trip) if trip.from == here && is_of_election(trip, MessageKind::Vote) => trip.to.server(),
-                Some(trip) if trip.to == here && is_of_election(trip, MessageKind::VoteReply) => trip.from.server(),
-                _ => None,
-            };
-            fates.extend(voter.map(|voter| (voter, obstacle)));
+            if let Some(voter) = trip.and_then(|trip| voter_of(trip, candidate, election.term)) {
+                fates.push((voter, obstacle));
+            }
         }
-        let pending = self.flights.iter().filter(|it| it.from == here && is_of_election(&it.trip(), MessageKind::Vote));
-        fates.extend(pending.filter_map(|it| Some((it.to.server()?, Obstacle::RequestInFlight))));
-        // The configuration of that time is gone, but the candidate has asked each of its voters.
-        let fate = |voter| fates.iter().filter(|(id, _)| *id == voter).map(|(_, obstacle)| *obstacle).min();
-        let voters = self.world.ids().filter(|id| *id == candidate || fate(*id).is_some()).collect();
-        let members = Membership { voters, ..Membership::default() };
-        self.shortfall(candidate, &members, &fate).map_or(Obstacle::RequestInFlight, |it| it.deciding)
+
+        for request in self.flights.iter().filter(|flight| flight.from == Place::Server(candidate)) {
+            let trip = request.trip();
+            if trip.kind == MessageKind::Vote
+                && let Some(voter) = voter_of(&trip, candidate, election.term)
+            {
+                fates.push((voter, Obstacle::RequestInFlight));
+            }
+        }
+        fates
+    }
+}
+
+/// Returns the voter if a message is a candidate's vote request in a term, or a reply to the candidate in that term.
+fn voter_of(trip: &Trip, candidate: ServerId, term: Term) -> Option<ServerId> {
+    match trip.kind {
+        _ if trip.gist.term() != term => None,
+        MessageKind::Vote if trip.from == Place::Server(candidate) => trip.to.server(),
+        MessageKind::VoteReply if trip.to == Place::Server(candidate) => trip.from.server(),
+        _ => None,
     }
 }

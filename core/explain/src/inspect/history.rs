@@ -1,4 +1,7 @@
 //! The history of a subject: the lines of the event list that concern it, with similar neighbours joined.
+//!
+//! A history is built in three steps: select the records of the subject, group similar neighbours, and write a line for
+//! each of the latest groups. The cluster's records are its *turning points*, such as faults, new leaders and requests.
 
 use alloc::vec::Vec;
 use core::mem::discriminant;
@@ -43,20 +46,29 @@ impl Inspector<'_> {
     pub(super) fn history(&self, subject: Subject) -> (Vec<HistoryLine>, Option<Text>) {
         let is_cluster = subject == Subject::Cluster;
         let failed = if is_cluster && self.runs_own_raft() { self.failed_elections() } else { Vec::new() };
-        let failed_at = |place: usize| failed.binary_search_by_key(&place, |it| it.end).ok().map(|found| failed[found]);
-        let places = match subject {
-            Subject::Cluster => self.places(&|place| self.is_turning_point(place) || failed_at(place).is_some()),
-            Subject::Server(server) => self.places(&|place| self.concerns_server(place, server)),
-            Subject::Client(client) => self.places(&|place| self.concerns_client(place, client)),
+        let failed_at = |record_index: usize| {
+            let found = failed.binary_search_by_key(&record_index, |election| election.end).ok()?;
+            Some(failed[found])
+        };
+
+        let selected = match subject {
+            Subject::Cluster => {
+                self.select_records(&|index| self.is_turning_point(index) || failed_at(index).is_some())
+            }
+            Subject::Server(server) => self.select_records(&|index| self.concerns_server(index, server)),
+            Subject::Client(client) => self.select_records(&|index| self.concerns_client(index, client)),
             Subject::Entry(entry) if self.runs_own_raft() => self.events_of_entry(entry),
             Subject::Entry(entry) => self.creation_of(entry).into_iter().collect(),
         };
-        let mut groups = places.chunk_by(|first, second| self.are_similar(*first, *second, subject)).rev();
+
+        let mut latest_groups = selected.chunk_by(|first, second| self.are_similar(*first, *second, subject)).rev();
         let mut lines = Vec::new();
-        for group in groups.by_ref().take(MAX_LINES) {
+        for group in latest_groups.by_ref().take(MAX_LINES) {
             lines.insert(0, self.line(group, subject, failed_at(group[group.len() - 1])));
         }
-        (lines, self.gap(subject, groups.next().is_some()))
+
+        let is_shortened = latest_groups.next().is_some();
+        (lines, self.gap(subject, is_shortened))
     }
 
     /// Fills the cluster's history up with the turning points among older records, which come the latest first.
@@ -71,28 +83,32 @@ impl Inspector<'_> {
         }
     }
 
-    fn places(&self, fits: &dyn Fn(usize) -> bool) -> Vec<usize> {
-        (0..self.records.len()).filter(|place| fits(*place)).collect()
+    fn select_records(&self, is_match: &dyn Fn(usize) -> bool) -> Vec<usize> {
+        (0..self.records.len()).filter(|record_index| is_match(*record_index)).collect()
     }
 
+    /// Returns the sentence about the events that a history lacks.
     fn gap(&self, subject: Subject, is_shortened: bool) -> Option<Text> {
         let earlier = text!("Earlier events are left out.");
         let Subject::Entry(entry) = subject else { return (is_shortened || !self.has_all_records).then_some(earlier) };
-        let has_start = self.creation_of(entry).is_some();
+
         let exists = entry.index <= self.world.checker().stored_up_to() && entry.term.0 > 0;
+        let lacks_creation = exists && self.creation_of(entry).is_none();
+        let has_had_load = self.world.metrics().writes().is_some();
         if is_shortened {
             Some(earlier)
         } else if !self.initial_holders(entry).is_empty() {
             Some(text!("The scenario starts with this entry, so it has no earlier history."))
-        } else if self.is_under_load() || !has_start && exists && self.world.metrics().writes().is_some() {
+        } else if self.is_under_load() || (lacks_creation && has_had_load) {
             Some(text!("Under load, single writes are not recorded."))
         } else {
-            (!has_start && exists && !self.has_all_records).then_some(earlier)
+            (lacks_creation && !self.has_all_records).then_some(earlier)
         }
     }
 
-    fn is_action(&self, place: usize) -> bool {
-        let record = &self.records[place];
+    /// Returns true if a record shows an action of the user or the script.
+    fn is_action(&self, record_index: usize) -> bool {
+        let record = &self.records[record_index];
         let action = match record.what {
             What::Crashed(..)
             | What::Restarted(_)
@@ -121,13 +137,14 @@ impl Inspector<'_> {
             What::Decided(server, Note::TakesSnapshot { .. }) => Action::Snapshot(Who::Server(server)),
             _ => return false,
         };
+
         self.steps
             .iter()
-            .any(|it| matches!(it.trigger, Trigger::At(at) if at == record.at) && it.actions.contains(&action))
+            .any(|step| matches!(step.trigger, Trigger::At(at) if at == record.at) && step.actions.contains(&action))
     }
 
-    fn is_turning_point(&self, place: usize) -> bool {
-        match self.records[place].what {
+    fn is_turning_point(&self, record_index: usize) -> bool {
+        match self.records[record_index].what {
             What::Decided(
                 _,
                 Note::Leads { .. }
@@ -143,12 +160,12 @@ impl Inspector<'_> {
             | What::Ended { .. }
             | What::Violates(_)
             | What::Asks { .. } => true,
-            _ => self.is_action(place),
+            _ => self.is_action(record_index),
         }
     }
 
-    fn concerns_server(&self, place: usize, server: ServerId) -> bool {
-        match &self.records[place].what {
+    fn concerns_server(&self, record_index: usize, server: ServerId) -> bool {
+        match &self.records[record_index].what {
             What::Partitioned(_) => true,
             What::Cut(links) | What::Healed(links) => {
                 links.is_empty() || links.iter().any(|(from, to)| *from == server || *to == server)
@@ -182,18 +199,18 @@ impl Inspector<'_> {
                 | Note::TakesSnapshot { .. }
                 | Note::AnswersRead { .. },
             ) if !self.is_under_load() => true,
-            _ => self.is_action(place),
+            _ => self.is_action(record_index),
         }
     }
 
-    fn concerns_client(&self, place: usize, client: ClientId) -> bool {
-        let here = Place::Client(client);
-        match self.records[place].what {
+    fn concerns_client(&self, record_index: usize, client: ClientId) -> bool {
+        let endpoint = Place::Client(client);
+        match self.records[record_index].what {
             What::Asks { client: id, .. } | What::Ended { client: id, .. } => id == client,
             What::ClientPaused(id) | What::ClientResumed(id) => id == client,
-            What::Lost(trip, _) | What::Waits(trip) => trip.from == here || trip.to == here,
+            What::Lost(trip, _) | What::Waits(trip) => trip.from == endpoint || trip.to == endpoint,
             What::Decided(_, Note::Truncates { from, .. }) => {
-                self.request_in(from).is_some_and(|it| it.client == Some(client))
+                self.request_in(from).is_some_and(|request| request.client == Some(client))
             }
             What::Decided(
                 _,
@@ -205,10 +222,11 @@ impl Inspector<'_> {
                 | Note::ForwardsRead { .. }
                 | Note::AnswersRead { .. }
                 | Note::FailsRead { .. },
-            ) => self.trigger(place).is_some_and(|request| request.from == here),
-            What::Violates(ref violation) => {
-                matches!(violation.clash, Conflict::StaleRead { client: id, .. } | Conflict::DoneTwice { client: id, .. } if id == client)
-            }
+            ) => self.trigger(record_index).is_some_and(|request| request.from == endpoint),
+            What::Violates(ref violation) => match violation.clash {
+                Conflict::StaleRead { client: id, .. } | Conflict::DoneTwice { client: id, .. } => id == client,
+                _ => false,
+            },
             _ => false,
         }
     }
@@ -233,15 +251,16 @@ impl Inspector<'_> {
 
     /// Returns the line of similar records. `failed` is the election that the last of them has ended.
     fn line(&self, group: &[usize], subject: Subject, failed: Option<FailedElection>) -> HistoryLine {
-        let place = group[group.len() - 1];
-        let record = &self.records[place];
-        let is_action = self.is_action(place);
+        let record_index = group[group.len() - 1];
+        let record = &self.records[record_index];
+        let is_action = self.is_action(record_index);
         let failed = if is_action { None } else { failed };
-        let mut entries = Vec::from_iter(self.entry_in(place));
+
+        let mut entries = Vec::from_iter(self.entry_in(record_index));
         let text = match (subject, &record.what, failed) {
             (Subject::Entry(entry), What::Decided(_, note @ (Note::Stores { .. } | Note::LearnsCommit { .. })), _) => {
                 entries = Vec::from([entry]);
-                let servers = group.iter().filter_map(|place| self.records[*place].what.subject()?.server());
+                let servers = group.iter().filter_map(|index| self.records[*index].what.subject()?.server());
                 let servers = names(&Vec::from_iter(servers));
                 match note {
                     Note::Stores { .. } => text!("Entry {index} is copied to {servers}.", index = entry.index, servers),
@@ -258,48 +277,62 @@ impl Inspector<'_> {
                 text!("Nobody won term {term}: {cause}.", term = failed.term, cause = self.failure(failed)),
                 group.len(),
             ),
+            _ => self.general_sentence(record_index, group.len()),
+        };
+
+        let text = text.replacing_verbatim(&position_in_words);
+        let message = if failed.is_some() { None } else { self.message_of(record_index) };
+        HistoryLine { at: record.at, event: record.event, text, message, is_action, entries }
+    }
+
+    /// Returns the sentence for the last of `count` similar records, whatever the subject. Most are the event list's.
+    fn general_sentence(&self, record_index: usize, count: usize) -> Text {
+        let record = &self.records[record_index];
+        match &record.what {
             // The event list leaves the outcome open, but the reason above this history may know it.
-            (_, What::Ended { client, operation, verdict: Verdict::Unknown }, _) => text!(
+            What::Ended { client, operation, verdict: Verdict::Unknown } => text!(
                 "{client} stops waiting, without learning the outcome of {request}.",
                 client,
                 request = quoted(operation)
             ),
-            (_, What::Asks { .. }, _) => self.retry(place).unwrap_or_else(|| line(record).text),
-            (_, What::Decided(leader, Note::AppendsCommand { at }), _) => {
-                let named = self.request_in(*at).map(|request| {
-                    text!(
+            What::Asks { .. } => self.retry(record_index).unwrap_or_else(|| line(record).text),
+            What::Decided(leader, Note::AppendsCommand { at }) => {
+                let sentence = match self.request_in(*at) {
+                    Some(request) => text!(
                         "{leader} appends {request} as entry {index}.",
                         leader,
                         request = quoted(&request.operation),
                         index = at.index
-                    )
-                });
-                repeated(named.unwrap_or_else(|| line(record).text), group.len())
+                    ),
+                    None => line(record).text,
+                };
+                repeated(sentence, count)
             }
-            // In its run, a vote has its term.
-            (_, What::Decided(_, Note::GrantsVote { .. }), _) => {
-                line_at(self.records, place).unwrap_or_else(|| line(record)).text
+            // With the records around it, the sentence of a vote can name its term.
+            What::Decided(_, Note::GrantsVote { .. }) => {
+                line_at(self.records, record_index).unwrap_or_else(|| line(record)).text
             }
-            _ => repeated(line(record).text, group.len()),
-        };
-        let text = text.replacing_verbatim(&position_in_words);
-        let message = if failed.is_some() { None } else { self.message_of(place) };
-        HistoryLine { at: record.at, event: record.event, text, message, is_action, entries }
+            _ => repeated(line(record).text, count),
+        }
     }
 
     /// Returns the line of a retry with its cause, if that is a redirect or a timeout.
-    fn retry(&self, place: usize) -> Option<Text> {
-        let What::Asks { client, server, tries: attempt @ 2.., .. } = self.records[place].what else { return None };
-        let cause = if let Some(refusal) = self.trigger(place) {
+    fn retry(&self, record_index: usize) -> Option<Text> {
+        let What::Asks { client, server, tries: attempt @ 2.., .. } = self.records[record_index].what else {
+            return None;
+        };
+
+        let cause = if let Some(refusal) = self.trigger(record_index) {
             text!("{client} is redirected by {other}", client, other = refusal.from)
-        } else if let Some(leader) = self.avoided_leader(client, self.records[place].at, attempt - 1) {
+        } else if let Some(leader) = self.avoided_leader(client, self.records[record_index].at, attempt - 1) {
             text!("{client} ignores a repeated redirect to the outdated leader {leader}", client, leader)
         } else {
-            let mut earlier = self.records[..place].iter().map(|record| &record.what);
-            match *earlier.rfind(|it| it.subject() == Some(Place::Client(client)) && !matches!(it, What::Lost(..)))? {
-                What::Asks { server: other, .. } => text!("{client} has no answer from {other}", client, other),
-                _ => return None,
-            }
+            // The client has timed out if its previous event, apart from lost messages, is the earlier attempt.
+            let is_of_client =
+                |what: &What| what.subject() == Some(Place::Client(client)) && !matches!(what, What::Lost(..));
+            let previous = self.records[..record_index].iter().rfind(|record| is_of_client(&record.what))?;
+            let What::Asks { server: other, .. } = previous.what else { return None };
+            text!("{client} has no answer from {other}", client, other)
         };
         Some(text!("{cause}, and asks {server} (attempt {attempt}).", cause, server, attempt))
     }
@@ -311,11 +344,11 @@ impl Inspector<'_> {
     }
 
     /// Returns the entry that the sentence of a record calls by its index.
-    fn entry_in(&self, place: usize) -> Option<Position> {
-        let What::Decided(_, note) = &self.records[place].what else { return None };
+    fn entry_in(&self, record_index: usize) -> Option<Position> {
+        let What::Decided(_, note) = &self.records[record_index].what else { return None };
         match *note {
             Note::Truncates { from: at, .. } | Note::AppendsCommand { at } => Some(at),
-            Note::Stores { .. } => Some(self.trigger(place)?.gist.last()),
+            Note::Stores { .. } => Some(self.trigger(record_index)?.gist.last()),
             Note::Commits { index, .. } | Note::AnswersRead { index, .. } => self.committed_at(index),
             _ => None,
         }

@@ -1,6 +1,7 @@
 //! The sources of all reasons and histories: the world, its messages and its records.
 //!
-//! A *place* is an index into the records. Searches take `&dyn Fn`, so that the page downloads each of them once.
+//! A record is identified by its index in [`Inspector::records`]. Searches take `&dyn Fn`, so that the page downloads
+//! each of them once.
 
 use alloc::vec::Vec;
 
@@ -66,6 +67,7 @@ impl<'a> Inspector<'a> {
         if !self.runs_own_raft() {
             return None;
         }
+
         let reason = reason?;
         Some(match self.deviation() {
             Some(cause) if reason.section.is_some() => Reason { section: None, ..reason }
@@ -82,10 +84,13 @@ impl<'a> Inspector<'a> {
         if let Some(bug) = self.world.bugs().first() {
             return Some(text!("the bug {bug} changes a rule", bug = Text::verbatim(bug.name())));
         }
+
         let mut actions = self.steps.iter().flat_map(|step| &step.actions);
         if let Some(damage) = actions.find(|action| Fault::of(action) == Some(Fault::Loss)) {
             return Some(text!("“{step}” has damaged a disk", step = Text::verbatim(format_action(damage))));
         }
+
+        // A scenario can declare an entry as committed although a server without it could win an election.
         let given = self.committed_at(self.starts.iter().map(|start| start.commit).max()?)?;
         (!self.rivals(given).is_empty()).then(|| text!("the initial logs do not protect their committed entries"))
     }
@@ -102,45 +107,48 @@ impl<'a> Inspector<'a> {
         Some(Position { term: self.world.checker().committed_term(index)?, index })
     }
 
-    /// Returns a fitting message that no loss and no cut keeps from its receiver. It may be held.
-    pub fn flight(&self, from: Place, to: Place, fits: &dyn Fn(&Flight) -> bool) -> Option<&'a Flight> {
+    /// Returns a matching message that no loss and no cut keeps from its receiver. It is held only if all of them are.
+    pub fn flight(&self, from: Place, to: Place, is_match: &dyn Fn(&Flight) -> bool) -> Option<&'a Flight> {
         let is_cut = self.world.network().is_cut(from, to);
         let on_link = self.flights.iter().copied().filter(|flight| (flight.from, flight.to) == (from, to));
-        let mut fitting = on_link.filter(|flight| flight.lost.is_none() && (flight.waited || !is_cut) && fits(flight));
-        fitting.clone().find(|flight| flight.held.is_none()).or_else(|| fitting.next())
+        let mut matching =
+            on_link.filter(|flight| flight.lost.is_none() && (flight.waited || !is_cut) && is_match(flight));
+        matching.clone().find(|flight| flight.held.is_none()).or_else(|| matching.next())
     }
 
-    /// Returns the place of the last fitting record.
-    pub fn last(&self, fits: &dyn Fn(&What) -> bool) -> Option<usize> {
-        self.records.iter().rposition(|record| fits(&record.what))
+    /// Returns the index of the last matching record.
+    pub fn last_record(&self, is_match: &dyn Fn(&What) -> bool) -> Option<usize> {
+        self.records.iter().rposition(|record| is_match(&record.what))
     }
 
-    /// Returns the last fitting decision of a server, with its place.
-    pub fn last_decision(&self, server: ServerId, fits: &dyn Fn(&Note) -> bool) -> Option<(usize, &'a Note)> {
-        self.records.iter().enumerate().rev().find_map(|(place, record)| match &record.what {
-            What::Decided(id, note) if *id == server && fits(note) => Some((place, note)),
+    /// Returns the last matching decision of a server, with the index of its record.
+    pub fn last_decision(&self, server: ServerId, is_match: &dyn Fn(&Note) -> bool) -> Option<(usize, &'a Note)> {
+        self.records.iter().enumerate().rev().find_map(|(record_index, record)| match &record.what {
+            What::Decided(id, note) if *id == server && is_match(note) => Some((record_index, note)),
             _ => None,
         })
     }
 
     /// Returns the message whose arrival has caused a record.
-    pub fn trigger(&self, place: usize) -> Option<&'a Trip> {
-        let record = &self.records[place];
+    pub fn trigger(&self, record_index: usize) -> Option<&'a Trip> {
+        let record = &self.records[record_index];
         match record.what {
             // One step of a script can deliver a message, and then do these.
             What::Decided(_, Note::Campaigns { cause: Cause::Timeout, .. } | Note::AsksFirst { .. }) => return None,
             What::Decided(..) | What::Asks { tries: 2.., .. } | What::Ended { .. } => {}
             _ => return None,
         }
-        let is_of_same_step = |it: &&Record| it.event == record.event && it.what.subject() == record.what.subject();
-        let mut earlier = self.records[..place].iter().rev().take_while(is_of_same_step);
-        earlier.find_map(|it| if let What::Arrived(trip) = &it.what { Some(trip) } else { None })
+
+        let is_of_same_step =
+            |other: &&Record| other.event == record.event && other.what.subject() == record.what.subject();
+        let mut earlier = self.records[..record_index].iter().rev().take_while(is_of_same_step);
+        earlier.find_map(|other| if let What::Arrived(trip) = &other.what { Some(trip) } else { None })
     }
 
     /// Returns the message that a record is about, or that has caused it.
-    pub fn message_of(&self, place: usize) -> Option<Followed> {
-        let record = &self.records[place];
-        let trip = record.what.ended_trip().map(|(trip, _)| trip).or_else(|| self.trigger(place))?;
+    pub fn message_of(&self, record_index: usize) -> Option<Followed> {
+        let record = &self.records[record_index];
+        let trip = record.what.ended_trip().map(|(trip, _)| trip).or_else(|| self.trigger(record_index))?;
         Some(Followed::new(trip.id, record.event.saturating_sub(1)))
     }
 }
@@ -151,10 +159,17 @@ fn records_until<'a>(world: &World, timeline: &'a Timeline) -> &'a [Record] {
     if core::ptr::eq(world, timeline.run().world()) || world.events() == 0 {
         return records;
     }
+
+    // Replay the last step move by move until it arrives at this world, and count the records on the way.
     let mut run = RunByMove::new(timeline.run_at(world.events() - 1));
     let mut trace = Trace::new();
     let digest = world.digest();
-    while run.advance(&mut trace).is_some() && run.is_inside_step() && run.run().world().digest() != digest {}
+    while run.advance(&mut trace).is_some() {
+        if !run.is_inside_step() || run.run().world().digest() == digest {
+            break;
+        }
+    }
+
     let end = records.partition_point(|record| record.event < world.events()) + trace.drain().count();
     records.get(..end).unwrap_or(records)
 }

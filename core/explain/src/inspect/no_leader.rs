@@ -8,16 +8,31 @@ use raft_sim_engine::world::event_log::What;
 use raft_sim_engine::world::node_host::Server;
 use raft_sim_scenario::text::Text;
 
-use super::obstacle::{Obstacle, both};
+use super::obstacle::{Obstacle, Shortfall, both};
 use super::server::stepped_down;
 use super::{Claim, Inspector, Reason};
 use crate::narration::{names, stalls};
+
+/// A server that may campaign, and cannot win.
+struct Contender<'a> {
+    view: View<'a>,
+    reachable_voters: usize,
+    shortfall: Shortfall,
+}
+
+impl Contender<'_> {
+    /// Prefers the newest configuration, then the most reachable voters, then the most up-to-date log.
+    fn rank(&self) -> impl Ord {
+        (self.view.members_index, self.reachable_voters, self.view.last)
+    }
+}
 
 impl Inspector<'_> {
     pub(super) fn no_leader(&self) -> Reason {
         if let Some(reason) = self.nobody_can_win() {
             return reason;
         }
+
         let state = text!("No server leads");
         if let Some(unstable) = self.world.unstable() {
             let cause = match unstable {
@@ -27,14 +42,17 @@ impl Inspector<'_> {
             };
             return Reason::new(Claim::State, state, cause).and(stalls::unstable(&unstable)).see("§5.6");
         }
+
+        // The cause is the later one of the end of the last leadership and the last failed election.
         let (ended_at, ending) = self.end_of_leadership().unwrap_or_default();
-        let failed = self.failed_elections().pop().filter(|it| it.end > ended_at);
+        let failed = self.failed_elections().pop().filter(|election| election.end > ended_at);
         let cause = match failed {
             Some(failed) => {
                 text!("term {term} had no winner because {cause}", term = failed.term, cause = self.failure(failed))
             }
             None => ending.clone(),
         };
+
         let reason = Reason::new(Claim::Waiting, state, both(cause, self.present_election())).see("§5.2");
         if failed.is_some() && !ending.is_empty() {
             reason.and(text!("Besides, {fact}.", fact = ending))
@@ -52,29 +70,33 @@ impl Inspector<'_> {
         self.world.servers().iter().filter(|server| server.runs()).filter_map(Server::view).collect()
     }
 
-    /// Returns a reason if no election can succeed until a fault ends.
+    /// Returns a reason if no election can succeed until a fault ends. It names the obstacles of the best contender.
     pub(super) fn nobody_can_win(&self) -> Option<Reason> {
-        let state = text!("No server can win an election");
-        let mut best = None;
+        let mut best: Option<Contender<'_>> = None;
         for view in self.running().into_iter().filter(|view| self.may_campaign(view)) {
             // Votes from before the fault still count.
-            if view.role == RoleName::Candidate && self.missing_votes(&view)?.deciding > Obstacle::Lost {
+            if view.role == RoleName::Candidate && self.can_still_win(&view) {
                 return None;
             }
+            // A server without a shortfall can win a later election, which also ends the search.
             let shortfall = self.shortfall(view.id, view.members, &|voter| self.lasting_refusal(&view, voter))?;
-            let reached = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).have;
-            let rank = (view.members_index, reached, view.last);
-            if best.as_ref().is_none_or(|(best, _, _)| rank > *best) {
-                best = Some((rank, view, shortfall));
+
+            let reachable_voters = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).have;
+            let contender = Contender { view, reachable_voters, shortfall };
+            if best.as_ref().is_none_or(|best| contender.rank() > best.rank()) {
+                best = Some(contender);
             }
         }
-        let Some((_, view, shortfall)) = best else {
+
+        let state = text!("No server can win an election");
+        let Some(Contender { view, shortfall, .. }) = best else {
             let cause = match self.running().is_empty() {
                 true => text!("all servers are down or paused"),
                 false => text!("no running server is a voter that may lead"),
             };
             return Some(Reason::new(Claim::Blocked, state, cause));
         };
+
         let cause = match shortfall.deciding {
             Obstacle::Down | Obstacle::Paused => shortfall.cause,
             _ => text!("{cause}; no other server gets a majority either", cause = shortfall.cause),
@@ -83,20 +105,28 @@ impl Inspector<'_> {
     }
 
     fn may_campaign(&self, view: &View<'_>) -> bool {
-        // A server still campaigns while the configuration without its vote is not committed (thesis §4.2.2).
-        let may_be_leaving = view.members_index > view.commit && {
-            let refused = self.last_decision(view.id, &|it| matches!(it, Note::DoesNotStand | Note::HasMembers { .. }));
-            !matches!(refused, Some((_, Note::DoesNotStand)))
-        };
-        let is_allowed = self.world.settings().of_server(view.id).config().election != Election::Never;
-        view.role != RoleName::Follower || is_allowed && (view.members.votes(view.id) || may_be_leaving)
+        if view.role != RoleName::Follower {
+            return true;
+        }
+        if self.world.settings().of_server(view.id).config().election == Election::Never {
+            return false;
+        }
+        if view.members.votes(view.id) {
+            return true;
+        }
+
+        // A server still campaigns while the configuration without its vote is not committed (thesis §4.2.2), unless
+        // it has declined to since it got that configuration.
+        let is_relevant = |note: &Note| matches!(note, Note::DoesNotStand | Note::HasMembers { .. });
+        view.members_index > view.commit
+            && !matches!(self.last_decision(view.id, &is_relevant), Some((_, Note::DoesNotStand)))
     }
 
-    /// Returns the place at which the newest leadership ended, and the cause as a clause.
+    /// Returns the index of the record with which the newest leadership ended, and the cause as a clause.
     fn end_of_leadership(&self) -> Option<(usize, Text)> {
         let mut leader = None;
         let mut end = None;
-        for (place, record) in self.records.iter().enumerate() {
+        for (record_index, record) in self.records.iter().enumerate() {
             match record.what {
                 What::Decided(server, Note::Leads { .. }) => leader = Some(server),
                 // The election itself may be older than the records.
@@ -105,15 +135,16 @@ impl Inspector<'_> {
                     if leader == Some(server) =>
                 {
                     leader = None;
-                    end = Some((place, server));
+                    end = Some((record_index, server));
                 }
                 _ => {}
             }
         }
-        let (place, server) = end?;
-        Some(match self.records[place].what {
-            What::Decided(_, Note::StepsDown { reason, .. }) => (place, stepped_down(server, reason)),
-            _ => (place, text!("the leader {server} crashed", server)),
+
+        let (record_index, server) = end?;
+        Some(match self.records[record_index].what {
+            What::Decided(_, Note::StepsDown { reason, .. }) => (record_index, stepped_down(server, reason)),
+            _ => (record_index, text!("the leader {server} crashed", server)),
         })
     }
 
@@ -123,13 +154,14 @@ impl Inspector<'_> {
         candidates.retain(|view| matches!(view.role, RoleName::Candidate | RoleName::PreCandidate));
         let shortfalls = candidates.iter().filter_map(|view| Some((view, self.missing_votes(view)?)));
         // Some server can win, so a candidate without a reachable majority is beside the point.
-        let shortfalls = shortfalls.filter(|(_, it)| !it.deciding.is_fault());
-        let Some((view, shortfall)) = shortfalls.max_by_key(|(view, it)| (it.deciding, view.term)) else {
+        let shortfalls = shortfalls.filter(|(_, shortfall)| !shortfall.deciding.is_fault());
+        let Some((view, shortfall)) = shortfalls.max_by_key(|(view, shortfall)| (shortfall.deciding, view.term)) else {
             return text!("the servers that could win still wait for their election timers");
         };
+
         let server = view.id;
-        let rivals = candidates.iter().filter(|it| (it.role, it.term) == (view.role, view.term));
-        let rivals = Vec::from_iter(rivals.map(|it| it.id));
+        let rivals = candidates.iter().filter(|rival| (rival.role, rival.term) == (view.role, view.term));
+        let rivals = Vec::from_iter(rivals.map(|rival| rival.id));
         match shortfall.deciding {
             Obstacle::VotedForOther if rivals.len() > 1 => {
                 text!("{candidates} have split the vote of term {term}", candidates = names(&rivals), term = view.term)

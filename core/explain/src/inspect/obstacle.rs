@@ -1,10 +1,14 @@
 //! The obstacles to a majority. Elections, commits and reads each find the obstacle of every voter, and only
 //! those that cost the majority are the reason: one crashed server of five explains nothing.
+//!
+//! For example, a leader of five needs two more copies. S2 and S3 are down, S4 is behind, and the reply of S5 is in
+//! flight. The crashes alone leave a majority, and together with S4's lag they do not. So that lag is the *deciding*
+//! obstacle, and the cause names S2, S3 and S4.
 
 use alloc::vec::Vec;
 
 use raft_core::{Membership, ServerId};
-use raft_sim_engine::world::network::Flight;
+use raft_sim_engine::world::network::{Flight, Loss};
 use raft_sim_engine::world::node_host::{Condition, Server};
 use raft_sim_scenario::text::Text;
 
@@ -52,9 +56,19 @@ pub(super) struct Shortfall {
 }
 
 impl Obstacle {
+    /// Returns the obstacle that a lost message leaves.
+    pub fn of_loss(loss: Loss) -> Obstacle {
+        if matches!(loss, Loss::Cut | Loss::Down) { Obstacle::Missed } else { Obstacle::Lost }
+    }
+
     /// Returns true if it lasts until somebody repairs it.
     pub fn is_fault(self) -> bool {
         self <= Obstacle::TotalLoss
+    }
+
+    /// Returns true if a candidate cannot get the vote by waiting: there is a fault, a refusal or a lost message.
+    pub fn rules_out_vote(self) -> bool {
+        self <= Obstacle::Lost
     }
 
     pub fn claim(self) -> Claim {
@@ -108,7 +122,8 @@ impl Obstacle {
 }
 
 impl Inspector<'_> {
-    /// Returns the fault that stops a new request to another server, or its reply.
+    /// Returns the fault that stops a new request to another server, or its reply. With the same server twice, it
+    /// returns that server's own crash or pause.
     pub(super) fn fault(&self, server: ServerId, other: ServerId) -> Option<Obstacle> {
         let world = self.world;
         match world.server(other).map(Server::condition) {
@@ -117,6 +132,7 @@ impl Inspector<'_> {
             Some(Condition::Up) if server == other => return None,
             Some(Condition::Up) => {}
         }
+
         let loss = world.settings().loss_percent(server, other).max(world.settings().loss_percent(other, server));
         match (world.is_cut(server, other), world.is_cut(other, server)) {
             (true, true) => Some(Obstacle::Cut),
@@ -146,50 +162,79 @@ impl Inspector<'_> {
             let cause = text!("the changed rule accepts no majority of these voters");
             return Some(Shortfall { deciding: Obstacle::Down, cause });
         }
+
         let mut missing: Vec<(ServerId, Obstacle)> =
             members.all_voters().into_iter().filter_map(|voter| Some((voter, obstacle_of(voter)?))).collect();
-        let costs_majority = |counts: &dyn Fn(Obstacle) -> bool| {
-            !self.tally(members, &|voter| !missing.iter().any(|(id, it)| *id == voter && counts(*it))).agreed
-        };
+        let deciding = self.deciding_obstacle(members, &missing)?;
+
+        if deciding.is_fault() {
+            // All faults are named together, because repairing only some of them may not be enough.
+            missing.retain(|(_, obstacle)| obstacle.is_fault());
+        } else if self.costs_majority(members, &missing, &|obstacle| obstacle == deciding) {
+            missing.retain(|(_, obstacle)| *obstacle == deciding);
+        } else {
+            missing.retain(|(_, obstacle)| *obstacle <= deciding);
+        }
+
+        self.add_hidden_cuts(server, &mut missing);
+        Some(Shortfall { deciding, cause: list_obstacles(server, missing) })
+    }
+
+    /// Returns the first obstacle that costs the majority together with all more lasting ones.
+    fn deciding_obstacle(&self, members: &Membership, missing: &[(ServerId, Obstacle)]) -> Option<Obstacle> {
         let obstacles = missing.iter().map(|(_, obstacle)| *obstacle);
-        let deciding = obstacles.filter(|limit| costs_majority(&|it| it <= *limit)).min()?;
-        let decides_alone = costs_majority(&|it| it == deciding);
-        // All faults are named together, because repairing only some of them may not be enough.
-        missing.retain(|(_, it)| match deciding.is_fault() {
-            true => it.is_fault(),
-            false => *it == deciding || *it < deciding && !decides_alone,
-        });
+        obstacles.filter(|limit| self.costs_majority(members, missing, &|obstacle| obstacle <= *limit)).min()
+    }
+
+    /// Returns true if there is no majority without the voters whose obstacles are selected.
+    fn costs_majority(
+        &self,
+        members: &Membership,
+        missing: &[(ServerId, Obstacle)],
+        is_selected: &dyn Fn(Obstacle) -> bool,
+    ) -> bool {
+        let is_blocked = |voter| missing.iter().any(|(id, obstacle)| *id == voter && is_selected(*obstacle));
+        !self.tally(members, &|voter| !is_blocked(voter)).agreed
+    }
+
+    /// Adds the cuts to voters that are down or paused, because a restart alone does not bring those back.
+    fn add_hidden_cuts(&self, server: ServerId, missing: &mut Vec<(ServerId, Obstacle)>) {
         for (voter, obstacle) in missing.clone() {
-            // A restart alone does not bring back a server that is also cut off.
-            if obstacle <= Obstacle::Paused && self.world.is_cut(server, voter) && self.world.is_cut(voter, server) {
-                let place = missing.partition_point(|(id, _)| *id < voter);
-                missing.insert(place, (voter, Obstacle::Cut));
+            let is_stopped = matches!(obstacle, Obstacle::Down | Obstacle::Paused);
+            if is_stopped && self.world.is_cut(server, voter) && self.world.is_cut(voter, server) {
+                let position = missing.partition_point(|(id, _)| *id < voter);
+                missing.insert(position, (voter, Obstacle::Cut));
             }
         }
-        let mut cause = Text::default();
-        while let Some(obstacle) = missing.iter().map(|(_, obstacle)| *obstacle).max() {
-            let voters: Vec<ServerId> = missing.iter().filter(|(_, it)| *it == obstacle).map(|(id, _)| *id).collect();
-            missing.retain(|(_, it)| *it != obstacle);
-            let clause = obstacle.clause(server, &voters);
-            let is_in_middle = !cause.is_empty() && !missing.is_empty();
-            cause = if is_in_middle {
-                text!("{first}, {second}", first = cause, second = clause)
-            } else {
-                both(cause, clause)
-            };
-        }
-        Some(Shortfall { deciding, cause })
     }
 
     /// Returns the sentence that says how many voters must agree.
     pub(super) fn majority_size(&self, members: &Membership) -> Text {
         if members.is_joint() {
-            let (old, new) = (names(&members.outgoing), names(&members.voters));
+            let old = names(&members.outgoing);
+            let new = names(&members.voters);
             return text!("Joint consensus needs a majority of {old}, and another of {new}.", old, new);
         }
+
         let tally = self.tally(members, &|_| true);
         text!("A majority needs {need} of the {all} voters.", need = tally.need, all = tally.of)
     }
+}
+
+/// Joins one clause for each kind of obstacle, the most fleeting first, in the form `a, b, and c`.
+fn list_obstacles(server: ServerId, mut missing: Vec<(ServerId, Obstacle)>) -> Text {
+    let mut list = Text::default();
+    while let Some(next) = missing.iter().map(|(_, obstacle)| *obstacle).max() {
+        let voters: Vec<ServerId> =
+            missing.iter().filter(|(_, obstacle)| *obstacle == next).map(|(id, _)| *id).collect();
+        missing.retain(|(_, obstacle)| *obstacle != next);
+
+        let clause = next.clause(server, &voters);
+        let is_in_middle = !list.is_empty() && !missing.is_empty();
+        list =
+            if is_in_middle { text!("{first}, {second}", first = list, second = clause) } else { both(list, clause) };
+    }
+    list
 }
 
 /// Joins two clauses, of which the first may be empty.

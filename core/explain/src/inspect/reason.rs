@@ -1,4 +1,7 @@
 //! A reason, and the steps that build one.
+//!
+//! Most reasons open with a *state* and its *cause*: "Entry 3 is not committed: S2 and S3 are down." Both are
+//! *clauses*, which are texts without a full stop. The cause is kept apart, so that it can also explain another state.
 
 use alloc::vec::Vec;
 

@@ -1,4 +1,7 @@
 //! The obstacles to a leader's commit, and to a server's learning of it (§5.3, §5.4.2).
+//!
+//! A copy counts once the leader has sent it, the follower has written it to disk, and the acknowledgement is back.
+//! The search for its obstacle follows that path backwards, to find how far the copy has come.
 
 use raft_core::{Index, Membership, Position, RuleSet, ServerId, State, Term, View};
 use raft_sim_engine::world::event_log::{Trip, What};
@@ -19,70 +22,74 @@ impl Inspector<'_> {
         let log = leading.log();
         let index = entry.index;
         let state = text!("Entry {index} is not committed", index);
-        let running = if leading.runs() { leading.view() } else { None };
-        let Some(view) = running else {
-            let fault = |voter| if voter == leader { None } else { self.fault(leader, voter) };
-            let faults = leading.view().and_then(|view| self.shortfall(leader, view.members, &fault));
-            let cause =
-                both(faults.map(|it| it.cause).unwrap_or_default(), text!("the leader {leader} is paused", leader));
-            return Reason::new(Claim::Blocked, state, cause);
+        let view = match leading.view() {
+            Some(view) if leading.runs() => view,
+            _ => return Reason::new(Claim::Blocked, state, self.paused_leader(leading)),
         };
-        let is_on_disk = |id| self.world.server(id).is_some_and(|it| it.disk().log.holds(entry));
+
+        let is_on_disk = |id| self.world.server(id).is_some_and(|server| server.disk().log.holds(entry));
         let is_on_majority = self.tally(view.members, &is_on_disk).agreed;
         let state =
             if is_on_majority { text!("Entry {index} is on a majority, but not committed", index) } else { state };
+
+        // An entry of an older term commits only with the leader's first own entry, which may not exist yet (§5.4.2).
         let is_old = entry.term < term && !self.world.in_force().rules.counts_for_commit(entry.term, term);
         let first_own = log.last_not_newer(log.last_index(), Term(term.0.saturating_sub(1))).index.next();
         let needed = if is_old { first_own } else { index };
+
         let members = if needed > view.members_index { self.next_members(&view) } else { view.members.clone() };
-        let shortfall = self.shortfall(leader, &members, &|voter| self.missing_copy(leading, voter, needed));
-        let Some(Shortfall { deciding, cause }) = shortfall else {
+        let Some(shortfall) = self.shortfall(leader, &members, &|voter| self.missing_copy(leading, voter, needed))
+        else {
             return Reason::new(Claim::State, state, text!("{leader} has not counted its copies", leader)).see("§5.3");
         };
+
         if !is_old {
-            let tally = self.tally(view.members, &|voter| stored(&view, voter) >= index);
-            let count = match view.members.is_joint() {
-                true => self.majority_size(view.members),
-                false => text!(
-                    "{leader} counts {have} of {need} required copies.",
-                    leader,
-                    have = tally.have,
-                    need = tally.need
-                ),
-            };
-            let loss = if deciding.is_fault() { self.lost_copy(entry).unwrap_or_default() } else { Text::default() };
-            return Reason::new(deciding.claim(), state, cause).and(loss).and(count).see("§5.3");
+            return self.too_few_copies(&view, entry, state, shortfall);
         }
-        let rule = text!(
-            "the entry is from term {old}, and {leader} counts copies only in its own term {term}",
-            old = entry.term,
-            leader,
-            term
-        );
-        let reason = match log.position(needed) {
-            _ if deciding.is_fault() => {
-                Reason::new(Claim::Blocked, state, cause).and(text!("Besides, {fact}.", fact = rule))
-            }
-            Some(own) => Reason::new(Claim::Waiting, state, rule)
-                .and(text!("It commits together with entry {needed}, but {cause}.", needed, cause))
-                .naming(own),
-            None => Reason::new(Claim::OldTerm, state, rule)
-                .and(text!("{leader} has no entry of that term yet, so it needs one more write.", leader)),
+        let reason = of_old_term(leading, entry, needed, state, shortfall);
+        if is_on_majority { reason.and(self.danger(entry)) } else { reason }
+    }
+
+    /// Says that the leader is paused, after the faults that would cost it the majority even if it ran.
+    fn paused_leader(&self, leading: &Server) -> Text {
+        let leader = leading.id;
+        let fault = |voter| if voter == leader { None } else { self.fault(leader, voter) };
+        let shortfall = leading.view().and_then(|view| self.shortfall(leader, view.members, &fault));
+        let faults = shortfall.map(|shortfall| shortfall.cause).unwrap_or_default();
+        both(faults, text!("the leader {leader} is paused", leader))
+    }
+
+    /// Explains an entry that a majority of copies would commit.
+    fn too_few_copies(&self, view: &View<'_>, entry: Position, state: Text, shortfall: Shortfall) -> Reason {
+        let count = if view.members.is_joint() {
+            self.majority_size(view.members)
+        } else {
+            let tally = self.tally(view.members, &|voter| stored(view, voter) >= entry.index);
+            text!(
+                "{leader} counts {have} of {need} required copies.",
+                leader = view.id,
+                have = tally.have,
+                need = tally.need
+            )
         };
-        if is_on_majority { reason.and(self.danger(entry)) } else { reason }.see("§5.4.2")
+
+        let Shortfall { deciding, cause } = shortfall;
+        let loss = if deciding.is_fault() { self.lost_copy(entry).unwrap_or_default() } else { Text::default() };
+        Reason::new(deciding.claim(), state, cause).and(loss).and(count).see("§5.3")
     }
 
     /// Returns the voters that decide about a leader's later entries: only the new ones, if joint consensus can end.
     pub(super) fn next_members(&self, view: &View<'_>) -> Membership {
-        let missing = |voter| self.missing_copy(self.world.server(view.id)?, voter, view.members_index);
-        let can_end =
-            |members| self.shortfall(view.id, members, &missing).is_none_or(|it| it.deciding > Obstacle::NewerTerm);
-        let has_majority = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).agreed;
-        if view.members.is_joint() && !has_majority && can_end(view.members) {
-            view.members.left()
-        } else {
-            view.members.clone()
+        let reaches_majority = self.tally(view.members, &|voter| self.fault(view.id, voter).is_none()).agreed;
+        if !view.members.is_joint() || reaches_majority {
+            return view.members.clone();
         }
+
+        // Despite the faults, the joint entry may have enough copies, or only wait for some.
+        let missing = |voter| self.missing_copy(self.world.server(view.id)?, voter, view.members_index);
+        let shortfall = self.shortfall(view.id, view.members, &missing);
+        let can_end = shortfall.is_none_or(|shortfall| shortfall.deciding > Obstacle::NewerTerm);
+        if can_end { view.members.left() } else { view.members.clone() }
     }
 
     /// Names a server that would have got an entry in its term, but for the loss of a single message.
@@ -102,20 +109,23 @@ impl Inspector<'_> {
         if server == view.id {
             return Some(Obstacle::Disk);
         }
-        let (here, there) = (Place::Server(view.id), Place::Server(server));
-        let carries = |trip: &Trip| trip.gist.term() == view.term && trip.gist.carries(index);
+
+        let leader_end = Place::Server(view.id);
+        let follower_end = Place::Server(server);
         let confirms = |trip: &Trip| {
             matches!(trip.kind, AppendReply | HeartbeatReply | StreamAck)
                 && trip.gist.term() == view.term
                 && trip.gist.last().index >= index
         };
-        if let Some(reply) = self.flight(there, here, &|flight| confirms(&flight.trip())) {
+        if let Some(reply) = self.flight(follower_end, leader_end, &|flight| confirms(&flight.trip())) {
             return Some(Obstacle::ReplyInFlight.unless_held(reply));
         }
+
         let Some(follower) = self.world.server(server) else { return Some(Obstacle::Down) };
-        let has = |index| leading.log().position(index).is_some_and(|it| holds(self.world, follower, it));
+        let has_copy = self.has_copy(leading, follower, index);
         let fault = self.fault(view.id, server);
-        if has(index) && follower.is_writing() && matches!(fault, None | Some(Obstacle::CutThere)) {
+        let can_reply = matches!(fault, None | Some(Obstacle::CutThere));
+        if has_copy && follower.is_writing() && can_reply {
             return Some(Obstacle::Disk);
         }
         if fault.is_some() {
@@ -124,44 +134,64 @@ impl Inspector<'_> {
         if follower.term() > view.term {
             return Some(Obstacle::NewerTerm);
         }
-        if has(index) {
-            return Some(self.loss(there, here, &confirms).unwrap_or(Obstacle::Unconfirmed));
-        }
-        // With pipelining, the entries before a request can be in flight themselves.
-        let fits_log = |flight: &Flight| flight.trip().gist.first().is_some_and(|first| has(first.previous()));
-        if let Some(request) = self.flight(here, there, &|flight| carries(&flight.trip()))
-            && self.flight(here, there, &fits_log).is_some()
-        {
-            return Some(Obstacle::RequestInFlight.unless_held(request));
-        }
-        let gets_snapshot =
-            view.followers.iter().any(|it| it.server == server && matches!(it.state, State::Snapshot { .. }));
-        let holds_message = |from, to| self.flight(from, to, &|it| it.held.is_some()).is_some();
-        if holds_message(here, there) || holds_message(there, here) {
-            return Some(Obstacle::Held);
-        }
-        if gets_snapshot || index <= leading.log().base().index {
-            return Some(Obstacle::NeedsSnapshot);
-        }
-        let otherwise = match has(index.previous()) {
-            false => Obstacle::Behind,
-            true if stored(&view, server).next() < index => Obstacle::AwaitsEarlier,
-            true => Obstacle::Unsent,
-        };
-        Some(self.loss(here, there, &carries).unwrap_or(otherwise))
+
+        Some(if has_copy {
+            self.loss(follower_end, leader_end, &confirms).unwrap_or(Obstacle::Unconfirmed)
+        } else {
+            self.undelivered(leading, &view, follower, index)
+        })
     }
 
-    /// Returns an obstacle if the last fitting message on a link is lost.
-    fn loss(&self, from: Place, to: Place, fits: &dyn Fn(&Trip) -> bool) -> Option<Obstacle> {
-        let is_it = |trip: &Trip| (trip.from, trip.to) == (from, to) && fits(trip);
-        let loss = match self.flights.iter().rfind(|flight| is_it(&flight.trip())) {
-            Some(flight) => flight.lost?,
-            None => match self.records[self.last(&|it| it.ended_trip().is_some_and(|(trip, _)| is_it(trip)))?].what {
-                What::Lost(_, loss) => loss,
-                _ => return None,
-            },
+    /// Returns the reason why a reachable follower has not received the leader's entry at an index.
+    fn undelivered(&self, leading: &Server, view: &View<'_>, follower: &Server, index: Index) -> Obstacle {
+        let leader_end = Place::Server(view.id);
+        let follower_end = Place::Server(follower.id);
+        let carries_entry = |trip: &Trip| trip.gist.term() == view.term && trip.gist.carries(index);
+
+        // With pipelining, the entries before a request can be in flight themselves.
+        let continues_log = |flight: &Flight| {
+            flight.trip().gist.first().is_some_and(|first| self.has_copy(leading, follower, first.previous()))
         };
-        Some(if matches!(loss, Loss::Cut | Loss::Down) { Obstacle::Missed } else { Obstacle::Lost })
+        if let Some(request) = self.flight(leader_end, follower_end, &|flight| carries_entry(&flight.trip()))
+            && self.flight(leader_end, follower_end, &continues_log).is_some()
+        {
+            return Obstacle::RequestInFlight.unless_held(request);
+        }
+
+        if self.has_held_message(leader_end, follower_end) {
+            Obstacle::Held
+        } else if needs_snapshot(leading, view, follower.id, index) {
+            Obstacle::NeedsSnapshot
+        } else if let Some(loss) = self.loss(leader_end, follower_end, &carries_entry) {
+            loss
+        } else if !self.has_copy(leading, follower, index.previous()) {
+            Obstacle::Behind
+        } else if stored(view, follower.id).next() < index {
+            Obstacle::AwaitsEarlier
+        } else {
+            Obstacle::Unsent
+        }
+    }
+
+    fn has_copy(&self, leading: &Server, follower: &Server, index: Index) -> bool {
+        leading.log().position(index).is_some_and(|entry| holds(self.world, follower, entry))
+    }
+
+    fn has_held_message(&self, one: Place, other: Place) -> bool {
+        let is_held = |flight: &Flight| flight.held.is_some();
+        self.flight(one, other, &is_held).is_some() || self.flight(other, one, &is_held).is_some()
+    }
+
+    /// Returns an obstacle if the last matching message on a link is lost, be it still in flight or in the records.
+    fn loss(&self, from: Place, to: Place, is_match: &dyn Fn(&Trip) -> bool) -> Option<Obstacle> {
+        let is_wanted = |trip: &Trip| (trip.from, trip.to) == (from, to) && is_match(trip);
+        if let Some(flight) = self.flights.iter().rfind(|flight| is_wanted(&flight.trip())) {
+            return flight.lost.map(Obstacle::of_loss);
+        }
+
+        let record_index = self.last_record(&|what| what.ended_trip().is_some_and(|(trip, _)| is_wanted(trip)))?;
+        let What::Lost(_, loss) = self.records[record_index].what else { return None };
+        Some(Obstacle::of_loss(loss))
     }
 
     /// Explains whether a server knows that an entry is committed.
@@ -178,6 +208,7 @@ impl Inspector<'_> {
         self.missing_commit(host, entry).naming(entry)
     }
 
+    /// Explains why a server has not learned that a committed entry is committed.
     fn missing_commit(&self, host: &Server, entry: Position) -> Reason {
         let server = host.id;
         let index = entry.index;
@@ -185,6 +216,7 @@ impl Inspector<'_> {
         if let Some(fault) = self.fault(server, server) {
             return Reason::new(Claim::Blocked, state, fault.clause(server, &[server]));
         }
+
         let tells = |flight: &Flight| tells_commit(self.world, flight, index);
         for sender in self.world.ids() {
             let Some(flight) = self.flight(Place::Server(sender), Place::Server(server), &tells) else { continue };
@@ -194,19 +226,23 @@ impl Inspector<'_> {
             };
             return Reason::new(Claim::Announced, state, cause).see("§5.3");
         }
-        let Some(leading) = self.world.leading().filter(|it| it.commit() >= index || holds(self.world, it, entry))
-        else {
+
+        // No message is on its way, so the news must come from a leader.
+        let can_tell = |leader: &&Server| leader.commit() >= index || holds(self.world, leader, entry);
+        let Some(leading) = self.world.leading().filter(can_tell) else {
             return self.no_leader().explaining(text!(
                 "No leader tells {server} that entry {index} is committed",
                 server,
                 index
             ));
         };
+
         let leader = leading.id;
         if let Some(cause) = self.silence(server, leader) {
             return Reason::new(Claim::Blocked, state, cause).see("§5.3");
         }
-        let is_member = leading.view().is_some_and(|view| view.followers.iter().any(|it| it.server == server));
+        let is_member =
+            leading.view().is_some_and(|view| view.followers.iter().any(|follower| follower.server == server));
         if !is_member && server != leader {
             return Reason::new(Claim::State, state, text!("{server} is not in the cluster", server)).see("§6");
         }
@@ -214,11 +250,46 @@ impl Inspector<'_> {
             let state = text!("Even the leader {leader} does not know that entry {index} is committed", leader, index);
             return self.uncommitted(leading, entry).explaining(state);
         }
+
         let cause = match self.missing_copy(leading, server, index) {
             _ if host.term() > leading.term() => Obstacle::NewerTerm.clause(leader, &[server]),
+            // With the more fleeting obstacles, the server already has the entry.
             Some(obstacle) if obstacle < Obstacle::Disk => obstacle.clause(leader, &[server]),
             _ => text!("no message of {leader} with the new commit index has told it yet", leader),
         };
         Reason::new(Claim::Waiting, state, cause).see("§5.3")
     }
+}
+
+/// Explains an entry of an older term than its leader's. The shortfall is that of the leader's own entry at `needed`.
+fn of_old_term(leading: &Server, entry: Position, needed: Index, state: Text, shortfall: Shortfall) -> Reason {
+    let leader = leading.id;
+    let Shortfall { deciding, cause } = shortfall;
+    let rule = text!(
+        "the entry is from term {old}, and {leader} counts copies only in its own term {term}",
+        old = entry.term,
+        leader,
+        term = leading.term()
+    );
+
+    let reason = if deciding.is_fault() {
+        Reason::new(Claim::Blocked, state, cause).and(text!("Besides, {fact}.", fact = rule))
+    } else if let Some(own_entry) = leading.log().position(needed) {
+        Reason::new(Claim::Waiting, state, rule)
+            .and(text!("It commits together with entry {needed}, but {cause}.", needed, cause))
+            .naming(own_entry)
+    } else {
+        Reason::new(Claim::OldTerm, state, rule)
+            .and(text!("{leader} has no entry of that term yet, so it needs one more write.", leader))
+    };
+    reason.see("§5.4.2")
+}
+
+/// Returns true if a leader is sending a follower its snapshot, or has compacted the entry at an index.
+fn needs_snapshot(leading: &Server, view: &View<'_>, follower: ServerId, index: Index) -> bool {
+    let is_sending = view
+        .followers
+        .iter()
+        .any(|progress| progress.server == follower && matches!(progress.state, State::Snapshot { .. }));
+    is_sending || index <= leading.log().base().index
 }
