@@ -78,7 +78,9 @@ fn set_group(group: &Group, before: Option<&Group>, set: &mut dyn FnMut(&'static
         if group.scale != 1.0 {
             draw(&mut transform, &[("scale(", group.scale)], ")");
         }
-        set("transform", if group.at == Point::default() { "" } else { &transform });
+
+        let is_identity = group.at == Point::default() && group.turn == 0.0 && group.scale == 1.0;
+        set("transform", if is_identity { "" } else { &transform });
     }
 
     if differs!(group, before, opacity) {
@@ -216,5 +218,28 @@ const fn values(colour: Colour) -> (&'static str, &'static str) {
         Colour::Tint(7) => ("var(--t7)", "#e0e3f1"),
         Colour::Tint(8) => ("var(--t8)", "#eef1c4"),
         Colour::Tint(_) => ("var(--t0)", "#ecebe7"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use alloc::string::String;
+    use alloc::vec::Vec;
+
+    use super::*;
+
+    #[track_caller]
+    fn check_attributes(group: Group, expected: &str) {
+        let mut written = String::new();
+        attributes(&group.into(), None, light, &mut |name, value| written.extend([name, "=", value]));
+        assert_eq!(file::shortened(&written), expected);
+    }
+
+    #[test]
+    fn a_group_at_the_origin_keeps_its_rotation_and_scale() {
+        let plain = || Group::part("", Vec::new());
+        check_attributes(plain(), "");
+        check_attributes(Group { turn: 9.0, ..plain() }, "transform=translate(0 0)rotate(9)");
+        check_attributes(Group { scale: 0.5, ..plain() }, "transform=translate(0 0)scale(0.5)");
     }
 }
