@@ -91,8 +91,8 @@ impl World {
         self.schedule_next_write();
     }
 
-    /// Returns true if there are too many writes to read single entries. Only a change of the load makes it true, and it
-    /// stays true until the backlog is gone, so it does not flicker.
+    /// Returns true if there are too many writes to read single entries. Only a change of the load makes it true, and
+    /// it stays true until the backlog is gone, so it does not flicker.
     #[doc(hidden)]
     pub fn is_under_heavy_load(&self) -> bool {
         self.load.rate >= HEAVY_RATE || (self.load.is_draining && self.waiting_writes() > READABLE_BACKLOG)

@@ -12,6 +12,7 @@ mod answers;
 pub(crate) mod clock;
 mod effects;
 mod inputs;
+mod state_machine;
 
 use alloc::collections::BTreeMap;
 use alloc::sync::Arc;

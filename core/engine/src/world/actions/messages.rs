@@ -100,7 +100,7 @@ impl World {
         trace.delivered += 1;
         self.arrive(flight, trace);
 
-        // The arrival is still the last record only if the receiver has decided nothing.
+        // The arrival is still the last record if nothing that the receiver did was recorded.
         if let Some(What::Arrived(trip)) = trace.recorder.last_mut()
             && trip.id == id
         {
