@@ -1,4 +1,4 @@
-//! Versions 0.1.2 to 0.1.8: their API, and links and files that they wrote.
+//! Versions 0.1.2 to 0.1.9: their API, and links and files that they wrote.
 //!
 //! The files in `files` never change, because users have such links and files. The tests compare their meaning, and no
 //! sentences. `tests/links` has the share links.
@@ -124,6 +124,7 @@ fn a_short_link_keeps_each_statement_of_a_story_a_lesson_and_a_level() {
         "story-with-messages",
         "story-in-flight",
         "story-ends-at-stop",
+        "story-followed",
         "lesson-with-price",
         "lesson-with-control",
         "own-level",

@@ -1,4 +1,4 @@
-//! The JSON of `raftlab why` in 0.1.7 and 0.1.8. Its sentences and figures may improve, but its keys and types stay.
+//! The JSON of `raftlab why` in 0.1.7 to 0.1.9. Its sentences and figures may improve, but its keys and types stay.
 
 use serde_json::{Value, json};
 
@@ -34,6 +34,20 @@ fn the_flags_of_the_answer_keep_their_values_of_version_0_1_8() {
         }
         assert_eq!(answer["recovering"].is_string(), is_recovering, "at {at}");
         assert_eq!(answer["changes"][0]["replayed"], false, "at {at}");
+    }
+}
+
+#[test]
+fn a_reason_and_its_history_keep_their_keys_and_their_types() {
+    for (question, released) in [
+        ("Why does C1 wait?", include_str!("files/why-client-waits.json")),
+        ("Why is entry 1 committed?", include_str!("files/why-committed.json")),
+    ] {
+        let printed = raftlab(["why", "tests/released/files/story-ends-at-stop.raft", question, "--json"]);
+        let answer: Value = serde_json::from_str(&printed).expect("JSON");
+
+        check_shape(&answer, &serde_json::from_str(released).expect("JSON"), question);
+        assert_eq!(answer["so"], true, "{question}");
     }
 }
 
