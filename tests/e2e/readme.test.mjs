@@ -1,4 +1,4 @@
-// The first steps of the README, with the labels and the scenario that it prints.
+// The first steps of the README, with the labels and the scenario that it prints, and a first experiment.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -6,7 +6,7 @@ import { after, before, test } from "node:test";
 import { pages } from "./lib/browser.mjs";
 import { drop } from "./lib/logs.mjs";
 import { examples, manual } from "./lib/manual.mjs";
-import { button, command, leader, link, state, until } from "./lib/play.mjs";
+import { button, command, leader, link, speed, state, until } from "./lib/play.mjs";
 import { says } from "./lib/viewer.mjs";
 
 const openPage = pages({ before, after }, { fresh: true });
@@ -58,4 +58,18 @@ test("the first steps of the README work as written", { timeout: 300_000 }, asyn
   await button(page, toEnd).click();
   await page.getByRole("heading", { name: "The end" }).waitFor();
   await until(page, "the next leader", leader, PATIENCE);
+});
+
+test("a write is saved while the proposed partition stays", { timeout: 300_000 }, async (t) => {
+  const page = await openPage(t);
+  await link(page, "Sandbox").click();
+  await button(page, "Partition …").waitFor();
+  await until(page, "a leader", leader, PATIENCE);
+
+  await button(page, "Partition …").click();
+  await button(page, "Partition").click();
+  await button(page, /^Write x=/).click();
+  await speed(page, "1×");
+
+  await page.getByRole("main").getByText("saved").first().waitFor({ timeout: PATIENCE });
 });
