@@ -18,7 +18,11 @@ mod transcript;
 #[cfg(test)]
 mod tests;
 
+use alloc::format;
 use alloc::string::String;
+
+use raft_sim_engine::world::event_log::Trip;
+use raft_sim_scenario::MessageKind;
 
 pub use clocks::{PATTERN, shiviz};
 #[doc(hidden)]
@@ -41,15 +45,14 @@ pub use transcript::{millis, transcript, transcript_line, transcript_line_at};
 
 /// Returns the label of a message on an arrow, such as `vote request, term 2`. For a client's message it is the
 /// operation.
-fn label(trip: &raft_sim_engine::world::event_log::Trip, asks: Option<&str>) -> String {
-    use alloc::format;
-    use raft_sim_scenario::MessageKind;
+fn label(trip: &Trip, operation: Option<&str>) -> String {
     let kind = crate::narration::kind(trip.kind);
-    match (trip.kind, asks) {
-        (MessageKind::Request, Some(asks)) => return String::from(asks),
+    match (trip.kind, operation) {
+        (MessageKind::Request, Some(operation)) => return String::from(operation),
         (MessageKind::Request | MessageKind::Answer, _) => return String::from(kind),
         _ => {}
     }
+
     let entries = match trip.gist.first() {
         Some(first) if first == trip.gist.last().index => format!(", entry {first}"),
         Some(first) => format!(", entries {first} to {}", trip.gist.last().index),

@@ -13,7 +13,7 @@ use raft_sim_engine::world::network::Place;
 
 use super::{Excerpt, label};
 use crate::narration::line;
-use crate::why::causes::place as place_of;
+use crate::why::causes;
 
 /// The regular expression with which ShiViz parses the events of [`shiviz`].
 pub const PATTERN: &str = r"(?<host>\S+) (?<clock>{.*})\n(?<event>.*)";
@@ -35,61 +35,67 @@ struct ShivizLog {
     out: String,
     clocks: BTreeMap<Place, VectorClock>,
     /// The messages that are not sent yet, in order.
-    sends: VecDeque<Trip>,
+    unsent: VecDeque<Trip>,
     /// The clock of the sender of each message, at the time of sending.
-    carried: BTreeMap<u64, VectorClock>,
+    sender_clocks: BTreeMap<u64, VectorClock>,
 }
 
 impl ShivizLog {
     fn of(records: &[Record]) -> ShivizLog {
-        let mut sends: Vec<Trip> = records.iter().filter_map(|record| Some(*record.what.ended_trip()?.0)).collect();
-        let first = records.first().map_or(Time::ZERO, |record| record.at);
-        sends.retain(|trip| trip.sent >= first);
-        compact::sort_by_key(&mut sends, |trip| (trip.sent, trip.id));
-        sends.dedup_by_key(|trip| trip.id);
-        ShivizLog { out: String::new(), clocks: BTreeMap::new(), sends: sends.into(), carried: BTreeMap::new() }
+        // Sending leaves no record, so the messages come from the records of their arrivals and losses.
+        let mut unsent: Vec<Trip> = records.iter().filter_map(|record| Some(*record.what.ended_trip()?.0)).collect();
+        let start = records.first().map_or(Time::ZERO, |record| record.at);
+        unsent.retain(|trip| trip.sent >= start);
+        compact::sort_by_key(&mut unsent, |trip| (trip.sent, trip.id));
+        unsent.dedup_by_key(|trip| trip.id);
+
+        ShivizLog { out: String::new(), clocks: BTreeMap::new(), unsent: unsent.into(), sender_clocks: BTreeMap::new() }
     }
 
     /// Adds the sending of all messages before a time, after the earlier events of their senders.
     fn send_before(&mut self, at: Time) {
-        while let Some(trip) = self.sends.pop_front_if(|trip| trip.sent < at) {
+        while let Some(trip) = self.unsent.pop_front_if(|trip| trip.sent < at) {
             self.send(&trip);
         }
     }
 
     fn send(&mut self, trip: &Trip) {
         self.tick(trip.from, None, &format!("sends {} to {}", label(trip, None), trip.to));
-        self.carried.insert(trip.id, self.clocks.get(&trip.from).cloned().unwrap_or_default());
+        self.sender_clocks.insert(trip.id, self.clocks.get(&trip.from).cloned().unwrap_or_default());
     }
 
     fn read(&mut self, record: &Record) {
         self.send_before(record.at);
+
         let arrived = match &record.what {
             What::Arrived(trip) => Some(*trip),
             _ => None,
         };
         if let Some(trip) = arrived
-            && let Some(place) = self.sends.iter().position(|send| send.id == trip.id)
+            && let Some(index) = self.unsent.iter().position(|other| other.id == trip.id)
         {
-            // It took no time.
-            self.sends.remove(place);
+            // The message took no time, so `send_before` has not sent it.
+            self.unsent.remove(index);
             self.send(&trip);
         }
-        let Some(place) = place_of(&record.what) else { return };
-        let carried = arrived.and_then(|trip| self.carried.get(&trip.id).cloned());
-        self.tick(place, carried.as_ref(), &line(record).text);
+
+        let Some(endpoint) = causes::place(&record.what) else { return };
+        let sender_clock = arrived.and_then(|trip| self.sender_clocks.get(&trip.id).cloned());
+        self.tick(endpoint, sender_clock.as_ref(), &line(record).text);
     }
 
-    /// An event at a place, which hears of what a message carried.
-    fn tick(&mut self, place: Place, carried: Option<&VectorClock>, text: &str) {
-        let clock = self.clocks.entry(place).or_default();
-        for (of, count) in carried.into_iter().flatten() {
-            let known = clock.entry(*of).or_default();
+    /// Writes an event of a server or client. An arrival first merges the sender's clock into the receiver's.
+    fn tick(&mut self, endpoint: Place, sender_clock: Option<&VectorClock>, text: &str) {
+        let clock = self.clocks.entry(endpoint).or_default();
+        for (other, count) in sender_clock.into_iter().flatten() {
+            let known = clock.entry(*other).or_default();
             *known = (*known).max(*count);
         }
-        *clock.entry(place).or_default() += 1;
-        let parts: Vec<String> = clock.iter().map(|(of, count)| format!("\"{of}\":{count}")).collect();
+        *clock.entry(endpoint).or_default() += 1;
+
+        // The first line looks like `S2 {"S1":3, "S2":1}`.
+        let counts: Vec<String> = clock.iter().map(|(other, count)| format!("\"{other}\":{count}")).collect();
         let text: String = text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
-        self.out.push_str(&format!("{place} {{{}}}\n{text}\n", parts.join(", ")));
+        self.out.push_str(&format!("{endpoint} {{{}}}\n{text}\n", counts.join(", ")));
     }
 }

@@ -1,4 +1,10 @@
 //! The part of a run that an export shows. Every export gets it from here, so all have the same start, end and names.
+//!
+//! An excerpt holds two positions in the run, its start and its end, and the records between them. It is built by
+//! advancing the end, one [`Move`] at a time.
+//!
+//! A story that is drawn on the whiteboard can begin with a hidden *set-up*, in which clients write *fillers*: the
+//! entries that the author has only drawn. The excerpt of a story leaves these requests out.
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -23,7 +29,7 @@ use crate::storyboard::{Ending, Move, Walk, hidden_steps};
 pub const MOST_RECORDS: usize = 100_000;
 
 /// The number of earlier elections that a part remembers at least.
-const REMEMBERED: usize = 4_096;
+const KEPT_TERM_STARTS: usize = 4_096;
 
 /// A part of a run, and the world at its end.
 #[derive(Clone, Debug)]
@@ -38,8 +44,8 @@ pub struct Excerpt {
     pub left_out: usize,
     /// The intervals since the start of the run.
     pub lanes: Intervals,
-    /// The latest times at which a server became the candidate or leader of a term.
-    pub(super) terms: Vec<(Time, ServerId, Term)>,
+    /// The latest starts of terms, oldest first. They can lie before the excerpt.
+    pub(super) term_starts: Vec<TermStart>,
     pub(super) start: Walk,
     pub(super) end: Walk,
     /// The number of moves from the start to the end.
@@ -47,6 +53,14 @@ pub struct Excerpt {
     pub(super) pace: Pace,
     /// True if the part leaves out the clients of a drawn story's set-up.
     hides_set_up: bool,
+}
+
+/// The moment at which a server becomes the candidate or the leader of a term.
+#[derive(Clone, Debug)]
+pub(super) struct TermStart {
+    pub at: Time,
+    pub server: ServerId,
+    pub term: Term,
 }
 
 /// The end of a part.
@@ -76,6 +90,7 @@ impl Until {
         }
     }
 
+    /// Limits the events of a walk, and lets it go past the story's end if this end can lie there.
     fn prepare(self, walk: Walk, budget: usize) -> Walk {
         let walk = walk.with_max_events(budget as u64);
         if matches!(self, Until::End | Until::FirstStop) { walk } else { walk.endless() }
@@ -92,7 +107,8 @@ impl Excerpt {
     pub fn of(scenario: Arc<Scenario>, from: Time, to: Option<Time>, budget: usize) -> Option<Excerpt> {
         let until = to.map_or(Until::LastStep, Until::Time);
         let walk = until.prepare(Walk::from_start(&Labelled::plain(scenario)), budget);
-        let mut excerpt = Excerpt::at(walk).played(from, until)?;
+        let mut excerpt = Excerpt::at(walk).play(from, until)?;
+
         // The records of the start come with the first move, if there is one.
         if excerpt.moves == 0 && from == Time::ZERO {
             let mut trace = Trace::new();
@@ -111,21 +127,25 @@ impl Excerpt {
             let skipped = moves_before_first_stop(walk.clone(), until);
             walk.by_ref().take(skipped).for_each(drop);
         }
+
         let from = from.unwrap_or(walk.world().now());
-        Excerpt { hides_set_up: story.is_drawn() || hidden_steps(story) > 0, ..Excerpt::at(walk) }.played(from, until)
+        let hides_set_up = story.is_drawn() || hidden_steps(story) > 0;
+        Excerpt { hides_set_up, ..Excerpt::at(walk) }.play(from, until)
     }
 
     /// Returns the part that has only one position.
     pub(super) fn at(walk: Walk) -> Excerpt {
         let world = walk.world();
         let leaders = world.servers().iter().filter(|server| server.leads());
+        let term_starts = leaders.map(|leader| TermStart { at: world.now(), server: leader.id, term: leader.term() });
+
         Excerpt {
             from: world.now(),
             to: world.now(),
             records: Vec::new(),
             left_out: 0,
             lanes: Intervals::starting_in(world),
-            terms: leaders.map(|leader| (world.now(), leader.id, leader.term())).collect(),
+            term_starts: term_starts.collect(),
             start: walk.clone(),
             end: walk,
             moves: 0,
@@ -134,60 +154,80 @@ impl Excerpt {
         }
     }
 
-    fn played(mut self, from: Time, until: Until) -> Option<Excerpt> {
-        while self.end.next_due().is_some_and(|due| due < from)
-            && let Some(earlier) = self.next_move(until)
-        {
-            earlier.records.iter().for_each(|record| self.track(record));
-        }
+    /// Fills an empty excerpt. Returns `None` if the budget of events runs out before `until`.
+    fn play(mut self, from: Time, until: Until) -> Option<Excerpt> {
+        self.skip_to(from, until);
         self.start = self.end.clone();
-        while let Some(made) = self.next_move(until) {
-            made.records.iter().for_each(|record| self.track(record));
-            let room = MOST_RECORDS - self.records.len();
-            if room > 0 {
-                self.pace.add(&made, self.moves, self.records.len(), self.end.world());
-            }
-            self.moves += 1;
-            self.left_out += made.records.len().saturating_sub(room);
-            self.records.extend(made.records.into_iter().take(room));
+
+        while let Some(step) = self.advance(until) {
+            self.store(step);
         }
-        if !until.is_reached(&self.end) && self.end.ending() == Some(Ending::TooLong) {
+
+        let is_over_budget = self.end.ending() == Some(Ending::TooLong);
+        if is_over_budget && !until.is_reached(&self.end) {
             return None;
         }
-        if let Until::Time(time) = until {
-            self.end.pass_time(time);
-        }
-        self.to = self.world().now();
-        self.from = from.min(self.to);
-        self.start.pass_time(self.from);
+
+        self.set_time_range(from, until);
         self.pace.finish(self.from..self.to, self.moves);
         Some(self)
     }
 
-    fn next_move(&mut self, until: Until) -> Option<Move> {
-        // A drawn entry is a write of the set-up, whose client can get its answer much later.
-        let clients = self.world().clients().iter().filter(|_| self.hides_set_up);
-        let fillers = clients.filter(|client| client.last_call().is_some_and(|call| is_filler(&call.operation)));
-        let hidden: Vec<Place> = fillers.map(|client| Place::Client(client.id)).collect();
-        let mut made = until.next_move(&mut self.end)?;
-        made.records.retain(|record| match (&record.what, record.what.ended_trip()) {
-            (What::Asks { operation, .. } | What::Ended { operation, .. }, _) => {
-                !(self.hides_set_up && is_filler(operation))
+    fn skip_to(&mut self, from: Time, until: Until) {
+        while self.end.next_due().is_some_and(|due| due < from) {
+            if self.advance(until).is_none() {
+                break;
             }
-            (_, Some((trip, _))) => !hidden.contains(&trip.from) && !hidden.contains(&trip.to),
-            _ => true,
-        });
-        Some(made)
+        }
     }
 
-    /// Updates the lanes and the terms.
+    /// Makes the next move, and tracks its visible records.
+    fn advance(&mut self, until: Until) -> Option<Move> {
+        // The client of a filler can get its answer long after the set-up.
+        let hidden_clients = if self.hides_set_up { filler_clients(self.world()) } else { Vec::new() };
+        let mut step = until.next_move(&mut self.end)?;
+        if self.hides_set_up {
+            step.records.retain(|record| !belongs_to_set_up(&record.what, &hidden_clients));
+        }
+
+        for record in &step.records {
+            self.track(record);
+        }
+        Some(step)
+    }
+
+    /// Keeps the records of a move up to [`MOST_RECORDS`], and counts the others.
+    fn store(&mut self, step: Move) {
+        let room = MOST_RECORDS - self.records.len();
+        if room > 0 {
+            self.pace.add(&step, self.moves, self.records.len(), self.end.world());
+        }
+
+        self.moves += 1;
+        self.left_out += step.records.len().saturating_sub(room);
+        self.records.extend(step.records.into_iter().take(room));
+    }
+
+    /// Moves the clocks of both positions to the requested times, which can lie between two events.
+    fn set_time_range(&mut self, from: Time, until: Until) {
+        if let Until::Time(time) = until {
+            self.end.pass_time(time);
+        }
+        self.to = self.world().now();
+
+        self.from = from.min(self.to);
+        self.start.pass_time(self.from);
+    }
+
+    /// Updates the intervals and the starts of terms.
     fn track(&mut self, record: &Record) {
         self.lanes.read(record);
-        if let What::Decided(id, Note::Campaigns { term, .. } | Note::Leads { term, .. }) = record.what {
-            if self.terms.len() == 2 * REMEMBERED {
-                self.terms.drain(..REMEMBERED);
+
+        if let What::Decided(server, Note::Campaigns { term, .. } | Note::Leads { term, .. }) = record.what {
+            if self.term_starts.len() == 2 * KEPT_TERM_STARTS {
+                self.term_starts.drain(..KEPT_TERM_STARTS);
             }
-            self.terms.push((record.at, id, term));
+            self.term_starts.push(TermStart { at: record.at, server, term });
         }
     }
 
@@ -196,6 +236,7 @@ impl Excerpt {
         if self.pace.is_real_time() {
             return None;
         }
+
         let mut paced = Excerpt { to: self.to + self.pace.added(), ..Excerpt::at(self.start.clone()) };
         for (index, record) in self.records.iter().enumerate() {
             let record = self.pace.retimed(index, record);
@@ -219,8 +260,10 @@ impl Excerpt {
     /// Returns the end as the moment of a link.
     #[doc(hidden)]
     pub fn view(&self) -> View {
+        // A link needs the event's number only if further events have the same time.
         let is_time_enough = Until::Time(self.to).is_reached(&self.end);
-        View { at: Some(self.to), event: self.end.event().filter(|_| !is_time_enough), ..View::default() }
+        let event = if is_time_enough { None } else { self.end.event() };
+        View { at: Some(self.to), event, ..View::default() }
     }
 
     /// Returns the steps and expectations that failed until the end.
@@ -255,7 +298,7 @@ impl Excerpt {
     }
 
     /// Returns a text with the names of the story.
-    pub(super) fn say(&self, text: impl Into<Text>) -> String {
+    pub(super) fn with_names(&self, text: impl Into<Text>) -> String {
         self.labels().named(text.into()).into()
     }
 }
@@ -271,9 +314,28 @@ pub(super) fn is_filler(operation: &Operation) -> bool {
     *operation == Operation::filler()
 }
 
+/// Returns the clients whose last request is a filler.
+fn filler_clients(world: &World) -> Vec<Place> {
+    let clients = world.clients().iter();
+    let writers = clients.filter(|client| client.last_call().is_some_and(|call| is_filler(&call.operation)));
+    writers.map(|client| Place::Client(client.id)).collect()
+}
+
+fn belongs_to_set_up(what: &What, filler_clients: &[Place]) -> bool {
+    if let What::Asks { operation, .. } | What::Ended { operation, .. } = what {
+        return is_filler(operation);
+    }
+    let Some((trip, _)) = what.ended_trip() else { return false };
+    filler_clients.contains(&trip.from) || filler_clients.contains(&trip.to)
+}
+
 /// Returns the number of moves before the first text; 0 if nothing happens after it, because they are the story then.
 fn moves_before_first_stop(mut walk: Walk, until: Until) -> usize {
     let mut moves = core::iter::from_fn(|| until.next_move(&mut walk));
-    let before = moves.position(|made| made.records.iter().any(|record| record.what.is_text()));
-    before.filter(|_| moves.any(|made| !made.is_remark)).unwrap_or(0)
+    let Some(first_text) = moves.position(|step| step.records.iter().any(|record| record.what.is_text())) else {
+        return 0;
+    };
+
+    let has_later_action = moves.any(|step| !step.is_remark);
+    if has_later_action { first_text } else { 0 }
 }

@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 
 use raft_sim_picture::card::MessageFacts;
 use raft_sim_picture::figure::Panel;
+use raft_sim_scenario::labels::Labels;
 use raft_sim_scenario::text::Text;
 
 use super::excerpt::title_of;
@@ -14,29 +15,32 @@ use crate::storyboard::{Stop, StopText, Storyboard};
 /// Returns the SVG of a figure with a panel for each of these stops.
 pub fn figure<'b>(board: &'b Storyboard, stops: &[&'b Stop], translate: fn(Text) -> String) -> String {
     let story = board.end.story();
-    let panel = |stop: &&'b Stop| {
-        let violation = stop.at.world().checker().violations().first();
-        let warning = violation
-            .map(|violation| text!("{property} is violated.", property = narration::title(violation.property())));
-        let mut moment = stop.at.moment();
-        if stop.text.question.is_some() {
-            moment.hide_verdicts();
-        }
-        let message = match stop.at.pointed_card() {
-            Some(card) => Some(story.labels.named(in_words(card))),
-            None => moment.name_of_arrows().map(|message| text!("(Arrows: {message}.)", message)),
-        };
-        let caption = Text::sentences([stop_caption(&stop.text)].into_iter().chain(message));
-        Panel::new(moment, translate(caption), warning.into_iter().collect())
-    };
-    let panels: Vec<Panel<'_>> = stops.iter().map(panel).collect();
-    let broken = Text::sentences(board.end.broken_rules().into_iter().map(|(statement, _)| statement));
+    let panels: Vec<Panel<'_>> = stops.iter().map(|stop| panel(stop, &story.labels, translate)).collect();
+    let broken_rules = Text::sentences(board.end.broken_rules().into_iter().map(|(statement, _)| statement));
     let title = translate(String::from(title_of(&story.scenario)).into());
-    raft_sim_picture::figure::figure(&title, &panels, broken, &story.labels, translate)
+    raft_sim_picture::figure::figure(&title, &panels, broken_rules, &story.labels, translate)
+}
+
+fn panel<'b>(stop: &'b Stop, labels: &Labels, translate: fn(Text) -> String) -> Panel<'b> {
+    let violation = stop.at.world().checker().violations().first();
+    let warning =
+        violation.map(|violation| text!("{property} is violated.", property = narration::title(violation.property())));
+
+    let mut moment = stop.at.moment();
+    if stop.text.question.is_some() {
+        moment.hide_verdicts();
+    }
+
+    let message_note = match stop.at.pointed_card() {
+        Some(card) => Some(labels.named(card_in_words(card))),
+        None => moment.name_of_arrows().map(|message| text!("(Arrows: {message}.)", message)),
+    };
+    let caption = Text::sentences([stop_caption(&stop.text)].into_iter().chain(message_note));
+    Panel::new(moment, translate(caption), warning.into_iter().collect())
 }
 
 /// Returns a waiting message with its fields, because a panel has no room for a card.
-fn in_words(card: &MessageFacts) -> Text {
+fn card_in_words(card: &MessageFacts) -> Text {
     let field = |(name, value): &(&str, Text)| text!("{field} = {value}", field = Text::verbatim(name), value);
     let fields = Text::list(card.fields.iter().map(field));
     text!("({message}, {route}: {fields}.)", message = &card.name, route = &card.route, fields)

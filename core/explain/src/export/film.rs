@@ -1,4 +1,8 @@
-//! The replay of a part on the clock of its [`Pace`](super::pace::Pace), for animations.
+//! Replays an [`Excerpt`] for an animation.
+//!
+//! A move by hand, such as `deliver S1->S2`, takes no simulated time, so nobody could watch it. A film therefore has
+//! two clocks: *run time*, and *film time*, which adds a *pause* for each [`Beat`]. During a pause, run time stands
+//! still while a message travels or the reader reads a caption.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -15,10 +19,11 @@ use crate::storyboard::Walk;
 /// The number of letters of a caption that a reader needs one beat for.
 const LETTERS_IN_BEAT: usize = 12;
 
-/// The least and the greatest number of beats for which a film rests at a stop.
-const REST: (usize, usize) = (3, 12);
+/// The limits for the pause at a stop, in beats.
+const MIN_READING_BEATS: usize = 3;
+const MAX_READING_BEATS: usize = 12;
 
-/// A position in the animation of a part.
+/// A position in the animation of an excerpt. Its times are film times.
 #[derive(Debug)]
 pub(super) struct Film {
     pub walk: Walk,
@@ -27,76 +32,83 @@ pub(super) struct Film {
     /// The caption that is visible now.
     pub caption: String,
     now: Time,
-    /// The beats, each with its times in the film.
-    beats: Vec<(Range<Time>, Beat)>,
-    /// The moves that are still to come, by their numbers in the part.
+    pauses: Vec<Pause>,
+    /// The moves that are still to come, by their numbers in the excerpt.
     moves: Range<usize>,
+}
+
+#[derive(Debug)]
+struct Pause {
+    start: Time,
+    end: Time,
+    beat: Beat,
 }
 
 impl Film {
     pub fn of(excerpt: &Excerpt) -> Film {
-        let mut added = Time::ZERO;
-        let mut beats = Vec::new();
-        for beat in &excerpt.pace.beats {
-            let length = excerpt.pace.time_of(match beat.cause {
-                Cause::Stop(stop) => {
-                    (stop_caption(&excerpt.end.stops()[stop]).len() / LETTERS_IN_BEAT).clamp(REST.0, REST.1)
-                }
+        let mut total_pause = Time::ZERO;
+        let mut pauses = Vec::new();
+        for &beat in &excerpt.pace.beats {
+            let length_in_beats = match beat.cause {
+                Cause::Stop(stop) => reading_beats(&stop_caption(&excerpt.end.stops()[stop])),
                 _ => 1,
-            });
-            beats.push((beat.at + added..beat.at + added + length, *beat));
-            added = added + length;
+            };
+            let length = excerpt.pace.time_of(length_in_beats);
+            let start = beat.at + total_pause;
+            pauses.push(Pause { start, end: start + length, beat });
+            total_pause = total_pause + length;
         }
-        Film {
-            beats,
-            moves: 0..excerpt.moves,
-            ..Film::in_real_time(excerpt.start.clone(), excerpt.from..excerpt.to + added)
-        }
+
+        let span = excerpt.from..excerpt.to + total_pause;
+        Film { pauses, moves: 0..excerpt.moves, ..Film::without_pauses(excerpt.start.clone(), span) }
     }
 
-    pub fn in_real_time(walk: Walk, span: Range<Time>) -> Film {
-        Film { walk, now: span.start, span, caption: String::new(), beats: Vec::new(), moves: 0..usize::MAX }
+    pub fn without_pauses(walk: Walk, span: Range<Time>) -> Film {
+        Film { walk, now: span.start, span, caption: String::new(), pauses: Vec::new(), moves: 0..usize::MAX }
     }
 
-    /// Returns the number of beats that are over at a time of the film.
-    fn beats_over(&self, time: Time) -> usize {
-        self.beats.partition_point(|(times, _)| times.end <= time)
+    pub fn length(&self) -> Time {
+        self.span.end.since(self.span.start)
     }
 
-    /// Returns the time of the run at a time of the film.
-    pub fn real_time(&self, time: Time) -> Time {
-        let begun = &self.beats[..self.beats.partition_point(|(times, _)| times.start <= time)];
-        begun.last().map_or(time, |(times, beat)| beat.at + time.since(times.end))
+    pub fn run_time(&self, film_time: Time) -> Time {
+        let begun = &self.pauses[..self.pauses.partition_point(|pause| pause.start <= film_time)];
+        // Inside a pause, `since` returns zero.
+        begun.last().map_or(film_time, |pause| pause.beat.at + film_time.since(pause.end))
     }
 
-    /// Advances to a time of the film. Returns false if that takes more than `budget` moves.
-    pub fn advance(&mut self, time: Time, budget: usize) -> bool {
-        let real = self.real_time(time);
-        let end = self.beats.get(self.beats_over(time)).map_or(self.moves.end, |(_, beat)| beat.next_move);
-        self.now = time;
+    /// Makes the moves up to a time. Returns false if the budget of moves or the walk ends first.
+    pub fn advance(&mut self, film_time: Time, budget: usize) -> bool {
+        self.now = film_time;
+        let run_time = self.run_time(film_time);
+        // The moves around a pause can have the same run time, so their numbers decide which ones must wait.
+        let first_waiting_move = self.unfinished_pause().map_or(self.moves.end, |pause| pause.beat.next_move);
+
         for _ in 0..budget {
-            if self.moves.start >= end || self.walk.next_due().is_none_or(|due| due > real) {
-                self.walk.pass_time(real);
+            let is_move_due = self.walk.next_due().is_some_and(|due| due <= run_time);
+            if self.moves.start >= first_waiting_move || !is_move_due {
+                self.walk.pass_time(run_time);
                 return true;
             }
-            let Some(made) = self.walk.next() else { break };
+
+            let Some(step) = self.walk.next() else { break };
             self.moves.start += 1;
-            match made.stop.map(|stop| stop_caption(&self.walk.stops()[stop])) {
+            match step.stop.map(|stop| stop_caption(&self.walk.stops()[stop])) {
                 Some(caption) if !caption.is_empty() => self.caption = caption.into(),
-                // The film has rested for the caption, which the next move can make false.
-                None if !made.is_remark && !self.beats.is_empty() => self.caption.clear(),
+                // The film has paused for the caption, which the next move can make false.
+                None if !step.is_remark && !self.pauses.is_empty() => self.caption.clear(),
                 _ => {}
             }
         }
         false
     }
 
-    /// Returns the time of the film at which a later time of the run comes, or at which a beat begins or ends before.
-    pub fn next_time(&self, real: Time) -> Time {
-        let unpaused = self.now + real.since(self.walk.world().now()).max(Time(1));
-        match self.beats.get(self.beats_over(self.now)) {
-            Some((times, _)) if times.start <= self.now => times.end,
-            Some((times, _)) => unpaused.min(times.start),
+    /// Returns the film time of a later run time, or the next start or end of a pause if that comes first.
+    pub fn next_time(&self, run_time: Time) -> Time {
+        let unpaused = self.now + run_time.since(self.walk.world().now()).max(Time(1));
+        match self.unfinished_pause() {
+            Some(pause) if pause.start <= self.now => pause.end,
+            Some(pause) => unpaused.min(pause.start),
             None => unpaused.min(self.span.end),
         }
     }
@@ -104,25 +116,58 @@ impl Film {
     /// Returns the content of the picture.
     pub fn moment(&self) -> Moment<'_> {
         let mut moment = self.walk.moment_in_motion();
-        if !self.beats.is_empty() {
-            // A timer would seem to run during the beats.
-            moment.servers.iter_mut().for_each(|server| server.timer = None);
-        }
-        let index = self.beats_over(self.now);
-        let Some((times, beat)) = self.beats.get(index).filter(|(times, _)| times.start <= self.now) else {
-            return moment;
-        };
-        // The messages of the move just before this beat have yet to leave their senders.
-        let previous = self.beats[..index].last().filter(|(earlier, _)| earlier.end == times.start);
-        let first_new = previous.map_or(u64::MAX, |(_, earlier)| earlier.next_message);
-        for message in &mut moment.messages {
-            let arrives = beat.cause == Cause::Delivery(message.id);
-            let leaves = message.id >= first_new && (message.is_held || arrives);
-            if arrives || leaves && !matches!(beat.cause, Cause::Stop(_)) {
-                let shares = if leaves { 0.0 } else { message.share }..if arrives { 1.0 } else { message.share };
-                message.travel(shares, self.now.since(times.start), times.end.since(times.start));
+
+        // A timer would seem to run during the pauses.
+        if !self.pauses.is_empty() {
+            for server in &mut moment.servers {
+                server.timer = None;
             }
+        }
+
+        if let Some(pause) = self.unfinished_pause()
+            && pause.start <= self.now
+        {
+            self.animate_messages(&mut moment, pause);
         }
         moment
     }
+
+    /// Moves messages during a pause: the delivered one to its receiver, and those just sent out of their senders.
+    fn animate_messages(&self, moment: &mut Moment<'_>, pause: &Pause) {
+        // Nothing moves while the reader reads a caption.
+        if matches!(pause.beat.cause, Cause::Stop(_)) {
+            return;
+        }
+
+        // Messages that were sent between two adjacent pauses have had no film time to leave their senders.
+        let adjacent_pause = self.finished_pauses().last().filter(|previous| previous.end == pause.start);
+        let first_new_id = adjacent_pause.map_or(u64::MAX, |previous| previous.beat.next_message);
+
+        for message in &mut moment.messages {
+            let is_new = message.id >= first_new_id;
+            let is_delivered = pause.beat.cause == Cause::Delivery(message.id);
+
+            // A share of 0 is at the sender, and 1 is at the receiver.
+            let shares = match (is_new, is_delivered) {
+                (true, true) => 0.0..1.0,
+                (false, true) => message.share..1.0,
+                (true, false) if message.is_held => 0.0..message.share,
+                _ => continue,
+            };
+            message.travel(shares, self.now.since(pause.start), pause.end.since(pause.start));
+        }
+    }
+
+    fn finished_pauses(&self) -> &[Pause] {
+        &self.pauses[..self.pauses.partition_point(|pause| pause.end <= self.now)]
+    }
+
+    /// Returns the current pause, or else the next one.
+    fn unfinished_pause(&self) -> Option<&Pause> {
+        self.pauses.get(self.finished_pauses().len())
+    }
+}
+
+fn reading_beats(caption: &str) -> usize {
+    (caption.len() / LETTERS_IN_BEAT).clamp(MIN_READING_BEATS, MAX_READING_BEATS)
 }

@@ -67,10 +67,8 @@ struct JsonMessage {
 
 /// Writes a part of a run as one object, with one event a line.
 pub fn json(excerpt: &Excerpt) -> String {
-    let names = |servers| {
-        let places = excerpt.places().filter(|place| place.server().is_some() == servers);
-        places.map(|place| place.to_string()).collect()
-    };
+    let server_endpoints = excerpt.places().filter(|endpoint| endpoint.server().is_some());
+    let client_endpoints = excerpt.places().filter(|endpoint| endpoint.server().is_none());
     let State { t, playing, digest, servers, in_flight, violations, warning: _ } = State::of(excerpt.world(), false);
     let mut out = to_json(&JsonHead {
         format: "raft-playground-run",
@@ -78,12 +76,13 @@ pub fn json(excerpt: &Excerpt) -> String {
         title: excerpt.title(),
         from_us: excerpt.from.0,
         to_us: excerpt.to.0,
-        servers: names(true),
-        clients: names(false),
+        servers: server_endpoints.map(|server| server.to_string()).collect(),
+        clients: client_endpoints.map(|client| client.to_string()).collect(),
         left_out: excerpt.left_out,
         state: FinalState { t, playing, digest, servers, in_flight, violations },
     });
-    // The last field of the object contains the events.
+
+    // Remove the closing brace, and append the events as the last field.
     out.pop();
     out.push_str(",\n\"events\":[\n");
     let events: Vec<String> = excerpt.records.iter().map(|record| to_json(&JsonEvent::of(record))).collect();
@@ -94,19 +93,19 @@ pub fn json(excerpt: &Excerpt) -> String {
 
 impl JsonEvent {
     fn of(record: &Record) -> JsonEvent {
-        let told = line(record);
+        let line = line(record);
         JsonEvent {
             t: record.at.0,
             event: record.event,
-            text: told.text.into(),
-            weight: match told.weight {
+            text: line.text.into(),
+            weight: match line.weight {
                 Weight::Routine => "routine",
                 Weight::Detail => "detail",
                 Weight::Story => "story",
             },
-            why: told.why.map(String::from),
-            section: told.section,
-            server: told.server.map(|id| id.to_string()),
+            why: line.why.map(String::from),
+            section: line.section,
+            server: line.server.map(|id| id.to_string()),
             message: record.what.ended_trip().map(|(trip, is_lost)| JsonMessage::of(trip, is_lost)),
         }
     }

@@ -10,8 +10,9 @@ const SLOT: &str = "<meta name=\"raft-run\" content=\"";
 /// Returns the page in one file with the run of a link, in place of an earlier run. Returns `None` for another page.
 pub fn page_with_run(page: &str, link: &str) -> Option<String> {
     let (before, rest) = page.split_once(SLOT)?;
-    let fragment = link.find('#').map_or("", |at| &link[at..]);
-    Some([before, SLOT, &escaped(fragment), &rest[rest.find('"')?..]].concat())
+    let after_old_run = &rest[rest.find('"')?..];
+    let fragment = link.find('#').map_or("", |start| &link[start..]);
+    Some([before, SLOT, &escaped(fragment), after_old_run].concat())
 }
 
 #[cfg(test)]

@@ -1,4 +1,8 @@
-//! The clock of diagrams and animations. A move by hand takes no time, so this clock adds a *beat* for each one.
+//! The clock of diagrams and animations.
+//!
+//! A move by hand takes no simulated time, so a diagram would draw all such moves on one spot. This clock therefore
+//! inserts a *beat*, a pause of fixed length, before each action and after each stop. The time on this clock is the
+//! *real* time, which is that of the run, plus all earlier beats.
 
 use alloc::vec::Vec;
 use core::ops::Range;
@@ -13,18 +17,19 @@ use crate::storyboard::Move;
 /// The least length of a beat: half a second in an animation at the default speed.
 const SHORTEST_BEAT: Time = Time::millis(25);
 
-/// The number of beats that are at least as long as the real time of a part, so that they stay visible in a long one.
+/// A beat lasts at least the excerpt's real time divided by this number, so that it stays visible in a long excerpt.
 const BEATS_IN_SPAN: u64 = 50;
 
 /// The beats of a part. It has none if all its messages travel in real time.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Pace {
     pub beats: Vec<Beat>,
-    length: Time,
+    beat_length: Time,
     has_delivery_by_hand: bool,
 }
 
-/// A pause of the real time, with the numbers of the first move, record and message after it.
+/// A pause of the real time. Many beats can have the same time, so each also has the numbers of the first move, record
+/// and message after it.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Beat {
     pub at: Time,
@@ -48,48 +53,54 @@ pub(super) enum Cause {
 }
 
 impl Pace {
-    /// Adds the beats of a move. It has a number, as its first record does, and has led to a world.
-    pub fn add(&mut self, made: &Move, number: usize, first_record: usize, world: &World) {
+    /// Adds the beats of a move. The indexes count from the excerpt's start, and `world` is the world after the move.
+    pub fn add(&mut self, step: &Move, move_index: usize, first_record: usize, world: &World) {
         let arrival = |record: &Record| if let What::Arrived(trip) = record.what { Some(trip) } else { None };
-        let is_action = made.line.is_some() && !made.is_remark && !made.records.is_empty();
+        let is_action = step.line.is_some() && !step.is_remark && !step.records.is_empty();
         if is_action {
-            let delivered = made.records.iter().find_map(arrival);
+            let delivered = step.records.iter().find_map(arrival);
             let is_manual = world.settings().network() == Network::Manual;
             // On an automatic network, a script can also deliver a message that has had its time on the way.
-            self.has_delivery_by_hand |= delivered.is_some_and(|trip| is_manual || trip.sent == made.at);
+            self.has_delivery_by_hand |= delivered.is_some_and(|trip| is_manual || trip.sent == step.at);
+
             self.beats.push(Beat {
-                at: made.at,
-                next_move: number,
+                at: step.at,
+                next_move: move_index,
                 next_record: first_record,
-                next_message: made.sent.start,
+                next_message: step.sent.start,
                 cause: delivered.map_or(Cause::Action, |trip| Cause::Delivery(trip.id)),
             });
         }
-        self.beats.extend(made.stop.map(|stop| Beat {
-            at: made.at,
-            next_move: number + 1,
-            next_record: first_record + made.records.len(),
-            next_message: made.sent.end,
-            cause: Cause::Stop(stop),
-        }));
+
+        if let Some(stop) = step.stop {
+            self.beats.push(Beat {
+                at: step.at,
+                next_move: move_index + 1,
+                next_record: first_record + step.records.len(),
+                next_message: step.sent.end,
+                cause: Cause::Stop(stop),
+            });
+        }
     }
 
     /// Completes the beats of a part with these real times and this number of moves.
     pub fn finish(&mut self, times: Range<Time>, moves: usize) {
-        if !self.has_delivery_by_hand && !times.is_empty() {
+        let needs_beats = self.has_delivery_by_hand || times.is_empty();
+        if !needs_beats {
             self.beats.clear();
         }
+
         if self.beats.last().is_some_and(|last| !matches!(last.cause, Cause::Stop(_))) {
-            let cause = Cause::End;
             self.beats.push(Beat {
                 at: times.end,
                 next_move: moves,
                 next_record: usize::MAX,
                 next_message: u64::MAX,
-                cause,
+                cause: Cause::End,
             });
         }
-        self.length = SHORTEST_BEAT.max(Time(times.end.since(times.start).0 / BEATS_IN_SPAN));
+
+        self.beat_length = SHORTEST_BEAT.max(Time(times.end.since(times.start).0 / BEATS_IN_SPAN));
     }
 
     pub fn is_real_time(&self) -> bool {
@@ -103,7 +114,7 @@ impl Pace {
 
     /// Returns the time of a number of beats.
     pub fn time_of(&self, beats: usize) -> Time {
-        Time(self.length.0 * beats as u64)
+        Time(self.beat_length.0 * beats as u64)
     }
 
     /// Returns the time on this clock at which a real time begins.

@@ -28,7 +28,8 @@ pub struct Reel {
     has_captions: bool,
     /// The number of pictures.
     pub frames: u64,
-    next: u64,
+    next_index: u64,
+    /// The maximum number of moves between two pictures.
     budget: usize,
 }
 
@@ -37,7 +38,7 @@ impl Reel {
     /// than [`MOST_FRAMES`] pictures. `budget` limits the events between two pictures.
     pub fn new(scenario: Arc<Scenario>, from: Time, to: Time, slower: u64, budget: usize) -> Reel {
         let walk = Walk::new(&Labelled::plain(scenario)).with_max_events(u64::MAX).endless();
-        Reel::of_film(Film::in_real_time(walk, from.min(to)..to), slower, budget)
+        Reel::of_film(Film::without_pauses(walk, from.min(to)..to), slower, budget)
     }
 
     /// Creates the animation of a part, with its names, its captions and its moves by hand.
@@ -47,36 +48,41 @@ impl Reel {
         Reel { has_captions, ..Reel::of_film(Film::of(excerpt), slower, usize::MAX) }
     }
 
-    fn of_film(film: Film, slower: u64, budget: usize) -> Reel {
-        let frames = film.span.end.since(film.span.start).0.saturating_mul(slower.max(1)) / FRAME.0 + 1;
+    fn of_film(film: Film, slowdown: u64, budget: usize) -> Reel {
+        let playing_time = film.length().0.saturating_mul(slowdown.max(1));
+        let frames = playing_time / FRAME.0 + 1;
         Reel {
             film,
             motion: Motion::default(),
             has_captions: false,
             frames: frames.clamp(2, MOST_FRAMES),
-            next: 0,
+            next_index: 0,
             budget,
         }
     }
 
     /// Returns the time of picture `n`.
     pub fn moment(&self, n: u64) -> Time {
-        self.film.real_time(self.time_in_film(n))
+        self.film.run_time(self.time_in_film(n))
     }
 
-    fn time_in_film(&self, n: u64) -> Time {
-        let span = &self.film.span;
-        let passed = u128::from(span.end.since(span.start).0) * u128::from(n) / u128::from(self.frames - 1);
-        span.start + Time(u64::try_from(passed).expect("a part of a time"))
+    /// Spreads the pictures evenly over the film, with the first at its start and the last at its end.
+    fn time_in_film(&self, index: u64) -> Time {
+        let elapsed = u128::from(self.film.length().0) * u128::from(index) / u128::from(self.frames - 1);
+        self.film.span.start + Time(u64::try_from(elapsed).expect("a part of a time"))
     }
 
     /// Returns the next picture; `None` at the end, or if it needs too many events.
     pub fn next_frame(&mut self) -> Option<String> {
-        if self.next == self.frames {
+        if self.next_index == self.frames {
             return None;
         }
-        let time = self.time_in_film(self.next);
-        self.next += 1;
-        self.film.advance(time, self.budget).then(|| frame(&self.film, &mut self.motion, self.has_captions))
+
+        let time = self.time_in_film(self.next_index);
+        self.next_index += 1;
+        if !self.film.advance(time, self.budget) {
+            return None;
+        }
+        Some(frame(&self.film, &mut self.motion, self.has_captions))
     }
 }

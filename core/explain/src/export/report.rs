@@ -10,7 +10,7 @@ use raft_sim_engine::world::event_log::What;
 use raft_sim_scenario::characters::reads_right_to_left;
 use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Answers, Scenario};
+use raft_sim_scenario::{Answers, Quiz, Scenario};
 
 use super::excerpt::title_of;
 use super::svg::{clock, escaped};
@@ -33,6 +33,7 @@ pub fn report(scenario: Arc<Scenario>, until: Option<Time>, budget: usize) -> St
 pub fn story_report(story: &Labelled, until: Option<Time>, budget: usize) -> String {
     let walk = Walk::new(story).with_max_events(budget as u64);
     let mut report = HtmlReport::new(if until.is_some() { walk.endless() } else { walk });
+
     while report.walk.next_due().zip(until).is_none_or(|(due, until)| due <= until)
         && let Some(step) = report.walk.next()
     {
@@ -65,8 +66,11 @@ impl HtmlReport {
         );
         let mut report =
             HtmlReport { html, walk, marks: Vec::new(), warnings: Vec::new(), pictured_at: None, pictures: 0 };
+
         report.add("h1", title_of(&scenario));
-        scenario.author.iter().chain(&scenario.about).for_each(|text| report.add("p", text));
+        for paragraph in scenario.author.iter().chain(&scenario.about) {
+            report.add("p", paragraph);
+        }
         for (rule, explanation) in report.walk.broken_rules() {
             report.html += &format!("<p><strong>{}</strong> {}</p>\n", escaped(&rule), escaped(&explanation));
         }
@@ -74,7 +78,11 @@ impl HtmlReport {
     }
 
     fn read(&mut self, step: &Move) {
-        self.pictured_at.take_if(|at| !step.is_remark || *at != step.at);
+        let is_picture_current = step.is_remark && self.pictured_at == Some(step.at);
+        if !is_picture_current {
+            self.pictured_at = None;
+        }
+
         for record in &step.records {
             match &record.what {
                 What::Marks(name) => self.marks.push(name.clone()),
@@ -82,36 +90,55 @@ impl HtmlReport {
                 _ => {}
             }
         }
+
         // A mark shares the picture of the next stop in its step, or else shows the end of this step.
-        if step.stop.is_some() || !self.marks.is_empty() && self.walk.event().is_some() {
+        let ends_marked_step = !self.marks.is_empty() && self.walk.event().is_some();
+        if step.stop.is_some() || ends_marked_step {
             self.add_section(step.stop);
         }
     }
 
     /// Adds the present moment, with the words of a stop if it is one.
-    fn add_section(&mut self, stop: Option<usize>) {
-        let now = self.walk.world().now();
-        let name = match stop.filter(|_| self.marks.is_empty()) {
-            Some(index) => format!("Stop {}", index + 1),
-            None => core::mem::take(&mut self.marks).join(" · "),
-        };
-        let heading = if self.walk.story().is_drawn() { name } else { format!("{}: {name}", clock(now)) };
+    fn add_section(&mut self, stop_index: Option<usize>) {
+        let heading = self.take_heading(stop_index);
+        let stop = stop_index.map(|index| self.walk.stops()[index].clone());
+        let caption = stop.as_ref().map(|stop| stop.caption().to_string()).unwrap_or_default();
+
         self.add("h2", &heading);
-        let text = stop.map(|index| self.walk.stops()[index].clone());
-        let caption = text.as_ref().map(|text| text.caption().to_string()).unwrap_or_default();
-        if self.pictured_at.replace(now).is_none() && self.pictures < MAX_PICTURES {
-            self.pictures += 1;
-            self.html += &self.walk.picture(&caption, false, String::from, &self.walk.style()).svg(&heading);
-        }
+        self.add_picture(&heading, &caption);
         self.add("p", &caption);
-        if let Some(quiz) = text.and_then(|text| text.question) {
-            self.add("p", &quiz.question);
-            if let Answers::Text(answer) = &quiz.answers {
-                self.add("blockquote", answer);
-            }
+        if let Some(quiz) = stop.and_then(|stop| stop.question) {
+            self.add_question(&quiz);
         }
+
         for warning in self.warnings.drain(..) {
             self.html += &format!("<p><strong>{}</strong></p>\n", escaped(&self.walk.story().labels.named(warning)));
+        }
+    }
+
+    /// Names a section after the pending marks, which it clears, or else after its stop.
+    fn take_heading(&mut self, stop_index: Option<usize>) -> String {
+        let name = match stop_index {
+            Some(index) if self.marks.is_empty() => format!("Stop {}", index + 1),
+            _ => core::mem::take(&mut self.marks).join(" · "),
+        };
+        if self.walk.story().is_drawn() { name } else { format!("{}: {name}", clock(self.walk.world().now())) }
+    }
+
+    /// Adds a picture, unless the last one shows the same moment or the report has too many.
+    fn add_picture(&mut self, heading: &str, caption: &str) {
+        if self.pictured_at.is_none() && self.pictures < MAX_PICTURES {
+            let is_asked = false;
+            self.html += &self.walk.picture(caption, is_asked, String::from, &self.walk.style()).svg(heading);
+            self.pictures += 1;
+        }
+        self.pictured_at = Some(self.walk.world().now());
+    }
+
+    fn add_question(&mut self, quiz: &Quiz) {
+        self.add("p", &quiz.question);
+        if let Answers::Text(answer) = &quiz.answers {
+            self.add("blockquote", answer);
         }
     }
 

@@ -16,9 +16,9 @@ use super::{Excerpt, label};
 use crate::narration::{Weight, line_at};
 
 /// The maximum length for Mermaid. Without a setting it draws no text above 50,000 characters.
-const MOST_MERMAID: usize = 45_000;
+const MAX_MERMAID_BYTES: usize = 45_000;
 /// The maximum length for PlantUML, which has no limit of its own.
-const MOST_PLANTUML: usize = 1_000_000;
+const MAX_PLANTUML_BYTES: usize = 1_000_000;
 
 enum Item {
     /// An arrow.
@@ -29,31 +29,35 @@ enum Item {
 
 /// Returns a sequence diagram for Mermaid. Without `all`, heartbeats and their replies are left out.
 pub fn mermaid(excerpt: &Excerpt, all: bool) -> String {
-    let participants = participants(excerpt, "    ", |place, name| format!("{place} as {}", in_mermaid(name)));
-    let out = format!("sequenceDiagram\n    title {}\n{participants}", in_mermaid(excerpt.title()));
-    let over_all = ends(excerpt);
-    with_items(out, MOST_MERMAID, items(excerpt, all), |item| match item {
+    let participants =
+        participants(excerpt, "    ", |endpoint, name| format!("{endpoint} as {}", escape_mermaid(name)));
+    let header = format!("sequenceDiagram\n    title {}\n{participants}", escape_mermaid(excerpt.title()));
+    let over_all = server_range(excerpt);
+
+    with_items(header, MAX_MERMAID_BYTES, items(excerpt, all), |item| match item {
         Item::Message { from, to, text, lost } => {
             let arrow = if *lost { "-x" } else { "->>" };
-            format!("    {from}{arrow}{to}: {}\n", in_mermaid(text))
+            format!("    {from}{arrow}{to}: {}\n", escape_mermaid(text))
         }
-        Item::Note(Some(place), text) => format!("    Note over {place}: {}\n", in_mermaid(text)),
-        Item::Note(None, text) => format!("    Note over {over_all}: {}\n", in_mermaid(text)),
+        Item::Note(Some(endpoint), text) => format!("    Note over {endpoint}: {}\n", escape_mermaid(text)),
+        Item::Note(None, text) => format!("    Note over {over_all}: {}\n", escape_mermaid(text)),
     })
 }
 
 /// Returns a sequence diagram for PlantUML. Without `all`, heartbeats and their replies are left out.
 pub fn plantuml(excerpt: &Excerpt, all: bool) -> String {
-    let participants = participants(excerpt, "", |place, name| format!("\"{}\" as {place}", in_plantuml(name)));
-    let out = format!("@startuml\ntitle {}\n{participants}", in_plantuml(excerpt.title()));
-    let over_all = ends(excerpt);
-    let mut out = with_items(out, MOST_PLANTUML, items(excerpt, all), |item| match item {
+    let participants =
+        participants(excerpt, "", |endpoint, name| format!("\"{}\" as {endpoint}", escape_plantuml(name)));
+    let header = format!("@startuml\ntitle {}\n{participants}", escape_plantuml(excerpt.title()));
+    let over_all = server_range(excerpt);
+
+    let mut out = with_items(header, MAX_PLANTUML_BYTES, items(excerpt, all), |item| match item {
         Item::Message { from, to, text, lost } => {
             let arrow = if *lost { "->x" } else { "->" };
-            format!("{from} {arrow} {to} : {}\n", in_plantuml(text))
+            format!("{from} {arrow} {to} : {}\n", escape_plantuml(text))
         }
-        Item::Note(Some(place), text) => format!("note over {place} : {}\n", in_plantuml(text)),
-        Item::Note(None, text) => format!("note over {over_all} : {}\n", in_plantuml(text)),
+        Item::Note(Some(endpoint), text) => format!("note over {endpoint} : {}\n", escape_plantuml(text)),
+        Item::Note(None, text) => format!("note over {over_all} : {}\n", escape_plantuml(text)),
     });
     out.push_str("@enduml\n");
     out
@@ -61,16 +65,22 @@ pub fn plantuml(excerpt: &Excerpt, all: bool) -> String {
 
 /// Returns the lines that declare the servers and the clients. `aliased` writes a server that has its own name.
 fn participants(excerpt: &Excerpt, indent: &str, aliased: fn(Place, &str) -> String) -> String {
-    let declared = |place: Place| match place.server().map(|id| excerpt.labels().own_name(id)) {
-        Some(Some(name)) => format!("participant {}", aliased(place, name)),
-        Some(None) => format!("participant {place}"),
-        None => format!("actor {place}"),
-    };
-    excerpt.places().map(|place| format!("{indent}{}\n", declared(place))).collect()
+    let mut lines = String::new();
+    for endpoint in excerpt.places() {
+        let declaration = match endpoint {
+            Place::Server(id) => match excerpt.labels().own_name(id) {
+                Some(name) => format!("participant {}", aliased(endpoint, name)),
+                None => format!("participant {endpoint}"),
+            },
+            Place::Client(_) => format!("actor {endpoint}"),
+        };
+        lines += &format!("{indent}{declaration}\n");
+    }
+    lines
 }
 
-/// Returns the first and the last participant, for notes over all.
-fn ends(excerpt: &Excerpt) -> String {
+/// Returns the first and the last server, for notes over all.
+fn server_range(excerpt: &Excerpt) -> String {
     let servers = excerpt.world().servers();
     match servers {
         [] => String::new(),
@@ -79,12 +89,13 @@ fn ends(excerpt: &Excerpt) -> String {
     }
 }
 
-fn with_items(mut out: String, most: usize, items: Vec<Item>, line: impl Fn(&Item) -> String) -> String {
+/// Appends a line for each item that fits, and then a note with the number of the others.
+fn with_items(mut out: String, max_bytes: usize, items: Vec<Item>, line: impl Fn(&Item) -> String) -> String {
     let count = items.len();
-    for (place, item) in items.iter().enumerate() {
+    for (index, item) in items.iter().enumerate() {
         let text = line(item);
-        if out.len() + text.len() > most {
-            out.push_str(&line(&Item::Note(None, format!("… and {} more", count - place))));
+        if out.len() + text.len() > max_bytes {
+            out.push_str(&line(&Item::Note(None, format!("… and {} more", count - index))));
             break;
         }
         out.push_str(&text);
@@ -93,22 +104,30 @@ fn with_items(mut out: String, most: usize, items: Vec<Item>, line: impl Fn(&Ite
 }
 
 fn items(excerpt: &Excerpt, all: bool) -> Vec<Item> {
-    let mut items = Vec::new();
-    let mut heartbeats: BTreeSet<(Time, Place, Place)> = BTreeSet::new();
     // Where no time passes, every reply would look like that to a heartbeat.
     let paced = excerpt.paced();
     // The author of a drawn story has sent each heartbeat on purpose.
     let all = all || excerpt.story().is_drawn();
-    for (place, record) in paced.as_ref().unwrap_or(excerpt).records.iter().enumerate() {
-        match record.what.ended_trip() {
-            Some((trip, _)) if !all && is_routine(trip, record.at, &mut heartbeats) => {}
-            Some((trip, lost)) => {
-                let text = label(trip, operation(excerpt, trip).as_deref());
-                items.push(Item::Message { from: trip.from, to: trip.to, text, lost });
+
+    let mut items = Vec::new();
+    let mut heartbeats = Heartbeats::default();
+    for (index, record) in paced.as_ref().unwrap_or(excerpt).records.iter().enumerate() {
+        let Some((trip, lost)) = record.what.ended_trip() else {
+            items.extend(note(excerpt, index));
+            continue;
+        };
+
+        if !all {
+            heartbeats.track(trip, record.at);
+            if heartbeats.is_heartbeat_or_reply(trip) {
+                continue;
             }
-            None => items.extend(note(excerpt, place)),
         }
+
+        let text = label(trip, operation(excerpt, trip).as_deref());
+        items.push(Item::Message { from: trip.from, to: trip.to, text, lost });
     }
+
     if excerpt.left_out > 0 {
         items.push(Item::Note(None, format!("… and {} more", excerpt.left_out)));
     }
@@ -122,33 +141,46 @@ fn operation(excerpt: &Excerpt, trip: &Trip) -> Option<String> {
     Some(call.operation.to_string())
 }
 
-/// Returns true for a heartbeat, and for a reply at the time of its arrival.
-fn is_routine(trip: &Trip, at: Time, heartbeats: &mut BTreeSet<(Time, Place, Place)>) -> bool {
-    match trip.kind {
-        MessageKind::Heartbeat => {
-            heartbeats.insert((at, trip.to, trip.from));
-            true
+/// Recognizes the replies to heartbeats: an AppendEntries reply counts as one if it leaves when a heartbeat arrives.
+#[derive(Default)]
+struct Heartbeats {
+    /// The departure and the link, from follower to leader, of the reply to each heartbeat so far.
+    expected_replies: BTreeSet<(Time, (Place, Place))>,
+}
+
+impl Heartbeats {
+    fn track(&mut self, trip: &Trip, ended_at: Time) {
+        if trip.kind == MessageKind::Heartbeat {
+            self.expected_replies.insert((ended_at, (trip.to, trip.from)));
         }
-        MessageKind::AppendReply => heartbeats.contains(&(trip.sent, trip.from, trip.to)),
-        MessageKind::HeartbeatReply => true,
-        _ => false,
+    }
+
+    fn is_heartbeat_or_reply(&self, trip: &Trip) -> bool {
+        match trip.kind {
+            MessageKind::Heartbeat | MessageKind::HeartbeatReply => true,
+            MessageKind::AppendReply => self.expected_replies.contains(&(trip.sent, (trip.from, trip.to))),
+            _ => false,
+        }
     }
 }
 
-fn note(excerpt: &Excerpt, place: usize) -> Option<Item> {
-    let (record, told) = (&excerpt.records[place], line_at(&excerpt.records, place)?);
-    if told.weight < Weight::Story || matches!(record.what, What::Asks { .. }) {
+/// Returns the note for a record of the story. A client's request gets none, because its arrow has the operation.
+fn note(excerpt: &Excerpt, index: usize) -> Option<Item> {
+    let record = &excerpt.records[index];
+    let line = line_at(&excerpt.records, index)?;
+    if line.weight < Weight::Story || matches!(record.what, What::Asks { .. }) {
         return None;
     }
-    let place = match record.what {
+
+    let endpoint = match record.what {
         What::Ended { client, .. } => Some(Place::Client(client)),
-        _ => told.server.map(Place::Server),
+        _ => line.server.map(Place::Server),
     };
-    Some(Item::Note(place, excerpt.say(told.text)))
+    Some(Item::Note(endpoint, excerpt.with_names(line.text)))
 }
 
 /// Escapes characters that end a statement, begin a comment or could be markup.
-fn in_mermaid(text: &str) -> String {
+fn escape_mermaid(text: &str) -> String {
     escaped_with(
         text,
         |c| matches!(c, '#' | ';' | '<' | '>' | '&' | '"' | '%' | '`' | '\\' | '{' | '}'),
@@ -157,17 +189,17 @@ fn in_mermaid(text: &str) -> String {
 }
 
 /// Escapes characters that begin markup.
-fn in_plantuml(text: &str) -> String {
-    let plain = |c: char| !c.is_ascii() || c.is_ascii_alphanumeric() || " .,:;()'=@§+-?".contains(c);
-    escaped_with(&text.replace("--", "- -"), |c| !plain(c), |c| format!("<U+{:04X}>", u32::from(c)))
+fn escape_plantuml(text: &str) -> String {
+    let is_plain = |c: char| !c.is_ascii() || c.is_ascii_alphanumeric() || " .,:;()'=@§+-?".contains(c);
+    escaped_with(&text.replace("--", "- -"), |c| !is_plain(c), |c| format!("<U+{:04X}>", u32::from(c)))
 }
 
-fn escaped_with(text: &str, special: impl Fn(char) -> bool, code: impl Fn(char) -> String) -> String {
+fn escaped_with(text: &str, is_special: impl Fn(char) -> bool, code: impl Fn(char) -> String) -> String {
     let mut out = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
             c if c.is_control() => out.push(' '),
-            c if special(c) => out.push_str(&code(c)),
+            c if is_special(c) => out.push_str(&code(c)),
             c => out.push(c),
         }
     }

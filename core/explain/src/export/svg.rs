@@ -4,6 +4,7 @@
 mod canvas;
 mod cluster;
 mod history;
+mod messages;
 mod metrics;
 mod moving;
 mod space_time;

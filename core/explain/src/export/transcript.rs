@@ -13,7 +13,7 @@ use crate::narration::{Weight, line_at};
 
 /// Returns the records of a part in words. `all` includes routine events such as heartbeats.
 pub fn transcript(excerpt: &Excerpt, all: bool) -> String {
-    (0..excerpt.records.len()).filter_map(|place| named_line(&excerpt.records, place, all, excerpt.labels())).collect()
+    (0..excerpt.records.len()).filter_map(|index| named_line(&excerpt.records, index, all, excerpt.labels())).collect()
 }
 
 /// Returns a record alone in words with a line end; `None` for a record that is left out.
@@ -21,21 +21,22 @@ pub fn transcript_line(record: &Record, all: bool) -> Option<String> {
     transcript_line_at(slice::from_ref(record), 0, all)
 }
 
-/// Returns a record of a run in words with a line end; `None` for a record that is left out, or that another line tells.
-/// `>` marks the texts of the scenario's author.
-pub fn transcript_line_at(records: &[Record], place: usize, all: bool) -> Option<String> {
-    named_line(records, place, all, &NO_LABELS)
+/// Returns a record of a run in words with a line end; `None` for a record that is left out, or that another line
+/// tells. `>` marks the texts of the scenario's author.
+pub fn transcript_line_at(records: &[Record], index: usize, all: bool) -> Option<String> {
+    named_line(records, index, all, &NO_LABELS)
 }
 
-fn named_line(records: &[Record], place: usize, all: bool, labels: &Labels) -> Option<String> {
-    let line = line_at(records, place)?;
+fn named_line(records: &[Record], index: usize, all: bool, labels: &Labels) -> Option<String> {
+    let line = line_at(records, index)?;
     if line.weight == Weight::Routine && !all {
         return None;
     }
+
     let section = line.section.map(|section| format!(" [{section}]")).unwrap_or_default();
     let why = line.why.map(|why| format!(" {}", labels.named(why))).unwrap_or_default();
-    let mark = if records[place].what.is_text() { "> " } else { "" };
-    Some(format!("{:>12}  {mark}{}{why}{section}\n", millis(records[place].at), labels.named(line.text)))
+    let mark = if records[index].what.is_text() { "> " } else { "" };
+    Some(format!("{:>12}  {mark}{}{why}{section}\n", millis(records[index].at), labels.named(line.text)))
 }
 
 /// Returns milliseconds with three decimals, so that columns are aligned.

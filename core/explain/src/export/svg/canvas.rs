@@ -2,14 +2,11 @@
 
 use alloc::format;
 use alloc::string::String;
-use alloc::vec::Vec;
 use core::fmt::Write;
 
 use raft_core::{Term, Time};
-use raft_sim_engine::world::event_log::{Record, Trip};
 use raft_sim_picture::marks::{Colour, hue_of_eight};
 use raft_sim_picture::svg::{escaped, light};
-use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::characters::in_direction_of;
 
 use super::super::Excerpt;
@@ -25,57 +22,86 @@ pub(super) const FAULT: &str = light(Colour::Fault);
 pub(super) const FAULT_TINT: &str = light(Colour::FaultTint);
 
 /// The colours of the lines and texts of a picture. Each other colour is near one between these and white.
-pub const COLOURS: [&str; 11] = [INK, SOFT, EDGE, FAULT, nth(1), nth(2), nth(3), nth(4), nth(5), nth(6), CARD];
+pub const COLOURS: [&str; 11] = [
+    INK,
+    SOFT,
+    EDGE,
+    FAULT,
+    term_colour(1),
+    term_colour(2),
+    term_colour(3),
+    term_colour(4),
+    term_colour(5),
+    term_colour(6),
+    CARD,
+];
 
-const fn nth(hue: u8) -> &'static str {
+const fn term_colour(hue: u8) -> &'static str {
     light(Colour::Term(hue))
 }
 
+/// Attributes of a text.
+pub(super) const RIGHT_ALIGNED: &str = " text-anchor=\"end\"";
+pub(super) const CENTRED: &str = " text-anchor=\"middle\"";
+
+/// The left edge of a diagram's heading, row names and footnote.
+pub(super) const TEXT_LEFT: i64 = 12;
+pub(super) const HEADING_Y: i64 = 22;
+
 /// The maximum number of story lines in a description.
-const TOLD: usize = 40;
+const MAX_DESCRIPTION_LINES: usize = 40;
 
 /// A picture that is being drawn.
 pub(super) struct Canvas(String);
 
 impl Canvas {
-    /// Creates an empty picture with a size and a title for a part of a run.
-    pub(super) fn new(width: i64, height: i64, what: &str, excerpt: &Excerpt) -> Canvas {
-        Canvas::on(CARD, width, height, what, excerpt)
+    /// Creates an empty picture of an excerpt. `subject`, such as "logs", follows the scenario's name in its title.
+    pub(super) fn new(width: i64, height: i64, subject: &str, excerpt: &Excerpt) -> Canvas {
+        Canvas::with_background(CARD, width, height, subject, excerpt)
     }
 
-    /// Creates such a picture on a ground of another colour.
-    pub(super) fn on(ground: &str, width: i64, height: i64, what: &str, excerpt: &Excerpt) -> Canvas {
+    pub(super) fn with_background(fill: &str, width: i64, height: i64, subject: &str, excerpt: &Excerpt) -> Canvas {
+        let title = format!("{}: {subject}", excerpt.title());
+
         let mut out = Canvas(String::new());
-        let head = format!("{}: {what}", excerpt.title());
         out.put(format_args!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" width=\"{width}\" \
              height=\"{height}\" role=\"img\" aria-label=\"{}\" font-family=\"system-ui, sans-serif\" font-size=\"13\">\n",
-            escaped(&head)
+            escaped(&title)
         ));
-        out.put(format_args!("<title>{}</title>\n<desc>{}</desc>\n", escaped(&head), escaped(&story(excerpt))));
-        out.put(format_args!("<rect width=\"{width}\" height=\"{height}\" fill=\"{ground}\"/>\n"));
+        out.put(format_args!("<title>{}</title>\n<desc>{}</desc>\n", escaped(&title), escaped(&description(excerpt))));
+        out.put(format_args!("<rect width=\"{width}\" height=\"{height}\" fill=\"{fill}\"/>\n"));
         out
     }
 
+    /// Adds markup without escaping it.
     pub(super) fn put(&mut self, text: core::fmt::Arguments<'_>) {
         self.0.write_fmt(text).expect("a string takes all");
     }
 
-    /// Adds a line; `more` has further attributes.
-    pub(super) fn line(&mut self, from: (i64, i64), to: (i64, i64), colour: &str, more: &str) {
-        let ((x1, y1), (x2, y2)) = (from, to);
-        self.put(format_args!("<line x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\" stroke=\"{colour}\"{more}/>\n"));
+    /// Adds a line. `style` has further attributes, each with a space before it.
+    pub(super) fn line(&mut self, (x1, y1): (i64, i64), (x2, y2): (i64, i64), colour: &str, style: &str) {
+        self.put(format_args!("<line x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\" stroke=\"{colour}\"{style}/>\n"));
     }
 
-    /// Adds a text; `more` has further attributes.
-    pub(super) fn text(&mut self, (x, y): (i64, i64), colour: &str, more: &str, text: &str) {
+    /// Adds a text, with a `style` like that of a line.
+    pub(super) fn text(&mut self, (x, y): (i64, i64), colour: &str, style: &str, text: &str) {
         let text = in_direction_of(text, &escaped(text));
-        self.put(format_args!("<text x=\"{x}\" y=\"{y}\" fill=\"{colour}\"{more}>{text}</text>\n"));
+        self.put(format_args!("<text x=\"{x}\" y=\"{y}\" fill=\"{colour}\"{style}>{text}</text>\n"));
     }
 
     /// Adds a heading or a name.
     pub(super) fn bold(&mut self, at: (i64, i64), text: &str) {
         self.text(at, INK, " font-weight=\"bold\"", text);
+    }
+
+    pub(super) fn heading(&mut self, excerpt: &Excerpt, subject: &str) {
+        let title = in_direction_of(excerpt.title(), excerpt.title());
+        self.bold((TEXT_LEFT, HEADING_Y), &format!("{title}: {subject}"));
+    }
+
+    pub(super) fn footnote(&mut self, picture_height: i64, text: &str) {
+        self.text((TEXT_LEFT, picture_height - 12), SOFT, " font-size=\"11\"", text);
     }
 
     /// Adds a cross for a loss or a crash.
@@ -87,52 +113,33 @@ impl Canvas {
         ));
     }
 
-    pub(super) fn done(mut self) -> String {
+    pub(super) fn finish(mut self) -> String {
         self.0.push_str("</svg>\n");
         self.0
     }
 }
 
-/// Returns at most `most` messages of a part with the times of their ends, and the number of the others. The last value of
-/// a message is true if it was lost. Heartbeats are left out first. What is left out is spread over the whole part, because
-/// a cluster without messages looks dead.
-pub(super) fn messages(excerpt: &Excerpt, most: usize) -> (Vec<(Trip, Time, bool)>, usize) {
-    let ended = |record: &Record| record.what.ended_trip().map(|(trip, is_lost)| (*trip, record.at, is_lost));
-    let all: Vec<(Trip, Time, bool)> = excerpt.records.iter().filter_map(ended).collect();
-    let is_beat = |kind: MessageKind| matches!(kind, MessageKind::Heartbeat | MessageKind::HeartbeatReply);
-    let beats = all.iter().filter(|(trip, ..)| is_beat(trip.kind)).count();
-    let others = all.len() - beats;
-    let mut seen = [0, 0];
-    let drawn = all.iter().filter(|(trip, ..)| {
-        let beat = is_beat(trip.kind);
-        let (count, room) = if beat { (beats, most.saturating_sub(others)) } else { (others, most) };
-        let nth = &mut seen[usize::from(beat)];
-        *nth += 1;
-        count <= room || *nth * room / count > (*nth - 1) * room / count
-    });
-    let drawn: Vec<(Trip, Time, bool)> = drawn.copied().collect();
-    let left_out = all.len() - drawn.len();
-    (drawn, left_out)
-}
-
 /// Returns the story of a part, for readers who cannot see the picture.
-fn story(excerpt: &Excerpt) -> String {
-    let mut out = format!("From {} to {}.", excerpt.from, excerpt.to);
+fn description(excerpt: &Excerpt) -> String {
     let records = &excerpt.records;
-    let told = (0..records.len()).filter_map(|place| Some((records[place].at, line_at(records, place)?)));
-    for (at, told) in told.filter(|(_, told)| told.weight == Weight::Story).take(TOLD) {
-        out.push_str(&format!(" {at}: {}", excerpt.say(told.text)));
+    let lines = (0..records.len()).filter_map(|index| Some((records[index].at, line_at(records, index)?)));
+    let story = lines.filter(|(_, line)| line.weight == Weight::Story);
+
+    let mut out = format!("From {} to {}.", excerpt.from, excerpt.to);
+    for (at, line) in story.take(MAX_DESCRIPTION_LINES) {
+        out.push_str(&format!(" {at}: {}", excerpt.with_names(line.text)));
     }
     out
 }
 
 /// Returns the colour of a term.
 pub(super) fn colour(term: Term) -> &'static str {
-    nth(hue_of_eight(term))
+    term_colour(hue_of_eight(term))
 }
 
-/// `1250.5 ms`
+/// Formats a time with at most one decimal: `1250.5 ms`.
 pub(in crate::export) fn clock(at: Time) -> String {
-    let (whole, part) = (at.0 / 1_000, at.0 % 1_000 / 100);
-    if part == 0 { format!("{whole} ms") } else { format!("{whole}.{part} ms") }
+    let millis = at.0 / 1_000;
+    let tenths = at.0 % 1_000 / 100;
+    if tenths == 0 { format!("{millis} ms") } else { format!("{millis}.{tenths} ms") }
 }

@@ -10,14 +10,18 @@ use raft_sim_picture::{Arrangement, Moment, View, picture, svg};
 
 use super::super::Excerpt;
 use super::super::film::Film;
-use super::canvas::{self, Canvas, FAINT, SOFT};
+use super::canvas::{self, Canvas, FAINT, RIGHT_ALIGNED, SOFT};
 
-/// The space around a picture, and the height of its heading.
 const MARGIN: i64 = 8;
-const HEAD: i64 = 36;
+const HEADING_HEIGHT: i64 = 36;
+const HEADING_BASELINE: i64 = 23;
+
+/// An estimate for the remark in the heading.
+const LETTER_WIDTH: i64 = 8;
 
 /// The size of the ring. With its heading and margins, it has 640 × 520 px.
-const RING: (u16, u16) = (624, 476);
+const RING_WIDTH: u16 = 624;
+const RING_HEIGHT: u16 = 476;
 
 /// Returns the picture of the servers on a ring, with clients and messages.
 pub fn ring(excerpt: &Excerpt) -> String {
@@ -32,14 +36,18 @@ pub(in crate::export) fn frame(film: &Film, motion: &mut Motion, has_captions: b
     view.labels = position.labels();
     view.is_moving = true;
     view.motion = motion;
+
     let picture = picture(&moment, &view);
     motion.remember(&moment, &picture);
-    let (width, needed) = svg::size(&picture);
+
+    let (width, needed_height) = svg::size(&picture);
     let mut elements = svg::elements(&picture);
-    let mut height = i64::from(RING.1);
-    if needed > height {
-        elements = format!("<g transform=\"scale(0.{:03})\">\n{elements}</g>\n", height * 1_000 / needed);
+    let mut height = i64::from(RING_HEIGHT);
+    if needed_height > height {
+        let thousandths = height * 1_000 / needed_height;
+        elements = format!("<g transform=\"scale(0.{thousandths:03})\">\n{elements}</g>\n");
     }
+
     if has_captions {
         let caption = svg::caption_elements(&film.caption, &ring_view()).concat();
         elements += &format!("<g transform=\"translate(0 {height})\">\n{caption}</g>\n");
@@ -50,49 +58,61 @@ pub(in crate::export) fn frame(film: &Film, motion: &mut Motion, has_captions: b
 
 /// Returns the whole picture: a row for each server with its log, and the clients and messages.
 pub fn rows(excerpt: &Excerpt) -> String {
-    still(excerpt, "the cluster and its logs", rows_view(excerpt, &excerpt.end.moment(), true))
+    still(excerpt, "the cluster and its logs", rows_view(excerpt, &excerpt.end.moment(), Rows::WithMessages))
 }
 
 /// Returns the picture of all logs: the rows without clients and messages.
 pub fn log(excerpt: &Excerpt) -> String {
-    still(excerpt, "logs", rows_view(excerpt, &excerpt.end.moment(), false))
+    still(excerpt, "logs", rows_view(excerpt, &excerpt.end.moment(), Rows::LogsOnly))
 }
 
 pub(super) fn ring_view() -> View<'static> {
-    View::new(RING.0.into(), RING.1.into(), Arrangement::Ring).with_eight_hues()
+    View::new(RING_WIDTH.into(), RING_HEIGHT.into(), Arrangement::Ring).with_eight_hues()
 }
 
-pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, has_messages: bool) -> View<'static> {
+#[derive(Clone, Copy)]
+pub(super) enum Rows {
+    LogsOnly,
+    WithMessages,
+}
+
+pub(super) fn rows_view(excerpt: &Excerpt, moment: &Moment<'_>, rows: Rows) -> View<'static> {
+    let has_messages = matches!(rows, Rows::WithMessages);
     svg::roomy_rows_from(moment, has_messages, excerpt.labels().first_index()).with_eight_hues()
 }
 
-fn still<'e>(excerpt: &'e Excerpt, what: &str, mut view: View<'e>) -> String {
+fn still<'e>(excerpt: &'e Excerpt, subject: &str, mut view: View<'e>) -> String {
     view.labels = excerpt.labels();
     let picture = picture(&excerpt.end.moment(), &view);
-    let (size, elements) = (svg::size(&picture), svg::elements(&picture));
-    with_time(excerpt, what, size, &elements)
+    with_time(excerpt, subject, svg::size(&picture), &svg::elements(&picture))
 }
 
-fn with_time(excerpt: &Excerpt, what: &str, size: (i64, i64), elements: &str) -> String {
+/// Frames a picture with the time as its remark. A drawn story in which no time has passed gets none.
+fn with_time(excerpt: &Excerpt, subject: &str, size: (i64, i64), elements: &str) -> String {
     if excerpt.story().is_drawn() && excerpt.to == Time::ZERO {
-        return framed(excerpt, what, "", size, elements);
+        return framed(excerpt, subject, "", size, elements);
     }
+
     let time = canvas::clock(excerpt.to);
-    framed(excerpt, &format!("{what} at {time}"), &time, size, elements)
+    framed(excerpt, &format!("{subject} at {time}"), &time, size, elements)
 }
 
 /// Returns a file with elements of a size under a heading: the title on the left, and a remark on the right.
 pub(super) fn framed(
     excerpt: &Excerpt,
-    what: &str,
+    subject: &str,
     remark: &str,
     (width, height): (i64, i64),
     elements: &str,
 ) -> String {
-    let mut canvas = Canvas::on(FAINT, width + 2 * MARGIN, HEAD + height + MARGIN, what, excerpt);
-    let room = u16::try_from(width - 32 - 8 * remark.len() as i64).unwrap_or_default();
-    canvas.bold((2 * MARGIN, 23), &Font::bold(13.0).fit(excerpt.title().into(), room.into()));
-    canvas.text((width, 23), SOFT, " text-anchor=\"end\"", remark);
-    canvas.put(format_args!("<g transform=\"translate({MARGIN} {HEAD})\">\n{elements}</g>\n"));
-    canvas.done()
+    let mut canvas =
+        Canvas::with_background(FAINT, width + 2 * MARGIN, HEADING_HEIGHT + height + MARGIN, subject, excerpt);
+
+    let remark_width = LETTER_WIDTH * remark.len() as i64;
+    let title_width = u16::try_from(width - 4 * MARGIN - remark_width).unwrap_or_default();
+    canvas.bold((2 * MARGIN, HEADING_BASELINE), &Font::bold(13.0).fit(excerpt.title().into(), title_width.into()));
+    canvas.text((width, HEADING_BASELINE), SOFT, RIGHT_ALIGNED, remark);
+
+    canvas.put(format_args!("<g transform=\"translate({MARGIN} {HEADING_HEIGHT})\">\n{elements}</g>\n"));
+    canvas.finish()
 }

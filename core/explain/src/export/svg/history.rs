@@ -1,4 +1,10 @@
 //! The operations of clients: a row for each operation, with a bar from its request to its answer.
+//!
+//! ```text
+//!               0 ms           300 ms
+//! C1  #1 x=1     [=====]               done
+//! C2  #1 y=2        [- - - - - - - -]  no answer yet
+//! ```
 
 use alloc::format;
 use alloc::string::{String, ToString};
@@ -6,21 +12,31 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::world::client::{Call, Client, Verdict};
-use raft_sim_engine::world::kv_store::Outcome;
-use raft_sim_scenario::characters::in_direction_of;
+use raft_sim_engine::world::kv_store::{ClientId, Outcome};
 
 use super::super::Excerpt;
 use super::super::excerpt::is_filler;
-use super::canvas::{self, Canvas, FAULT, INK, LINE, SOFT};
+use super::canvas::{self, Canvas, FAULT, INK, LINE, RIGHT_ALIGNED, SOFT, TEXT_LEFT};
 use crate::intervals::Stretch;
 
-const ROW: i64 = 24;
-const LEFT: i64 = 190;
-const WIDE: i64 = 520;
-const TOP: i64 = 62;
+const OPERATION_LEFT: i64 = 44;
+const BARS_LEFT: i64 = 190;
+const BARS_WIDTH: i64 = 520;
+const BARS_RIGHT: i64 = BARS_LEFT + BARS_WIDTH;
+const RESULT_WIDTH: i64 = 150;
+const MIN_BAR_WIDTH: i64 = 2;
 
-/// The maximum number of operations for each client. The latest ones are drawn.
-const MOST: usize = 60;
+const AXIS_Y: i64 = 48;
+const ROWS_TOP: i64 = 62;
+const ROW_HEIGHT: i64 = 24;
+const BASELINE_IN_ROW: i64 = 16;
+const FOOTER_HEIGHT: i64 = 34;
+
+const MAX_OPERATION_LETTERS: usize = 20;
+const MAX_RESULT_LETTERS: usize = 18;
+
+/// The latest calls are drawn.
+const MAX_CALLS_PER_CLIENT: usize = 60;
 
 /// Returns the picture of all operations in a part.
 pub fn history(excerpt: &Excerpt) -> String {
@@ -28,80 +44,113 @@ pub fn history(excerpt: &Excerpt) -> String {
     let mut rows = Vec::new();
     let mut left_out = 0;
     for client in excerpt.world().clients() {
-        let calls = calls_of(client, excerpt, paced.as_ref());
-        let first = calls.len().saturating_sub(MOST);
-        left_out += first;
-        rows.extend(calls.into_iter().skip(first).map(|call| (client.id, call)));
+        let bars = bars_of(client, excerpt, paced.as_ref());
+        let surplus = bars.len().saturating_sub(MAX_CALLS_PER_CLIENT);
+        left_out += surplus;
+        rows.extend(bars.into_iter().skip(surplus).map(|bar| (client.id, bar)));
     }
-    let height = TOP + ROW * rows.len().max(1) as i64 + 34;
-    let what = format!("client requests until {}", canvas::clock(excerpt.to));
-    let mut canvas = Canvas::new(LEFT + WIDE + 150, height, &what, excerpt);
-    let title = in_direction_of(excerpt.title(), excerpt.title());
-    canvas.bold((12, 22), &format!("{title}: {what}"));
-    let span = paced.as_ref().unwrap_or(excerpt).to.since(excerpt.from).0.max(1);
-    let at = |time: Time| {
-        let passed = u128::from(time.since(excerpt.from).0.min(span)) * WIDE as u128 / u128::from(span);
-        LEFT + passed as i64
-    };
-    canvas.text((LEFT, TOP - 14), SOFT, "", &canvas::clock(excerpt.from));
-    canvas.text((LEFT + WIDE, TOP - 14), SOFT, " text-anchor=\"end\"", &canvas::clock(excerpt.to));
+
+    let height = ROWS_TOP + ROW_HEIGHT * rows.len().max(1) as i64 + FOOTER_HEIGHT;
+    let subject = format!("client requests until {}", canvas::clock(excerpt.to));
+    let mut canvas = Canvas::new(BARS_RIGHT + RESULT_WIDTH, height, &subject, excerpt);
+    canvas.heading(excerpt, &subject);
+    canvas.text((BARS_LEFT, AXIS_Y), SOFT, "", &canvas::clock(excerpt.from));
+    canvas.text((BARS_RIGHT, AXIS_Y), SOFT, RIGHT_ALIGNED, &canvas::clock(excerpt.to));
+
     if rows.is_empty() {
-        canvas.text((12, TOP + 16), SOFT, "", "Clients sent no requests.");
+        canvas.text((TEXT_LEFT, ROWS_TOP + BASELINE_IN_ROW), SOFT, "", "Clients sent no requests.");
     }
-    for ((client, Stretch { what: call, from, to }), row) in rows.into_iter().zip(0..) {
-        let y = TOP + ROW * row;
-        let short: String = format!("#{} {}", call.serial, call.operation).chars().take(20).collect();
-        canvas.line((12, y + ROW - 2), (LEFT + WIDE, y + ROW - 2), LINE, "");
-        canvas.bold((12, y + 16), &client.to_string());
-        canvas.text((44, y + 16), INK, "", &short);
-        let (colour, dashes, told) = ending(call);
-        let from = at(from);
-        let to = to.map_or(LEFT + WIDE, at);
-        canvas.put(format_args!(
-            "<rect x=\"{from}\" y=\"{}\" width=\"{}\" height=\"12\" rx=\"3\" fill=\"#ffffff\" stroke=\"{colour}\" stroke-width=\"2\"{dashes}/>\n",
-            y + 5,
-            (to - from).max(2)
-        ));
-        canvas.text((LEFT + WIDE + 10, y + 16), colour, "", &told);
+    let axis = TimeAxis { from: excerpt.from, to: paced.as_ref().unwrap_or(excerpt).to };
+    for ((client, bar), row) in rows.into_iter().zip(0..) {
+        draw_row(&mut canvas, &axis, ROWS_TOP + ROW_HEIGHT * row, client, &bar);
     }
-    let mut explained = String::from("Solid border: done. Dashed: no answer yet, or unknown. Dotted: failed.");
+
+    let mut legend = String::from("Solid border: done. Dashed: no answer yet, or unknown. Dotted: failed.");
     if left_out > 0 {
-        explained.push_str(&format!(" {left_out} earlier requests are not drawn."));
+        legend.push_str(&format!(" {left_out} earlier requests are not drawn."));
     }
-    canvas.text((12, height - 12), SOFT, " font-size=\"11\"", &explained);
-    canvas.done()
+    canvas.footnote(height, &legend);
+    canvas.finish()
 }
 
-/// Returns the calls of a client that were not over when a part starts, with their times in the picture.
-fn calls_of<'c>(client: &'c Client, excerpt: &Excerpt, paced: Option<&Excerpt>) -> Vec<Stretch<&'c Call>> {
-    let earlier = excerpt.start.world().client(client.id).into_iter().flat_map(|client| client.latest(usize::MAX));
-    let finished = earlier.take_while(|call| call.result.is_some()).count();
-    let own = client.latest(usize::MAX).skip(finished).filter(|call| !is_filler(&call.operation));
-    let lanes = paced.iter().flat_map(|paced| &paced.lanes.calls);
-    let mut lanes = lanes.filter(|lane| lane.what.client == client.id).peekable();
-    own.map(|call| match lanes.next_if(|lane| lane.what.words == call.operation.to_string()) {
-        Some(lane) => Stretch { what: call, from: lane.from, to: lane.to },
-        // Without a lane, the bar covers all moves of its first and its last time.
-        None => {
-            let to = call.result.as_ref().map(|(told, _)| excerpt.pace.shown(*told + Time(1)).since(Time(1)));
-            Stretch { what: call, from: excerpt.pace.shown(call.invoked), to }
+/// Returns the calls of a client that were not over when an excerpt starts, with their times in the picture.
+fn bars_of<'c>(client: &'c Client, excerpt: &Excerpt, paced: Option<&Excerpt>) -> Vec<Stretch<&'c Call>> {
+    let finished_earlier = match excerpt.start.world().client(client.id) {
+        Some(at_start) => at_start.latest(usize::MAX).take_while(|call| call.result.is_some()).count(),
+        None => 0,
+    };
+    let calls = client.latest(usize::MAX).skip(finished_earlier).filter(|call| !is_filler(&call.operation));
+
+    // A paced excerpt, which gives time to moves by hand, has intervals for the calls that begin in it, in their order.
+    let intervals = paced.iter().flat_map(|paced| &paced.lanes.calls);
+    let mut intervals = intervals.filter(|interval| interval.what.client == client.id).peekable();
+
+    let mut bars = Vec::new();
+    for call in calls {
+        if let Some(interval) = intervals.next_if(|interval| interval.what.words == call.operation.to_string()) {
+            bars.push(Stretch { what: call, from: interval.from, to: interval.to });
+        } else {
+            // The bar covers all moves of its first and its last microsecond, so it ends just before the next one.
+            let to = call.result.as_ref().map(|(ended, _)| excerpt.pace.shown(*ended + Time(1)).since(Time(1)));
+            bars.push(Stretch { what: call, from: excerpt.pace.shown(call.invoked), to });
         }
-    })
-    .collect()
+    }
+    bars
 }
 
-/// Returns the colour, the dashes and the name of an operation's result.
-fn ending(call: &Call) -> (&'static str, &'static str, String) {
-    let (dashed, dotted) = (" stroke-dasharray=\"6 4\"", " stroke-dasharray=\"2 3\"");
-    match call.result.as_ref().map(|(_, verdict)| verdict) {
-        None => (SOFT, dashed, String::from("no answer yet")),
-        Some(Verdict::Ok(Outcome::Value(Some(value)))) => (INK, "", format!("got {value}").chars().take(18).collect()),
-        Some(Verdict::Ok(Outcome::Value(None))) => (INK, "", String::from("got no value")),
-        Some(Verdict::Ok(Outcome::Done | Outcome::Token(_))) => (INK, "", String::from("done")),
-        Some(Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken) | Verdict::Failed) => {
-            (FAULT, dotted, String::from("failed"))
+struct TimeAxis {
+    from: Time,
+    to: Time,
+}
+
+impl TimeAxis {
+    fn x(&self, time: Time) -> i64 {
+        let span = self.to.since(self.from).0.max(1);
+        let elapsed = time.since(self.from).0.min(span);
+        BARS_LEFT + (u128::from(elapsed) * BARS_WIDTH as u128 / u128::from(span)) as i64
+    }
+}
+
+fn draw_row(canvas: &mut Canvas, axis: &TimeAxis, top: i64, client: ClientId, bar: &Stretch<&Call>) {
+    let call = bar.what;
+    let baseline = top + BASELINE_IN_ROW;
+    let separator_y = top + ROW_HEIGHT - 2;
+    let operation: String =
+        format!("#{} {}", call.serial, call.operation).chars().take(MAX_OPERATION_LETTERS).collect();
+    canvas.line((TEXT_LEFT, separator_y), (BARS_RIGHT, separator_y), LINE, "");
+    canvas.bold((TEXT_LEFT, baseline), &client.to_string());
+    canvas.text((OPERATION_LEFT, baseline), INK, "", &operation);
+
+    let (Border { colour, dashes }, result) = describe_result(call);
+    let left = axis.x(bar.from);
+    let right = bar.to.map_or(BARS_RIGHT, |to| axis.x(to));
+    canvas.put(format_args!(
+        "<rect x=\"{left}\" y=\"{}\" width=\"{}\" height=\"12\" rx=\"3\" fill=\"#ffffff\" stroke=\"{colour}\" stroke-width=\"2\"{dashes}/>\n",
+        top + 5,
+        (right - left).max(MIN_BAR_WIDTH)
+    ));
+    canvas.text((BARS_RIGHT + 10, baseline), colour, "", &result);
+}
+
+struct Border {
+    colour: &'static str,
+    dashes: &'static str,
+}
+
+const SOLID: Border = Border { colour: INK, dashes: "" };
+const DASHED: Border = Border { colour: SOFT, dashes: " stroke-dasharray=\"6 4\"" };
+const DOTTED: Border = Border { colour: FAULT, dashes: " stroke-dasharray=\"2 3\"" };
+
+fn describe_result(call: &Call) -> (Border, String) {
+    let Some((_, verdict)) = &call.result else { return (DASHED, String::from("no answer yet")) };
+    match verdict {
+        Verdict::Ok(Outcome::Value(Some(value))) => {
+            (SOLID, format!("got {value}").chars().take(MAX_RESULT_LETTERS).collect())
         }
-        Some(Verdict::Ok(Outcome::Expired) | Verdict::Expired) => (FAULT, dotted, String::from("expired")),
-        Some(Verdict::Unknown) => (SOFT, dashed, String::from("unknown")),
+        Verdict::Ok(Outcome::Value(None)) => (SOLID, String::from("got no value")),
+        Verdict::Ok(Outcome::Done | Outcome::Token(_)) => (SOLID, String::from("done")),
+        Verdict::Ok(Outcome::Mismatch(_) | Outcome::OldToken) | Verdict::Failed => (DOTTED, String::from("failed")),
+        Verdict::Ok(Outcome::Expired) | Verdict::Expired => (DOTTED, String::from("expired")),
+        Verdict::Unknown => (DASHED, String::from("unknown")),
     }
 }

@@ -1,5 +1,5 @@
-//! The metrics until the end of a stretch: the times of elections, commits and answers as numbers, and the changes over
-//! time as columns.
+//! The metrics until the end of an excerpt: a table of the times that elections, commits and answers take, and below it
+//! bar charts over time.
 
 use alloc::format;
 use alloc::string::String;
@@ -7,86 +7,105 @@ use alloc::vec::Vec;
 
 use raft_core::Time;
 use raft_sim_engine::metrics::{ColumnReport, FullReport, Shape};
-use raft_sim_scenario::characters::in_direction_of;
 
 use super::super::Excerpt;
-use super::canvas::{self, Canvas, INK, LINE, SOFT};
+use super::canvas::{self, Canvas, INK, LINE, SOFT, TEXT_LEFT};
 
-const WIDE: i64 = 620;
+/// The left edge of the table's numbers and of the charts.
 const LEFT: i64 = 150;
-const TALL: i64 = 44;
-const TOP: i64 = 66;
-const ROW: i64 = 22;
+
+const TABLE_HEADER_Y: i64 = 50;
+const FIRST_ROW_Y: i64 = 66;
+const ROW_HEIGHT: i64 = 22;
+const CELL_WIDTH: i64 = 150;
+const GAP_BELOW_TABLE: i64 = 34;
+
+const CHART_WIDTH: i64 = 620;
+const CHART_HEIGHT: i64 = 44;
+const CHART_SPACING: i64 = CHART_HEIGHT + 16;
+const MAX_BAR_SPACING: i64 = 12;
+/// Keeps every value above zero visible.
+const MIN_BAR_HEIGHT: u128 = 2;
+
+const RIGHT_MARGIN: i64 = 90;
+const FOOTER_HEIGHT: i64 = 24;
 
 /// The name of a chart, and the function that returns the value of each column.
 type Chart = (&'static str, fn(&ColumnReport) -> u64);
 
+const CHARTS: [Chart; 5] = [
+    ("entries committed", |column| column.committed.into()),
+    ("messages sent", |column| column.messages.into()),
+    ("bytes sent", |column| column.traffic),
+    ("messages in flight", |column| column.in_flight.into()),
+    ("largest lag in entries", |column| column.lag.iter().copied().max().unwrap_or(0).into()),
+];
+
 /// Returns the picture with the numbers and the charts.
 pub fn metrics(excerpt: &Excerpt) -> String {
     let FullReport { report, write_latency, .. } = FullReport::of(excerpt.world());
-    let charts: [Chart; 5] = [
-        ("entries committed", |column| column.committed.into()),
-        ("messages sent", |column| column.messages.into()),
-        ("bytes sent", |column| column.traffic),
-        ("messages in flight", |column| column.in_flight.into()),
-        ("largest lag in entries", |column| column.lag.iter().copied().max().unwrap_or(0).into()),
-    ];
-    let mut shapes = Vec::from_iter(write_latency.as_ref().map(|shape| ("write latency", shape)));
-    shapes.extend([
+    let mut rows = Vec::from_iter(write_latency.as_ref().map(|shape| ("write latency", shape)));
+    rows.extend([
         ("commit latency", &report.commits),
         ("client latency", &report.answers),
         ("elections", &report.elections),
         ("heartbeat gaps", &report.silences),
     ]);
-    let below = TOP + ROW * shapes.len() as i64 + 34;
-    let height = below + (TALL + 16) * charts.len() as i64 + 24;
-    let (from, to) = (Time(report.from), Time(report.to));
-    let what = format!("metrics from {} to {}", canvas::clock(from), canvas::clock(to));
-    let mut canvas = Canvas::new(LEFT + WIDE + 90, height, &what, excerpt);
-    let title = in_direction_of(excerpt.title(), excerpt.title());
-    canvas.bold((12, 22), &format!("{title}: {what}"));
-    for (name, x) in ["count", "median", "90th percentile", "maximum"].into_iter().zip(0..) {
-        canvas.text((LEFT + 150 * x, TOP - 16), SOFT, "", name);
+
+    let charts_top = FIRST_ROW_Y + ROW_HEIGHT * rows.len() as i64 + GAP_BELOW_TABLE;
+    let height = charts_top + CHART_SPACING * CHARTS.len() as i64 + FOOTER_HEIGHT;
+    let subject = format!("metrics from {} to {}", canvas::clock(Time(report.from)), canvas::clock(Time(report.to)));
+    let mut canvas = Canvas::new(LEFT + CHART_WIDTH + RIGHT_MARGIN, height, &subject, excerpt);
+    canvas.heading(excerpt, &subject);
+
+    draw_table(&mut canvas, &rows);
+    for ((name, value_of), index) in CHARTS.into_iter().zip(0..) {
+        let values: Vec<u64> = report.series.iter().map(value_of).collect();
+        draw_chart(&mut canvas, charts_top + CHART_SPACING * index, name, &values);
     }
-    for ((name, shape), row) in shapes.into_iter().zip(0..) {
-        numbers(&mut canvas, TOP + ROW * row, name, shape);
-    }
-    for ((name, read), place) in charts.into_iter().zip(0..) {
-        let values: Vec<u64> = report.series.iter().map(read).collect();
-        chart(&mut canvas, below + (TALL + 16) * place, name, &values);
-    }
-    let line = format!(
+
+    let summary = format!(
         "Each column covers {}. Elections started: {}. Time without a leader: {}.",
         canvas::clock(Time(report.width)),
         report.campaigns,
         canvas::clock(Time(report.leaderless))
     );
-    canvas.text((12, height - 12), SOFT, " font-size=\"11\"", &line);
-    canvas.done()
+    canvas.footnote(height, &summary);
+    canvas.finish()
 }
 
-fn numbers(canvas: &mut Canvas, y: i64, name: &str, shape: &Shape) {
-    canvas.text((12, y), INK, "", name);
-    let none = || String::from("–");
-    let time = |time: u64| if shape.count == 0 { none() } else { canvas::clock(Time(time)) };
-    let all = [format!("{}", shape.count), time(shape.p50), time(shape.p90), time(shape.max)];
-    for (text, x) in all.iter().zip(0..) {
-        canvas.text((LEFT + 150 * x, y), INK, "", text);
+fn draw_table(canvas: &mut Canvas, rows: &[(&str, &Shape)]) {
+    for (name, column) in ["count", "median", "90th percentile", "maximum"].into_iter().zip(0..) {
+        canvas.text((LEFT + CELL_WIDTH * column, TABLE_HEADER_Y), SOFT, "", name);
+    }
+
+    for ((name, times), row) in rows.iter().zip(0..) {
+        let y = FIRST_ROW_Y + ROW_HEIGHT * row;
+        canvas.text((TEXT_LEFT, y), INK, "", name);
+
+        let cell = |micros: u64| if times.count == 0 { String::from("–") } else { canvas::clock(Time(micros)) };
+        let cells = [format!("{}", times.count), cell(times.p50), cell(times.p90), cell(times.max)];
+        for (text, column) in cells.iter().zip(0..) {
+            canvas.text((LEFT + CELL_WIDTH * column, y), INK, "", text);
+        }
     }
 }
 
-fn chart(canvas: &mut Canvas, y: i64, name: &str, values: &[u64]) {
-    let most = values.iter().copied().max().unwrap_or(0);
-    canvas.text((12, y + TALL - 4), INK, "", name);
-    canvas.line((LEFT, y + TALL), (LEFT + WIDE, y + TALL), LINE, "");
-    canvas.text((LEFT + WIDE + 8, y + 12), SOFT, "", &format!("{most}"));
+/// Draws a chart with its name on the left and its maximum on the right.
+fn draw_chart(canvas: &mut Canvas, top: i64, name: &str, values: &[u64]) {
+    let bottom = top + CHART_HEIGHT;
+    let max = values.iter().copied().max().unwrap_or(0);
+    canvas.text((TEXT_LEFT, bottom - 4), INK, "", name);
+    canvas.line((LEFT, bottom), (LEFT + CHART_WIDTH, bottom), LINE, "");
+    canvas.text((LEFT + CHART_WIDTH + 8, top + 12), SOFT, "", &format!("{max}"));
+
+    let spacing = (CHART_WIDTH / values.len().max(1) as i64).clamp(1, MAX_BAR_SPACING);
+    let width = (spacing - 1).max(1);
     let mut path = String::new();
-    let step = (WIDE / values.len().max(1) as i64).clamp(1, 12);
-    for (value, place) in values.iter().zip(0..).filter(|(value, _)| **value > 0) {
-        // Every value above zero is visible.
-        let tall = (u128::from(*value) * TALL as u128 / u128::from(most)).max(2);
-        let wide = (step - 1).max(1);
-        path.push_str(&format!("M{} {}v-{tall}h{wide}v{tall}z", LEFT + step * place, y + TALL));
+    for (value, index) in values.iter().zip(0..).filter(|(value, _)| **value > 0) {
+        let left = LEFT + spacing * index;
+        let height = (u128::from(*value) * CHART_HEIGHT as u128 / u128::from(max)).max(MIN_BAR_HEIGHT);
+        path.push_str(&format!("M{left} {bottom}v-{height}h{width}v{height}z"));
     }
     canvas.put(format_args!("<path d=\"{path}\" fill=\"{SOFT}\"/>\n"));
 }

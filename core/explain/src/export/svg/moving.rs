@@ -1,8 +1,10 @@
 //! The animated cluster, with the texts of the scenario below it. The animation repeats, and shows only its end to
 //! readers who prefer reduced motion.
+//!
+//! The animation is built from *keyframes*, which are moments of a [`Film`]. To keep the file small, only the drawn
+//! messages and the captions ask for keyframes at their exact times. Other events that are close together share one.
 
 use alloc::collections::BTreeSet;
-use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -13,14 +15,16 @@ use raft_sim_picture::svg::Animation;
 
 use super::super::Excerpt;
 use super::super::film::Film;
-use super::canvas;
-use super::cluster::{framed, ring_view, rows_view};
+use super::cluster::{Rows, framed, ring_view, rows_view};
+use super::messages::DrawnMessages;
 
-/// The maximum number of moving messages.
-const MESSAGES: usize = 400;
+const MAX_ENDED_MESSAGES: usize = 400;
+const MAX_UNFINISHED_MESSAGES: usize = 100;
 
-/// The maximum number of moments, besides those at which a message starts or ends.
-const MOMENTS: u64 = 500;
+/// The maximum number of keyframes, besides those of messages, captions and pauses.
+const MAX_KEYFRAMES: u64 = 500;
+
+const MIN_PLAYING_MILLIS: u64 = 100;
 
 /// Returns the animation of a part on the ring, slowed down by a factor.
 pub fn moving(excerpt: &Excerpt, slower: u64) -> String {
@@ -32,43 +36,76 @@ pub fn moving_rows(excerpt: &Excerpt, slower: u64) -> String {
     // The rows have room for the partition with the most groups.
     let mut roomiest = excerpt.end.moment();
     let ids: Vec<_> = roomiest.servers.iter().map(|server| server.id).collect();
-    let parted = excerpt.lanes.parted.iter().filter(|parted| parted.to.is_none_or(|to| to >= excerpt.from));
-    roomiest.cuts =
-        parted.map(|parted| &parted.what).max_by_key(|cuts| sides(cuts, &ids).len()).cloned().unwrap_or_default();
-    animated(excerpt, rows_view(excerpt, &roomiest, true), "animation of the cluster and its logs", slower)
+    let partitions = excerpt.lanes.parted.iter().filter(|partition| partition.to.is_none_or(|to| to >= excerpt.from));
+    let most_groups = partitions.max_by_key(|partition| sides(&partition.what, &ids).len());
+    roomiest.cuts = most_groups.map(|partition| partition.what.clone()).unwrap_or_default();
+
+    let view = rows_view(excerpt, &roomiest, Rows::WithMessages);
+    animated(excerpt, view, "animation of the cluster and its logs", slower)
 }
 
-fn animated(excerpt: &Excerpt, view: View<'static>, what: &str, slower: u64) -> String {
+fn animated(excerpt: &Excerpt, view: View<'static>, subject: &str, slowdown: u64) -> String {
     let mut film = Film::of(excerpt);
     let mut animation = Animation::new(view, film.span.clone()).labelled(excerpt.labels());
-    let (messages, left_out) = canvas::messages(excerpt, MESSAGES);
-    let unfinished = excerpt.world().flights().into_iter().take(MESSAGES / 4).map(|flight| (flight.id, flight.sent));
-    let (ids, mut times): (BTreeSet<u64>, BTreeSet<Time>) =
-        messages.iter().map(|(trip, ..)| (trip.id, trip.sent)).chain(unfinished).unzip();
-    times.extend(messages.iter().map(|(_, ended, _)| *ended));
-    times.extend(excerpt.records.iter().filter(|record| record.what.is_text()).map(|record| record.at));
-    let length = film.span.end.since(film.span.start);
+    let messages = DrawnMessages::of(excerpt, MAX_ENDED_MESSAGES);
+    let schedule = Schedule::of(excerpt, &messages);
+
     let mut now = film.span.start;
     while film.advance(now, usize::MAX) {
-        let world = film.walk.world();
         let mut moment = film.moment();
-        moment.messages.retain(|message| ids.contains(&message.id));
-        animation.add(now, moment, world.settings().all().election_timeout.end);
+        moment.messages.retain(|message| schedule.message_ids.contains(&message.id));
+        animation.add(now, moment, film.walk.world().settings().all().election_timeout.end);
         animation.add_caption(now, &film.caption);
+
         if now == film.span.end {
             break;
         }
-        // Other events than those of these times count only if they are far enough apart.
-        let event = film.walk.next_due().map_or(excerpt.to, |due| due.max(world.now() + Time(length.0 / MOMENTS)));
-        let next = film.next_time(times.range(world.now() + Time(1)..).next().map_or(event, |time| event.min(*time)));
-        // One `settle` can have thousands of beats.
-        let least = if excerpt.pace.beats.len() as u64 > MOMENTS { length.0 / MOMENTS } else { 0 };
-        now = next.max(now + Time(least)).min(film.span.end);
+        now = schedule.next_keyframe(excerpt, &film, now);
     }
-    let (width, height, elements) = animation.finish((length.0.saturating_mul(slower) / 1_000).max(100));
-    let remark = match left_out {
-        0 => String::new(),
-        _ => format!("{left_out} of {} messages are not drawn", left_out + messages.len()),
-    };
-    framed(excerpt, what, &remark, (width, height), &elements)
+
+    let playing_millis = (film.length().0.saturating_mul(slowdown) / 1_000).max(MIN_PLAYING_MILLIS);
+    let (width, height, elements) = animation.finish(playing_millis);
+    framed(excerpt, subject, &messages.omission_note().unwrap_or_default(), (width, height), &elements)
+}
+
+/// The messages that an animation shows, and the run times that need a keyframe.
+struct Schedule {
+    message_ids: BTreeSet<u64>,
+    exact_times: BTreeSet<Time>,
+}
+
+impl Schedule {
+    fn of(excerpt: &Excerpt, drawn: &DrawnMessages) -> Schedule {
+        let mut message_ids = BTreeSet::new();
+        let mut exact_times = BTreeSet::new();
+        for message in &drawn.messages {
+            message_ids.insert(message.trip.id);
+            exact_times.insert(message.trip.sent);
+            exact_times.insert(message.ended_at);
+        }
+        for flight in excerpt.world().flights().into_iter().take(MAX_UNFINISHED_MESSAGES) {
+            message_ids.insert(flight.id);
+            exact_times.insert(flight.sent);
+        }
+
+        let captions = excerpt.records.iter().filter(|record| record.what.is_text());
+        exact_times.extend(captions.map(|record| record.at));
+        Schedule { message_ids, exact_times }
+    }
+
+    /// Returns the film time of the keyframe after the one at `film_now`.
+    fn next_keyframe(&self, excerpt: &Excerpt, film: &Film, film_now: Time) -> Time {
+        let run_now = film.walk.world().now();
+        let min_gap = Time(film.length().0 / MAX_KEYFRAMES);
+
+        let mut run_time = film.walk.next_due().map_or(excerpt.to, |due| due.max(run_now + min_gap));
+        if let Some(&exact_time) = self.exact_times.range(run_now + Time(1)..).next() {
+            run_time = run_time.min(exact_time);
+        }
+
+        // One `settle` can have thousands of pauses. Then all keyframes keep the gap.
+        let has_many_pauses = excerpt.pace.beats.len() as u64 > MAX_KEYFRAMES;
+        let earliest = if has_many_pauses { film_now + min_gap } else { film_now };
+        film.next_time(run_time).max(earliest).min(film.span.end)
+    }
 }

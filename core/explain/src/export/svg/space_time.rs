@@ -1,12 +1,15 @@
 //! The space-time diagram (after Lamport): a line for each server and client, time from left to right, and messages as
 //! slanted arrows.
+//!
+//! Such a line is a *lane*. Below the lanes come the time axis, the legend and the captions of the stops. Positions
+//! follow the clock of [`Pace`], which gives moves by hand some room, while the axis is labelled with the run's times.
 
 use alloc::collections::BTreeMap;
 use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
-use raft_core::{Term, Time};
+use raft_core::{ServerId, Term, Time};
 use raft_sim_engine::world::event_log::Trip;
 use raft_sim_engine::world::network::Place;
 use raft_sim_picture::lettering::Font;
@@ -15,73 +18,64 @@ use raft_sim_picture::stroke::Stroke;
 use super::super::Excerpt;
 use super::super::figure::stop_caption;
 use super::super::pace::{Cause, Pace};
-use super::canvas::{self, Canvas, EDGE, FAULT, FAULT_TINT, INK, LINE, SOFT};
+use super::canvas::{
+    self, CENTRED, Canvas, EDGE, FAULT, FAULT_TINT, HEADING_Y, INK, LINE, RIGHT_ALIGNED, SOFT, TEXT_LEFT,
+};
+use super::messages::{DrawnMessages, EndedMessage};
 use crate::intervals::{End, State, Stretch};
 
-const LEFT: i64 = 56;
 const WIDTH: i64 = 1_200;
-const RIGHT: i64 = 24;
+const LEFT: i64 = 56;
+const RIGHT: i64 = WIDTH - 24;
 const TOP: i64 = 40;
-const STEP: i64 = 64;
+const LANE_HEIGHT: i64 = 64;
+/// The height of the axis and the legend.
+const FOOTER_HEIGHT: i64 = 64;
+const CAPTION_HEIGHT: i64 = 20;
 
-/// The maximum number of arrows. More of them could not be distinguished.
-const ARROWS: usize = 3_000;
+/// The room that the label of a term or of a tick needs.
+const LABEL_WIDTH: i64 = 60;
+/// The distance of a label above its lane.
+const LABEL_RISE: i64 = 8;
+const MAX_TICKS: u64 = 12;
+
+/// More arrows could not be distinguished.
+const MAX_ARROWS: usize = 3_000;
 
 /// The lines of the states of a server.
 const LEADS: &str = " stroke-width=\"6\"";
-const STANDS: &str = " stroke-width=\"5\" stroke-dasharray=\"6 4\"";
+const CAMPAIGNS: &str = " stroke-width=\"5\" stroke-dasharray=\"6 4\"";
 const STOPPED: &str = " stroke-width=\"4\" stroke-dasharray=\"2 5\"";
-
-/// The height of the caption of a stop.
-const CAPTION: i64 = 20;
 
 /// A bold text with a white edge, which hides the lines behind it.
 const ABOVE_LINES: &str = " font-weight=\"bold\" stroke=\"#ffffff\" stroke-width=\"3\" paint-order=\"stroke\"";
 
-struct DiagramLayout {
-    /// The left end of the lines, after the names.
-    left: i64,
-    from: Time,
-    to: Time,
-    lines: BTreeMap<Place, i64>,
-}
-
 /// Returns the space-time diagram of a part of a run.
 pub fn space_time(excerpt: &Excerpt) -> String {
-    let lines: BTreeMap<Place, i64> =
-        excerpt.places().zip(0..).map(|(place, n)| (place, TOP + STEP * n + STEP / 2)).collect();
-    let bottom = TOP + STEP * lines.len() as i64;
-    let widest_name = lines.keys().map(|place| Font::regular(13.0).width(&excerpt.say(place)) as i64).max();
     let paced = excerpt.paced();
     let shown = paced.as_ref().unwrap_or(excerpt);
-    let left = LEFT.max(widest_name.unwrap_or(0) + 24);
-    let frame = DiagramLayout { left, from: shown.from, to: shown.to.max(shown.from + Time(1)), lines };
+    let layout = Layout::new(excerpt, shown.from, shown.to);
     let stops = stops_between_moves(&excerpt.pace);
-    let captions = if stops.is_empty() { 0 } else { 8 + CAPTION * stops.len() as i64 };
-    let mut canvas = Canvas::new(WIDTH, bottom + 64 + captions, "space-time diagram", excerpt);
-    canvas.bold((LEFT, 22), excerpt.title());
-    parted(&mut canvas, shown, &frame, bottom);
-    for (place, y) in &frame.lines {
-        canvas.text((12, y + 5), INK, "", &excerpt.say(place));
-        canvas.line((left, *y), (WIDTH - RIGHT, *y), LINE, "");
-    }
-    for ((at, stop), row) in stops.into_iter().zip(1..) {
-        let x = frame.x(at);
-        canvas.line((x, TOP + 4), (x, bottom), EDGE, "");
-        canvas.text((x, TOP - 1), INK, " text-anchor=\"middle\"", &format!("{}", stop + 1));
-        let caption = format!("{}. {}", stop + 1, stop_caption(&excerpt.end.stops()[stop]));
-        let room = (WIDTH - RIGHT - LEFT) as u16;
-        canvas.text((LEFT, bottom + 60 + CAPTION * row), INK, "", &Font::regular(13.0).fit(caption, room.into()));
-    }
-    messages(&mut canvas, shown, &frame);
+
+    let captions_height = if stops.is_empty() { 0 } else { 8 + CAPTION_HEIGHT * stops.len() as i64 };
+    let height = layout.bottom + FOOTER_HEIGHT + captions_height;
+    let mut canvas = Canvas::new(WIDTH, height, "space-time diagram", excerpt);
+    canvas.bold((LEFT, HEADING_Y), excerpt.title());
+
+    // Later layers cover earlier ones.
+    draw_partitions(&mut canvas, shown, &layout);
+    draw_lanes(&mut canvas, excerpt, &layout);
+    draw_stops(&mut canvas, excerpt, &layout, &stops);
+    draw_messages(&mut canvas, shown, &layout);
     if paced.is_some() {
-        doomed_messages(&mut canvas, excerpt, &frame);
+        draw_doomed_messages(&mut canvas, excerpt, &layout);
     }
-    states(&mut canvas, shown, &frame);
-    calls(&mut canvas, shown, &frame);
-    axis(&mut canvas, excerpt, &frame, bottom);
-    legend(&mut canvas, bottom + 52);
-    canvas.done()
+    draw_states(&mut canvas, shown, &layout);
+    draw_calls(&mut canvas, shown, &layout);
+
+    draw_axis(&mut canvas, excerpt, &layout);
+    draw_legend(&mut canvas, layout.bottom + FOOTER_HEIGHT - 12);
+    canvas.finish()
 }
 
 /// Returns the stops that have a beat, each with its time in the diagram. They are the landmarks where no time passes.
@@ -93,92 +87,165 @@ fn stops_between_moves(pace: &Pace) -> Vec<(Time, usize)> {
     stops.collect()
 }
 
-impl DiagramLayout {
-    fn x(&self, at: Time) -> i64 {
-        let (span, wide) = (self.to.since(self.from).0.max(1), (WIDTH - RIGHT - self.left) as u64);
-        let at = at.max(self.from).min(self.to).since(self.from).0;
-        self.left + (u128::from(at) * u128::from(wide) / u128::from(span)) as i64
+struct Layout {
+    /// The left end of the lanes, after the names.
+    left: i64,
+    /// The position of the axis, below the last lane.
+    bottom: i64,
+    from: Time,
+    to: Time,
+    lane_ys: BTreeMap<Place, i64>,
+}
+
+impl Layout {
+    fn new(excerpt: &Excerpt, from: Time, to: Time) -> Layout {
+        let centres = (0..).map(|row| TOP + LANE_HEIGHT * row + LANE_HEIGHT / 2);
+        let lane_ys: BTreeMap<Place, i64> = excerpt.places().zip(centres).collect();
+        let bottom = TOP + LANE_HEIGHT * lane_ys.len() as i64;
+
+        let name_widths =
+            lane_ys.keys().map(|endpoint| Font::regular(13.0).width(&excerpt.with_names(endpoint)) as i64);
+        let left = LEFT.max(name_widths.max().unwrap_or(0) + 2 * TEXT_LEFT);
+        Layout { left, bottom, from, to: to.max(from + Time(1)), lane_ys }
     }
 
-    /// Returns the visible part of an interval.
-    fn cut(&self, from: Time, to: Option<Time>) -> Option<(i64, i64)> {
-        let (from, to) = (from.max(self.from), to.unwrap_or(self.to).min(self.to));
+    fn x(&self, at: Time) -> i64 {
+        let span = self.to.since(self.from).0.max(1);
+        let width = (RIGHT - self.left) as u64;
+        let elapsed = at.max(self.from).min(self.to).since(self.from).0;
+        self.left + (u128::from(elapsed) * u128::from(width) / u128::from(span)) as i64
+    }
+
+    /// Returns the left and the right end of the visible part of an interval.
+    fn clip(&self, from: Time, to: Option<Time>) -> Option<(i64, i64)> {
+        let from = from.max(self.from);
+        let to = to.unwrap_or(self.to).min(self.to);
         (from < to).then(|| (self.x(from), self.x(to)))
     }
 }
 
-fn parted(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout, bottom: i64) {
-    for stretch in &excerpt.lanes.parted {
-        let Some((left, right)) = frame.cut(stretch.from, stretch.to) else { continue };
+fn draw_partitions(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    for partition in &excerpt.lanes.parted {
+        let Some((left, right)) = layout.clip(partition.from, partition.to) else { continue };
         canvas.put(format_args!(
             "<rect x=\"{left}\" y=\"{TOP}\" width=\"{}\" height=\"{}\" fill=\"{FAULT_TINT}\"><title>links are cut</title></rect>\n",
             right - left,
-            bottom - TOP
+            layout.bottom - TOP
         ));
     }
 }
 
-fn states(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
-    for Stretch { what: (id, state), from, to } in &excerpt.lanes.states {
-        let Some(y) = frame.lines.get(&Place::Server(*id)) else { continue };
-        let Some((left, right)) = frame.cut(*from, *to) else { continue };
-        if matches!(state, State::Down | State::Paused) {
-            canvas.line((left, *y), (right, *y), FAULT, STOPPED);
-            if *state == State::Down && *from >= frame.from {
-                canvas.cross((left, *y), FAULT);
-            }
-            continue;
+fn draw_lanes(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    for (endpoint, &y) in &layout.lane_ys {
+        canvas.text((TEXT_LEFT, y + 5), INK, "", &excerpt.with_names(endpoint));
+        canvas.line((layout.left, y), (RIGHT, y), LINE, "");
+    }
+}
+
+/// Draws a numbered vertical line for each stop, and its caption below the legend.
+fn draw_stops(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout, stops: &[(Time, usize)]) {
+    for (&(at, stop), row) in stops.iter().zip(1..) {
+        let x = layout.x(at);
+        canvas.line((x, TOP + 4), (x, layout.bottom), EDGE, "");
+        canvas.text((x, TOP - 1), INK, CENTRED, &format!("{}", stop + 1));
+
+        let caption = format!("{}. {}", stop + 1, stop_caption(&excerpt.end.stops()[stop]));
+        let max_width = (RIGHT - LEFT) as u16;
+        let baseline = layout.bottom + FOOTER_HEIGHT + CAPTION_HEIGHT * row - 4;
+        canvas.text((LEFT, baseline), INK, "", &Font::regular(13.0).fit(caption, max_width.into()));
+    }
+}
+
+fn draw_states(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    for &Stretch { what: (server, state), from, to } in &excerpt.lanes.states {
+        let Some(&y) = layout.lane_ys.get(&Place::Server(server)) else { continue };
+        let Some((left, right)) = layout.clip(from, to) else { continue };
+
+        match state {
+            State::Leads => draw_terms(canvas, layout, y, LEADS, &split_by_term(excerpt, server, from, to)),
+            State::Stands => draw_terms(canvas, layout, y, CAMPAIGNS, &split_by_term(excerpt, server, from, to)),
+            State::Down | State::Paused => canvas.line((left, y), (right, y), FAULT, STOPPED),
         }
-        // A candidate can go through several terms, and has none of its own while it asks for pre-votes.
-        let later = &excerpt.terms[excerpt.terms.partition_point(|(at, ..)| at < from)..];
-        let within = later.iter().take_while(|(at, ..)| to.is_none_or(|to| *at < to));
-        let own = within.filter(|(_, server, _)| server == id).map(|(at, _, term)| (*at, *term));
-        let mut starts = [(*from, Term(0))].into_iter().chain(own).peekable();
-        while let Some((start, term)) = starts.next() {
-            let Some((left, right)) = frame.cut(start, starts.peek().map(|(next, _)| *next).or(*to)) else { continue };
-            let colour = canvas::colour(term);
-            canvas.line((left, *y), (right, *y), colour, if *state == State::Leads { LEADS } else { STANDS });
-            if term > Term(0) && right - left >= 60 {
-                canvas.text((left + 2, y - 8), colour, ABOVE_LINES, &format!("term {term}"));
-            }
+
+        let is_crash_visible = state == State::Down && from >= layout.from;
+        if is_crash_visible {
+            canvas.cross((left, y), FAULT);
         }
     }
 }
 
-fn messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
-    let (messages, left_out) = canvas::messages(excerpt, ARROWS);
-    for (trip, at, lost) in &messages {
-        arrow(canvas, frame, trip, *at, *lost);
+/// Splits an interval wherever the server starts a term, because a candidate can go through several. The first piece
+/// has term 0: it is the time in which the server asks for pre-votes, and is often empty.
+fn split_by_term(excerpt: &Excerpt, server: ServerId, from: Time, to: Option<Time>) -> Vec<Stretch<Term>> {
+    let first = excerpt.term_starts.partition_point(|start| start.at < from);
+    let within = excerpt.term_starts[first..].iter().take_while(|start| to.is_none_or(|to| start.at < to));
+
+    let mut pieces = Vec::new();
+    let mut rest = Stretch { what: Term(0), from, to };
+    for start in within.filter(|start| start.server == server) {
+        pieces.push(Stretch { to: Some(start.at), ..rest });
+        rest = Stretch { what: start.term, from: start.at, to };
     }
-    if left_out > 0 {
-        let words = format!("{left_out} of {} messages are not drawn", left_out + messages.len());
-        canvas.text((WIDTH - RIGHT, 22), SOFT, " text-anchor=\"end\"", &words);
+    pieces.push(rest);
+    pieces
+}
+
+fn draw_terms(canvas: &mut Canvas, layout: &Layout, y: i64, style: &str, terms: &[Stretch<Term>]) {
+    for &Stretch { what: term, from, to } in terms {
+        let Some((left, right)) = layout.clip(from, to) else { continue };
+        let colour = canvas::colour(term);
+        canvas.line((left, y), (right, y), colour, style);
+        if term > Term(0) && right - left >= LABEL_WIDTH {
+            canvas.text((left + 2, y - LABEL_RISE), colour, ABOVE_LINES, &format!("term {term}"));
+        }
     }
 }
 
-/// Draws the messages that the network loses. Without time, they never reach the place of their loss.
-fn doomed_messages(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
-    let earlier = excerpt.start.world().flights_sent();
-    let doomed = excerpt.world().flights().into_iter().filter(|flight| flight.lost.is_some() && flight.id > earlier);
-    for trip in doomed.take(ARROWS).map(|flight| flight.trip()) {
+fn draw_messages(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    let drawn = DrawnMessages::of(excerpt, MAX_ARROWS);
+    for message in &drawn.messages {
+        draw_arrow(canvas, layout, message);
+    }
+    if let Some(note) = drawn.omission_note() {
+        canvas.text((RIGHT, HEADING_Y), SOFT, RIGHT_ALIGNED, &note);
+    }
+}
+
+/// Draws the messages in flight that the network will lose. If no time passes, their loss never gets a record.
+fn draw_doomed_messages(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    let sent_earlier = excerpt.start.world().flights_sent();
+    let flights = excerpt.world().flights();
+    let doomed = flights.into_iter().filter(|flight| flight.lost.is_some() && flight.id > sent_earlier);
+    let half_beat = Time(excerpt.pace.time_of(1).0 / 2);
+
+    for flight in doomed.take(MAX_ARROWS) {
+        let trip = flight.trip();
         let sent = excerpt.pace.departure(&trip);
-        arrow(canvas, frame, &Trip { sent, ..trip }, sent + Time(excerpt.pace.time_of(1).0 / 2), true);
+        let message = EndedMessage { trip: Trip { sent, ..trip }, ended_at: sent + half_beat, is_lost: true };
+        draw_arrow(canvas, layout, &message);
     }
 }
 
-fn arrow(canvas: &mut Canvas, frame: &DiagramLayout, trip: &Trip, at: Time, lost: bool) {
-    let (Some(from), Some(to)) = (frame.lines.get(&trip.from), frame.lines.get(&trip.to)) else { return };
-    // The arrow of a lost message ends on the way. A message that was sent before the start comes from the edge.
-    let to = if lost { from + (to - from) * 6 / 10 } else { *to };
-    let (whole, shown) = (at.since(trip.sent).0.max(1) as i64, at.since(trip.sent.max(frame.from)).0 as i64);
-    let start = to - (to - from) * shown / whole;
+fn draw_arrow(canvas: &mut Canvas, layout: &Layout, message: &EndedMessage) {
+    let EndedMessage { trip, ended_at, is_lost } = *message;
+    let Some(&sender_y) = layout.lane_ys.get(&trip.from) else { return };
+    let Some(&receiver_y) = layout.lane_ys.get(&trip.to) else { return };
+
+    // The arrow of a lost message ends after six tenths of the way.
+    let end_x = layout.x(ended_at);
+    let end_y = if is_lost { sender_y + (receiver_y - sender_y) * 6 / 10 } else { receiver_y };
+
+    // A message that was sent before the start comes from the left edge, with a part of its way behind it.
+    let flight_time = ended_at.since(trip.sent).0.max(1) as i64;
+    let visible_time = ended_at.since(trip.sent.max(layout.from)).0 as i64;
+    let start_y = end_y - (end_y - sender_y) * visible_time / flight_time;
+
     let colour = canvas::colour(trip.gist.term());
-    let (x, end) = (frame.x(trip.sent), frame.x(at));
-    canvas.line((x, start), (end, to), colour, style(Stroke::of(trip.kind)));
-    if lost {
-        canvas.cross((end, to), FAULT);
+    canvas.line((layout.x(trip.sent), start_y), (end_x, end_y), colour, style(Stroke::of(trip.kind)));
+    if is_lost {
+        canvas.cross((end_x, end_y), FAULT);
     } else {
-        canvas.put(format_args!("<circle cx=\"{end}\" cy=\"{to}\" r=\"2.5\" fill=\"{colour}\"/>\n"));
+        canvas.put(format_args!("<circle cx=\"{end_x}\" cy=\"{end_y}\" r=\"2.5\" fill=\"{colour}\"/>\n"));
     }
 }
 
@@ -192,12 +259,16 @@ fn style(stroke: Stroke) -> &'static str {
     }
 }
 
-fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
-    let mut free: BTreeMap<Place, i64> = BTreeMap::new();
+/// Draws a bar for each call of a client, and its label unless that would overlap the previous one.
+fn draw_calls(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    const LETTER_WIDTH: i64 = 8;
+
+    let mut label_ends: BTreeMap<Place, i64> = BTreeMap::new();
     for Stretch { what: call, from, to } in &excerpt.lanes.calls {
-        let place = Place::Client(call.client);
-        let Some(y) = frame.lines.get(&place) else { continue };
-        let Some((left, right)) = frame.cut(*from, *to) else { continue };
+        let client = Place::Client(call.client);
+        let Some(y) = layout.lane_ys.get(&client) else { continue };
+        let Some((left, right)) = layout.clip(*from, *to) else { continue };
+
         let (colour, sign) = match call.end {
             End::Waits => (EDGE, "…"),
             End::Ok => (INK, "✓"),
@@ -205,49 +276,65 @@ fn calls(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout) {
             End::Unknown => (EDGE, "?"),
         };
         canvas.line((left, *y), (right.max(left + 2), *y), colour, " stroke-width=\"5\"");
-        let free = free.entry(place).or_insert(i64::MIN);
-        if left > *free {
-            let words = format!("{} {sign}", call.words);
-            *free = left + 8 + 8 * words.chars().count() as i64;
-            canvas.text((left, y - 8), INK, "", &words);
+
+        let label_end = label_ends.entry(client).or_insert(i64::MIN);
+        if left > *label_end {
+            let label = format!("{} {sign}", call.words);
+            *label_end = left + LETTER_WIDTH * (label.chars().count() as i64 + 1);
+            canvas.text((left, y - LABEL_RISE), INK, "", &label);
         }
     }
 }
 
-/// Draws about ten round times.
-fn axis(canvas: &mut Canvas, excerpt: &Excerpt, frame: &DiagramLayout, bottom: i64) {
-    canvas.line((frame.left, bottom), (WIDTH - RIGHT, bottom), SOFT, "");
+fn draw_axis(canvas: &mut Canvas, excerpt: &Excerpt, layout: &Layout) {
+    let y = layout.bottom;
+    let label_y = y + 20;
+    canvas.line((layout.left, y), (RIGHT, y), SOFT, "");
+
     let span = excerpt.to.since(excerpt.from).0;
     if span == 0 && !excerpt.pace.is_real_time() {
-        return canvas.text(
-            (frame.left, bottom + 20),
-            SOFT,
-            "",
-            "No time passes: the moves follow each other from left to right.",
-        );
+        let note = "No time passes: the moves follow each other from left to right.";
+        canvas.text((layout.left, label_y), SOFT, "", note);
+        return;
     }
-    let mut step: u64 = 1;
-    while span / step > 12 {
-        step *= [2, 5].into_iter().find(|times| span / (step * times) <= 12).unwrap_or(10);
-    }
-    let mut at = excerpt.from.0.div_ceil(step) * step;
-    let mut free = 0;
-    while at <= excerpt.to.0 {
-        let x = frame.x(excerpt.pace.shown(Time(at)));
-        // Between moves by hand, the times stand close together.
-        if x >= free {
-            canvas.line((x, bottom), (x, bottom + 5), SOFT, "");
-            canvas.text((x, bottom + 20), SOFT, " text-anchor=\"middle\"", &format!("{}", Time(at)));
-            free = x + 60;
+
+    let step = tick_step(span);
+    let mut tick = excerpt.from.0.div_ceil(step) * step;
+    let mut next_free_x = 0;
+    while tick <= excerpt.to.0 {
+        let x = layout.x(excerpt.pace.shown(Time(tick)));
+        // Between moves by hand, the ticks are close together.
+        if x >= next_free_x {
+            canvas.line((x, y), (x, y + 5), SOFT, "");
+            canvas.text((x, label_y), SOFT, CENTRED, &format!("{}", Time(tick)));
+            next_free_x = x + LABEL_WIDTH;
         }
-        at += step;
+        tick += step;
     }
 }
 
-fn legend(canvas: &mut Canvas, y: i64) {
-    let lines = [
+/// Returns the first of 1, 2, 5, 10, 20, 50, … that fits into a span at most [`MAX_TICKS`] times.
+fn tick_step(span: u64) -> u64 {
+    let mut power_of_ten = 1;
+    loop {
+        for factor in [1, 2, 5] {
+            let step = factor * power_of_ten;
+            if span / step <= MAX_TICKS {
+                return step;
+            }
+        }
+        power_of_ten *= 10;
+    }
+}
+
+fn draw_legend(canvas: &mut Canvas, y: i64) {
+    const SAMPLE_WIDTH: i64 = 26;
+    const LETTER_WIDTH: i64 = 7;
+    const GAP: i64 = 16;
+
+    let samples = [
         (SOFT, LEADS, "leader"),
-        (SOFT, STANDS, "candidate"),
+        (SOFT, CAMPAIGNS, "candidate"),
         (FAULT, STOPPED, "crashed or paused"),
         (SOFT, style(Stroke::Entries), "entries"),
         (SOFT, style(Stroke::Vote), "election"),
@@ -255,11 +342,13 @@ fn legend(canvas: &mut Canvas, y: i64) {
         (SOFT, style(Stroke::Plain), "heartbeat or reply"),
         (FAULT_TINT, " stroke-width=\"14\"", "links cut"),
     ];
+
     let mut x = LEFT;
-    for (colour, more, words) in lines {
-        canvas.line((x, y - 4), (x + 26, y - 4), colour, more);
-        canvas.text((x + 32, y), SOFT, "", words);
-        x += 48 + 7 * words.len() as i64;
+    for (colour, style, label) in samples {
+        let label_x = x + SAMPLE_WIDTH + 6;
+        canvas.line((x, y - 4), (x + SAMPLE_WIDTH, y - 4), colour, style);
+        canvas.text((label_x, y), SOFT, "", label);
+        x = label_x + LETTER_WIDTH * label.len() as i64 + GAP;
     }
-    canvas.text((WIDTH - RIGHT, y), SOFT, " text-anchor=\"end\"", "A colour is a term.");
+    canvas.text((RIGHT, y), SOFT, RIGHT_ALIGNED, "A colour is a term.");
 }
