@@ -82,6 +82,7 @@ impl Storyboard {
         let mut walk = beginning.clone();
         let mut stops = Vec::new();
         let mut moves = Vec::new();
+
         loop {
             match walk.advance(usize::MAX, &mut moves) {
                 Reached::Stop(index) => {

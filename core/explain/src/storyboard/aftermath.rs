@@ -1,4 +1,7 @@
 //! The events after the last step that still belong to a story, such as the copying of its last write.
+//!
+//! A copy of the world plays ahead, and the story ends at the first event with the least pending work. So it does not
+//! wait for what never ends, such as the elections of an isolated server.
 
 use raft_core::Time;
 use raft_sim_engine::world::World;
@@ -22,59 +25,87 @@ pub fn has_aftermath(world: &World) -> bool {
 
 /// Returns true if the author has ended a story at its last stop. A later action and a question still get their result.
 pub(super) fn is_cut_off(story: &Labelled, last_stop: &StopText) -> bool {
-    let [step] = &story.scenario.steps[last_stop.line.step..] else { return false };
-    let is_last = step.actions[last_stop.line.action..].iter().all(Action::is_remark);
-    story.labels.ends_at_stop && is_last && last_stop.question.is_none()
+    let [last_step] = &story.scenario.steps[last_stop.line.step..] else { return false };
+    let only_remarks_follow = last_step.actions[last_stop.line.action..].iter().all(Action::is_remark);
+    story.labels.ends_at_stop && only_remarks_follow && last_stop.question.is_none()
 }
 
 /// Returns the number of the last event of a story whose script is over in this world.
 ///
-/// That is the first event with the least pending work. So the story does not wait for what never ends, such as the
-/// elections of an isolated server. `asked` is the condition of a question that the run has yet to answer.
+/// `asked` is the condition of a question that the run has yet to answer.
 pub(super) fn last_event(world: &World, asked: Option<&Predicate>) -> u64 {
     // Only the timers of a manual network would go on, and later events could cover the traces of a violation.
     if world.settings().network() == Network::Manual || !world.checker().violations().is_empty() {
         return world.events();
     }
-    // The answer comes first in this order, because the way to it can create work.
-    let pending = |world: &World| (asked.is_some_and(|condition| !world.holds(condition)), pending_work(world));
+
     let deadline = world.now() + MAX_TIME;
     let mut ahead = world.clone();
     let mut trace = Trace::silent();
-    let (mut least, mut last) = (pending(world), world.events());
+    let mut least_pending = Pending::of(world, asked);
+    let mut best_event = world.events();
+
     for _ in 0..MAX_EVENTS {
-        if least == (false, 0) || ahead.question().is_some() || ahead.next_due().is_none_or(|due| due > deadline) {
+        let waits_for_program = ahead.question().is_some();
+        let is_out_of_time = ahead.next_due().is_none_or(|due| due > deadline);
+        if least_pending == Pending::NOTHING || waits_for_program || is_out_of_time {
             break;
         }
+
         ahead.step(&mut trace);
-        let left = pending(&ahead);
-        if left < least {
-            (least, last) = (left, ahead.events());
+        let pending = Pending::of(&ahead, asked);
+        if pending < least_pending {
+            least_pending = pending;
+            best_event = ahead.events();
         }
     }
-    last
+    best_event
 }
 
-/// Counts the requests without a result, an unfinished transfer or join, and the running members that are not in step
-/// with a leader.
+/// The things that a story waits for. Field order matters: the derived ordering compares the answer first, because the
+/// way to it can create work.
+#[derive(PartialEq, PartialOrd)]
+struct Pending {
+    lacks_answer: bool,
+    work: usize,
+}
+
+impl Pending {
+    const NOTHING: Pending = Pending { lacks_answer: false, work: 0 };
+
+    fn of(world: &World, asked: Option<&Predicate>) -> Pending {
+        Pending { lacks_answer: asked.is_some_and(|condition| !world.holds(condition)), work: pending_work(world) }
+    }
+}
+
+/// Counts the requests without a result, an unfinished transfer or join, and the running members that have not caught
+/// up with a leader.
 fn pending_work(world: &World) -> usize {
     let clients = world.clients().iter().filter(|client| !client.is_paused());
     let requests: usize = clients.map(|client| client.wishes.len() + usize::from(client.waits_for().is_some())).sum();
-    // Under load, some entry is always on its way.
-    let has_load = world.settings().all().load > 0;
-    let is_in_step = |server: &Server, leader: &Server| {
-        let end = leader.log().last();
-        // An entry of an older term can stay uncommitted for good (§5.4.2).
-        let commit = if end.term == leader.term() { end.index } else { leader.commit() };
-        server.term() == leader.term() && (has_load || server.log().last() == end && server.commit() >= commit)
-    };
-    let leader = world.leading();
+
     let cluster = world.cluster();
     let members = world.servers().iter().filter(|server| server.is_up() && cluster.contains(server.id));
-    let is_changing = leader.and_then(Server::view).is_some_and(|view| view.transfer.or(view.joining).is_some());
-    requests
-        + usize::from(is_changing)
-        + members.filter(|server| !leader.is_some_and(|leader| is_in_step(server, leader))).count()
+    let Some(leader) = world.leading() else { return requests + members.count() };
+
+    let lagging_members = members.filter(|server| !has_caught_up(world, server, leader)).count();
+    let is_changing = leader.view().is_some_and(|view| view.transfer.is_some() || view.joining.is_some());
+    requests + lagging_members + usize::from(is_changing)
+}
+
+fn has_caught_up(world: &World, server: &Server, leader: &Server) -> bool {
+    if server.term() != leader.term() {
+        return false;
+    }
+    // Under load, some entry is always on its way.
+    if world.settings().all().load > 0 {
+        return true;
+    }
+
+    // An entry of an older term can stay uncommitted for good (§5.4.2).
+    let last = leader.log().last();
+    let final_commit = if last.term == leader.term() { last.index } else { leader.commit() };
+    server.log().last() == last && server.commit() >= final_commit
 }
 
 #[cfg(test)]

@@ -1,4 +1,7 @@
-//! The messages of a stop: the author's choice, or else a guess.
+//! The *cause* of a stop: the messages that its picture shows.
+//!
+//! An author selects them with `point messages` lines, each of which is a *choice*. A choice that finds no message is
+//! *unmet*. A stop without any choice gets a guess.
 
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
@@ -11,41 +14,40 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Fate, MessageChoice, MessageKind, Remark, Scenario};
 
-use super::{StopText, Walk};
+use super::{Line, StopText, Walk};
 
 impl StopText {
-    /// Returns its cause, and adds a failure for each line `point messages` that finds no message.
+    /// Returns its cause, and adds a failure for each unmet choice. The caller looks for the message of
+    /// `point messages followed`, and says whether it has found one.
     pub(super) fn cause(
         &self,
         candidates: &Candidates<'_>,
-        has_followed: bool,
+        found_followed: bool,
         at: Time,
         failures: &mut Vec<Failure>,
     ) -> Cause {
         if self.message_choices.is_empty() {
             return candidates.guess(&self.texts.join(" "), self.question.is_some());
         }
+
         let mut cause = Cause::default();
         for (line, choice) in &self.message_choices {
-            let is_met = if choice.followed.is_some() { has_followed } else { candidates.choose(choice, &mut cause) };
+            let is_met = if choice.followed.is_some() { found_followed } else { candidates.choose(choice, &mut cause) };
             if !is_met {
-                let text = text!(
-                    "\"{line}\" finds no message that this stop can show: choose one that was sent before, or write \"point messages none\"",
-                    line = Text::verbatim(choice.to_string())
-                );
-                let what = String::from(text.clone());
-                failures.push(Failure {
-                    step: line.step,
-                    action: Some(line.action),
-                    at,
-                    what,
-                    found: text.clone(),
-                    text,
-                });
+                failures.push(unmet_choice(*line, choice, at));
             }
         }
         cause
     }
+}
+
+fn unmet_choice(line: Line, choice: &MessageChoice, at: Time) -> Failure {
+    let text = text!(
+        "\"{line}\" finds no message that this stop can show: choose one that was sent before, or write \"point messages none\"",
+        line = Text::verbatim(choice.to_string())
+    );
+    let what = String::from(text.clone());
+    Failure { step: line.step, action: Some(line.action), at, what, found: text.clone(), text }
 }
 
 /// Returns the lines `point messages` with which a stop shows the messages that are in flight in a world.
@@ -54,6 +56,7 @@ pub fn point_at_flights(world: &World) -> Vec<Action> {
     let kinds = MessageKind::all().filter(|kind| flights.iter().any(|flight| flight.kind() == *kind));
     let mut choices: Vec<MessageChoice> = kinds.map(MessageChoice::in_flight).collect();
     if choices.is_empty() {
+        // This is `point messages none`.
         choices.push(MessageChoice::default());
     }
     choices.iter().map(Action::point_messages).collect()
@@ -64,6 +67,8 @@ pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
     if !story.scenario.steps.iter().flat_map(|step| &step.actions).any(Action::chooses_messages) {
         return Vec::new();
     }
+
+    // The walk collects them on its way to the last stop.
     let mut walk = Walk::new(story);
     while walk.next_stop().is_some() && walk.next().is_some() {}
     walk.unmet_choices().to_vec()
@@ -72,17 +77,21 @@ pub fn unmet_choices(story: &Labelled) -> Vec<Failure> {
 /// Returns an edited scenario without the lines `in-flight` and `followed` whose messages have left their stop.
 /// Any other line is an author's own, and stays for `raftlab check` to report.
 pub fn without_stale_choices(mut edited: Scenario) -> Scenario {
-    let is_of_flights = |action: &Action| match action.remark() {
+    let is_removable = |action: &Action| match action.remark() {
         Some(Remark::Messages(choice)) => choice.fate == Some(Fate::InFlight) || choice.followed.is_some(),
         _ => false,
     };
-    if !edited.steps.iter().flat_map(|step| &step.actions).any(is_of_flights) {
+    if !edited.steps.iter().flat_map(|step| &step.actions).any(is_removable) {
         return edited;
     }
+
+    // Removing from the end keeps the earlier indexes valid.
     let unmet = unmet_choices(&Labelled::plain(edited.clone()));
     for failure in unmet.iter().rev() {
         let actions = &mut edited.steps[failure.step].actions;
-        if let Some(index) = failure.action.filter(|index| is_of_flights(&actions[*index])) {
+        if let Some(index) = failure.action
+            && is_removable(&actions[index])
+        {
             actions.remove(index);
         }
     }

@@ -22,6 +22,7 @@ impl Walk {
         if stop.is_some() {
             extent.include(self.world());
         }
+
         StopPicture {
             arrangement,
             labels: &self.story().labels,
@@ -37,12 +38,15 @@ impl Walk {
     /// Returns the things that the question and the caption of the present stop name.
     #[doc(hidden)]
     pub fn subject(&self, stop: &StopText, translate: fn(Text) -> String) -> Vec<Mention> {
-        let named = |text: Text| self.highlight(&translate(self.story().labels.named(text)));
+        // The card of a followed message compares whole logs, whichever entries the caption names.
+        if self.followed_message().is_some() {
+            return Vec::new();
+        }
+
+        let mentions_in = |text: Text| self.highlight(&translate(self.story().labels.named(text)));
         match &stop.question {
-            // The card compares whole logs, whichever entries the caption names.
-            _ if self.followed_message().is_some() => Vec::new(),
-            Some(quiz) => [named(quiz.question.clone().into()), named(stop.caption())].concat(),
-            None if self.world().checker().violations().is_empty() => named(stop.caption()),
+            Some(quiz) => [mentions_in(quiz.question.clone().into()), mentions_in(stop.caption())].concat(),
+            None if self.world().checker().violations().is_empty() => mentions_in(stop.caption()),
             // The servers of a violation must not turn pale.
             None => Vec::new(),
         }
@@ -60,22 +64,24 @@ impl Walk {
     /// Draws the present moment beside a caption. A question hides the facts that would answer it.
     pub fn picture(
         &self,
-        said: &str,
+        caption: &str,
         is_asked: bool,
         translate: fn(Text) -> String,
         style: &SlideStyle,
     ) -> SlidePicture {
-        SlidePicture::styled(self.moment(), said, is_asked, translate, style)
+        SlidePicture::styled(self.moment(), caption, is_asked, translate, style)
     }
 
     /// Returns each difference from correct Raft: what the servers do, and for a bug the correct rule.
     pub fn broken_rules(&self) -> Vec<(Text, Text)> {
-        let bugs = self.world().bugs().iter().map(|bug| {
-            let row = bug.row();
-            (text!("Bug: {instead}", instead = row.instead), text!("Correct rule: {rule}", rule = row.rule))
-        });
-        let edited = self.world().edited_rules().iter();
-        bugs.chain(edited.map(|rule| (text!("Changed rule: {rule}.", rule = Text::verbatim(rule)), Text::default())))
-            .collect()
+        let mut rules = Vec::new();
+        for row in self.world().bugs().iter().map(|bug| bug.row()) {
+            let bug = text!("Bug: {instead}", instead = row.instead);
+            rules.push((bug, text!("Correct rule: {rule}", rule = row.rule)));
+        }
+        for rule in self.world().edited_rules() {
+            rules.push((text!("Changed rule: {rule}.", rule = Text::verbatim(rule)), Text::default()));
+        }
+        rules
     }
 }

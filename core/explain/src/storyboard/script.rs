@@ -1,4 +1,7 @@
 //! The parts of a story that its text alone determines: the stops, and the hidden set-up.
+//!
+//! A *remark* is a line that does not change the world, and a *text* is a remark that makes a stop: a caption or a
+//! question. The *set-up* is a first step with which the whiteboard builds the state that its author has drawn.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -32,6 +35,32 @@ pub struct StopText {
 }
 
 impl StopText {
+    fn empty(line: Line) -> StopText {
+        StopText {
+            line,
+            texts: Vec::new(),
+            question: None,
+            reason: String::new(),
+            pointer: None,
+            message_choices: Vec::new(),
+        }
+    }
+
+    fn add_remark(&mut self, story: &Labelled, line: Line, action: &Action) {
+        self.line = line;
+        if let (Action::Stop(_), Some(pointer)) = (action, story.pointer(line.step)) {
+            self.pointer = Some(pointer.clone());
+        }
+
+        match action.remark() {
+            Some(Remark::Note(text) | Remark::Stop(text)) if !text.is_empty() => self.texts.push(text.into()),
+            Some(Remark::Question(quiz)) => self.question = Some(quiz.clone()),
+            Some(Remark::Reason(reason)) => self.reason = reason.into(),
+            Some(Remark::Messages(choice)) => self.message_choices.push((line, choice)),
+            _ => {}
+        }
+    }
+
     /// Returns its texts as one; empty if it has only a question.
     pub fn caption(&self) -> Text {
         Text::sentences(self.texts.iter().cloned().map(Text::from))
@@ -52,54 +81,73 @@ impl StopText {
 ///
 /// Texts with no action and no time between them form one stop.
 pub fn stops_in(story: &Labelled) -> Vec<StopText> {
-    let is_drawn = story.is_drawn();
-    let mut stops = Vec::new();
-    let mut open: Option<StopText> = None;
-    let mut latest_time = Time::ZERO;
-    for (step, Step { trigger, actions }) in story.scenario.steps.iter().enumerate() {
-        let may_wait = match *trigger {
-            Trigger::At(time) => time > latest_time,
+    let mut reader =
+        StopReader { story, is_drawn: story.is_drawn(), closed: Vec::new(), open: None, latest_time: Time::ZERO };
+    for (step_index, step) in story.scenario.steps.iter().enumerate() {
+        reader.begin_step(step);
+        for (action_index, action) in step.actions.iter().enumerate() {
+            reader.read_action(Line::new(step_index, action_index), action);
+        }
+    }
+
+    reader.close_stop();
+    reader.closed
+}
+
+struct StopReader<'a> {
+    story: &'a Labelled,
+    is_drawn: bool,
+    closed: Vec<StopText>,
+    /// The stop that further remarks can still join.
+    open: Option<StopText>,
+    /// The latest time of an `at` step so far.
+    latest_time: Time,
+}
+
+impl StopReader<'_> {
+    /// Closes the open stop, unless it can continue in this step.
+    fn begin_step(&mut self, step: &Step) {
+        let may_wait = match step.trigger {
+            Trigger::At(time) => time > self.latest_time,
             Trigger::After(wait) => wait > Time::ZERO,
             Trigger::When { .. } => true,
         };
-        if let Trigger::At(time) = *trigger {
-            latest_time = latest_time.max(time);
+        if let Trigger::At(time) = step.trigger {
+            self.latest_time = self.latest_time.max(time);
         }
+
         // On the whiteboard, the author has kept each caption as a stop of its own.
-        stops.extend(open.take_if(|_| may_wait || is_drawn));
-        // A stop has only one card.
-        stops.extend(open.take_if(|stop| stop.followed().is_some() || followed_in(actions).is_some()));
-        for (index, action) in actions.iter().enumerate() {
-            let line = Line::new(step, index);
-            let is_text = action.makes_stop();
-            // A text after a question can give its answer away.
-            stops.extend(open.take_if(|stop| !action.is_remark() || is_text && stop.question.is_some()));
-            if is_text && open.is_none() {
-                open = Some(StopText {
-                    line,
-                    texts: Vec::new(),
-                    question: None,
-                    reason: String::new(),
-                    pointer: None,
-                    message_choices: Vec::new(),
-                });
-            }
-            let Some(stop) = open.as_mut().filter(|stop| is_text || stop.line.step == step) else { continue };
-            stop.line = line;
-            if let (Action::Stop(_), Some(pointer)) = (action, story.pointer(step)) {
-                stop.pointer = Some(pointer.clone());
-            }
-            match action.remark() {
-                Some(Remark::Note(text) | Remark::Stop(text)) if !text.is_empty() => stop.texts.push(text.into()),
-                Some(Remark::Question(quiz)) => stop.question = Some(quiz.clone()),
-                Some(Remark::Reason(reason)) => stop.reason = reason.into(),
-                Some(Remark::Messages(choice)) => stop.message_choices.push((line, choice)),
-                _ => {}
-            }
+        if may_wait || self.is_drawn {
+            self.close_stop();
+        }
+
+        // A followed message brings its card, and a stop has only one card.
+        if let Some(stop) = &self.open
+            && (stop.followed().is_some() || followed_in(&step.actions).is_some())
+        {
+            self.close_stop();
         }
     }
-    stops.extend(open);
-    stops
+
+    fn read_action(&mut self, line: Line, action: &Action) {
+        if !action.is_remark() {
+            self.close_stop();
+        } else if action.makes_stop() {
+            // A text after a question can give its answer away.
+            if self.open.as_ref().is_some_and(|stop| stop.question.is_some()) {
+                self.close_stop();
+            }
+            self.open.get_or_insert_with(|| StopText::empty(line)).add_remark(self.story, line, action);
+        } else if let Some(stop) = &mut self.open
+            && stop.line.step == line.step
+        {
+            stop.add_remark(self.story, line, action);
+        }
+    }
+
+    fn close_stop(&mut self) {
+        self.closed.extend(self.open.take());
+    }
 }
 
 /// Returns the last line `point messages followed` of a step.
@@ -113,21 +161,26 @@ pub fn followed_in(actions: &[Action]) -> Option<MessageChoice> {
 
 /// Returns the number of steps before the beginning of a story: 1 if the whiteboard has written a set-up, or else 0.
 pub fn hidden_steps(story: &Labelled) -> usize {
+    let Some(prelude) = prelude_of(&story.scenario) else { return 0 };
+
     // An older text does not say that it is drawn, but only the whiteboard writes fillers.
     let is_filler =
         |action: &Action| matches!(action, Action::Request { operation, .. } if *operation == Operation::filler());
-    prelude_of(&story.scenario).is_some_and(|step| story.is_drawn() || step.actions.iter().any(is_filler)).into()
+    usize::from(story.is_drawn() || prelude.actions.iter().any(is_filler))
 }
 
 /// Returns the first step if it has the form in which the whiteboard sets a start up. A drawn move is a step with one
 /// action, so it never has this form.
 pub fn prelude_of(scenario: &Scenario) -> Option<&Step> {
-    let step =
-        scenario.steps.first().filter(|step| step.trigger == Trigger::At(Time::ZERO) && step.actions.len() > 1)?;
+    let step = scenario.steps.first()?;
+    if step.trigger != Trigger::At(Time::ZERO) || step.actions.len() <= 1 {
+        return None;
+    }
+
     // A set-up drops its leftover messages, and then only crashes servers and restores settings.
     let last_move = step.actions.iter().rfind(|action| !matches!(action, Action::Crash(_) | Action::Set(_)))?;
     let drops_all = matches!(last_move, Action::Drop(Select { link: None, kind: None, which: Which::All }));
-    let is_authors =
+    let is_never_in_set_up =
         |action: &Action| action.is_remark() || matches!(action, Action::Partition(_) | Action::Cut { .. });
-    (drops_all && !step.actions.iter().any(is_authors)).then_some(step)
+    (drops_all && !step.actions.iter().any(is_never_in_set_up)).then_some(step)
 }

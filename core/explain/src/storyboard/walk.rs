@@ -1,4 +1,13 @@
 //! A position in a story, and the moves from there to its end.
+//!
+//! A [`Walk`] advances a run move by move, and keeps what the picture of its position needs besides the world:
+//!
+//! - the *card* of one message, with its fields and its receiver's checks;
+//! - at a stop, the thing that the author *points* at, the message that the stop *follows*, and the *cause*, which is
+//!   the set of messages to show.
+//!
+//! A followed message may have arrived before its stop. The walk finds it by replaying the stop's *instant*, that is,
+//! all moves at the same time.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -41,12 +50,15 @@ pub struct Walk {
     max_events: u64,
     /// The number of the story's last event, which is known when the script is over.
     last_event: Option<u64>,
+
     /// The records that the picture depends on.
     recent: Vec<Record>,
     mechanisms: MechanismSet,
-    card: Option<MessageFacts>,
+    /// The card of the message that a step of its own has just delivered.
+    delivered_card: Option<MessageFacts>,
     /// The card of the delivery that the open step has yet to make.
     coming_card: Option<MessageFacts>,
+
     /// The index of the stop that the last move has reached.
     pub(super) present_stop: Option<usize>,
     /// The target of the present stop's pointer.
@@ -59,6 +71,7 @@ pub struct Walk {
     instant: Option<Time>,
     /// The run before the first move of that time, if a stop may need it to find its followed message.
     before_instant: Option<Arc<Run>>,
+
     past_messages: PastMessages,
     /// The parts of Raft whose messages can be a cause.
     parts: ShownParts,
@@ -124,9 +137,11 @@ impl Walk {
         let mut trace = Trace::new();
         let mut run = Run::new(story.scenario.clone(), &mut trace);
         while run.steps_done() < hidden && !run.is_halted() && run.step(&mut trace) {
+            // The records and the metrics of a hidden step are no part of the story.
             trace = Trace::new();
             run.measure_anew();
         }
+
         let mut walk = Walk {
             story: story.clone(),
             stops: stops_in(story).into(),
@@ -138,7 +153,7 @@ impl Walk {
             max_events: MAX_LINKED_EVENT,
             last_event: None,
             recent: Vec::new(),
-            card: None,
+            delivered_card: None,
             coming_card: None,
             present_stop: None,
             pointed: None,
@@ -195,7 +210,7 @@ impl Walk {
         let before = self.world().now();
         self.run.pass_time(time);
         if self.world().now() > before {
-            self.card = None;
+            self.delivered_card = None;
             self.cause = None;
             self.followed = None;
         }
@@ -208,6 +223,7 @@ impl Walk {
             let is_complete = self.steps_done() == self.story.scenario.steps.len();
             return Some(if is_complete { Ending::Complete } else { Ending::Halted });
         }
+
         let max_moves = self.max_events.saturating_add(MAX_EXTRA_MOVES);
         (has_reached(self.max_events) || self.moves_made >= max_moves).then_some(Ending::TooLong)
     }
@@ -283,9 +299,10 @@ impl Walk {
         moment
     }
 
-    /// Returns the card of the message that the stop follows or points at, or that a step of its own has just delivered.
+    /// Returns the card of the message that the stop follows or points at, or that a step of its own just delivered.
     pub fn card(&self) -> Option<&MessageFacts> {
-        self.followed.as_ref().map(|followed| &followed.card).or(self.pointed_card()).or(self.card.as_ref())
+        let followed_card = self.followed.as_ref().map(|followed| &followed.card);
+        followed_card.or(self.pointed_card()).or(self.delivered_card.as_ref())
     }
 
     /// Returns the number of the message that the stop follows.
@@ -294,32 +311,36 @@ impl Walk {
         self.followed.as_ref().map(|followed| followed.flight.id)
     }
 
-    /// Returns the card of the waiting message that the stop points at. It has no checks, which would give the answer away.
+    /// Returns the card of the waiting message that the stop points at, without the checks that give the answer away.
     pub fn pointed_card(&self) -> Option<&MessageFacts> {
         self.pointed_card.as_ref()
     }
 
     /// Returns the things that keep their colour beside a caption in the reader's language. A drawn story has none,
     /// because it looks as it did on the whiteboard.
-    pub fn highlight(&self, said: &str) -> Vec<Mention> {
-        if self.story.is_drawn() { Vec::new() } else { stressed(said) }
+    pub fn highlight(&self, caption: &str) -> Vec<Mention> {
+        if self.story.is_drawn() { Vec::new() } else { stressed(caption) }
     }
 
     /// Returns whether a condition holds after some event up to the next `stop` or `ask`, or up to the story's end;
     /// `None` if the story is too long to tell.
     pub fn comes_true(&self, condition: &Predicate) -> Option<bool> {
         let mut ahead = self.clone();
-        let mut is_due = false;
+        let mut has_passed_stop = false;
         loop {
-            if ahead.event().is_some() {
+            let is_between_events = ahead.event().is_some();
+            if is_between_events {
                 let holds = ahead.world().holds(condition);
-                if holds || is_due {
+                if holds || has_passed_stop {
                     return Some(holds);
                 }
             }
-            let Some(step) = ahead.next() else { return (ahead.ending() != Some(Ending::TooLong)).then_some(false) };
-            let mut later = step.records.iter().filter(|record| record.event > self.world().events());
-            is_due |= later.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
+
+            let Some(step) = ahead.next() else {
+                return if ahead.ending() == Some(Ending::TooLong) { None } else { Some(false) };
+            };
+            let mut of_later_events = step.records.iter().filter(|record| record.event > self.world().events());
+            has_passed_stop |= of_later_events.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
         }
     }
 
@@ -333,23 +354,60 @@ impl Walk {
         self.run.scenario_until_here()
     }
 
-    fn point(&mut self, stop: Option<usize>) {
-        let world = self.run.run().world();
-        self.pointed = stop.and_then(|stop| Pointed::of(world, self.stops[stop].pointer.as_ref()?));
-        let flight = |id| world.flights().into_iter().find(|flight| flight.id == id);
-        self.pointed_card = self.pointed.and_then(Pointed::message).and_then(flight).map(|it| fields(world, it));
+    fn begin_event(&mut self) {
+        self.begin_instant();
+
+        // A card costs a copy of the run, so the events of the queue get none.
+        let run = self.run.run();
+        self.coming_card = if run.is_script_next() { next_delivery(run) } else { None };
     }
 
     /// Copies the run before the first move of a new time, if a stop with a followed message can have that time.
     fn begin_instant(&mut self) {
         let due = self.next_due();
-        if core::mem::replace(&mut self.instant, due) == due {
+        if self.instant == due {
             return;
         }
+        self.instant = due;
+
         let steps = &self.story.scenario.steps;
         let is_later = |stop: &StopText| matches!(steps[stop.line.step].trigger, Trigger::At(time) if Some(time) > due);
-        let mut possible = self.stops[self.stops_reached..].iter().take_while(|stop| !is_later(stop));
-        self.before_instant = possible.any(|stop| stop.followed().is_some()).then(|| Arc::new(self.run.run().clone()));
+        let mut possible_stops = self.stops[self.stops_reached..].iter().take_while(|stop| !is_later(stop));
+        let needs_copy = possible_stops.any(|stop| stop.followed().is_some());
+        self.before_instant = needs_copy.then(|| Arc::new(self.run.run().clone()));
+    }
+
+    /// Leaves the previous stop, and enters the next one if the last move has passed its last line.
+    fn update_stop(&mut self) {
+        self.present_stop = None;
+        self.pointed = None;
+        self.pointed_card = None;
+        self.followed = None;
+        self.cause = None;
+
+        let is_at_stop = self.next_stop().is_some_and(|stop| stop.line < self.run.next_line());
+        if !is_at_stop {
+            return;
+        }
+        let stop = self.stops_reached;
+        self.stops_reached += 1;
+        self.present_stop = Some(stop);
+
+        // The cause comes last, because it includes the messages of the other two.
+        self.find_pointed(stop);
+        self.followed = self.find_followed(stop);
+        self.find_cause(stop);
+    }
+
+    fn find_pointed(&mut self, stop: usize) {
+        let Some(pointer) = &self.stops[stop].pointer else { return };
+        let world = self.run.run().world();
+        self.pointed = Pointed::of(world, pointer);
+
+        if let Some(id) = self.pointed.and_then(Pointed::message) {
+            let flight = world.flights().into_iter().find(|flight| flight.id == id);
+            self.pointed_card = flight.map(|flight| fields(world, flight));
+        }
     }
 
     fn find_followed(&self, stop: usize) -> Option<Arc<KeptMessage>> {
@@ -361,6 +419,7 @@ impl Walk {
     fn find_cause(&mut self, stop: usize) {
         let stop = &self.stops[stop];
         let world = self.run.run().world();
+
         // A drawn story keeps the waiting messages that its author saw on the whiteboard.
         if !self.story.is_drawn() || !stop.message_choices.is_empty() {
             let candidates = Candidates::new(&self.past_messages, world, self.parts);
@@ -370,35 +429,38 @@ impl Walk {
             }
             self.cause = Some(cause);
         }
+
         self.past_messages.pass_stop(world);
     }
 
+    /// Determines the story's last event, as soon as the script has halted or is over.
     fn find_end(&mut self) {
+        if self.last_event.is_some() {
+            return;
+        }
+
         let run = self.run.run();
-        match self.last_event {
-            None if run.is_halted() => self.last_event = Some(run.world().events()),
-            None if run.is_over() && self.stops.last().is_some_and(|stop| aftermath::is_cut_off(&self.story, stop)) => {
-                self.last_event = Some(run.world().events());
-            }
-            None if run.is_over() => {
-                let asked = self.stops.last().and_then(StopText::condition);
-                self.last_event = Some(aftermath::last_event(run.world(), asked));
-            }
-            _ => {}
+        let last_stop = self.stops.last();
+        let is_cut_off = run.is_over() && last_stop.is_some_and(|stop| aftermath::is_cut_off(&self.story, stop));
+        if run.is_halted() || is_cut_off {
+            self.last_event = Some(run.world().events());
+        } else if run.is_over() {
+            self.last_event = Some(aftermath::last_event(run.world(), last_stop.and_then(StopText::condition)));
         }
     }
 
-    /// Keeps the latest records, and of the older ones those that the picture looks back for.
+    /// Keeps the last [`EXCHANGE_RECORDS`] records, and the latest one with each [`lasting_key`].
     fn remember(&mut self, records: &[Record]) {
         for record in records.iter().filter(|record| !record.what.is_text()) {
             if let Some(key) = lasting_key(&record.what) {
                 self.recent.retain(|earlier| lasting_key(&earlier.what) != Some(key));
             }
             self.recent.push(record.clone());
-            if let Some(old) = self.recent.len().checked_sub(EXCHANGE_RECORDS + 1)
-                && lasting_key(&self.recent[old].what).is_none()
+
+            if let Some(expired) = self.recent.len().checked_sub(EXCHANGE_RECORDS + 1)
+                && lasting_key(&self.recent[expired].what).is_none()
             {
-                self.recent.remove(old);
+                self.recent.remove(expired);
             }
         }
     }
@@ -412,12 +474,10 @@ impl Iterator for Walk {
             return None;
         }
         if !self.run.is_inside_step() {
-            self.begin_instant();
-            // A card costs a copy of the run, so the events of the queue get none.
-            let run = self.run.run();
-            self.coming_card = if run.is_script_next() { next_delivery(run) } else { None };
+            self.begin_event();
         }
-        let before = self.world().now();
+
+        let time_before = self.world().now();
         let first_sent = self.world().flights_sent() + 1;
         self.trace.ended_flights = Some(Vec::new());
         let moved = self.run.advance(&mut self.trace)?;
@@ -428,28 +488,22 @@ impl Iterator for Walk {
         let line = if let Moved::Action(line) = moved { Some(line) } else { None };
         let action = line.map(|line| &self.story.scenario.steps[line.step].actions[line.action]);
         let is_remark = action.map_or(moved == Moved::Wait, Action::is_remark);
+
         // A card stays until the world changes again.
-        match action {
-            Some(Action::Deliver(_)) => self.card.clone_from(&self.coming_card),
-            Some(Action::Set(_)) if at == before => {}
-            _ if is_remark && at == before => {}
-            _ => self.card = None,
+        let keeps_card = at == time_before && (is_remark || matches!(action, Some(Action::Set(_))));
+        if matches!(action, Some(Action::Deliver(_))) {
+            self.delivered_card.clone_from(&self.coming_card);
+        } else if !keeps_card {
+            self.delivered_card = None;
         }
+
         self.remember(&records);
         let ended = self.trace.ended_flights.take().unwrap_or_default();
         self.past_messages.add(self.run.run().world(), &records, &ended, first_sent);
         self.find_end();
+        self.update_stop();
 
-        let is_at_stop = self.next_stop().is_some_and(|stop| stop.line < self.run.next_line());
-        let stop = is_at_stop.then_some(self.stops_reached);
-        self.stops_reached += usize::from(is_at_stop);
-        self.present_stop = stop;
-        self.point(stop);
-        self.followed = stop.and_then(|stop| self.find_followed(stop));
-        self.cause = None;
-        if let Some(stop) = stop {
-            self.find_cause(stop);
-        }
-        Some(Move { at, line, records, sent: first_sent..self.world().flights_sent() + 1, is_remark, stop })
+        let sent = first_sent..self.world().flights_sent() + 1;
+        Some(Move { at, line, records, sent, is_remark, stop: self.present_stop })
     }
 }
