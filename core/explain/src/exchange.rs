@@ -3,6 +3,9 @@
 //!
 //! No message says which one has caused it, so [`follow`] finds that out on demand, in a bounded replay of a copy of
 //! the run. The run itself stays as it is.
+//!
+//! The way of one message is a [`Leg`]. It has two *cards*: one with the message's fields while it is in flight, and
+//! one that adds the receiver's checks and the result.
 
 mod kept;
 mod next;
@@ -135,10 +138,11 @@ fn route_after_arrival(flight: &Flight) -> Text {
 
 /// Follows a message to its end. Returns `None` if the run has no such message.
 pub fn follow(timeline: &Timeline, message: Followed) -> Option<Leg> {
-    let mut replay = Replay::new(start(timeline, message));
+    let mut replay = Replay::new(replay_start(timeline, message));
     while in_flight(replay.world(), message.id).is_none() {
         replay.advance()?;
     }
+
     let flight = in_flight(replay.world(), message.id)?.clone();
     let sent = card_in_flight(timeline.run().world(), &flight, timeline.all_records());
     let mut leg = Leg { flight, ended: sent.clone(), sent, fate: Fate::Unknown, end: None, next: None };
@@ -149,10 +153,11 @@ pub fn follow(timeline: &Timeline, message: Followed) -> Option<Leg> {
 }
 
 /// Returns the run from which to replay. It is as late as possible, because a message can be held for any time.
-fn start(timeline: &Timeline, message: Followed) -> Run {
+fn replay_start(timeline: &Timeline, message: Followed) -> Run {
     if in_flight(timeline.run().world(), message.id).is_some() {
         return timeline.run().clone();
     }
+
     let mut records = timeline.all_records().iter();
     let end = records.rfind(|record| record.what.ended_trip().is_some_and(|(trip, _)| trip.id == message.id));
     timeline.run_at(end.map_or(message.since, |record| record.event.saturating_sub(1)))
@@ -185,6 +190,7 @@ impl Leg {
         if self.flight.id > world.flights_sent() {
             return text!("{sender} has not sent it yet.", sender = self.flight.from);
         }
+
         let receiver = self.flight.to;
         let state = match in_flight(world, self.flight.id) {
             None if self.end.is_some() => text!("It waits until {receiver} resumes.", receiver),
@@ -203,51 +209,47 @@ impl Leg {
                 }
             }
         };
-        Text::sentences([state].into_iter().chain(self.twin_note(world)))
+        Text::sentences([state].into_iter().chain(self.duplicate_note(world)))
     }
 
-    fn twin_note(&self, world: &World) -> Option<Text> {
+    fn duplicate_note(&self, world: &World) -> Option<Text> {
         let own = &self.flight;
-        let is_twin = |other: &&Flight| {
+        let is_duplicate = |other: &&Flight| {
             let is_on_link = (other.from, other.to) == (own.from, own.to);
             other.id != own.id && is_on_link && other.parcel == own.parcel && other.vote == own.vote
         };
-        world.flights().iter().any(is_twin).then(|| text!("A duplicate of it is in flight."))
+        world.flights().iter().any(is_duplicate).then(|| text!("A duplicate of it is in flight."))
     }
 
+    /// Replays until the message's fate is final. Its flight can end several times, because a receiver that is paused
+    /// or writes to its disk lets it wait.
     fn play_to_end(&mut self, replay: &mut Replay) {
         let id = self.flight.id;
         let receiver = self.flight.to;
         let mut is_at_receiver = self.flight.waited;
+
         while !self.is_stuck(replay) && replay.advance().is_some() {
             if is_at_receiver && replay.has_crashed(receiver) {
                 self.end_with(Fate::Lost, replay);
                 self.ended.verdict = text!("{receiver} crashes while this message waits, so it is lost.", receiver);
                 return;
             }
-            if !replay.log.ended.iter().any(|flight| flight.id == id) {
+
+            let has_flight_ended = replay.log.ended.iter().any(|flight| flight.id == id);
+            if !has_flight_ended {
                 continue;
             }
+
             is_at_receiver = true;
-            let fate = match replay.log.obstacle(&self.flight, replay.world()) {
-                Some(What::WaitsForDisk(_)) => continue,
-                Some(What::Waits(_)) => Fate::Waits,
-                Some(_) => Fate::Lost,
-                None => Fate::Arrives,
-            };
-            self.end_with(fate, replay);
-            let before = replay.world_before_move();
-            Delivery { flight: &self.flight, before: &before, after: replay.world(), log: &replay.log }
-                .explain(&mut self.ended);
-            self.ended.notes.extend(self.twin_note(replay.world()));
-            if fate == Fate::Arrives {
-                self.next = next::find(&self.flight, &before, replay, &mut self.ended.notes);
-            }
-            // A later step can still resume a paused receiver.
-            if fate != Fate::Waits {
-                return;
+            match replay.log.obstacle(&self.flight, replay.world()) {
+                Some(What::WaitsForDisk(_)) => {}
+                // A later step can still resume the receiver, and replace this fate.
+                Some(What::Waits(_)) => self.explain_end(Fate::Waits, replay),
+                Some(_) => return self.explain_end(Fate::Lost, replay),
+                None => return self.explain_end(Fate::Arrives, replay),
             }
         }
+
         if self.end.is_none() && is_held(replay.world(), id) {
             self.fate = Fate::Held;
         }
@@ -256,6 +258,20 @@ impl Leg {
     /// Returns true if only a step could move the message, and the scenario has none left.
     fn is_stuck(&self, replay: &Replay) -> bool {
         replay.is_script_over() && !replay.world().arrivals().any(|flight| flight.id == self.flight.id)
+    }
+
+    /// Ends the leg with the replay's last move. After an arrival, the replay goes on to find the next message.
+    fn explain_end(&mut self, fate: Fate, replay: &mut Replay) {
+        self.end_with(fate, replay);
+
+        let before = replay.world_before_move();
+        let delivery = Delivery { flight: &self.flight, before: &before, after: replay.world(), log: &replay.log };
+        delivery.explain(&mut self.ended);
+        self.ended.notes.extend(self.duplicate_note(replay.world()));
+
+        if fate == Fate::Arrives {
+            self.next = next::find(&self.flight, &before, replay, &mut self.ended.notes);
+        }
     }
 
     fn end_with(&mut self, fate: Fate, replay: &Replay) {

@@ -2,6 +2,9 @@
 //!
 //! This module decides nothing. It gives the message to a copy of the receiver, watches the rules that this copy asks,
 //! and puts their answers into words. A broken rule therefore shows as broken.
+//!
+//! The result is a *card*. Each [`Check`] on it is a question or a step of Figure 2 with the real values, and the
+//! *verdict* says what the receiver does in the end.
 
 mod delivery;
 mod replies;
@@ -30,6 +33,7 @@ pub fn fields(world: &World, flight: &Flight) -> MessageFacts {
     card.name = message::name(world, flight);
     card.route = text!("{from} to {to}", from = flight.from, to = flight.to);
     card.fields = message::fields(world, flight).into_iter().map(|field| (field.name, field.value)).collect();
+
     if let Parcel::Raft(envelope) = &flight.parcel {
         card.term = envelope.term;
         if world.protocol() == Protocol::Raft {
@@ -53,8 +57,9 @@ fn mark_additions(card: &mut MessageFacts, message: &Message) {
         }
         _ => return card.notes.push(text!("Figure 2 does not have this message.")),
     };
-    card.marked =
-        card.fields.iter().map(|(name, _)| *name).filter(|name| !["term", "success"].contains(name)).collect();
+
+    let names = card.fields.iter().map(|(name, _)| *name);
+    card.marked = names.filter(|name| !["term", "success"].contains(name)).collect();
     card.notes.push(note);
 }
 
@@ -62,6 +67,7 @@ fn mark_additions(card: &mut MessageFacts, message: &Message) {
 pub fn on_arrival(world: &World, flight: &Flight) -> MessageFacts {
     let mut card = fields(world, flight);
     let Some(select) = world.select(flight.id) else { return card };
+
     let mut after = world.clone();
     if let Some(log) = MoveLog::of(|trace| after.act(&Action::Deliver(select), trace).is_ok()) {
         Delivery { flight, before: world, after: &after, log: &log }.explain(&mut card);
@@ -71,22 +77,33 @@ pub fn on_arrival(world: &World, flight: &Flight) -> MessageFacts {
 
 /// Returns the card of the message that the next event of a run delivers by hand; `None` for any other event.
 pub fn next_delivery(run: &Run) -> Option<MessageFacts> {
-    let is_move = |action: &&Action| !matches!(action, Action::Set(_)) && !action.is_remark();
-    let mut moves = run.scenario().steps.get(run.steps_done())?.actions.iter().filter(is_move);
-    let (Some(Action::Deliver(Select { which: Which::Oldest | Which::Nth(_), .. })), None) =
-        (moves.next(), moves.next())
-    else {
+    let step = run.scenario().steps.get(run.steps_done())?;
+    if !is_single_delivery(&step.actions) {
         return None;
-    };
-    let (mut after, mut trace) = (run.clone(), Trace::new());
+    }
+
+    // A copy of the run shows whether the step is the next event, and which message it selects.
+    let mut after = run.clone();
+    let mut trace = Trace::new();
     after.step(&mut trace);
+    if after.steps_done() <= run.steps_done() {
+        return None;
+    }
+
     let id = trace.drain().find_map(|record| match record.what {
         What::Waits(trip) | What::WaitsForDisk(trip) => Some(trip.id),
         other => other.ended_trip().map(|(trip, _)| trip.id),
-    });
-    let id = id.filter(|_| after.steps_done() > run.steps_done())?;
+    })?;
     let flight = run.world().flights().into_iter().find(|flight| flight.id == id)?;
     Some(on_arrival(run.world(), flight))
+}
+
+/// Returns true if the actions deliver one message, and are otherwise only settings and remarks.
+fn is_single_delivery(actions: &[Action]) -> bool {
+    let mut moves = actions.iter().filter(|action| !matches!(action, Action::Set(_)) && !action.is_remark());
+    let delivers_one =
+        matches!(moves.next(), Some(Action::Deliver(Select { which: Which::Oldest | Which::Nth(_), .. })));
+    delivers_one && moves.next().is_none()
 }
 
 /// The step of a server that receives a message.
@@ -104,10 +121,12 @@ impl<'a> Arrival<'a> {
     fn of(world: &'a World, flight: &'a Flight) -> Option<Arrival<'a>> {
         let Parcel::Raft(envelope) = &flight.parcel else { return None };
         let before = node(world, envelope.to)?;
+
         let mut after = before.clone();
         let mut outbox = Outbox::default();
         let rules = WatchedRules::new(&world.in_force().rules);
         after.step(Input::Message(envelope.clone()), &rules, &mut outbox);
+
         let mut notes = Vec::new();
         let mut restarts_timer = false;
         for effect in outbox.drain() {
@@ -128,10 +147,10 @@ impl<'a> Arrival<'a> {
             }
             Message::RequestVote { last, .. } => self.request_vote(card, *last),
             Message::RequestVoteReply { refused } => self.vote_reply(card, *refused),
-            Message::AppendAccepted { .. } => self.append_reply(card, true, delivery),
-            Message::AppendRefused { .. } => self.append_reply(card, false, delivery),
+            Message::AppendAccepted { .. } | Message::AppendRefused { .. } => self.append_reply(card, delivery),
             _ => {}
         }
+
         // If no entry has decided, the step at which the receiver stopped has.
         if !card.checks.iter().any(|check| check.decides)
             && let Some(last) = card.checks.iter_mut().rfind(|check| check.passes.is_some())
@@ -150,21 +169,24 @@ impl<'a> Arrival<'a> {
     }
 
     /// Returns the answer of a rule; `None` if the receiver has not asked it.
-    fn answer(&self, rule: &str) -> Option<bool> {
+    fn rule_answer(&self, rule: &str) -> Option<bool> {
         self.asked.iter().find(|asked| asked.rule.name() == rule).map(|asked| asked.answer == Value::Truth(true))
     }
 
-    fn note<T>(&self, read: impl Fn(&Note) -> Option<T>) -> Option<T> {
+    fn find_note<T>(&self, read: impl Fn(&Note) -> Option<T>) -> Option<T> {
         self.notes.iter().find_map(read)
     }
 
-    /// Returns a step that the receiver has reached. `facts` are the real values, and `rules` those that it depends on.
+    /// Returns a check that the receiver has reached. `facts` are the real values. The check counts as broken if one of
+    /// `rules` has answered otherwise than the paper's.
     fn check(&self, question: Text, facts: Text, passes: bool, rules: &[&str]) -> Check {
         let broken = self.asked.iter().find(|asked| asked.is_broken && rules.contains(&asked.rule.name()));
         let remark =
             broken.map(|asked| text!("The rule {rule} is broken here.", rule = Text::verbatim(asked.rule.name())));
+
         let mut check = unreached(question);
-        (check.answer, check.passes) = (Text::sentences([facts].into_iter().chain(remark)), Some(passes));
+        check.answer = Text::sentences([facts].into_iter().chain(remark));
+        check.passes = Some(passes);
         check.is_broken = broken.is_some();
         check
     }
@@ -175,8 +197,10 @@ impl<'a> Arrival<'a> {
     }
 
     /// Returns the comparison of the message's term with the receiver's.
-    fn terms(&self) -> Text {
-        let (term, own, server) = (self.envelope.term, self.own_term(), self.receiver());
+    fn compare_terms(&self) -> Text {
+        let term = self.envelope.term;
+        let own = self.own_term();
+        let server = self.receiver();
         match term.cmp(&own) {
             core::cmp::Ordering::Equal => text!("Both are {term}.", term),
             core::cmp::Ordering::Less => text!("{term} is older than {own}.", term, own),
@@ -210,8 +234,11 @@ fn answered(is_true: bool, facts: Text) -> Text {
 }
 
 /// Ends the checks at the first one that fails, and lists the later ones as not reached.
-fn in_order(mut checks: Vec<Check>) -> Vec<Check> {
-    let reached = checks.iter().position(|check| check.passes != Some(true)).map_or(checks.len(), |failed| failed + 1);
-    checks.iter_mut().skip(reached).for_each(|check| *check = unreached(check.question.clone()));
+fn stop_at_failure(mut checks: Vec<Check>) -> Vec<Check> {
+    if let Some(failed) = checks.iter().position(|check| check.passes != Some(true)) {
+        for check in &mut checks[failed + 1..] {
+            *check = unreached(check.question.clone());
+        }
+    }
     checks
 }

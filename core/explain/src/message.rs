@@ -14,8 +14,9 @@ use raft_sim_scenario::text::Text;
 
 use crate::narration::kind;
 
-/// The number of entries that a field lists.
-const LISTED_ENTRIES: usize = 3;
+const MAX_LISTED_ENTRIES: usize = 3;
+
+const HINT_MEANING: &str = "the last entry at which the logs can match";
 
 /// A field of a message or of a server.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,11 +37,11 @@ pub fn field(name: &'static str, value: impl Into<Text>, meaning: &'static str) 
 
 /// Returns the name of a message.
 pub fn name(world: &World, flight: &Flight) -> Text {
-    let own = match &flight.parcel {
+    let specific_name = match &flight.parcel {
         Parcel::Raft(envelope) if world.protocol() == Protocol::Raft => name_of_rpc(&envelope.message),
         parcel => parcel.of_program().map(|body| Text::verbatim(contract::kind(body))),
     };
-    own.unwrap_or_else(|| Text::from(kind(flight.kind())).capital())
+    specific_name.unwrap_or_else(|| Text::from(kind(flight.kind())).capital())
 }
 
 fn name_of_rpc(message: &Message) -> Option<Text> {
@@ -64,11 +65,12 @@ pub fn fields(world: &World, flight: &Flight) -> Vec<Field> {
     if let Some(body) = flight.parcel.of_program() {
         return vec![field("message", Text::verbatim(body), "as the program wrote it")];
     }
+
     match &flight.parcel {
         Parcel::Raft(envelope) => {
-            let of_paxos =
-                of_paxos(world, &envelope.message, flight).filter(|_| world.protocol() == Protocol::MultiPaxos);
-            let mut fields = of_paxos.unwrap_or_else(|| of_raft(world, envelope));
+            let is_paxos = world.protocol() == Protocol::MultiPaxos;
+            let paxos_fields = if is_paxos { paxos_fields(world, &envelope.message, flight) } else { None };
+            let mut fields = paxos_fields.unwrap_or_else(|| raft_fields(world, envelope));
             fields.insert(0, field("term", envelope.term, "the sender’s"));
             fields
         }
@@ -95,12 +97,13 @@ pub fn outcome(outcome: &Outcome) -> Text {
     }
 }
 
-fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
+fn raft_fields(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Field> {
     let last_log_index = |last: &Position| field("lastLogIndex", last.index, "the end of the sender’s log");
     let last_log_term = |last: &Position| field("lastLogTerm", last.term, "the term of that entry");
     let next_term = |next| field("nextTerm", next, "the term of the election it would start");
     let success = |is_true: bool| field("success", Text::verbatim(is_true), "");
     let vote_granted = |is_true: bool| field("voteGranted", Text::verbatim(is_true), "");
+
     match message {
         Message::RequestVote { last, .. } => {
             vec![field("candidateId", from, ""), last_log_index(last), last_log_term(last)]
@@ -115,14 +118,14 @@ fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Fiel
             field("leaderCommit", commit, "the leader’s commitIndex"),
             field("prevLogIndex", previous.index, "the entry before the new ones"),
             field("prevLogTerm", previous.term, "the term of that entry"),
-            listed(world, previous.index.next(), entries),
+            entries_field(world, previous.index.next(), entries),
         ],
         Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. } => {
             vec![success(true), field("matchIndex", matched, "the last entry that it acknowledges")]
         }
         Message::AppendRefused { last, hint, .. } => vec![
             success(false),
-            field("hintIndex", hint.index, HINT),
+            field("hintIndex", hint.index, HINT_MEANING),
             field("hintTerm", hint.term, ""),
             field("lastIndex", last, "the end of the sender’s log"),
         ],
@@ -151,35 +154,36 @@ fn of_raft(world: &World, Envelope { from, message, .. }: &Envelope) -> Vec<Fiel
             field("prevLogIndex", last.index, "the entry before the new ones"),
             field("prevLogTerm", last.term, ""),
         ],
-        Message::StreamReset { at, .. } => vec![field("hintIndex", at.index, HINT), field("hintTerm", at.term, "")],
+        Message::StreamReset { at, .. } => {
+            vec![field("hintIndex", at.index, HINT_MEANING), field("hintTerm", at.term, "")]
+        }
     }
 }
 
-const HINT: &str = "the last entry at which the logs can match";
-
 /// Returns the fields of a message that has another meaning in Multi-Paxos.
-fn of_paxos(world: &World, message: &Message, flight: &Flight) -> Option<Vec<Field>> {
-    Some(match (message, &flight.vote) {
-        (_, Some(vote)) => {
-            let snapshot = vote.snapshot.as_ref().map(|snapshot| text!("up to {index}", index = snapshot.last.index));
-            vec![
-                field("voteGranted", Text::verbatim(true), "Paxos calls it \"promise\""),
-                field("snapshot", snapshot.unwrap_or("none".into()), ""),
-                field("firstIndex", vote.first, if vote.is_last { "" } else { "more follow" }),
-                listed(world, vote.first, &vote.entries),
-            ]
-        }
-        (Message::RequestVote { last, .. }, _) => vec![field("wantsAfter", last.index, "Paxos calls it \"prepare\"")],
-        (Message::AppendEntries { previous, entries, commit, .. }, _) => vec![
+fn paxos_fields(world: &World, message: &Message, flight: &Flight) -> Option<Vec<Field>> {
+    if let Some(vote) = &flight.vote {
+        let snapshot = vote.snapshot.as_ref().map(|snapshot| text!("up to {index}", index = snapshot.last.index));
+        return Some(vec![
+            field("voteGranted", Text::verbatim(true), "Paxos calls it \"promise\""),
+            field("snapshot", snapshot.unwrap_or("none".into()), ""),
+            field("firstIndex", vote.first, if vote.is_last { "" } else { "more follow" }),
+            entries_field(world, vote.first, &vote.entries),
+        ]);
+    }
+
+    Some(match message {
+        Message::RequestVote { last, .. } => vec![field("wantsAfter", last.index, "Paxos calls it \"prepare\"")],
+        Message::AppendEntries { previous, entries, commit, .. } => vec![
             field("firstIndex", previous.index.next(), "Paxos calls it \"accept\""),
-            listed(world, previous.index.next(), entries),
+            entries_field(world, previous.index.next(), entries),
             field("leaderCommit", commit, ""),
         ],
-        (Message::AppendRefused { previous, last, .. }, _) if last < previous => {
+        Message::AppendRefused { previous, last, .. } if last < previous => {
             vec![field("wantsAfter", last, "it has accepted the later ones")]
         }
-        (Message::AppendRefused { .. }, _) => vec![field("success", Text::verbatim(false), "it has a higher term")],
-        (Message::Heartbeat { .. }, _) => {
+        Message::AppendRefused { .. } => vec![field("success", Text::verbatim(false), "it has a higher term")],
+        Message::Heartbeat { .. } => {
             vec![field("candidateId", flight.from, "wait: a long vote is still arriving")]
         }
         _ => return None,
@@ -187,13 +191,14 @@ fn of_paxos(world: &World, message: &Message, flight: &Flight) -> Option<Vec<Fie
 }
 
 /// Returns the entries from the index `first` on. Of many, it lists only the first and the last.
-fn listed(world: &World, first: Index, entries: &[Entry]) -> Field {
+fn entries_field(world: &World, first: Index, entries: &[Entry]) -> Field {
     let nth = |n: usize| entry_in_words(world, Index(first.0 + n as u64), &entries[n]);
     let items = match entries.len() {
-        count @ ..=LISTED_ENTRIES => (0..count).map(nth).collect(),
+        count @ ..=MAX_LISTED_ENTRIES => (0..count).map(nth).collect(),
         count => vec![nth(0), Text::verbatim("…"), nth(count - 1)],
     };
     let list = items.into_iter().reduce(|a, b| text!("{a}; {b}", a, b));
+
     let has_no_op = entries.iter().any(|entry| entry.payload == Payload::Noop && entry.term > world.given_term());
     let meaning = if has_no_op { "a no-op is a new leader’s entry without a command" } else { "" };
     field("entries", list.unwrap_or("none".into()), meaning)
@@ -202,6 +207,7 @@ fn listed(world: &World, first: Index, entries: &[Entry]) -> Field {
 fn entry_in_words(world: &World, index: Index, entry: &Entry) -> Text {
     let term = entry.term;
     let command = caption_under(entry, Some(&world.in_force().rules));
+
     // An entry that an author has only drawn shows no command in the picture either.
     let is_drawn = entry.payload == Payload::Noop && Term(0) < term && term <= world.given_term();
     if is_drawn || command.is_empty() {

@@ -54,6 +54,7 @@ impl PresentMessages {
     /// Returns the moment of `present`. `start` is the same run before the first event of that time.
     pub(crate) fn between(start: Run, present: &RunByMove) -> PresentMessages {
         let mut instant = PresentMessages { start: start.clone(), messages: Vec::new() };
+
         let mut replay = Replay::new(start);
         let mut moves = 0;
         while replay.is_before(present) && replay.advance().is_some() {
@@ -62,6 +63,7 @@ impl PresentMessages {
                 instant.insert(flight, Some(moves));
             }
         }
+
         for flight in present.run().world().flights() {
             instant.insert(flight, None);
         }
@@ -83,6 +85,8 @@ impl PresentMessages {
         choice.kind = Some(flight.kind());
         choice.from.push(flight.from.end());
         choice.to.push(flight.to.end());
+
+        // The line counts the messages of this kind on this link, from 1.
         let index = self.matching(&choice).position(|message| message.flight.id == flight.id)?;
         choice.followed = Some(u32::try_from(index + 1).ok()?);
         Some(choice)
@@ -97,29 +101,33 @@ impl PresentMessages {
     pub(crate) fn kept(&self, choice: &MessageChoice, world: &World, records: &[Record]) -> Option<KeptMessage> {
         let PresentMessage { flight, moves_to_end } = self.find(choice)?;
         let mut card = card_in_flight(world, flight, records);
-        let mut has_arrived = false;
-        if let Some(moves) = *moves_to_end {
-            let mut replay = Replay::new(self.start.clone());
-            for _ in 0..moves {
-                replay.advance()?;
-            }
-            let obstacle = replay.log.obstacle(flight, replay.world());
-            has_arrived = obstacle.is_none();
-            if !matches!(obstacle, Some(What::Lost(..))) {
-                card.route = route_after_arrival(flight);
-            }
-            let before = replay.world_before_move();
-            Delivery { flight, before: &before, after: replay.world(), log: &replay.log }.explain(&mut card);
+        let Some(moves) = *moves_to_end else {
+            return Some(KeptMessage { flight: flight.clone(), card, has_arrived: false });
+        };
+
+        let mut replay = Replay::new(self.start.clone());
+        for _ in 0..moves {
+            replay.advance()?;
         }
-        Some(KeptMessage { flight: flight.clone(), card, has_arrived })
+
+        let obstacle = replay.log.obstacle(flight, replay.world());
+        if !matches!(obstacle, Some(What::Lost(..))) {
+            card.route = route_after_arrival(flight);
+        }
+        let before = replay.world_before_move();
+        Delivery { flight, before: &before, after: replay.world(), log: &replay.log }.explain(&mut card);
+        Some(KeptMessage { flight: flight.clone(), card, has_arrived: obstacle.is_none() })
     }
 
     fn find(&self, choice: &MessageChoice) -> Option<&PresentMessage> {
-        self.matching(choice).nth(choice.followed?.checked_sub(1)? as usize)
+        let index = choice.followed?.checked_sub(1)?;
+        self.matching(choice).nth(index as usize)
     }
 
     fn matching<'a>(&'a self, choice: &MessageChoice) -> impl Iterator<Item = &'a PresentMessage> {
-        self.messages.iter().filter(|it| choice.matches(it.flight.kind(), it.flight.from.end(), it.flight.to.end()))
+        self.messages
+            .iter()
+            .filter(|PresentMessage { flight, .. }| choice.matches(flight.kind(), flight.from.end(), flight.to.end()))
     }
 }
 

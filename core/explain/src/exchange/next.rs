@@ -3,6 +3,9 @@
 //! A reply leaves in the move that delivers its request, or later from the queue of messages that wait for the disk.
 //! That queue keeps its order, and a crash discards it. The next message on the link is often another one: a rejection
 //! overtakes the queue, and earlier replies can still be in it.
+//!
+//! A queued reply has no number yet. So a copy of the receiver shows its content, and the replay counts the equal
+//! replies that leave the queue until it is this one's turn.
 
 use alloc::vec::Vec;
 
@@ -40,11 +43,12 @@ impl PendingReply {
     /// Returns the reply that a request causes if it arrives now; `None` if the receiver ignores the request.
     fn to(request: &Envelope, world: &World) -> Option<PendingReply> {
         let mut receiver = node(world, request.to)?.clone();
-        let earlier = queued_replies(&receiver, world);
+        let queued_before = queued_replies(&receiver, world);
         let sent = replies_of_step(&mut receiver, Input::Message(request.clone()), world);
-        let queued = queued_replies(&receiver, world).into_iter().skip(earlier.len());
-        let envelope = sent.into_iter().chain(queued).next()?;
-        let ahead = earlier.iter().filter(|other| **other == envelope).count();
+        let newly_queued = queued_replies(&receiver, world).into_iter().skip(queued_before.len());
+
+        let envelope = sent.into_iter().chain(newly_queued).next()?;
+        let ahead = queued_before.iter().filter(|other| **other == envelope).count();
         Some(PendingReply { envelope, ahead })
     }
 
@@ -52,15 +56,32 @@ impl PendingReply {
     fn departure(mut self, replay: &mut Replay, notes: &mut Vec<Text>) -> Option<Next> {
         let server = self.envelope.from;
         let arrival = replay.world().now();
+        let released = self.wait_for_disk(replay, notes)?;
+
+        if replay.world().now() > arrival {
+            let time = Text::verbatim(duration(replay.world().now().since(arrival)));
+            notes.push(text!("The reply waits for the disk of {server}, and leaves after {time}.", server, time));
+        }
+
+        let flight = self.own_flight(replay, released)?;
+        Some(Next { kind: NextKind::Reply, message: replay.followed(flight) })
+    }
+
+    /// Advances to the move that releases this reply, and returns the number of equal replies that leave in that move.
+    /// If the reply does not leave, adds a note with the reason.
+    fn wait_for_disk(&mut self, replay: &mut Replay, notes: &mut Vec<Text>) -> Option<usize> {
+        let server = self.envelope.from;
         let mut queued = self.ahead + 1;
-        let released = loop {
+
+        loop {
             let still_queued = self.equals_in_queue(replay.world());
             let released = queued.saturating_sub(still_queued);
             if released > self.ahead {
-                break released;
+                return Some(released);
             }
             self.ahead -= released;
             queued = still_queued;
+
             let stays_paused = replay.is_script_over() && !replay.world().server(server)?.runs();
             if stays_paused {
                 notes.push(text!("The reply waits for the disk, and then until {server} resumes.", server));
@@ -74,13 +95,7 @@ impl PendingReply {
                 notes.push(text!("The reply waits for the disk, and never leaves: {server} crashes first.", server));
                 return None;
             }
-        };
-        if replay.world().now() > arrival {
-            let time = Text::verbatim(duration(replay.world().now().since(arrival)));
-            notes.push(text!("The reply waits for the disk of {server}, and leaves after {time}.", server, time));
         }
-        let flight = self.own_flight(replay, released)?;
-        Some(Next { kind: NextKind::Reply, message: replay.followed(flight) })
     }
 
     fn equals_in_queue(&self, world: &World) -> usize {
@@ -93,12 +108,16 @@ impl PendingReply {
     fn own_flight<'r>(&self, replay: &'r Replay, released: usize) -> Option<&'r Flight> {
         let mut flights = replay.just_sent();
         flights.retain(|flight| matches!(&flight.parcel, Parcel::Raft(envelope) if *envelope == self.envelope));
+
+        let is_first = self.ahead == 0;
+        let is_last = self.ahead + 1 == released;
+        let has_one_flight_each = flights.len() == released;
         if released == 1 {
             // Of a reply and its duplicate, the first to arrive has the effect.
             flights.into_iter().min_by_key(|flight| (flight.lost.is_some(), flight.due))
-        } else if self.ahead == 0 || flights.len() == released {
+        } else if is_first || has_one_flight_each {
             flights.get(self.ahead).copied()
-        } else if self.ahead + 1 == released {
+        } else if is_last {
             flights.pop()
         } else {
             None
@@ -114,6 +133,7 @@ fn queued_replies(server: &Node, world: &World) -> Vec<Envelope> {
 fn replies_of_step(server: &mut Node, input: Input, world: &World) -> Vec<Envelope> {
     const REPLIES: [Kind; 5] =
         [Kind::PreVoteReply, Kind::VoteReply, Kind::AppendReply, Kind::HeartbeatReply, Kind::SnapshotReply];
+
     let mut outbox = Outbox::without_notes();
     server.step(input, &world.in_force().rules, &mut outbox);
     let replies = outbox.drain().filter_map(|effect| match effect {
@@ -133,6 +153,7 @@ fn next_request(reply: &Envelope, replay: &mut Replay) -> Option<Next> {
         let has_entries = matches!(flight.kind(), MessageKind::Append | MessageKind::Snapshot);
         is_on_link && has_entries && flight.trip().gist.term() == reply.term
     };
+
     loop {
         let world = replay.world();
         let leader = node(world, reply.to)?;
@@ -140,10 +161,12 @@ fn next_request(reply: &Envelope, replay: &mut Replay) -> Option<Next> {
         if leader.brief().term != reply.term || !is_behind {
             return None;
         }
+
         let caused = replay.just_sent().into_iter().find(is_request);
         if let Some(flight) = caused.or_else(|| world.flights().into_iter().rfind(is_request)) {
             return Some(Next { kind: NextKind::Retry, message: replay.followed(flight) });
         }
+
         // By hand, only a message that exists can be delivered.
         if world.settings().network() == Network::Manual {
             return None;

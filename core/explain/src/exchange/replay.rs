@@ -11,7 +11,7 @@ use raft_sim_engine::world::run::by_move::RunByMove;
 use super::Followed;
 use crate::figure_2::MoveLog;
 
-/// The most moves of a replay, which runs within one click. An idle cluster makes them in about half a minute.
+/// The limit for a replay, which runs within one click. An idle cluster makes so many moves in about half a minute.
 const MAX_MOVES: usize = 5_000;
 
 /// A run that knows its last move.
@@ -21,7 +21,7 @@ pub(super) struct Replay {
     moves: usize,
     /// The number of messages that were sent before the last move.
     sent_earlier: u64,
-    /// The traces of the last move.
+    /// The records and the ended flights of the last move.
     pub log: MoveLog,
 }
 
@@ -40,6 +40,7 @@ impl Replay {
         if self.moves == MAX_MOVES {
             return None;
         }
+
         self.sent_earlier = self.world().flights_sent();
         self.log = MoveLog::of(|trace| self.run.advance(trace).is_some())?;
         self.moves += 1;

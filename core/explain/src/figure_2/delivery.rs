@@ -31,6 +31,7 @@ impl MoveLog {
         if !make_move(&mut trace) {
             return None;
         }
+
         let records = trace.drain().collect();
         Some(MoveLog { records, ended: trace.ended_flights.unwrap_or_default() })
     }
@@ -40,6 +41,7 @@ impl MoveLog {
         let mut events = self.records.iter().map(|record| &record.what);
         let recorded =
             events.find(|what| matches!(what, What::Lost(trip, _) | What::Waits(trip) if trip.id == flight.id));
+
         // Under load, the wait for a disk leaves no record.
         let is_queued_again = after.arrivals().any(|other| other.id == flight.id);
         recorded.cloned().or(is_queued_again.then(|| What::WaitsForDisk(flight.trip())))
@@ -61,6 +63,7 @@ impl Delivery<'_> {
             card.verdict = self.sentence(obstacle);
             return;
         }
+
         if let Some(arrival) = Arrival::of(self.before, self.flight) {
             arrival.explain(card, self);
         }
@@ -88,8 +91,9 @@ impl Delivery<'_> {
         let is_effect = |what: &What| what.subject() == Some(self.flight.to) && what.ended_trip().is_none();
         let records: Vec<&Record> = self.log.records.iter().filter(|record| is_effect(&record.what)).collect();
         let lines: Vec<Line> = (0..records.len()).filter_map(|index| line_at(&records, index)).collect();
-        let weight = lines.iter().map(|line| line.weight).max()?;
-        let main = lines.into_iter().filter(|line| line.weight == weight).take(MAX_LINES);
+
+        let top_weight = lines.iter().map(|line| line.weight).max()?;
+        let main = lines.into_iter().filter(|line| line.weight == top_weight).take(MAX_LINES);
         Some(Text::sentences(main.map(|line| line.text)))
     }
 

@@ -1,4 +1,7 @@
 //! The candidate or leader that receives a reply.
+//!
+//! Both kinds of reply get four checks: the term, the receiver's role, the reply's yes or no, and the majority. All are
+//! built from the receiver's notes and its state before and after, and those after the first failure are then blanked.
 
 use alloc::vec;
 
@@ -8,22 +11,38 @@ use raft_sim_engine::world::node_host::Server;
 use raft_sim_picture::card::{Check, DecidingEntry, MessageFacts};
 use raft_sim_scenario::text::Text;
 
-use super::{Arrival, Delivery, answered, in_order};
+use super::{Arrival, Delivery, answered, stop_at_failure};
 use crate::narration::{entries, vote_refusal};
 
 impl Arrival<'_> {
     pub(super) fn vote_reply(&self, card: &mut MessageFacts, refused: Option<VoteRefusal>) {
-        let (server, term) = (self.receiver(), self.after.brief().term);
-        let is_granted = refused.is_none();
-        let reason = refused.map(|reason| refusal_in_words(self.envelope.from, reason));
-        let granted = self.check(
-            text!("Is voteGranted true?"),
-            answered(is_granted, reason.unwrap_or_default()),
-            is_granted,
-            &[],
-        );
+        let server = self.receiver();
         let wins = self.before.role() != RoleName::Leader && self.after.role() == RoleName::Leader;
-        let count = self.note(|note| match *note {
+        card.checks = stop_at_failure(vec![
+            self.same_term_check(),
+            self.role_check(RoleName::Candidate),
+            self.granted_check(refused),
+            self.vote_majority_check(wins),
+        ]);
+
+        // The check repeats the reason of a refusal, if the candidate gets that far.
+        card.notes.retain(|note| !card.checks.iter().any(|check| check.answer.ends_with(note.as_str())));
+
+        card.verdict = if wins {
+            text!("{server} is the leader of term {term}.", server, term = self.after.brief().term)
+        } else {
+            self.role_after()
+        };
+    }
+
+    fn granted_check(&self, refused: Option<VoteRefusal>) -> Check {
+        let is_granted = refused.is_none();
+        let reason = refused.map(|reason| refusal_in_words(self.envelope.from, reason)).unwrap_or_default();
+        self.check(text!("Is voteGranted true?"), answered(is_granted, reason), is_granted, &[])
+    }
+
+    fn vote_majority_check(&self, wins: bool) -> Check {
+        let count = self.find_note(|note| match *note {
             Note::CountsVote { have, need, .. } => Some(text!("Votes: {have}. Needed: {need}.", have, need)),
             Note::CountsJointVote { old, new, .. } => Some(text!(
                 "Votes: {old} of {old_voters} old voters, and {new} of {new_voters} new ones.",
@@ -34,39 +53,57 @@ impl Arrival<'_> {
             )),
             _ => None,
         });
+
         let facts = answered(wins, count.unwrap_or(text!("This vote is not counted.")));
         let rules = ["majority", "joint-majority", "counts-vote", "election-config"];
-        let majority = self.check(text!("Are the votes a majority?"), facts, wins, &rules);
-        card.checks = in_order(vec![self.same_term(), self.has_role(RoleName::Candidate), granted, majority]);
-        // The check repeats the reason of a refusal, if the candidate gets that far.
-        card.notes.retain(|note| !card.checks.iter().any(|check| check.answer.ends_with(note.as_str())));
-        card.verdict =
-            if wins { text!("{server} is the leader of term {term}.", server, term) } else { self.role_after() };
+        self.check(text!("Are the votes a majority?"), facts, wins, &rules)
     }
 
-    pub(super) fn append_reply(&self, card: &mut MessageFacts, is_success: bool, delivery: &Delivery<'_>) {
-        let commit = self.after.brief().commit;
-        let commits = commit > self.before.brief().commit;
-        let facts = answered(is_success, self.progress_change(is_success).unwrap_or_default());
-        let mut success =
-            self.check(text!("Is success true?"), facts, is_success || commits, &["match-after-rejection"]);
-        let (index, facts) = self.copies().unwrap_or((Index(0), answered(false, self.unchanged_commit())));
-        let question = text!("Does a majority of matchIndex reach a new entry of this term?");
-        let rules = ["majority", "joint-majority", "counts-for-commit"];
-        let mut majority = self.check(question, facts, commits, &rules);
-        // A broken rule commits although the answer is no.
-        if commits && is_success && !majority.is_broken {
-            majority.answer = answered(true, majority.answer);
-        }
-        card.deciding = DecidingEntry::at(self.receiver(), index, commits);
+    pub(super) fn append_reply(&self, card: &mut MessageFacts, delivery: &Delivery<'_>) {
+        let (counted_index, count) =
+            self.counted_copies().unwrap_or((Index(0), answered(false, self.unchanged_commit())));
+        let mut success = self.success_check();
+        let mut majority = self.commit_majority_check(count);
+
+        // The majority decides if the leader has counted the copies of an entry. Index 0 is no entry.
+        card.deciding = DecidingEntry::at(self.receiver(), counted_index, self.commits());
         majority.decides = card.deciding.is_some();
         success.decides = !majority.decides;
-        card.checks = in_order(vec![self.same_term(), self.has_role(RoleName::Leader), success, majority]);
+        card.checks =
+            stop_at_failure(vec![self.same_term_check(), self.role_check(RoleName::Leader), success, majority]);
+
         card.verdict = self.append_verdict(delivery);
         card.notes.extend(self.skipping_note());
         if self.envelope.term == self.own_term() {
             card.notes.extend(progress(self.before, self.envelope.from).and_then(pipelining_note));
         }
+    }
+
+    fn is_success(&self) -> bool {
+        matches!(self.envelope.message, Message::AppendAccepted { .. })
+    }
+
+    fn commits(&self) -> bool {
+        self.after.brief().commit > self.before.brief().commit
+    }
+
+    fn success_check(&self) -> Check {
+        let facts = answered(self.is_success(), self.progress_change().unwrap_or_default());
+        // With a broken rule, a leader can go on to commit after a rejection.
+        let passes = self.is_success() || self.commits();
+        self.check(text!("Is success true?"), facts, passes, &["match-after-rejection"])
+    }
+
+    fn commit_majority_check(&self, count: Text) -> Check {
+        let question = text!("Does a majority of matchIndex reach a new entry of this term?");
+        let rules = ["majority", "joint-majority", "counts-for-commit"];
+        let mut check = self.check(question, count, self.commits(), &rules);
+
+        // Only a correct commit gets a "Yes.", because a broken rule commits although the answer is no.
+        if self.commits() && self.is_success() && !check.is_broken {
+            check.answer = answered(true, check.answer);
+        }
+        check
     }
 
     fn unchanged_commit(&self) -> Text {
@@ -89,10 +126,11 @@ impl Arrival<'_> {
     }
 
     /// Returns the change of the leader's `nextIndex` and `matchIndex` for the sender.
-    fn progress_change(&self, is_success: bool) -> Option<Text> {
+    fn progress_change(&self) -> Option<Text> {
         let follower = self.envelope.from;
         let before = progress(self.before, follower)?;
         let &Progress { next, matched, .. } = progress(&self.after, follower)?;
+
         Some(if matched != before.matched {
             let old = before.matched;
             text!(
@@ -102,7 +140,7 @@ impl Arrival<'_> {
                 matched,
                 next
             )
-        } else if next != before.next && !is_success {
+        } else if next != before.next && !self.is_success() {
             text!(
                 "nextIndex goes from {next} to {to}, and matchIndex is {matched}.",
                 next = before.next,
@@ -116,23 +154,26 @@ impl Arrival<'_> {
 
     fn append_verdict(&self, delivery: &Delivery<'_>) -> Text {
         let server = self.receiver();
-        let committed = self.before.brief().commit;
+        let old_commit = self.before.brief().commit;
         // A commit can end joint consensus, and the smaller majority can then commit more in the same move.
-        let commit = delivery.after.server(server).map_or(committed, Server::commit);
-        let entries = entries(committed.next(), commit);
+        let new_commit = delivery.after.server(server).map_or(old_commit, Server::commit);
         let clients = Text::list(delivery.answered_clients());
-        let result = match (commit > committed, clients.is_empty()) {
-            (true, true) => Some(text!("{server} commits {entries}.", server, entries)),
-            (true, false) => {
+
+        let result = if new_commit > old_commit {
+            let entries = entries(old_commit.next(), new_commit);
+            if clients.is_empty() {
+                Some(text!("{server} commits {entries}.", server, entries))
+            } else {
                 Some(text!("{server} commits {entries}, and answers {clients}.", server, entries, clients))
             }
-            (false, true) => self.result_without_commit(),
+        } else if clients.is_empty() {
+            self.result_without_commit()
+        } else {
             // The reply has confirmed a read.
-            (false, false) => {
-                let answer = text!("{server} answers {clients}.", server, clients);
-                Some(Text::sentences(self.result_without_commit().into_iter().chain([answer])))
-            }
+            let answer = text!("{server} answers {clients}.", server, clients);
+            Some(Text::sentences(self.result_without_commit().into_iter().chain([answer])))
         };
+
         match result {
             // A leader that commits its own removal steps down.
             Some(result) => Text::sentences([result].into_iter().chain(self.step_down())),
@@ -143,7 +184,7 @@ impl Arrival<'_> {
 
     fn result_without_commit(&self) -> Option<Text> {
         let server = self.receiver();
-        self.note(|note| {
+        self.find_note(|note| {
             Some(match *note {
                 Note::Backtracks { next, .. } => text!("{server} tries again from entry {next}.", server, next),
                 Note::FindsLoss { follower, .. } => {
@@ -166,9 +207,9 @@ impl Arrival<'_> {
         })
     }
 
-    /// Returns the entry whose copies the leader has counted, and the result.
-    fn copies(&self) -> Option<(Index, Text)> {
-        self.note(|note| match *note {
+    /// Returns the entry whose copies the leader has counted, and the result. Without a commit, that begins with "No."
+    fn counted_copies(&self) -> Option<(Index, Text)> {
+        self.find_note(|note| match *note {
             Note::Commits { index, copies, of } => {
                 let term = self.after.log().term(index)?;
                 // More servers can have the entry than the leader knows of.
@@ -199,18 +240,24 @@ impl Arrival<'_> {
         })
     }
 
-    fn same_term(&self) -> Check {
+    fn same_term_check(&self) -> Check {
         let is_same = self.envelope.term == self.own_term();
-        self.check(text!("Is term equal to currentTerm?"), answered(is_same, self.terms()), is_same, &["adopts-term"])
+        self.check(
+            text!("Is term equal to currentTerm?"),
+            answered(is_same, self.compare_terms()),
+            is_same,
+            &["adopts-term"],
+        )
     }
 
-    fn has_role(&self, role: RoleName) -> Check {
-        let (server, has_it) = (self.receiver(), self.before.role() == role);
+    fn role_check(&self, role: RoleName) -> Check {
+        let server = self.receiver();
+        let has_role = self.before.role() == role;
         let question = match role {
             RoleName::Leader => text!("Is {server} still the leader?", server),
             _ => text!("Is {server} still a candidate?", server),
         };
-        self.check(question, answered(has_it, Text::default()), has_it, &[])
+        self.check(question, answered(has_role, Text::default()), has_role, &[])
     }
 
     fn role_after(&self) -> Text {
@@ -227,6 +274,7 @@ impl Arrival<'_> {
 pub(super) fn refusal(world: &World, reply: &Envelope) -> Option<Text> {
     let server = reply.from;
     let has_changed_rules = !world.bugs().is_empty() || !world.edited_rules().is_empty();
+
     Some(match reply.message {
         Message::PreVoteReply { refused: Some(VoteRefusal::StaleTerm { ours, .. }), .. } => {
             text!("{server} refuses: it is already in term {term}.", server, term = ours)
@@ -246,6 +294,7 @@ pub(super) fn refusal(world: &World, reply: &Envelope) -> Option<Text> {
                 previous
             )
         }
+        // A changed rule can refuse a matching entry, so then only an earlier hint shows a mismatch.
         Message::AppendRefused { previous, hint, .. } if hint.index < previous || !has_changed_rules => {
             text!("{server} refuses: its entry at prevLogIndex {previous} does not have prevLogTerm.", server, previous)
         }
