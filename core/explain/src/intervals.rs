@@ -1,5 +1,7 @@
 //! The intervals that the space-time diagram draws: leadership, downtime, client requests and partitions. They are read
 //! from the records, like the story.
+//!
+//! An interval is *open* until a record ends it. A pause does not end a role, so a server can have two open intervals.
 
 use alloc::collections::BTreeSet;
 use alloc::string::{String, ToString};
@@ -12,6 +14,12 @@ use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_engine::world::network::links_between;
 use raft_sim_engine::world::node_host::Condition;
+
+/// The maximum length of each list.
+const MAX_INTERVALS: usize = 8_192;
+
+/// The number of latest states in which a server's open intervals are closed.
+const SEARCH_DEPTH: usize = 512;
 
 /// A time interval with its content.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -73,14 +81,16 @@ pub struct Intervals {
     pub calls: Vec<Stretch<Call>>,
     /// The times with cut links, each with the list of links.
     pub parted: Vec<Stretch<Cuts>>,
+    /// The links that are cut now.
     cuts: BTreeSet<(ServerId, ServerId)>,
 }
 
 impl Intervals {
     /// Returns the states and the cuts of a world whose earlier records are not read.
     pub(crate) fn starting_in(world: &World) -> Intervals {
-        let mut lanes = Intervals { cuts: world.network().cuts.iter().copied().collect(), ..Intervals::default() };
-        lanes.part(world.now());
+        let mut intervals = Intervals { cuts: world.network().cuts.iter().copied().collect(), ..Intervals::default() };
+        intervals.update_partition(world.now());
+
         for server in world.servers() {
             let state = match server.view().map(|view| view.role) {
                 _ if !server.is_up() => Some(State::Down),
@@ -88,47 +98,50 @@ impl Intervals {
                 Some(RoleName::Candidate | RoleName::PreCandidate) => Some(State::Stands),
                 _ => None,
             };
-            lanes.becomes(server.id, state, world.now());
+            intervals.set_state(server.id, state, world.now());
             if server.condition() == Condition::Paused {
-                push(&mut lanes.states, (server.id, State::Paused), world.now());
+                push(&mut intervals.states, (server.id, State::Paused), world.now());
             }
         }
-        lanes
+        intervals
     }
 
     /// Updates the intervals with a record.
     pub fn read(&mut self, record: &Record) {
         let at = record.at;
         match &record.what {
-            What::Decided(id, Note::Leads { .. }) => self.becomes(*id, Some(State::Leads), at),
+            What::Decided(id, Note::Leads { .. }) => self.set_state(*id, Some(State::Leads), at),
             What::Decided(id, Note::Campaigns { .. } | Note::AsksFirst { .. }) => {
-                self.becomes(*id, Some(State::Stands), at);
+                self.set_state(*id, Some(State::Stands), at);
             }
             What::Decided(id, Note::StepsDown { .. } | Note::Follows { .. } | Note::GrantsVote { .. })
             | What::GivesUp(id)
-            | What::Restarted(id) => self.becomes(*id, None, at),
-            What::Crashed(id, _) => self.becomes(*id, Some(State::Down), at),
+            | What::Restarted(id) => self.set_state(*id, None, at),
+            What::Crashed(id, _) => self.set_state(*id, Some(State::Down), at),
             What::Paused(id) => push(&mut self.states, (*id, State::Paused), at),
-            What::Resumed(id) => self.end(*id, at, |state| state == State::Paused),
+            What::Resumed(id) => self.end_states(*id, at, |state| state == State::Paused),
             What::Asks { client, operation, tries: 1, .. } => {
                 let what = Call { client: *client, words: operation.to_string(), end: End::Waits };
                 push(&mut self.calls, what, at);
             }
-            What::Ended { client, verdict, .. } => self.ended(*client, verdict, at),
+            What::Ended { client, verdict, .. } => self.end_call(*client, verdict, at),
             What::Cut(links) => {
                 self.cuts.extend(links);
-                self.part(at);
+                self.update_partition(at);
             }
             What::Partitioned(groups) => {
                 self.cuts = links_between(groups);
-                self.part(at);
+                self.update_partition(at);
             }
             What::Healed(links) => {
+                // An empty list means all links.
                 if links.is_empty() {
                     self.cuts.clear();
                 }
-                links.iter().for_each(|link| _ = self.cuts.remove(link));
-                self.part(at);
+                for link in links {
+                    self.cuts.remove(link);
+                }
+                self.update_partition(at);
             }
             _ => {}
         }
@@ -138,36 +151,53 @@ impl Intervals {
     pub fn cut<'r>(&mut self, at: Time, records: impl Iterator<Item = &'r Record>) {
         forget(&mut self.states, at);
         forget(&mut self.calls, at);
-        self.calls.iter_mut().filter(|call| call.to.is_none()).for_each(|call| call.what.end = End::Waits);
         forget(&mut self.parted, at);
-        let mut cuts = Intervals::default();
-        records.filter(|record| is_of_links(&record.what)).for_each(|record| cuts.read(record));
-        self.cuts = cuts.cuts;
+        for call in self.calls.iter_mut().filter(|call| call.to.is_none()) {
+            call.what.end = End::Waits;
+        }
+
+        let mut replayed = Intervals::default();
+        for record in records {
+            if matches!(record.what, What::Cut(_) | What::Partitioned(_) | What::Healed(_)) {
+                replayed.read(record);
+            }
+        }
+        self.cuts = replayed.cuts;
     }
 
     /// Ends the state of a server and starts the next one; `None` for a follower.
-    fn becomes(&mut self, id: ServerId, state: Option<State>, at: Time) {
-        let goes_on = |open: &&Stretch<(ServerId, State)>| open.to.is_none() && open.what.0 == id;
-        if let Some(state) = state
-            && self.states.iter().rev().find(goes_on).is_some_and(|open| open.what.1 == state)
-        {
+    fn set_state(&mut self, id: ServerId, state: Option<State>, at: Time) {
+        if state.is_some() && state == self.current_state(id) {
             return;
         }
-        // A paused server makes no decisions, but it can crash.
-        self.end(id, at, |_| true);
+
+        // This ends a pause too: a paused server makes no decisions, but it can crash.
+        self.end_states(id, at, |_| true);
         if let Some(state) = state {
             push(&mut self.states, (id, state), at);
         }
     }
 
-    fn end(&mut self, id: ServerId, at: Time, which: impl Fn(State) -> bool) {
-        let open = self.states.iter_mut().rev().take(OPEN).filter(|open| open.to.is_none() && open.what.0 == id);
-        open.filter(|open| which(open.what.1)).for_each(|open| open.to = Some(at));
+    fn current_state(&self, id: ServerId) -> Option<State> {
+        self.states.iter().rev().find_map(|interval| match interval.what {
+            (server, state) if server == id && interval.to.is_none() => Some(state),
+            _ => None,
+        })
     }
 
-    fn ended(&mut self, client: ClientId, verdict: &Verdict, at: Time) {
+    fn end_states(&mut self, id: ServerId, at: Time, should_end: impl Fn(State) -> bool) {
+        for interval in self.states.iter_mut().rev().take(SEARCH_DEPTH) {
+            let (server, state) = interval.what;
+            if server == id && interval.to.is_none() && should_end(state) {
+                interval.to = Some(at);
+            }
+        }
+    }
+
+    fn end_call(&mut self, client: ClientId, verdict: &Verdict, at: Time) {
         let mut calls = self.calls.iter_mut().rev();
         let Some(call) = calls.find(|call| call.what.client == client && call.to.is_none()) else { return };
+
         call.to = Some(at);
         call.what.end = match verdict {
             Verdict::Ok(_) => End::Ok,
@@ -177,11 +207,16 @@ impl Intervals {
     }
 
     /// Starts a new interval after each change of the cut links.
-    fn part(&mut self, at: Time) {
+    fn update_partition(&mut self, at: Time) {
         let open = self.parted.last_mut().filter(|last| last.to.is_none());
-        if open.as_ref().map_or(self.cuts.is_empty(), |open| open.what.iter().eq(&self.cuts)) {
+        let is_unchanged = match &open {
+            Some(open) => open.what.iter().eq(&self.cuts),
+            None => self.cuts.is_empty(),
+        };
+        if is_unchanged {
             return;
         }
+
         if let Some(open) = open {
             open.to = Some(at);
         }
@@ -191,29 +226,21 @@ impl Intervals {
     }
 }
 
-fn is_of_links(what: &What) -> bool {
-    matches!(what, What::Cut(_) | What::Partitioned(_) | What::Healed(_))
-}
-
 /// Removes the intervals that start at or after a time, and opens those that end there.
-fn forget<T>(all: &mut Vec<Stretch<T>>, at: Time) {
-    all.truncate(all.partition_point(|one| one.from < at));
-    all.iter_mut().for_each(|one| one.to = one.to.filter(|to| *to < at));
+fn forget<T>(intervals: &mut Vec<Stretch<T>>, at: Time) {
+    intervals.truncate(intervals.partition_point(|interval| interval.from < at));
+    for interval in intervals {
+        interval.to = interval.to.filter(|to| *to < at);
+    }
 }
 
 /// Adds an interval. If there are too many, removes the oldest.
-fn push<T>(all: &mut Vec<Stretch<T>>, what: T, from: Time) {
-    if all.len() == MOST {
-        all.drain(..MOST / 2);
+fn push<T>(intervals: &mut Vec<Stretch<T>>, what: T, from: Time) {
+    if intervals.len() == MAX_INTERVALS {
+        intervals.drain(..MAX_INTERVALS / 2);
     }
-    all.push(Stretch { what, from, to: None });
+    intervals.push(Stretch { what, from, to: None });
 }
-
-/// The maximum number of intervals in each list.
-const MOST: usize = 8_192;
-
-/// The number of latest intervals that are searched for the open ones.
-const OPEN: usize = 512;
 
 #[cfg(test)]
 mod tests {

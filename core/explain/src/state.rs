@@ -90,13 +90,14 @@ pub struct ConfigState {
 impl State {
     /// Returns the state of a world.
     pub fn of(world: &World, playing: bool) -> State {
+        let violations = world.checker().violations();
         State {
             t: world.now().0,
             playing,
             digest: format!("{:016x}", world.digest()),
             servers: world.servers().iter().map(ServerState::of).collect(),
             in_flight: world.flights().len(),
-            violations: world.checker().violations().iter().map(|v| v.property().name().to_string()).collect(),
+            violations: violations.iter().map(|violation| violation.property().name().to_string()).collect(),
             warning: world.stall().map(|warning| WarningState::of(&warning, world.now())),
         }
     }

@@ -1,4 +1,7 @@
 //! An answer to "Why?" as a reader sees it: the decisive reason first, and then the other facts, similar ones joined.
+//!
+//! Reasons that fit into one sentence form a *group*, and each group gives one line. The line with the best [`Rank`]
+//! moves to the top. If no fact answers the question by itself, a summary comes first instead.
 
 use alloc::vec;
 use alloc::vec::Vec;
@@ -25,54 +28,67 @@ pub struct AnswerLine {
 
 /// Returns the lines of an answer. The first one answers the question by itself.
 pub fn lines(answer: &Answer) -> Vec<AnswerLine> {
-    let mut groups: Vec<Vec<&Reason>> = Vec::new();
-    for reason in &answer.reasons {
-        match groups.iter_mut().find(|group| belongs_to(group, reason, &answer.reasons)) {
-            Some(group) => group.push(reason),
-            None => groups.push(vec![reason]),
-        }
-    }
+    let groups = group_reasons(&answer.reasons);
     let mut lines: Vec<AnswerLine> = groups.iter().map(|group| line(group)).collect();
-    let ranks = groups.iter().enumerate().filter_map(|(place, group)| Some((rank(answer, &group[0].fact)?, place)));
-    let first = match ranks.min() {
-        Some((_, place)) => Some(lines.remove(place)),
-        None => premise(answer.question, answer.so).or_else(|| missing_majority(answer)).map(|text| AnswerLine {
-            text,
-            section: None,
-            since: None,
-        }),
-    };
-    first.into_iter().chain(lines).collect()
+
+    let ranks = groups.iter().enumerate().filter_map(|(index, group)| Some((rank(answer, &group[0].fact)?, index)));
+    if let Some((_, best)) = ranks.min() {
+        let decisive = lines.remove(best);
+        lines.insert(0, decisive);
+    } else if let Some(summary) = premise(answer.question, answer.so).or_else(|| missing_majority(answer)) {
+        lines.insert(0, AnswerLine { text: summary, section: None, since: None });
+    }
+    lines
 }
 
 // ---- The first line ----------------------------------------------------------------------------------
 
-/// Returns the rank of a fact that answers the question by itself. The lowest wins.
-fn rank(answer: &Answer, fact: &Fact) -> Option<u8> {
-    let has_count = || answer.reasons.iter().any(|reason| short_count(reason).is_some());
+/// The kinds of fact that answer a question by themselves, best first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    /// The state of the very server, request or entry that the question names.
+    Subject,
+    NoReplication,
+    SafetyRule,
+    Unreachable,
+    ShortLog,
+    Message,
+}
+
+fn rank(answer: &Answer, fact: &Fact) -> Option<Rank> {
+    // A question can assume something false, as in "Why is S1 not the leader?" while S1 leads.
+    let is_premise_true = answer.so;
+    let lacks_majority = || answer.reasons.iter().any(|reason| count_below_majority(reason).is_some());
+
     match (answer.question, fact) {
-        (Question::NotLeader(_), Fact::Decided { note: Note::Leads { .. }, .. }) if !answer.so => Some(0),
-        (Question::Waits(..), Fact::Ended { .. }) => Some(0),
-        _ if !answer.so => None,
-        (Question::NotLeader(id) | Question::NotKnown(id, _), Fact::Down(server) | Fact::Paused(server)) => {
-            (*server == id).then_some(0)
+        (Question::NotLeader(_), Fact::Decided { note: Note::Leads { .. }, .. }) if !is_premise_true => {
+            Some(Rank::Subject)
         }
-        (Question::NotLeader(_), Fact::NoVoter { .. }) => Some(0),
+        (Question::Waits(..), Fact::Ended { .. }) => Some(Rank::Subject),
+        _ if !is_premise_true => None,
+
+        (Question::NotLeader(id) | Question::NotKnown(id, _), Fact::Down(server) | Fact::Paused(server)) => {
+            (*server == id).then_some(Rank::Subject)
+        }
+        (Question::NotLeader(_), Fact::NoVoter { .. }) => Some(Rank::Subject),
         (Question::NoLeader | Question::NotLeader(_), _) => None,
-        (_, Fact::ClientIsPaused(_) | Fact::Behind { .. } | Fact::NoEntry { .. }) => Some(0),
-        (_, Fact::OtherEntry { .. } | Fact::NobodyLeads | Fact::SendsNothing { .. }) => Some(1),
-        (_, Fact::OldTerm { .. } | Fact::ReadUnconfirmed(_)) => Some(2),
+
+        (_, Fact::ClientIsPaused(_) | Fact::Behind { .. } | Fact::NoEntry { .. }) => Some(Rank::Subject),
+        (_, Fact::OtherEntry { .. } | Fact::NobodyLeads | Fact::SendsNothing { .. }) => Some(Rank::NoReplication),
+        (_, Fact::OldTerm { .. } | Fact::ReadUnconfirmed(_)) => Some(Rank::SafetyRule),
+
         // The following facts concern single followers if a majority is missing.
-        _ if has_count() => None,
-        (Question::Waits(..), Fact::Down(_) | Fact::Paused(_)) | (Question::NotKnown(..), Fact::Cut { .. }) => Some(3),
-        (Question::NotKnown(..), Fact::LogEnds { .. }) => Some(4),
-        (_, Fact::UnderWay { .. } | Fact::Held(_) | Fact::Lost { .. } | Fact::NextWord { .. }) => Some(5),
+        _ if lacks_majority() => None,
+        (Question::Waits(..), Fact::Down(_) | Fact::Paused(_)) | (Question::NotKnown(..), Fact::Cut { .. }) => {
+            Some(Rank::Unreachable)
+        }
+        (Question::NotKnown(..), Fact::LogEnds { .. }) => Some(Rank::ShortLog),
+        (_, Fact::UnderWay { .. } | Fact::Held(_) | Fact::Lost { .. } | Fact::NextWord { .. }) => Some(Rank::Message),
         _ => None,
     }
 }
 
-/// Returns the property of a count that is less than a majority.
-fn short_count(reason: &Reason) -> Option<Counted> {
+fn count_below_majority(reason: &Reason) -> Option<Counted> {
     match &reason.fact {
         Fact::Count { what, have, need, .. } if have.len() < *need => Some(*what),
         _ => None,
@@ -81,13 +97,15 @@ fn short_count(reason: &Reason) -> Option<Counted> {
 
 /// Names the first majority that is missing. The facts have the numbers.
 fn missing_majority(answer: &Answer) -> Option<Text> {
-    let is_cut_off = |id: &ServerId| answer.reasons.iter().any(|it| short_count(it) == Some(Counted::InReach(*id)));
+    let short_counts = || answer.reasons.iter().filter_map(count_below_majority);
+    let is_cut_off = |id: &ServerId| short_counts().any(|counted| counted == Counted::InReach(*id));
     let are_all_cut_off = answer.reasons.iter().any(|reason| match &reason.fact {
-        Fact::Count { what: Counted::Up, have, .. } => have.iter().all(is_cut_off),
+        Fact::Count { what: Counted::Up, have: running, .. } => running.iter().all(is_cut_off),
         _ => false,
     });
-    answer.reasons.iter().filter_map(short_count).find_map(|what| {
-        Some(match (answer.question, what) {
+
+    short_counts().find_map(|counted| {
+        Some(match (answer.question, counted) {
             (_, Counted::Up) => text!("Too few voters are running."),
             (_, Counted::InReach(_)) if are_all_cut_off => text!("No server is connected to a majority."),
             (_, Counted::InReach(_)) => return None,
@@ -102,55 +120,68 @@ fn missing_majority(answer: &Answer) -> Option<Text> {
 
 // ---- Joined facts ------------------------------------------------------------------------------------
 
+fn group_reasons(reasons: &[Reason]) -> Vec<Vec<&Reason>> {
+    let mut groups: Vec<Vec<&Reason>> = Vec::new();
+    for reason in reasons {
+        match groups.iter_mut().find(|group| belongs_to(group, reason, reasons)) {
+            Some(group) => group.push(reason),
+            None => groups.push(vec![reason]),
+        }
+    }
+    groups
+}
+
 /// Returns true if one sentence can state a reason together with a group of others.
 fn belongs_to(group: &[&Reason], reason: &Reason, all: &[Reason]) -> bool {
     let has_same_cause = group[0].since == reason.since;
-    let shares_an_end = |trip: &Trip| {
-        trips(group).all(|other| other.kind == trip.kind)
-            && (trips(group).all(|other| other.from == trip.from) || trips(group).all(|other| other.to == trip.to))
-    };
     let is_cut = |from, to| all.iter().any(|other| other.fact == Fact::Cut { from, to });
+
     match (&group[0].fact, &reason.fact) {
-        (Fact::UnderWay { .. }, Fact::UnderWay { trip, .. }) | (Fact::Held(_), Fact::Held(trip)) => shares_an_end(trip),
-        (Fact::Lost { loss: first, .. }, Fact::Lost { trip, loss }) => first == loss && shares_an_end(trip),
+        (Fact::UnderWay { .. }, Fact::UnderWay { trip, .. }) | (Fact::Held(_), Fact::Held(trip)) => {
+            is_similar_message(group, trip)
+        }
+        (Fact::Lost { loss: group_loss, .. }, Fact::Lost { trip, loss }) => {
+            group_loss == loss && is_similar_message(group, trip)
+        }
         (Fact::Down(_), Fact::Down(_)) | (Fact::Paused(_), Fact::Paused(_)) => has_same_cause,
         (Fact::DiskPending { .. }, Fact::DiskPending { .. }) => true,
-        (&Fact::Cut { from: hub, to: first }, &Fact::Cut { from, to }) => {
-            has_same_cause && (from == hub || to == hub) && is_cut(first, hub) && is_cut(to, from)
+        // The sentence says that one server is cut off from the others, so each link must be cut in both directions.
+        (&Fact::Cut { from: isolated, to: first_peer }, &Fact::Cut { from, to }) => {
+            let is_same_server = from == isolated || to == isolated;
+            has_same_cause && is_same_server && is_cut(first_peer, isolated) && is_cut(to, from)
         }
-        (Fact::Matches { leader: first, matched: known, .. }, Fact::Matches { leader, matched, .. }) => {
-            first == leader && (*known == Index(0)) == (*matched == Index(0))
+        // Followers without any known match have a sentence of their own.
+        (Fact::Matches { leader: group_leader, matched: group_matched, .. }, Fact::Matches { leader, matched, .. }) => {
+            group_leader == leader && (*group_matched == Index(0)) == (*matched == Index(0))
         }
-        // With an edited rule, a voter can have another reason.
-        (Fact::WouldRefuse { ours: first, .. }, Fact::WouldRefuse { ours, theirs, .. }) => {
-            first > theirs && ours > theirs
+        // With an edited rule, a voter can have another reason than a more up-to-date log.
+        (Fact::WouldRefuse { ours: first_log, .. }, Fact::WouldRefuse { ours: log, theirs: candidate_log, .. }) => {
+            first_log > candidate_log && log > candidate_log
         }
         _ => false,
     }
 }
 
+/// Returns true if a message has the kind of a group's messages, and shares its sender or its receiver with them all.
+fn is_similar_message(group: &[&Reason], trip: &Trip) -> bool {
+    let has_same_kind = trips(group).all(|other| other.kind == trip.kind);
+    let has_same_sender = trips(group).all(|other| other.from == trip.from);
+    let has_same_receiver = trips(group).all(|other| other.to == trip.to);
+    has_same_kind && (has_same_sender || has_same_receiver)
+}
+
 fn line(group: &[&Reason]) -> AnswerLine {
-    let (first, section) = fact(&group[0].fact);
+    let (first_alone, section) = fact(&group[0].fact);
+    let text = if group.len() == 1 { first_alone } else { joined(group).unwrap_or(first_alone) };
     let since = group.iter().filter_map(|reason| reason.since).max_by_key(|since| since.event);
-    AnswerLine { text: if group.len() == 1 { first } else { joined(group).unwrap_or(first) }, section, since }
+    AnswerLine { text, section, since }
 }
 
 /// Returns the sentence for several facts of one kind.
 fn joined(group: &[&Reason]) -> Option<Text> {
-    let facts = || group.iter().map(|reason| &reason.fact);
-    let hub = if let Fact::Cut { from, .. } = group[0].fact { Some(from) } else { None };
-    let servers = list(facts().filter_map(|fact| match *fact {
-        Fact::Down(server) | Fact::Paused(server) | Fact::DiskPending { server, .. } => Some(server),
-        Fact::Matches { follower, .. } => Some(follower),
-        Fact::WouldRefuse { voter, .. } => Some(voter),
-        Fact::Cut { from, to } => Some(if Some(from) == hub { to } else { from }),
-        _ => None,
-    }));
-    let waits = facts().filter_map(|fact| match fact {
-        Fact::UnderWay { left, .. } | Fact::DiskPending { left, .. } => Some(*left),
-        _ => None,
-    });
-    let time = Text::verbatim(duration(waits.max().unwrap_or(Time::ZERO)));
+    let servers = listed_servers(group);
+    let time = Text::verbatim(duration(longest_wait(group)));
+
     Some(match group[0].fact {
         Fact::UnderWay { .. } => text!("{messages} arrive within {time}.", messages = messages(group)?, time),
         Fact::Held(_) => text!("{messages} are held.", messages = messages(group)?),
@@ -169,23 +200,49 @@ fn joined(group: &[&Reason]) -> Option<Text> {
         Fact::Matches { leader, matched: Index(0), .. } => {
             text!("{leader} knows of no matching entry in the logs of {servers}.", leader, servers)
         }
-        Fact::Matches { leader, .. } => {
-            let known =
-                || facts().filter_map(|it| if let Fact::Matches { matched, .. } = it { Some(*matched) } else { None });
-            match (known().min()?, known().max()?) {
-                (low, high) if low == high => {
-                    text!("{leader} knows that the logs of {servers} match up to entry {low}.", leader, servers, low)
-                }
-                (low, high) => text!(
-                    "{leader} knows that the logs of {servers} match up to an index between {low} and {high}.",
-                    leader,
-                    servers,
-                    low,
-                    high
-                ),
-            }
-        }
+        Fact::Matches { leader, .. } => known_matches(group, leader, servers)?,
         _ => return None,
+    })
+}
+
+/// Lists the servers in which the facts of a group differ.
+fn listed_servers(group: &[&Reason]) -> Text {
+    let isolated = if let Fact::Cut { from, .. } = group[0].fact { Some(from) } else { None };
+    list(group.iter().filter_map(|reason| match reason.fact {
+        Fact::Down(server) | Fact::Paused(server) | Fact::DiskPending { server, .. } => Some(server),
+        Fact::Matches { follower, .. } => Some(follower),
+        Fact::WouldRefuse { voter, .. } => Some(voter),
+        Fact::Cut { from, to } => Some(if Some(from) == isolated { to } else { from }),
+        _ => None,
+    }))
+}
+
+fn longest_wait(group: &[&Reason]) -> Time {
+    let waits = group.iter().filter_map(|reason| match reason.fact {
+        Fact::UnderWay { left, .. } | Fact::DiskPending { left, .. } => Some(left),
+        _ => None,
+    });
+    waits.max().unwrap_or(Time::ZERO)
+}
+
+fn known_matches(group: &[&Reason], leader: ServerId, servers: Text) -> Option<Text> {
+    let indexes = group.iter().filter_map(|reason| match reason.fact {
+        Fact::Matches { matched, .. } => Some(matched),
+        _ => None,
+    });
+    let low = indexes.clone().min()?;
+    let high = indexes.max()?;
+
+    Some(if low == high {
+        text!("{leader} knows that the logs of {servers} match up to entry {low}.", leader, servers, low)
+    } else {
+        text!(
+            "{leader} knows that the logs of {servers} match up to an index between {low} and {high}.",
+            leader,
+            servers,
+            low,
+            high
+        )
     })
 }
 
@@ -211,6 +268,7 @@ fn messages(group: &[&Reason]) -> Option<Text> {
         MessageKind::StreamAck => text!("stream acknowledgements"),
         _ => text!("messages"),
     };
+
     let senders = list(trips(group).map(|trip| trip.from));
     let receivers = list(trips(group).map(|trip| trip.to));
     Some(text!("{count} {kind} from {senders} to {receivers}", count = group.len(), kind, senders, receivers))

@@ -19,13 +19,16 @@ use super::{decisions, line, vote_refusal};
 /// Returns the short sentence of an event; `None` for a detail, or if these parts have no words for the event.
 pub fn brief(record: &Record, parts: ShownParts, protocol: Protocol) -> Option<Text> {
     let for_beginners = |plain: Text| if parts.has(Names) { line(record).text } else { plain };
+
     Some(match &record.what {
         what if is_filler(what) => return None,
         What::Decided(server, note) => return decision(*server, note, parts),
+
         What::Crashed(..) => line(record).text,
         What::Wiped(server) => text!("{server} loses its disk.", server),
         What::Restarted(server) => text!("{server} restarts.", server),
         What::ClockRuns(server, _) => for_beginners(text!("The clock of {server} changes its speed.", server)),
+
         What::Cut(links) if !links.is_empty() => for_beginners(text!("The network is cut.")),
         What::Partitioned(groups) if groups.len() > 1 => for_beginners(text!("The network is cut.")),
         What::Healed(links) if links.is_empty() => text!("The network is healed."),
@@ -33,10 +36,12 @@ pub fn brief(record: &Record, parts: ShownParts, protocol: Protocol) -> Option<T
         What::Lost(trip, Loss::Dropped | Loss::Chance) => {
             for_beginners(text!("A message from {from} to {to} is lost.", from = trip.from, to = trip.to))
         }
+
         // In Multi-Paxos, a candidate has this timer too, and may send nothing.
         What::Heartbeats(leader) if parts.has(Timers) && protocol == Protocol::Raft => {
             text!("{leader} sends heartbeats.", leader)
         }
+
         What::Asks { client, server, operation: Operation::Set { key, value }, .. } => {
             text!("{client} sends {write} to {server}.", client, write = key_value(key, Some(value)), server)
         }
@@ -66,9 +71,11 @@ fn answer(client: ClientId, operation: &Operation, verdict: &Verdict) -> Option<
     })
 }
 
+/// Returns the sentence of a decision. Of the arms for one note, the first whose part is shown wins.
 fn decision(server: ServerId, note: &Note, parts: ShownParts) -> Option<Text> {
     let has = |part| parts.has(part);
     let as_in_the_story = || decisions::decision(server, note).text;
+
     Some(match *note {
         Note::Campaigns { term, .. } if has(Terms) => {
             text!("{server} starts an election for term {term}, and asks for votes.", server, term)
@@ -84,6 +91,7 @@ fn decision(server: ServerId, note: &Note, parts: ShownParts) -> Option<Text> {
         Note::RefusesVote { to: candidate, .. } if has(Terms) => {
             text!("{voter} does not vote for {candidate}.", voter = server, candidate)
         }
+
         Note::Leads { term, ref votes } if has(Terms) => match repeated_voter(votes) {
             Some(voter) => text!(
                 "{server} counts the vote of {voter} again, and becomes the leader of term {term}.",
@@ -99,6 +107,7 @@ fn decision(server: ServerId, note: &Note, parts: ShownParts) -> Option<Text> {
         }
         Note::StepsDown { led: true, .. } if has(Names) => as_in_the_story(),
         Note::StepsDown { led: true, .. } if has(Terms) => text!("{server} steps down.", server),
+
         Note::Stores { .. } | Note::Truncates { .. } if has(Logs) => as_in_the_story(),
         Note::Stores { .. } if has(Copies) => text!("{server} gets a copy.", server),
         Note::RefusesAppend { from, reason } if has(Names) => {

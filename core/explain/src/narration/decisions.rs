@@ -16,34 +16,21 @@ use super::{Line, detail, members, names, story};
 pub(super) fn decision(id: ServerId, note: &Note) -> Line {
     let line = match note {
         // Elections (§5.2, §5.4.1).
-        Note::Campaigns { term, cause } => {
-            let (reason, section) = match cause {
-                Cause::Timeout => ("the election timer expired", "§5.2"),
-                Cause::WouldWin => ("a majority granted pre-votes", "thesis §9.6"),
-                Cause::TimeoutNow => ("the leader sent a TimeoutNow request", "thesis §3.10"),
-            };
-            story(text!(
-                "{candidate} starts an election for term {term} and votes for itself: {reason}.",
-                candidate = id,
-                term,
-                reason
-            ))
-            .see(section)
-        }
+        Note::Campaigns { term, cause } => campaigns(id, *term, *cause),
         Note::DoesNotStand => {
             detail(text!("{server} starts no election: as far as {server} knows, it is not a voter.", server = id))
                 .see("§6")
         }
-        Note::NeverStands => {
-            detail(text!("{server} starts no election: its setting never-leads is on.", server = id))
-        }
+        Note::NeverStands => detail(text!("{server} starts no election: its setting never-leads is on.", server = id)),
         // Only a wrong rule or a wrong program votes for an older log.
         Note::GrantsVote { to, theirs, ours } if theirs < ours => {
             story(text!("{voter} votes for {candidate}.", voter = id, candidate = to)).see("§5.4.1")
         }
-        Note::GrantsVote { to, theirs, ours } => story(text!("{voter} votes for {candidate}.", voter = id, candidate = to))
-            .because(up_to_date(*to, *theirs, id, *ours))
-            .see("§5.4.1"),
+        Note::GrantsVote { to, theirs, ours } => {
+            story(text!("{voter} votes for {candidate}.", voter = id, candidate = to))
+                .because(up_to_date(*to, *theirs, id, *ours))
+                .see("§5.4.1")
+        }
         Note::RefusesVote { to, reason } => {
             let (reason, section) = vote_refusal(id, reason);
             story(text!("{voter} rejects {candidate}'s vote request: {reason}.", voter = id, candidate = to, reason))
@@ -87,8 +74,13 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         }
         Note::Leads { term, votes } => {
             let voters = names(votes);
-            story(text!("{leader} becomes the leader of term {term} with votes from {voters}.", leader = id, term, voters))
-                .see("§5.2")
+            story(text!(
+                "{leader} becomes the leader of term {term} with votes from {voters}.",
+                leader = id,
+                term,
+                voters
+            ))
+            .see("§5.2")
         }
         Note::Follows { leader, term } => {
             story(text!("{server} follows {leader}, the leader of term {term}.", server = id, leader, term)).see("§5.2")
@@ -97,14 +89,19 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         Note::AdoptsTerm { term, from } => {
             detail(text!("{server} adopts term {term} from {sender}.", server = id, term, sender = from)).see("§5.1")
         }
-        Note::IgnoresStale { from, term } => {
-            detail(text!("{server} ignores {sender}'s message: the message is from the old term {term}.", server = id, sender = from, term))
-                .see("§5.1")
-        }
-        Note::LateVote { from, leads: true } => {
-            detail(text!("{voter}'s vote arrives late: {candidate} is already the leader.", voter = from, candidate = id))
-                .see("§5.2")
-        }
+        Note::IgnoresStale { from, term } => detail(text!(
+            "{server} ignores {sender}'s message: the message is from the old term {term}.",
+            server = id,
+            sender = from,
+            term
+        ))
+        .see("§5.1"),
+        Note::LateVote { from, leads: true } => detail(text!(
+            "{voter}'s vote arrives late: {candidate} is already the leader.",
+            voter = from,
+            candidate = id
+        ))
+        .see("§5.2"),
         Note::LateVote { from, leads: false } => detail(text!(
             "{voter}'s vote arrives late: {candidate} is no longer a candidate.",
             voter = from,
@@ -116,31 +113,21 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         }
 
         // PreVote and leader stickiness (thesis §9.6, §4.2.3).
-        Note::AsksFirst { next } => {
-            story(text!("{server} asks for pre-votes for term {term}: the election timer expired.", server = id, term = next))
-                .because("The election starts only if a majority grants a pre-vote.")
-                .see("thesis §9.6")
-        }
-        Note::WouldVote { to, next } => {
-            detail(text!("{voter} grants {candidate} a pre-vote for term {term}.", voter = id, candidate = to, term = next))
-                .see("thesis §9.6")
-        }
-        Note::WouldNotVote { to, reason } => {
-            let (reason, section) = match reason {
-                VoteRefusal::StaleTerm { theirs, ours } => {
-                    let reason = text!(
-                        "the request is for term {next}, and {voter} grants pre-votes only for terms after its own term {current}",
-                        next = theirs,
-                        voter = id,
-                        current = ours
-                    );
-                    (reason, "§5.1")
-                }
-                reason => vote_refusal(id, reason),
-            };
-            story(text!("{voter} rejects {candidate}'s pre-vote request: {reason}.", voter = id, candidate = to, reason))
-                .see(section)
-        }
+        Note::AsksFirst { next } => story(text!(
+            "{server} asks for pre-votes for term {term}: the election timer expired.",
+            server = id,
+            term = next
+        ))
+        .because("The election starts only if a majority grants a pre-vote.")
+        .see("thesis §9.6"),
+        Note::WouldVote { to, next } => detail(text!(
+            "{voter} grants {candidate} a pre-vote for term {term}.",
+            voter = id,
+            candidate = to,
+            term = next
+        ))
+        .see("thesis §9.6"),
+        Note::WouldNotVote { to, reason } => refuses_pre_vote(id, *to, reason),
         Note::CountsPreVote { from, have: 1, need } if *from == id => {
             detail(text!("{candidate} has 1 of {need} required pre-votes (its own).", candidate = id, need))
                 .see("thesis §9.6")
@@ -153,14 +140,17 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             voter = from
         ))
         .see("thesis §9.6"),
+        // Server 0 stands for no leader.
         Note::IgnoresCandidate { from, leader: ServerId(0) } => {
-            let reason = edited("ignores-candidates");
+            let reason = edited_rule("ignores-candidates");
             story(text!("{voter} ignores {candidate}'s request: {reason}.", voter = id, candidate = from, reason))
         }
-        Note::IgnoresCandidate { from, leader } if *leader == id => {
-            story(text!("{leader} ignores {candidate}'s vote request: {leader} is the leader.", leader, candidate = from))
-                .see("thesis §4.2.3")
-        }
+        Note::IgnoresCandidate { from, leader } if *leader == id => story(text!(
+            "{leader} ignores {candidate}'s vote request: {leader} is the leader.",
+            leader,
+            candidate = from
+        ))
+        .see("thesis §4.2.3"),
         Note::IgnoresCandidate { from, leader } => story(text!(
             "{voter} ignores {candidate}'s vote request: {voter} recently heard from {leader}, the leader.",
             voter = id,
@@ -168,16 +158,23 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             leader
         ))
         .see("thesis §4.2.3"),
-        Note::KeepsPromise { from } => {
-            story(text!("{voter} ignores {candidate}'s request: a leader may still have a lease.", voter = id, candidate = from))
-                .because(text!("A lease relies on the servers that recently replied to the leader. {voter} may be one of them.", voter = id))
-                .see("thesis §6.4.1")
-        }
+        Note::KeepsPromise { from } => story(text!(
+            "{voter} ignores {candidate}'s request: a leader may still have a lease.",
+            voter = id,
+            candidate = from
+        ))
+        .because(text!(
+            "A lease relies on the servers that recently replied to the leader. {voter} may be one of them.",
+            voter = id
+        ))
+        .see("thesis §6.4.1"),
 
         // Leadership transfer (thesis §3.10).
-        Note::HandsOver { to } => story(text!("{leader} starts to transfer the leadership to {target}.", leader = id, target = to))
-            .because(text!("{leader} rejects new commands until the transfer ends.", leader = id))
-            .see("thesis §3.10"),
+        Note::HandsOver { to } => {
+            story(text!("{leader} starts to transfer the leadership to {target}.", leader = id, target = to))
+                .because(text!("{leader} rejects new commands until the transfer ends.", leader = id))
+                .see("thesis §3.10")
+        }
         Note::TellsToStand { to } => story(text!(
             "{leader} tells {target} to start an election now (TimeoutNow request).",
             leader = id,
@@ -196,7 +193,6 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             target = to
         ))
         .see("thesis §3.10"),
-
         Note::RefusesTransfer { to, .. } if *to == id => {
             story(text!("{leader} rejects the leadership transfer: {leader} is already the leader.", leader = id))
                 .see("thesis §3.10")
@@ -258,16 +254,18 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             follower
         ))
         .see("§5.3"),
-        Note::FindsLoss { follower, matched } => {
-            story(text!("{follower} lacks entries that {leader} has counted, and {leader} goes back.", follower, leader = id))
-                .because(text!(
-                    "{leader} counted the entries up to {index}, and {follower} now rejects them. These copies no longer count.",
-                    leader = id,
-                    index = matched,
-                    follower
-                ))
-                .see("§5.3")
-        }
+        Note::FindsLoss { follower, matched } => story(text!(
+            "{follower} lacks entries that {leader} has counted, and {leader} goes back.",
+            follower,
+            leader = id
+        ))
+        .because(text!(
+            "{leader} counted the entries up to {index}, and {follower} now rejects them. These copies no longer count.",
+            leader = id,
+            index = matched,
+            follower
+        ))
+        .see("§5.3"),
         Note::ProbesAgain { follower, next } => story(text!(
             "{leader} goes back to entry {index} for {follower}, and sends one message at a time again.",
             leader = id,
@@ -309,17 +307,7 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("§5.3"),
         Note::NotCommitted { at, why: NotYet::OldTerm { entry, current } } => {
-            let line = story(text!("{leader} does not commit entry {entry}, although it knows that a majority stores it.", leader = id, entry = at));
-            // Only an edited rule holds back an entry of the current term.
-            if entry >= current {
-                return line.of(id);
-            }
-            line.because(text!(
-                "The entry is from term {old}. A leader counts copies only for entries of its own term ({current}).",
-                old = entry,
-                current
-            ))
-            .see("§5.4.2")
+            holds_back_old_entry(id, *at, *entry, *current)
         }
         Note::LearnsCommit { index } => {
             detail(text!("{server} learns that entries up to {index} are committed.", server = id, index)).see("§5.3")
@@ -331,21 +319,33 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             server = id,
             leader = of,
             number = epoch,
-            place = place(*after)
+            place = stream_start(*after)
         )),
-        Note::OpensStream { with, after } => {
-            story(text!("{leader} opens a stream to {follower} that starts {place}.", leader = id, follower = with, place = place(*after)))
-        }
+        Note::OpensStream { with, after } => story(text!(
+            "{leader} opens a stream to {follower} that starts {place}.",
+            leader = id,
+            follower = with,
+            place = stream_start(*after)
+        )),
         Note::ResetsStream { to, at } => story(text!(
             "{leader} opens no stream to {follower}: {leader} does not accept the entry after which the stream would start.",
             leader = id,
             follower = to
         ))
-        .because(text!("{follower} can request a stream that starts {place}.", follower = to, place = place(*at))),
-        Note::StreamBreaks { missing } => {
-            story(text!("{server} reopens the stream from its leader: {server} cannot continue at entry {index}.", server = id, index = missing))
-        }
-        Note::StreamIsStuck => story(text!("{server} received nothing on its stream for too long. {server} reopens the stream.", server = id)),
+        .because(text!(
+            "{follower} can request a stream that starts {place}.",
+            follower = to,
+            place = stream_start(*at)
+        )),
+        Note::StreamBreaks { missing } => story(text!(
+            "{server} reopens the stream from its leader: {server} cannot continue at entry {index}.",
+            server = id,
+            index = missing
+        )),
+        Note::StreamIsStuck => story(text!(
+            "{server} received nothing on its stream for too long. {server} reopens the stream.",
+            server = id
+        )),
 
         // Snapshots (§7).
         Note::TakesSnapshot { last, base } if *base == last.index => {
@@ -357,10 +357,16 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
                 .see("§7")
         }
         Note::SendsSnapshot { to, last } => {
-            let line = story(text!("{leader} sends {follower} a snapshot up to entry {entry}.", leader = id, follower = to, entry = last));
+            let line = story(text!(
+                "{leader} sends {follower} a snapshot up to entry {entry}.",
+                leader = id,
+                follower = to,
+                entry = last
+            ));
             // Only an edited rule makes a leader send an empty snapshot.
-            let why = (last.index > Index(0))
-                .then(|| text!("{leader}'s log no longer has the entries that {follower} needs.", leader = id, follower = to));
+            let why = (last.index > Index(0)).then(|| {
+                text!("{leader}'s log no longer has the entries that {follower} needs.", leader = id, follower = to)
+            });
             Line { why, ..line }.see("§7")
         }
         Note::InstallsSnapshot { last, kept } => {
@@ -373,12 +379,18 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
                 .see("§7")
         }
         Note::IgnoresSnapshot { last, commit } => {
-            let reason = match last.index <= *commit {
-                true => text!("{server}'s commit index is already {commit}", server = id, commit),
-                false => edited("installs-snapshot"),
+            let reason = if last.index <= *commit {
+                text!("{server}'s commit index is already {commit}", server = id, commit)
+            } else {
+                edited_rule("installs-snapshot")
             };
-            story(text!("{server} ignores the snapshot up to entry {entry}: {reason}.", server = id, entry = last, reason))
-                .see("§7")
+            story(text!(
+                "{server} ignores the snapshot up to entry {entry}: {reason}.",
+                server = id,
+                entry = last,
+                reason
+            ))
+            .see("§7")
         }
 
         // Membership (§6, thesis §4).
@@ -395,12 +407,17 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         })
         .see("§6"),
         Note::RefusesChange { why } => {
-            let (reason, section) = no_change(why);
+            let (reason, section) = change_refusal(why);
             story(text!("{server} rejects the configuration change: {reason}.", server = id, reason)).see(section)
         }
         Note::HasMembers { index: Index(0), membership } => {
             let members = members(membership);
-            detail(text!("{server} uses a configuration that has no entry in its log: {members}.", server = id, members)).see("§6")
+            detail(text!(
+                "{server} uses a configuration that has no entry in its log: {members}.",
+                server = id,
+                members
+            ))
+            .see("§6")
         }
         Note::HasMembers { index, membership } => {
             let members = members(membership);
@@ -441,7 +458,8 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
         ))
         .see("thesis §6.4"),
         Note::ReadTooEarly { term: Term(0) } => {
-            story(text!("{leader} delays the read: {reason}.", leader = id, reason = edited("may-read"))).see("thesis §6.4")
+            story(text!("{leader} delays the read: {reason}.", leader = id, reason = edited_rule("may-read")))
+                .see("thesis §6.4")
         }
         Note::ReadTooEarly { term } => {
             story(text!("{leader} delays the read: {reason}.", leader = id, reason = no_own_commit(*term)))
@@ -461,14 +479,18 @@ pub(super) fn decision(id: ServerId, note: &Note) -> Line {
             round
         ))
         .see("thesis §6.4"),
-        Note::AnswersRead { index, by: Confirmed::Lease } => {
-            story(text!("{leader} answers the read with the state after entry {index}, under its leader lease.", leader = id, index))
-                .see("thesis §6.4.1")
-        }
-        Note::AnswersRead { index, by: Confirmed::Alone } => {
-            story(text!("{leader} answers the read with the state after entry {index}: {leader} alone is a majority.", leader = id, index))
-                .see("thesis §6.4")
-        }
+        Note::AnswersRead { index, by: Confirmed::Lease } => story(text!(
+            "{leader} answers the read with the state after entry {index}, under its leader lease.",
+            leader = id,
+            index
+        ))
+        .see("thesis §6.4.1"),
+        Note::AnswersRead { index, by: Confirmed::Alone } => story(text!(
+            "{leader} answers the read with the state after entry {index}: {leader} alone is a majority.",
+            leader = id,
+            index
+        ))
+        .see("thesis §6.4"),
         Note::ForwardsRead { leader } => {
             story(text!("{server} sends {leader} a ReadIndex request before it answers the read.", server = id, leader))
                 .see("thesis §6.4")
@@ -522,8 +544,9 @@ pub(super) fn up_to_date(candidate: ServerId, theirs: Position, voter: ServerId,
 /// Returns the reason why a voter does not accept the log of a candidate (§5.4.1).
 pub(super) fn newer_log(voter: ServerId, ours: Position, theirs: Position) -> Text {
     if ours <= theirs {
-        return edited("up-to-date");
+        return edited_rule("up-to-date");
     }
+
     let (ours, theirs) = (log_end(ours), log_end(theirs));
     text!(
         "{voter}'s log ({ours}) is more up-to-date than the log that the candidate reports ({theirs})",
@@ -534,7 +557,7 @@ pub(super) fn newer_log(voter: ServerId, ours: Position, theirs: Position) -> Te
 }
 
 /// Returns the reason for a decision that the paper's rule does not make.
-fn edited(rule: &str) -> Text {
+fn edited_rule(rule: &str) -> Text {
     text!("the edited rule {rule} says so", rule = Text::verbatim(rule))
 }
 
@@ -549,6 +572,56 @@ fn old_request(theirs: &Term, ours: &Term) -> Text {
 /// Returns a count of voters: `2 of 3`.
 fn tally(tally: &Tally) -> Text {
     text!("{have} of {all}", have = tally.have, all = tally.of)
+}
+
+fn campaigns(candidate: ServerId, term: Term, cause: Cause) -> Line {
+    let (reason, section) = match cause {
+        Cause::Timeout => ("the election timer expired", "§5.2"),
+        Cause::WouldWin => ("a majority granted pre-votes", "thesis §9.6"),
+        Cause::TimeoutNow => ("the leader sent a TimeoutNow request", "thesis §3.10"),
+    };
+    story(text!(
+        "{candidate} starts an election for term {term} and votes for itself: {reason}.",
+        candidate,
+        term,
+        reason
+    ))
+    .see(section)
+}
+
+fn refuses_pre_vote(voter: ServerId, candidate: ServerId, reason: &VoteRefusal) -> Line {
+    let (reason, section) = match reason {
+        VoteRefusal::StaleTerm { theirs, ours } => {
+            let reason = text!(
+                "the request is for term {next}, and {voter} grants pre-votes only for terms after its own term {current}",
+                next = theirs,
+                voter,
+                current = ours
+            );
+            (reason, "§5.1")
+        }
+        reason => vote_refusal(voter, reason),
+    };
+    story(text!("{voter} rejects {candidate}'s pre-vote request: {reason}.", voter, candidate, reason)).see(section)
+}
+
+fn holds_back_old_entry(leader: ServerId, entry: Position, entry_term: Term, current: Term) -> Line {
+    let line = story(text!(
+        "{leader} does not commit entry {entry}, although it knows that a majority stores it.",
+        leader,
+        entry
+    ));
+    // Only an edited rule holds back an entry of the current term.
+    if entry_term >= current {
+        return line;
+    }
+
+    line.because(text!(
+        "The entry is from term {old}. A leader counts copies only for entries of its own term ({current}).",
+        old = entry_term,
+        current
+    ))
+    .see("§5.4.2")
 }
 
 fn steps_down(id: ServerId, reason: &StepDown, led: bool) -> Line {
@@ -593,8 +666,11 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
     let rejects = |reason: Text| {
         story(text!("{server} rejects {leader}'s AppendEntries request: {reason}.", server = id, leader = from, reason))
     };
+
     match reason {
-        AppendRefusal::StaleTerm { theirs, ours } if theirs >= ours => rejects(edited("accepts-leader")).see("§5.1"),
+        AppendRefusal::StaleTerm { theirs, ours } if theirs >= ours => {
+            rejects(edited_rule("accepts-leader")).see("§5.1")
+        }
         // This request can also be a snapshot.
         AppendRefusal::StaleTerm { theirs, ours } => {
             let reason = old_request(theirs, ours);
@@ -602,7 +678,7 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
                 .see("§5.1")
         }
         AppendRefusal::Conflict { previous, ours } if previous.term == *ours => {
-            rejects(edited("previous-matches")).see("§5.3")
+            rejects(edited_rule("previous-matches")).see("§5.3")
         }
         AppendRefusal::Missing { previous, last } => {
             rejects(text!("the previous entry ({entry}) is missing", entry = previous))
@@ -629,10 +705,10 @@ fn refuses_append(id: ServerId, from: ServerId, reason: &AppendRefusal) -> Line 
 }
 
 /// Returns the reason why the configuration does not change, and its section.
-fn no_change(why: &NoChange) -> (Text, &'static str) {
+fn change_refusal(why: &NoChange) -> (Text, &'static str) {
     match why {
-        NoChange::Pending { index: Index(0) } => (edited("may-change-again"), "thesis §4.1"),
-        NoChange::TooEarly { term: Term(0) } => (edited("may-change-in-term"), "thesis §4.1"),
+        NoChange::Pending { index: Index(0) } => (edited_rule("may-change-again"), "thesis §4.1"),
+        NoChange::TooEarly { term: Term(0) } => (edited_rule("may-change-in-term"), "thesis §4.1"),
         NoChange::Pending { index } => {
             (text!("the configuration of entry {index} is not committed yet", index), "thesis §4.1")
         }
@@ -647,7 +723,7 @@ fn no_change(why: &NoChange) -> (Text, &'static str) {
 }
 
 /// Returns the start of a stream: `after entry 4@2`.
-fn place(position: Position) -> Text {
+fn stream_start(position: Position) -> Text {
     if position == Position::default() {
         "at the beginning of the log".into()
     } else {

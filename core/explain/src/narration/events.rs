@@ -94,9 +94,7 @@ pub(super) fn event(what: &What) -> Line {
         }
         What::IsOnlyMember(server) => {
             story(text!("{server}'s configuration is replaced: {server} is the only member.", server))
-                .because(
-                    "This server can now commit entries alone. Entries that only the other servers have are lost.",
-                )
+                .because("This server can now commit entries alone. Entries that only the other servers have are lost.")
                 .of(*server)
         }
         What::ForgotVote { server, vote, term } => story(text!(
@@ -113,7 +111,9 @@ pub(super) fn event(what: &What) -> Line {
         }
         What::ClockRuns(server, pace) => {
             story(text!("{server}'s clock runs at speed {pace}.", server, pace = Text::verbatim(pace)))
-                .because("All timers of the server follow its clock. Only reads under a leader lease need a correct clock.")
+                .because(
+                    "All timers of the server follow its clock. Only reads under a leader lease need a correct clock.",
+                )
                 .of(*server)
                 .see("§5.6")
         }
@@ -169,9 +169,10 @@ pub(super) fn event(what: &What) -> Line {
             let operation = quoted(operation);
             story(text!("{client} sends {operation} to {server}.", client, operation, server))
         }
-        What::Asks { client, server, operation, tries } => detail(retry(client.into(), quoted(operation), server.into(), tries.into())),
+        What::Asks { client, server, operation, tries } => {
+            detail(retry(client.into(), quoted(operation), server.into(), tries.into()))
+        }
         What::Ended { client, operation, verdict } => story(outcome(*client, operation, verdict)),
-
         What::ClientPaused(client) => story(text!("{client} is paused.", client)),
         What::ClientResumed(client) => {
             story(text!("{client} resumes.", client)).because("A client does not notice that it was paused.")
@@ -200,9 +201,10 @@ pub(super) fn event(what: &What) -> Line {
         What::Holds(condition) => {
             detail(text!("The condition \"{condition}\" holds, as expected.", condition = Text::verbatim(condition)))
         }
-        What::Late(due) => {
-            story(text!("The next step is late: it was planned for {time}, and the step before it took longer.", time = Text::verbatim(due)))
-        }
+        What::Late(due) => story(text!(
+            "The next step is late: it was planned for {time}, and the step before it took longer.",
+            time = Text::verbatim(due)
+        )),
         What::Fails(failure) => story(text!("The scenario fails: {reason}.", reason = &failure.text)),
         What::Violates(violation) => {
             let property = violation.property();
@@ -248,7 +250,9 @@ pub(crate) fn quoted(operation: &Operation) -> Text {
 
 /// Returns the sentence about the end of a client's operation.
 pub(crate) fn outcome(client: ClientId, operation: &Operation, verdict: &Verdict) -> Text {
-    let (is_read, operation) = (operation.is_read(), quoted(operation));
+    let is_read = operation.is_read();
+    let operation = quoted(operation);
+
     match verdict {
         Verdict::Ok(Outcome::Done) => text!("{client} is told that {operation} succeeded.", client, operation),
         Verdict::Ok(Outcome::Value(Some(value))) => {

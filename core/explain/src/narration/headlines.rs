@@ -32,20 +32,27 @@ pub fn headlines<'r>(records: impl IntoIterator<Item = &'r Record>, count: usize
     let records: Vec<&Record> = records.into_iter().collect();
     let mut chosen: Vec<usize> = Vec::new();
     for _ in 0..count {
-        // A bare arrival is told only if nothing else has happened.
-        let lowest = if chosen.is_empty() { Rank::Arrival } else { Rank::Detail };
-        let is_news = |&position: &usize| {
-            let what = &records[position].what;
-            rank(what) >= Some(lowest)
-                && chosen.iter().all(|told| records[*told].what != *what)
-                && !is_reversed(what, &records[position..])
-        };
+        let candidates = (0..records.len()).filter(|&index| is_news(&records, index, &chosen));
         // Of equally important events this takes the last, whose result the picture still shows.
-        let best = (0..records.len()).filter(is_news).max_by_key(|position| rank(&records[*position].what));
-        let Some(best) = best else { break };
-        chosen.insert(chosen.partition_point(|earlier| *earlier < best), best);
+        let Some(best) = candidates.max_by_key(|&index| rank(&records[index].what)) else { break };
+        chosen.insert(chosen.partition_point(|&earlier| earlier < best), best);
     }
-    chosen.into_iter().map(|position| records[position]).collect()
+
+    chosen.into_iter().map(|index| records[index]).collect()
+}
+
+/// Returns true if a record is worth telling beside those that are already chosen.
+fn is_news(records: &[&Record], index: usize, chosen: &[usize]) -> bool {
+    let what = &records[index].what;
+
+    // A bare arrival is told only if nothing else has happened.
+    let min_rank = if chosen.is_empty() { Rank::Arrival } else { Rank::Detail };
+    if rank(what).is_none_or(|rank| rank < min_rank) {
+        return false;
+    }
+
+    let is_repeat = chosen.iter().any(|&other| records[other].what == *what);
+    !is_repeat && !is_reversed(what, &records[index..])
 }
 
 /// Returns the sentence of any event, for a reader who knows all parts of Raft.
@@ -60,7 +67,9 @@ pub fn headline_between(record: &Record, before: &World, after: &World) -> Text 
 
 fn harm(what: &What, before: &World, after: &World) -> Option<Text> {
     let server = what.subject()?.server()?;
-    let (before, after) = before.server(server).zip(after.server(server))?;
+    let before = before.server(server)?;
+    let after = after.server(server)?;
+
     Some(match (what, before.voted_for()) {
         (What::Crashed(..), _) if after.log().last_index() < before.log().last_index() => {
             text!("{server} crashes, and loses entries.", server)
@@ -103,9 +112,10 @@ fn delay(what: &What) -> Option<Text> {
 /// Returns true if a server rejects a candidate for which it votes later.
 fn is_reversed(what: &What, later: &[&Record]) -> bool {
     let What::Decided(voter, Note::RefusesVote { to: candidate, .. }) = *what else { return false };
-    later.iter().any(
-        |record| matches!(record.what, What::Decided(id, Note::GrantsVote { to, .. }) if (id, to) == (voter, candidate)),
-    )
+    later.iter().any(|record| match record.what {
+        What::Decided(id, Note::GrantsVote { to, .. }) => id == voter && to == candidate,
+        _ => false,
+    })
 }
 
 /// Returns `None` for an event that is never a headline.
@@ -121,7 +131,7 @@ fn rank(what: &What) -> Option<Rank> {
         What::Decided(_, note) => return rank_of_decision(note),
         What::Paxos(..) => Rank::Progress,
         What::Lost(..) | What::Duplicated(_) | What::Heartbeats(_) => Rank::Detail,
-        What::Arrived(trip) if trip.from.server().and(trip.to.server()).is_some() => Rank::Arrival,
+        What::Arrived(trip) if trip.from.server().is_some() && trip.to.server().is_some() => Rank::Arrival,
         _ => return None,
     })
 }

@@ -1,4 +1,7 @@
 //! One line for each fact: a record that repeats its neighbour, or completes it, has no line of its own.
+//!
+//! For example, a leader commits an entry and applies it in the same event. The two records form a [`Pair`], and the
+//! commit is its [`Teller`]: its line says "commits and applies". Most tellers keep their usual sentence.
 
 use core::borrow::Borrow;
 
@@ -10,30 +13,47 @@ use super::phrases::entries;
 use super::{Line, line, vote_refusal};
 
 /// Returns the line of a record in its run; `None` if the line of a neighbour tells the record, too.
-pub fn line_at(records: &[impl Borrow<Record>], place: usize) -> Option<Line> {
-    let mut line = has_line(records, place).then(|| line(records[place].borrow()))?;
-    for pair in [place.checked_sub(1), Some(place)].into_iter().filter_map(|first| pair(records, first)) {
-        if let Some(text) = joined(pair) {
-            // A vote alone does not show whether it is the first one of its term.
-            if let What::Decided(voter, Note::GrantsVote { .. }) = pair.1.what {
-                let is_first = text!("{voter} remembers no earlier vote in this term.", voter);
-                line.why = Some(Text::sentences([is_first, line.why.unwrap_or_default()]));
-            }
-            return Some(Line { text, ..line });
+pub fn line_at(records: &[impl Borrow<Record>], index: usize) -> Option<Line> {
+    if !has_line(records, index) {
+        return None;
+    }
+
+    let mut line = line(records[index].borrow());
+    for pair in [Pair::ending_at(records, index), Pair::starting_at(records, index)].into_iter().flatten() {
+        let Some(text) = joined_sentence(pair) else { continue };
+
+        // A vote alone does not show whether it is the first one of its term. Its pair shows that the term is new.
+        if let What::Decided(voter, Note::GrantsVote { .. }) = pair.second.what {
+            let first_vote = text!("{voter} remembers no earlier vote in this term.", voter);
+            line.why = Some(Text::sentences([first_vote, line.why.unwrap_or_default()]));
         }
+        return Some(Line { text, ..line });
     }
     Some(line)
 }
 
 /// Returns true if a record has its own line. [`line_at`] returns this line.
-pub fn has_line(records: &[impl Borrow<Record>], place: usize) -> bool {
-    pair(records, place.checked_sub(1)).and_then(teller) != Some(Teller::First)
-        && pair(records, Some(place)).and_then(teller) != Some(Teller::Second)
+pub fn has_line(records: &[impl Borrow<Record>], index: usize) -> bool {
+    let is_told_by_previous = Pair::ending_at(records, index).and_then(teller) == Some(Teller::First);
+    let is_told_by_next = Pair::starting_at(records, index).and_then(teller) == Some(Teller::Second);
+    !is_told_by_previous && !is_told_by_next
 }
 
-fn pair(records: &[impl Borrow<Record>], first: Option<usize>) -> Option<(&Record, &Record)> {
-    let first = first?;
-    Some((records.get(first)?.borrow(), records.get(first + 1)?.borrow()))
+/// Two successive records.
+#[derive(Clone, Copy)]
+struct Pair<'r> {
+    first: &'r Record,
+    second: &'r Record,
+}
+
+impl<'r> Pair<'r> {
+    fn starting_at(records: &'r [impl Borrow<Record>], index: usize) -> Option<Pair<'r>> {
+        Some(Pair { first: records.get(index)?.borrow(), second: records.get(index + 1)?.borrow() })
+    }
+
+    fn ending_at(records: &'r [impl Borrow<Record>], index: usize) -> Option<Pair<'r>> {
+        Pair::starting_at(records, index.checked_sub(1)?)
+    }
 }
 
 /// The record of a pair whose line tells both.
@@ -43,31 +63,36 @@ enum Teller {
     Second,
 }
 
-/// Returns the record that tells both, if two successive records are one fact. The other record may not decide by a rule
-/// that this one does not apply: `own_rules.rs` looks only at the record with the line.
-fn teller((first, second): (&Record, &Record)) -> Option<Teller> {
-    let (What::Decided(id, decision), true) = (&first.what, first.event == second.event) else { return None };
+/// Returns the record that tells both, if a pair is one fact. The other record must not depend on a rule that the
+/// teller does not apply, because `own_rules.rs` looks only at the record with the line.
+fn teller(Pair { first, second }: Pair<'_>) -> Option<Teller> {
+    if first.event != second.event {
+        return None;
+    }
+    let What::Decided(id, decision) = &first.what else { return None };
+
     match (decision, &second.what) {
         (Note::Commits { .. } | Note::LearnsCommit { .. }, What::Applied { server, .. }) if server == id => {
             Some(Teller::First)
         }
         // The first vote of a candidate is its own.
-        (Note::Campaigns { .. }, What::Decided(same, Note::CountsVote { from, .. }))
-        | (Note::AsksFirst { .. }, What::Decided(same, Note::CountsPreVote { from, .. }))
-            if same == id && from == id =>
+        (Note::Campaigns { .. }, What::Decided(server, Note::CountsVote { from, .. }))
+        | (Note::AsksFirst { .. }, What::Decided(server, Note::CountsPreVote { from, .. }))
+            if server == id && from == id =>
         {
             Some(Teller::First)
         }
+        // The first record only leads up to the second.
         (
             Note::AdoptsTerm { .. },
-            What::Decided(same, Note::GrantsVote { .. } | Note::RefusesVote { .. } | Note::Follows { .. }),
+            What::Decided(server, Note::GrantsVote { .. } | Note::RefusesVote { .. } | Note::Follows { .. }),
         )
-        | (Note::AdoptsTerm { .. }, What::Paxos(same, raft_paxos::Note::Promises { .. }))
-        | (Note::CountsPreVote { .. }, What::Decided(same, Note::Campaigns { .. }))
-        | (Note::CountsVote { .. }, What::Decided(same, Note::Leads { .. }))
-        | (Note::Follows { .. }, What::Decided(same, Note::Stores { .. }))
-        | (Note::Matches { .. }, What::Decided(same, Note::Commits { .. } | Note::NotCommitted { .. }))
-            if same == id =>
+        | (Note::AdoptsTerm { .. }, What::Paxos(server, raft_paxos::Note::Promises { .. }))
+        | (Note::CountsPreVote { .. }, What::Decided(server, Note::Campaigns { .. }))
+        | (Note::CountsVote { .. }, What::Decided(server, Note::Leads { .. }))
+        | (Note::Follows { .. }, What::Decided(server, Note::Stores { .. }))
+        | (Note::Matches { .. }, What::Decided(server, Note::Commits { .. } | Note::NotCommitted { .. }))
+            if server == id =>
         {
             Some(Teller::Second)
         }
@@ -76,10 +101,11 @@ fn teller((first, second): (&Record, &Record)) -> Option<Teller> {
 }
 
 /// Returns the sentence about a pair, if neither record has the whole fact.
-fn joined(pair: (&Record, &Record)) -> Option<Text> {
+fn joined_sentence(pair: Pair<'_>) -> Option<Text> {
     teller(pair)?;
-    let (What::Decided(id, first), second) = (&pair.0.what, &pair.1.what) else { return None };
-    Some(match (first, second) {
+    let What::Decided(id, decision) = &pair.first.what else { return None };
+
+    Some(match (decision, &pair.second.what) {
         (Note::AdoptsTerm { term, .. }, What::Decided(_, Note::GrantsVote { to, .. })) => {
             text!("{voter} votes for {candidate} in term {term}.", voter = id, candidate = to, term)
         }

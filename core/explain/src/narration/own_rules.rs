@@ -13,18 +13,20 @@ pub fn own_rule(record: &Record, scenario: &Scenario) -> Option<Text> {
         return None;
     }
     let What::Decided(_, note) = &record.what else { return None };
-    let applied = applied(note);
+    let applied = applied_rules(note);
+
+    // Each of these is a text such as `may-vote-for = true`.
     let edited = scenario.rules.iter().map(ToString::to_string);
-    let replaced = scenario.bugs.iter().filter_map(|bug| bug.row().as_rule().map(String::from));
-    let mut own = edited.chain(replaced).filter(|rule: &String| {
+    let of_bugs = scenario.bugs.iter().filter_map(|bug| bug.row().as_rule().map(String::from));
+    let rule = edited.chain(of_bugs).find(|rule| {
         let name = rule.split(" = ").next().unwrap_or_default();
         applied.contains(&name)
-    });
-    own.next().map(|rule| text!("This run has its own rule: {rule}", rule))
+    })?;
+    Some(text!("This run has its own rule: {rule}", rule))
 }
 
 /// Returns the rules that a decision applies, without those for which the note shows the paper's answer.
-fn applied(note: &Note) -> &'static [&'static str] {
+fn applied_rules(note: &Note) -> &'static [&'static str] {
     match note {
         Note::GrantsVote { theirs, ours, .. } if theirs < ours => &["up-to-date"],
         Note::GrantsVote { .. } => &["may-vote-for", "forgets-vote", "candidate-last"],
@@ -43,6 +45,7 @@ fn applied(note: &Note) -> &'static [&'static str] {
         Note::CountsJointVote { .. }
         | Note::CountsJointCopies { .. }
         | Note::NotCommitted { why: NotYet::NoJointMajority { .. }, .. } => &["majority", "joint-majority"],
+
         Note::Follows { .. } | Note::RefusesAppend { reason: AppendRefusal::StaleTerm { .. }, .. } => {
             &["accepts-leader"]
         }
@@ -53,11 +56,13 @@ fn applied(note: &Note) -> &'static [&'static str] {
         Note::NotCommitted { why: NotYet::OldTerm { .. }, .. } => &["counts-for-commit"],
         Note::NotCommitted { .. } => &["majority"],
         Note::LearnsCommit { .. } => &["follower-commit", "heartbeat-commit"],
+
         Note::InstallsSnapshot { .. } => &["installs-snapshot", "snapshot-base"],
         Note::IgnoresSnapshot { .. } => &["installs-snapshot"],
         Note::ChangesMembers { .. } => &["may-change-again", "may-change-in-term", "needs-joint"],
         Note::RefusesChange { why: NoChange::Pending { .. } } => &["may-change-again"],
         Note::RefusesChange { why: NoChange::TooEarly { .. } } => &["may-change-in-term"],
+
         Note::ReadTooEarly { .. } | Note::HoldsRead { .. } => &["may-read"],
         Note::AnswersRead { by: Confirmed::Round(0), .. } => &["read-needs-round"],
         Note::AnswersRead { by: Confirmed::Lease, .. } => &["may-read", "lease-ends"],

@@ -64,11 +64,12 @@ pub(super) fn decision(server: ServerId, note: &Note) -> Line {
         )),
         Note::Replaces { first, last, same_commands } => {
             let entries = entries(first, last);
-            story(match same_commands {
-                true => text!("{server} accepts {entries} again: only the term changes.", server, entries),
-                false => text!("{server} replaces {entries} by the leader's.", server, entries),
-            })
-            .because("A follower accepts each index on its own.")
+            let text = if same_commands {
+                text!("{server} accepts {entries} again: only the term changes.", server, entries)
+            } else {
+                text!("{server} replaces {entries} by the leader's.", server, entries)
+            };
+            story(text).because("A follower accepts each index on its own.")
         }
         Note::Misses { leader, first } => story(text!(
             "{server} asks {leader} for the entries from {index} on: {server} does not know what the leader has there.",
@@ -86,7 +87,8 @@ pub(super) fn decision(server: ServerId, note: &Note) -> Line {
 
 /// Returns what a vote carries: `entries 3 to 5`.
 pub fn vote_content(first: Index, last: Index, with_snapshot: bool) -> Text {
-    match (first <= last, with_snapshot) {
+    let has_entries = first <= last;
+    match (has_entries, with_snapshot) {
         (true, true) => text!("its snapshot and {entries}", entries = entries(first, last)),
         (true, false) => entries(first, last),
         (false, true) => "its snapshot".into(),

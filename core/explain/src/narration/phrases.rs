@@ -50,6 +50,7 @@ pub fn members(membership: &Membership) -> Text {
     } else {
         voters
     };
+
     if membership.learners.is_empty() {
         return voters;
     }
@@ -58,15 +59,16 @@ pub fn members(membership: &Membership) -> Text {
 
 /// Returns a length of time: `800 µs`, `12.5 ms`, `231 ms`, `1.5 s`.
 pub fn duration(time: Time) -> String {
-    let tenths = |whole: u64, tenth: u64, unit: &str| match tenth {
+    let with_decimal = |whole: u64, tenth: u64, unit: &str| match tenth {
         0 => format!("{whole} {unit}"),
         _ => format!("{whole}.{tenth} {unit}"),
     };
+
     match time.0 {
         us if us < 1_000 && us > 0 => format!("{us} µs"),
-        us if us < 100_000 => tenths(us / 1_000, us % 1_000 / 100, "ms"),
+        us if us < 100_000 => with_decimal(us / 1_000, us % 1_000 / 100, "ms"),
         us if us < 1_000_000 => format!("{} ms", us / 1_000),
-        us => tenths(us / 1_000_000, us % 1_000_000 / 100_000, "s"),
+        us => with_decimal(us / 1_000_000, us % 1_000_000 / 100_000, "s"),
     }
 }
 

@@ -10,9 +10,15 @@ use raft_sim_scenario::text::Text;
 
 use super::{duration, names};
 
+/// The ratios between an election timeout and the other times in suggested settings.
+const HEARTBEATS_PER_TIMEOUT: u64 = 3;
+const LATENCIES_PER_TIMEOUT: u64 = 10;
+
 /// Returns a warning in a sentence.
 pub fn warning(warning: &Warning, now: Time) -> Text {
-    let (time, servers) = (Text::verbatim(duration(now.since(warning.since))), names(&warning.connected));
+    let time = Text::verbatim(duration(now.since(warning.since)));
+    let servers = names(&warning.connected);
+
     match warning.what {
         Stall::NoLeader => {
             text!("No leader for {time}, although {servers} are up and connected.", time, servers)
@@ -40,30 +46,30 @@ pub fn unstable(cause: &Unstable) -> Text {
         Unstable::EqualTimeouts(timeout) => text!(
             "All servers have the same election timeout ({timeout}). They start elections at the same time and split the votes. Use a range: set election-timeout {range}.",
             timeout = time(*timeout),
-            range = doubled(*timeout),
+            range = timeout_range(*timeout),
         ),
         Unstable::SlowHeartbeat { heartbeat, timeout } => text!(
             "Followers start an election after {timeout} without a heartbeat, but a leader sends a heartbeat only every {heartbeat}. Use a shorter interval: set heartbeat {shorter}.",
             timeout = time(timeout.start),
             heartbeat = time(*heartbeat),
-            shorter = time(whole(Time(timeout.start.0 / 3))),
+            shorter = time(whole_millis(Time(timeout.start.0 / HEARTBEATS_PER_TIMEOUT))),
         ),
         Unstable::SlowNetwork { latency, timeout } => text!(
             "A message takes {latency} or longer. With an election timeout of at most {timeout}, a candidate never gets its votes in time. Use a longer timeout: set election-timeout {range}.",
             latency = time(latency.start),
-            timeout = time(whole(timeout.end)),
-            range = doubled(Time(whole(latency.end).0 * 10)),
+            timeout = time(whole_millis(timeout.end)),
+            range = timeout_range(Time(whole_millis(latency.end).0 * LATENCIES_PER_TIMEOUT)),
         ),
     }
 }
 
-/// Returns the end of a range in whole milliseconds. A single time is a range that ends 1 µs later.
-fn whole(end: Time) -> Time {
-    Time((end.0 / 1_000).max(1) * 1_000)
+/// Rounds down, to at least 1 ms. A setting with a single time is a range that ends 1 µs later, which this hides.
+fn whole_millis(time: Time) -> Time {
+    Time((time.0 / 1_000).max(1) * 1_000)
 }
 
 /// Returns a range of election timeouts, as the scenario language writes it: `1s..2s`.
-fn doubled(from: Time) -> Text {
+fn timeout_range(from: Time) -> Text {
     Text::verbatim(format!("{from}..{}", Time(from.0 * 2)))
 }
 

@@ -16,11 +16,12 @@ pub type Said = (Text, Option<&'static str>);
 
 /// Returns a fact in a sentence.
 pub fn fact(fact: &Fact) -> Said {
+    // An empty section means that the fact has none.
     let (text, section) = match fact {
         // The story tells these.
-        Fact::Told(record) => return told(record),
+        Fact::Told(record) => return story_line(record),
         Fact::Decided { server, note } => {
-            return told(&Record { at: Time::ZERO, event: 0, what: What::Decided(*server, note.clone()) });
+            return story_line(&Record { at: Time::ZERO, event: 0, what: What::Decided(*server, note.clone()) });
         }
 
         // Servers.
@@ -216,10 +217,11 @@ pub fn fact(fact: &Fact) -> Said {
             "thesis §6.4",
         ),
     };
-    (text, Some(section).filter(|section| !section.is_empty()))
+
+    (text, (!section.is_empty()).then_some(section))
 }
 
-fn told(record: &Record) -> Said {
+fn story_line(record: &Record) -> Said {
     let line = line(record);
     (line.text, line.section)
 }
@@ -228,8 +230,8 @@ fn time(time: Time) -> Text {
     Text::verbatim(duration(time))
 }
 
-fn count(what: Counted, have: &[ServerId], need: usize, all: &[ServerId], old: bool) -> (Text, &'static str) {
-    let voters = if old { "Old voters" } else { "Voters" };
+fn count(what: Counted, have: &[ServerId], need: usize, all: &[ServerId], is_old_config: bool) -> (Text, &'static str) {
+    let voters = if is_old_config { "Old voters" } else { "Voters" };
     let (which, section) = match what {
         Counted::Votes => (text!("{voters} that voted for the candidate", voters), "§5.2"),
         Counted::WouldVote => (text!("{voters} that granted a pre-vote", voters), "thesis §9.6"),
@@ -240,6 +242,7 @@ fn count(what: Counted, have: &[ServerId], need: usize, all: &[ServerId], old: b
         Counted::Up => (text!("{voters} that are up", voters), "§5.2"),
         Counted::InReach(server) => (text!("{voters} that are up and connected to {server}", voters, server), "§5.2"),
     };
+
     let text = text!(
         "{which}: {have} of {all} ({names}). A majority is {need}.",
         which,
@@ -257,11 +260,12 @@ pub fn refused(voter: ServerId, candidate: ServerId, reason: &VoteRefusal) -> Sa
     (text!("{voter} rejected {candidate}'s vote request: {reason}.", voter, candidate, reason), Some(section))
 }
 
-/// Returns the sentence that corrects a question about something that is not so.
-pub fn premise(question: Question, so: bool) -> Option<Text> {
-    if so {
+/// Returns the sentence that corrects a question with a false premise.
+pub fn premise(question: Question, is_true: bool) -> Option<Text> {
+    if is_true {
         return None;
     }
+
     Some(match question {
         Question::NotLeader(server) => text!("{server} is the leader.", server),
         Question::NoLeader => "There is a leader.".into(),
@@ -291,7 +295,7 @@ pub fn step(world: &World, step: &Step) -> Text {
         Step::Do(Action::Heal(_)) => "All links are healed.".into(),
         Step::Do(Action::Deliver(select)) => match (select.link, select.kind) {
             (Some((from, to)), Some(message)) => {
-                let (sender, receiver) = (end(from), end(to));
+                let (sender, receiver) = (endpoint(from), endpoint(to));
                 text!("{sender}'s {message} arrives at {receiver}.", sender, message = kind(message), receiver)
                     .capital()
             }
@@ -309,8 +313,8 @@ fn server(who: Who) -> Text {
     }
 }
 
-fn end(end: End) -> Text {
-    match end {
+fn endpoint(endpoint: End) -> Text {
+    match endpoint {
         End::Server(who) => server(who),
         End::Client(id) => id.into(),
     }
