@@ -19,6 +19,9 @@ use crate::storyboard::Walk;
 /// The number of letters of a caption that a reader needs one beat for.
 const LETTERS_IN_BEAT: usize = 12;
 
+/// A Chinese, Japanese or Korean character takes about as long to read as this number of letters.
+const LETTERS_IN_CJK_CHARACTER: usize = 3;
+
 /// The limits for the pause at a stop, in beats.
 const MIN_READING_BEATS: usize = 3;
 const MAX_READING_BEATS: usize = 12;
@@ -169,5 +172,23 @@ impl Film {
 }
 
 fn reading_beats(caption: &str) -> usize {
-    (caption.len() / LETTERS_IN_BEAT).clamp(MIN_READING_BEATS, MAX_READING_BEATS)
+    let letters: usize = caption.chars().map(|c| if is_cjk(c) { LETTERS_IN_CJK_CHARACTER } else { 1 }).sum();
+    (letters / LETTERS_IN_BEAT).clamp(MIN_READING_BEATS, MAX_READING_BEATS)
+}
+
+fn is_cjk(c: char) -> bool {
+    // From CJK punctuation to Hangul, the full-width forms, and the rare ideographs.
+    matches!(c, '\u{3000}'..='\u{d7ff}' | '\u{ff00}'..='\u{ffef}' | '\u{20000}'..='\u{3ffff}')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_reading_time_of_a_caption_counts_letters_and_not_bytes() {
+        for (letter, count) in [("a", 60), ("é", 60), ("ж", 60), ("ệ", 60), ("→", 60), ("票", 20), ("，", 20)] {
+            assert_eq!(reading_beats(&letter.repeat(count)), 5, "{letter}");
+        }
+    }
 }
