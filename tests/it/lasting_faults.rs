@@ -124,11 +124,19 @@ fn choose_majority(world: &World, chance: &mut Chance) -> Vec<ServerId> {
     side
 }
 
-/// Returns the configuration of each server, and those to which it can fall back.
+/// Returns the configuration of each server, and those to which it can fall back or move on.
 fn known_configurations(world: &World) -> Vec<Membership> {
     let mut configurations = vec![world.members_at_start().clone()];
     for server in world.servers() {
-        configurations.extend(server.view().map(|view| view.members.clone()));
+        if let Some(view) = server.view() {
+            configurations.push(view.members.clone());
+
+            // A leader promotes a new server that has caught up, even if that server is cut off by then.
+            let mut promoted = view.members.clone();
+            promoted.voters.extend(view.joining);
+            configurations.push(promoted);
+        }
+
         for entry in server.log().iter() {
             if let Payload::Membership(members) = &entry.payload {
                 configurations.push(Membership::clone(members));
