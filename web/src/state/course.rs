@@ -2,17 +2,16 @@
 //!
 //! Its source is a text file (docs/authoring.md), so that teachers can edit it. That file calls a chapter `lesson`.
 
+mod parser;
 mod completion;
 
 use std::ops::Range;
 
-use raft_library::levels;
 use raft_sim_classroom::lesson::LessonScript;
 use raft_sim_classroom::mistake::LineMistake;
 use raft_sim_engine::share_link::route::Workload;
 
 use super::progress::Done;
-use super::{lesson_files, scenarios};
 
 pub use completion::Watch;
 
@@ -106,79 +105,6 @@ pub struct Nearly {
 }
 
 impl Course {
-    /// Parses a course. An error contains its line.
-    pub fn read(text: &str) -> Result<Course, String> {
-        let mut course = Course::default();
-        let mut part = Part::default();
-        let mut has_header = false;
-        for (line, number) in text.lines().map(str::trim).zip(1..) {
-            if line.is_empty() || line.starts_with('#') {
-                continue;
-            }
-            let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
-            let rest = rest.trim();
-            let error = |why: &str| Err(format!("line {number}: {why}: {line}"));
-            if rest.is_empty() {
-                return error("nothing is said after the first word");
-            }
-            // A line describes the latest chapter, or the current part while that has no chapter yet.
-            match (word, course.chapters.last_mut()) {
-                ("course", _) if !has_header && rest == "1" => has_header = true,
-                _ if !has_header => return error("a course begins with `course 1`"),
-                ("title", None) => part.title = rest.into(),
-                ("about", _) if part.chapters.is_empty() => part.about = rest.into(),
-                ("end", _) if part.chapters.is_empty() => part.end = rest.into(),
-                ("lesson" | "part", Some(last)) if last.is_extra => return error("the extras follow all lessons"),
-                ("part", _) if !part.chapters.is_empty() => {
-                    let chapters = part.chapters.end..part.chapters.end;
-                    course
-                        .parts
-                        .push(std::mem::replace(&mut part, Part { title: rest.into(), chapters, ..Part::default() }));
-                }
-                ("lesson" | "extra", _) => {
-                    if word == "lesson" {
-                        part.chapters.end += 1;
-                    }
-                    course.chapters.push(Chapter {
-                        title: rest.into(),
-                        is_extra: word == "extra",
-                        ..Chapter::default()
-                    });
-                }
-                ("scenario", _) if !lesson_files::exists(rest) && scenarios::name(rest).is_none() => {
-                    return error("no scenario has this name");
-                }
-                ("scenario", Some(chapter)) if chapter.scenario.is_empty() => chapter.scenario = rest.into(),
-                ("scenario", Some(chapter)) => chapter.further.push(rest.into()),
-                ("was", Some(chapter)) => chapter.was.push(rest.into()),
-                ("words", Some(chapter)) => chapter.words.extend(rest.split(',').map(|word| word.trim().to_owned())),
-                ("rule", Some(chapter)) => chapter.rule = rest.into(),
-                ("paper", Some(chapter)) => chapter.paper = rest.into(),
-                ("level", _) if !levels::NAMES.contains(&rest) => return error("no level has this name"),
-                ("level", Some(chapter)) => chapter.level = rest.into(),
-                ("compare", Some(chapter)) if rest == "large-entries" => {
-                    chapter.comparison = Some(Workload::LargeEntries)
-                }
-                ("compare", _) => return error("write `compare large-entries`"),
-                ("hint", Some(chapter)) => chapter.hints.push(rest.into()),
-                ("nearly", Some(chapter)) => chapter.nearly.rule = rest.into(),
-                ("run", Some(chapter)) => chapter.nearly.runs.push(rest.into()),
-                ("because", Some(chapter)) => chapter.nearly.because = rest.into(),
-                _ => return error("no such word here"),
-            }
-        }
-        course.parts.push(part);
-        course.title.clone_from(&course.parts[0].title);
-        course.about.clone_from(&course.parts[0].about);
-        match course.chapters.iter().find(|chapter| chapter.scenario.is_empty()) {
-            Some(chapter) => Err(format!("lesson `{}` has no scenario", chapter.title)),
-            None if course.parts.iter().any(|part| part.chapters.is_empty()) => {
-                Err("each part of a course has lessons".into())
-            }
-            None => Ok(course),
-        }
-    }
-
     /// Returns the number of lessons that are no extras.
     pub fn chapter_count(&self) -> usize {
         self.chapters.iter().filter(|chapter| !chapter.is_extra).count()
@@ -198,8 +124,8 @@ impl Course {
     /// later part finishes it before the gaps of an earlier one.
     pub fn next(&self, done: &Done) -> Option<usize> {
         let is_done = |index: usize| self.chapters[index].is_done(done);
-        let begun = self.parts.iter().rfind(|part| part.chapters.clone().any(is_done));
-        let start = begun.map_or(0, |part| part.chapters.start);
+        let latest_begun_part = self.parts.iter().rfind(|part| part.chapters.clone().any(is_done));
+        let start = latest_begun_part.map_or(0, |part| part.chapters.start);
         (start..self.chapter_count()).chain(0..start).find(|index| !is_done(*index))
     }
 
@@ -230,9 +156,9 @@ impl Course {
 
     /// Returns the number of the lesson that has or replaces this scenario, from 1.
     pub fn number(&self, scenario: &str) -> Option<usize> {
-        let is_its =
+        let has_scenario =
             |chapter: &Chapter| chapter.scenario == scenario || chapter.was.iter().any(|name| name == scenario);
-        self.chapters.iter().position(is_its).map(|index| index + 1)
+        self.chapters.iter().position(has_scenario).map(|index| index + 1)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Detects that the user has completed a scenario of the library.
 
 use raft_sim_classroom::exercise::Exercise;
+use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::{self as scenario, Scenario};
 
@@ -26,14 +27,16 @@ impl Watch {
     }
 
     /// Checks the current run. Returns true if the scenario is now completed.
-    pub fn check(&mut self, run: &raft_sim_engine::world::run::Run) -> bool {
+    pub fn check(&mut self, run: &Run) -> bool {
         let Some(exercise) = &self.exercise else { return run.is_over() && **run.scenario() == self.scenario };
+
         while let Some(goal) = exercise.scenario().goals.get(self.reached) {
             if !run.world().holds(&goal.predicate) {
                 return false;
             }
             self.reached += 1;
         }
+
         // The whole solution is graded, like by a teacher, and only after each action.
         let steps = run.scenario().steps.len();
         let rules = &run.scenario().rules;
@@ -42,6 +45,7 @@ impl Watch {
         }
         self.graded_steps = steps;
         self.graded_rules = rules.clone();
+
         // Grading needs the line numbers, which only the parser provides.
         let text = scenario::format(run.scenario());
         scenario::parse(&text).is_ok_and(|parsed| exercise.judge(&parsed.scenario, &parsed.lines).is_solved())

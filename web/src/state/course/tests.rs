@@ -17,6 +17,7 @@ use raft_sim_scenario::{Action, Predicate, Scenario, Trigger, Who, parse};
 use super::*;
 use crate::state::open_lesson::OpenLesson;
 use crate::state::playback::Playback;
+use crate::state::{lesson_files, scenarios};
 
 /// The chapter that introduces each part of the picture. The names of the messages come with part two.
 const INTRODUCED: [(RaftPart, usize); RaftPart::ALL.len()] = [
