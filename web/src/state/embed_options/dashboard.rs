@@ -5,7 +5,7 @@ use raft_sim_scenario::settings::{Setting, TABLE};
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::{names_in, suggestion};
+use super::query::{MAX_QUOTED, names_in, suggestion};
 
 /// The heights in pixels at the width of a snippet, where `styles/trials.css` has two columns.
 const CHARTS_HEIGHT: i32 = 200;
@@ -58,7 +58,7 @@ pub fn parse_settings(list: &str) -> Result<Vec<&'static Setting>, Text> {
 }
 
 fn unknown_setting(name: &str) -> Text {
-    let found = Text::verbatim(crate::text::common::cut(name, 40));
+    let found = Text::verbatim(crate::text::common::cut(name, MAX_QUOTED));
     let names: Vec<&str> = TABLE.iter().map(|setting| setting.name).collect();
     let hint = suggestion(&found, &names);
     Text::sentences([text!("“{found}” is not a setting.", found), hint])
