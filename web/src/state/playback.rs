@@ -160,6 +160,7 @@ impl Playback {
             has_live_program: false,
             is_recording: false,
         };
+
         playback.sync_history();
         playback.halt_at_start();
         playback
@@ -243,19 +244,16 @@ impl Playback {
     /// Updates the history and the version, after the timeline has moved or its scenario has changed.
     fn sync_history(&mut self) {
         let scenario = self.timeline.scenario();
-        let replaced = self.version.update(scenario);
-        let has_changed = replaced.is_some();
-        if let Some(previous) = replaced
-            && self.is_by_hand()
-        {
-            // No move on the whiteboard may change the look of a story, so the labels are adapted to the new steps.
-            self.labels = Labelled::new(previous, self.labels.clone()).with_scenario(scenario.clone()).labels;
-            // Undo in the sandbox would take back all moves of the whiteboard at once.
-            self.undo = UndoHistory::default();
-        }
-        if has_changed {
+        if let Some(previous) = self.version.update(scenario) {
+            if self.is_by_hand() {
+                // No move on the whiteboard may change the look of a story, so the labels are adapted to the new steps.
+                self.labels = Labelled::new(previous, self.labels.clone()).with_scenario(scenario.clone()).labels;
+                // Undo in the sandbox would take back all moves of the whiteboard at once.
+                self.undo = UndoHistory::default();
+            }
             self.cancel_glide();
         }
+
         self.history.read(self.timeline.first_record(), self.timeline.all_records());
     }
 

@@ -43,21 +43,23 @@ impl Playback {
     }
 
     fn continue_after_answer(&mut self) {
-        let events = self.timeline.events();
+        let current_event = self.timeline.events();
         let Some(Halt::Asked(asked)) = &mut self.halts.shown else { return };
         // A question with several answers stays open after a pick.
         if !asked.given {
             return;
         }
-        asked.event = events;
+
+        asked.event = current_event;
         if matches!(self.drive, Drive::Viewer(_)) {
             self.continue_story_after_answer();
             return;
         }
+
         if let Answers::Run(predicate) = &asked.quiz.answers {
             asked.prediction = predict(self.timeline.run(), predicate, MAX_EVENTS_AHEAD);
             // A prediction that is already decided stays on the screen, and shows its outcome at once.
-            if asked.prediction.is_some_and(|prediction| prediction.event > events) {
+            if asked.prediction.is_some_and(|prediction| prediction.event > current_event) {
                 let asked = asked.clone();
                 self.play();
                 self.halts.await_outcome(asked);

@@ -81,9 +81,9 @@ impl super::Playback {
 
 impl AutoPace {
     /// Returns the simulated time of a frame with this many real microseconds.
-    pub fn step(&mut self, run: &Run, real: u64) -> Time {
+    pub fn step(&mut self, run: &Run, real_micros: u64) -> Time {
         let pace = self.pace(run);
-        let passed = self.carry + real as f64 * pace;
+        let passed = self.carry + real_micros as f64 * pace;
         self.carry = passed.fract();
         Time(passed as u64)
     }
@@ -93,31 +93,47 @@ impl AutoPace {
         let world = run.world();
         let latency = &world.settings().all().latency;
         let mean_latency = (latency.start.0 + latency.end.0) as f64 / 2.0;
-        let slow = (mean_latency / FLIGHT_MICROS).clamp(MIN_PACE, IDLE_PACE);
-        if let Some(shortest_flight) = news(world).map(|flight| flight.due.since(flight.sent)).min() {
+        // At this pace, a message of mean latency is on the screen for `FLIGHT_MICROS`.
+        let flight_pace = (mean_latency / FLIGHT_MICROS).clamp(MIN_PACE, IDLE_PACE);
+
+        if let Some(pace) = pace_of_news(world, flight_pace) {
             self.wait = None;
-            let is_between_servers = |flight: &Flight| flight.from.server().is_some() && flight.to.server().is_some();
-            let pace = if news(world).any(is_between_servers) { slow } else { slow * CLIENT_SPEEDUP };
-            return pace.max(shortest_flight.0 as f64 / MAX_FLIGHT_MICROS);
+            return pace;
         }
         if self.expects_faults {
-            return world.settings().all().election_timeout.end.0 as f64 / MAX_WAIT_MICROS;
+            let longest_timeout = world.settings().all().election_timeout.end;
+            return longest_timeout.0 as f64 / MAX_WAIT_MICROS;
         }
-        // Under load there is no quiet time to skip, so the pace is constant from one step to the next.
         if has_load(world) && world.leader().is_some() {
-            let step_interval = run.between_steps().map_or(Time::ZERO, |(from, to)| to.since(from));
-            let min_pace = if run.is_over() { 2.0 * slow } else { IDLE_PACE };
-            return (step_interval.0 as f64 / LOADED_WAIT_MICROS).max(min_pace);
+            return pace_under_load(run, flight_pace);
         }
+
         // Looking ahead is expensive, so its result serves all frames of the wait.
         let wait = match self.wait.take() {
             Some(wait) if wait.covers(run) => wait,
             _ => Wait::ahead(run),
         };
-        let pace = wait.pace_at(world.now(), slow);
+        let pace = wait.pace_at(world.now(), flight_pace);
         self.wait = Some(wait);
         pace
     }
+}
+
+/// Returns the pace at which the eye can follow the messages with news; `None` if none is in flight.
+fn pace_of_news(world: &World, flight_pace: f64) -> Option<f64> {
+    let shortest_flight = news(world).map(|flight| flight.due.since(flight.sent)).min()?;
+    let min_pace = shortest_flight.0 as f64 / MAX_FLIGHT_MICROS;
+
+    let is_between_servers = |flight: &Flight| flight.from.server().is_some() && flight.to.server().is_some();
+    let pace = if news(world).any(is_between_servers) { flight_pace } else { flight_pace * CLIENT_SPEEDUP };
+    Some(pace.max(min_pace))
+}
+
+/// Returns a pace that is constant from one step of the scenario to the next: a load leaves no quiet time to skip.
+fn pace_under_load(run: &Run, flight_pace: f64) -> f64 {
+    let step_interval = run.between_steps().map_or(Time::ZERO, |(from, to)| to.since(from));
+    let min_pace = if run.is_over() { 2.0 * flight_pace } else { IDLE_PACE };
+    (step_interval.0 as f64 / LOADED_WAIT_MICROS).max(min_pace)
 }
 
 impl Wait {
@@ -125,6 +141,7 @@ impl Wait {
     fn ahead(run: &Run) -> Wait {
         let scenario = run.scenario().clone();
         let from = run.world().now();
+
         let mut run = run.clone();
         let mut trace = Trace::new();
         for _ in 0..EVENTS_AHEAD {
@@ -132,16 +149,19 @@ impl Wait {
             if !run.step(&mut trace) {
                 break;
             }
+
             let has_news_record = trace.drain().any(|record| is_news(&record));
             let has_just_ended = run.is_over() && !was_over;
             if has_news_record || has_just_ended || news(run.world()).next().is_some() {
                 return Wait { scenario, from, to: run.world().now(), has_news: true };
             }
         }
+
         // The future is unknown until the user's program answers.
         if run.world().question().is_some() {
             return Wait { scenario, from, to: run.world().now(), has_news: false };
         }
+
         // After so many events without news, assume only heartbeats until the next step of the scenario.
         let to = run.between_steps().map_or(run.world().now(), |(_, next_step)| next_step);
         Wait { scenario, from, to, has_news: !run.is_over() }
@@ -152,15 +172,16 @@ impl Wait {
         Arc::ptr_eq(&self.scenario, run.scenario()) && (self.from..self.to).contains(&run.world().now())
     }
 
-    /// Returns a pace that rises from `slow` at the start of the wait, and falls back to it before the next news.
-    fn pace_at(&self, now: Time, slow: f64) -> f64 {
+    /// Returns a pace that rises from `flight_pace` at the start of the wait, and falls back before the next news.
+    fn pace_at(&self, now: Time, flight_pace: f64) -> f64 {
         let passed = now.since(self.from).0 as f64;
         if !self.has_news {
-            return (slow + passed * ACCELERATION).min(IDLE_PACE);
+            return (flight_pace + passed * ACCELERATION).min(IDLE_PACE);
         }
+
         let max_pace = FAST_PACE.max(self.to.since(self.from).0 as f64 / MAX_WAIT_MICROS);
         let left = self.to.since(now).0 as f64;
-        (slow + passed.min(left) * ACCELERATION).min(max_pace)
+        (flight_pace + passed.min(left) * ACCELERATION).min(max_pace)
     }
 }
 
@@ -186,19 +207,23 @@ fn carries_news(flight: &Flight, world: &World) -> bool {
     if flight.lost.is_some() || flight.held.is_some() || flight.waited || !is_receiver_up {
         return false;
     }
+
     use MessageKind::{Heartbeat, HeartbeatReply, PreVote, PreVoteReply, TimeoutNow, Vote, VoteReply};
     match flight.kind() {
-        Heartbeat | HeartbeatReply => return false,
-        PreVote | PreVoteReply | Vote | VoteReply | TimeoutNow => return true,
-        _ if has_load(world) => return false,
-        _ => {}
+        Heartbeat | HeartbeatReply => false,
+        PreVote | PreVoteReply | Vote | VoteReply | TimeoutNow => true,
+        _ => !has_load(world) && !is_redundant_ack(flight, world),
     }
-    let Parcel::Raft(Envelope { from, to, message, .. }) = &flight.parcel else { return true };
-    let (Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. }) = message else { return true };
-    // An acknowledgement is news only if it raises the leader's match index for this follower.
+}
+
+/// Returns true for an acknowledgement that does not raise a leader's match index for its sender.
+fn is_redundant_ack(flight: &Flight, world: &World) -> bool {
+    let Parcel::Raft(Envelope { from, to, message, .. }) = &flight.parcel else { return false };
+    let (Message::AppendAccepted { matched, .. } | Message::StreamAck { matched, .. }) = message else { return false };
+
     let leader = world.server(*to).and_then(|server| server.view());
-    let known = leader.and_then(|view| view.followers.iter().find(|known| known.server == *from));
-    known.is_some_and(|known| known.matched < *matched)
+    let progress = leader.and_then(|leader| leader.followers.iter().find(|follower| follower.server == *from));
+    progress.is_none_or(|progress| progress.matched >= *matched)
 }
 
 #[cfg(test)]

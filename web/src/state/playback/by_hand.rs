@@ -30,43 +30,38 @@ impl Playback {
         !self.scenario().goals.is_empty()
     }
 
-    /// Adds the step for some actions, with the settings that the mode needs.
+    /// Adds the step for some actions. If they need a manual or an automatic network, the step switches it first.
     pub(super) fn add_step(&mut self, wanted: Vec<Action>) -> Result<(), Refused> {
         if self.is_solution() {
             return self.add_after_due_steps(wanted);
         }
+
         let is_manual = self.world().settings().network() == Network::Manual;
-        let handles_messages = wanted.iter().all(|action| {
-            matches!(
-                action,
-                Action::Deliver(_)
-                    | Action::Drop(_)
-                    | Action::Duplicate(_)
-                    | Action::Hold(_)
-                    | Action::Release(_)
-                    | Action::Set(_)
-            )
-        });
         let mut actions = Vec::new();
         if self.is_by_hand() {
             // Only the first move makes the network manual, so that switching the mode alone changes nothing.
             if !is_manual {
                 actions.push(Action::Set(Set { change: Change::Network(Network::Manual), on: Scope::All }));
             }
-        } else if is_manual && !handles_messages {
+        } else if is_manual && !wanted.iter().all(keeps_network_manual) {
             // Nobody would deliver the messages that the action causes, so the network becomes automatic first.
             actions = self.world().way_to_auto(self.scenario());
         } else if self.caption_here().is_none() {
             return self.add_after_due_steps(wanted);
         }
-        // This also drops the later steps of the same time, such as the next stops of a story.
         actions.extend(wanted);
+
+        // Unlike `add_after_due_steps`, this drops the later steps of the same time, such as the next stops of a story.
         self.timeline.act_here(actions)
     }
 
     /// Adds a step after all steps of the present time.
     fn add_after_due_steps(&mut self, actions: Vec<Action>) -> Result<(), Refused> {
-        while self.run().next_due().is_some_and(|due| due <= self.timeline.now()) && self.timeline.step() {}
+        while self.run().next_due().is_some_and(|due| due <= self.timeline.now()) {
+            if !self.timeline.step() {
+                break;
+            }
+        }
         self.timeline.act_here(actions)
     }
 
@@ -91,6 +86,7 @@ impl Playback {
     /// Replaces the scenario, and goes to the moment after a number of its steps, or before the first impossible one.
     pub fn show_steps(&mut self, scenario: Scenario, steps: usize) {
         self.restart_with(scenario);
+
         let timeline = &mut self.timeline;
         while timeline.run().steps_done() < steps && timeline.events() < MAX_LINKED_EVENT && timeline.step() {
             if timeline.run().is_halted() {
@@ -98,6 +94,7 @@ impl Playback {
                 break;
             }
         }
+
         self.sync_history();
     }
 
@@ -151,9 +148,16 @@ impl Playback {
         if self.records().last()?.at != self.now() {
             return None;
         }
+
         let mut of_this_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
         of_this_event.any(|record| record.what.is_text()).then_some(step)
     }
+}
+
+/// Returns true for the actions that handle messages by hand or change a setting.
+fn keeps_network_manual(action: &Action) -> bool {
+    use Action::{Deliver, Drop, Duplicate, Hold, Release, Set};
+    matches!(action, Deliver(_) | Drop(_) | Duplicate(_) | Hold(_) | Release(_) | Set(_))
 }
 
 #[cfg(test)]

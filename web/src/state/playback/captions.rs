@@ -1,4 +1,7 @@
 //! The captions of a whole run, which the sandbox lists. A change keeps all other steps and the present moment.
+//!
+//! A *stop* is a moment with a caption. The labels `starts_at_stop` and `ends_at_stop` make the viewer leave out the
+//! run before the first stop and after the last.
 
 use std::sync::Arc;
 
@@ -16,7 +19,9 @@ impl Playback {
         let mut captions = Vec::new();
         for (step, Step { actions, .. }) in self.scenario().steps.iter().enumerate() {
             for (index, action) in actions.iter().enumerate() {
-                captions.extend(action.caption().map(|text| (Line::new(step, index), text.to_owned())));
+                if let Some(text) = action.caption() {
+                    captions.push((Line::new(step, index), text.to_owned()));
+                }
             }
         }
         captions
@@ -27,12 +32,17 @@ impl Playback {
     pub fn edit_caption(&mut self, line: Line, typed: &str) -> Result<(), Text> {
         let text = Some(whole_clean_text(typed, MAX_TEXT)?).filter(|text| !text.is_empty());
         let edited = self.scenario().with_caption(line.step, line.action, text);
-        // Each step is an event, so removing a past step lowers the number of the current event.
-        let loses_event = edited.steps.len() < self.scenario().steps.len() && line.step < self.run().steps_done();
-        let event = self.timeline.events() - u64::from(loses_event);
+
+        // Removing a caption can remove its step. Each step is an event, so removing a past step lowers the
+        // number of the current event.
+        let loses_step = edited.steps.len() < self.scenario().steps.len();
+        let loses_past_step = loses_step && line.step < self.run().steps_done();
         let loses_last_step = line.step == edited.steps.len();
+        let event = self.timeline.events() - u64::from(loses_past_step);
+
         self.labels = self.labelled().reworded(edited.clone()).labels;
         self.show_version(edited, self.now(), event);
+
         if stops_in(&self.labelled()).is_empty() {
             let labels = Arc::make_mut(&mut self.labels);
             labels.starts_at_stop = false;
@@ -49,10 +59,12 @@ impl Playback {
         let end = self.end().max(now);
         let name = self.name().to_owned();
         let was_waiting = self.halt().is_some();
+
         self.stand_still();
         self.show_moment(scenario, now, event.min(MAX_LINKED_EVENT));
         self.rename(None, &name);
         self.simulate_again(end);
+
         // Show the halt again with its new text, unless it is in the past: halting there would rewind the clock.
         if was_waiting && self.records().last().is_some_and(|record| record.at == self.now()) {
             self.halt_at_event();

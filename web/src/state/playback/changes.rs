@@ -36,6 +36,7 @@ impl Playback {
         let mut run = self.run().clone();
         let mut trace = Trace::new();
         let before = state_digest(run.world());
+
         for events in 1..=MAX_EVENTS_PER_FRAME as i64 {
             if !run.step(&mut trace) {
                 break;
@@ -55,21 +56,24 @@ impl Playback {
             self.step(-1);
             return;
         }
+
         // A run cannot go backwards, so replay its recent events: a few first, and more if they lack two changes.
         let mut from = present;
         let mut changes = Vec::new();
-        for reach in LOOKBACK_EVENTS {
+        for lookback in LOOKBACK_EVENTS {
             if changes.len() < 2 && from > 0 {
-                from = present.saturating_sub(reach);
+                from = present.saturating_sub(lookback);
                 changes = self.changes_between(from, present);
             }
         }
-        self.seek_event(match changes[..] {
-            [.., before, _] => before,
+
+        let target = match changes[..] {
+            [.., previous, _latest] => previous,
             // The change before it is too far back, so only undo the latest one.
             [latest] if from > 0 => latest - 1,
             _ => from,
-        });
+        };
+        self.seek_event(target);
     }
 
     /// Replays the events after `from` up to `to`, and returns the numbers of the changes.
@@ -79,6 +83,7 @@ impl Playback {
         let mut changes = Vec::new();
         let mut before = state_digest(timeline.run().world());
         let mut first_new_record = timeline.place();
+
         while timeline.events() < to && timeline.step() {
             let state = state_digest(timeline.run().world());
             if state != before || timeline.records_from(first_new_record).iter().any(needs_attention) {
@@ -101,11 +106,16 @@ pub(super) fn state_digest(world: &World) -> u64 {
     for server in world.servers() {
         let log = server.log();
         let commit = server.commit().0;
-        numbers.extend([server.condition() as u64, server.view().map_or(0, |view| view.role as u64), server.term().0]);
+        let role = server.view().map_or(0, |view| view.role as u64);
+        let uncommitted_terms = (1..=MAX_UNCOMMITTED_ENTRIES).map_while(|offset| log.term(Index(commit + offset)));
+        let cut_links = world.ids().map(|other| u64::from(world.is_cut(server.id, other)));
+
+        numbers.extend([server.condition() as u64, role, server.term().0]);
         numbers.extend([log.base().index.0, log.last_index().0, log.last().term.0, commit, server.applied().0]);
-        numbers.extend((1..=MAX_UNCOMMITTED_ENTRIES).map_while(|n| log.term(Index(commit + n))).map(|term| term.0));
-        numbers.extend(world.ids().map(|other| u64::from(world.is_cut(server.id, other))));
+        numbers.extend(uncommitted_terms.map(|term| term.0));
+        numbers.extend(cut_links);
     }
+
     for call in world.clients().iter().filter_map(|client| client.last_call()) {
         numbers.extend([call.serial, call.invoked.0, u64::from(call.result.is_some())]);
     }

@@ -60,8 +60,8 @@ impl Playback {
                 self.stand_still();
             }
             Drive::Clock { .. } | Drive::ByHand => {
-                self.drive =
-                    Drive::Clock { obeys_speed: matches!(layout, Layout::Tools | Layout::Present), has_caption }
+                let obeys_speed = matches!(layout, Layout::Tools | Layout::Present);
+                self.drive = Drive::Clock { obeys_speed, has_caption };
             }
         }
     }

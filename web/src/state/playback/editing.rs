@@ -24,12 +24,14 @@ impl Playback {
         let now = self.now();
         let next_branch_index = self.branches().len();
         let had_failed_step = self.run().is_halted();
+
         if let Err(error) = add(self) {
             // Even a refused action can have stored a branch, and processed the remaining events of this time.
             self.timeline.drop_branch(next_branch_index);
             self.sync_history();
             return Err(error.text());
         }
+
         // The upcoming halts belong to the old run. The shown one stays while the user acts on it.
         self.halts.clear_upcoming();
         if had_failed_step {
@@ -73,10 +75,12 @@ impl Playback {
             self.show_steps(scenario, self.run().steps_done());
             return true;
         }
+
         let has_arrived = self.replace(scenario);
         let Some(violation) = self.records().iter().find(|record| matches!(record.what, What::Violates(_))) else {
             return has_arrived;
         };
+
         self.timeline.seek_event(violation.event);
         self.halt_with(Halt::Violated);
         true

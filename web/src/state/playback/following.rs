@@ -1,11 +1,14 @@
 //! Following a message: from the click on it to its arrival, then its reply, and then the next request of a repair.
 //!
-//! Each of these messages is a *leg*. Following only moves in time, so the run keeps its steps and its future.
-//! Finding a leg needs a replay whose code loads with the card, so opening the card only notes the message.
+//! Each of these messages is a *leg*, which *ends* when it arrives or is lost. A *card* describes the current leg, and
+//! has buttons that go forward and back. A stop (a captioned moment) can *keep* a message, to show its card again.
+//!
+//! Following only moves in time, so the run keeps its steps and its future. Finding a leg needs a replay whose code
+//! loads with the card, so opening the card only notes the message.
 
 use raft_core::Time;
 use raft_sim_engine::timeline::{Timeline, is_routine};
-use raft_sim_engine::world::event_log::What;
+use raft_sim_engine::world::event_log::{Record, What};
 use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::{self, EventTime, Fate, Followed, Leg, PresentMessages};
 use raft_sim_explain::narration::line;
@@ -23,16 +26,50 @@ const MAX_TRIED_REQUESTS: usize = 8;
 /// The message whose card is open, and the way that has led to it.
 pub(super) struct Following {
     message: Followed,
-    /// The leg of `message`, with the version of the run in which it was found.
-    leg: Option<(Leg, u64)>,
-    /// The messages before it, each with the moment of its arrival.
-    earlier: Vec<(Followed, EventTime)>,
+    /// The leg of `message`, once a replay has found it.
+    found: Option<FoundLeg>,
+    /// The messages before it, oldest first.
+    earlier: Vec<EarlierMessage>,
     /// The moment to which the last step back leads: that of the click, or just before a clicked reply was caused.
     start: EventTime,
-    /// The step of a stop that keeps a message, and the number of that message.
-    kept: Option<(usize, u64)>,
+    kept: Option<KeptMessage>,
     /// True if opening the card paused the run, and the user has not played it since.
     pub resumes: bool,
+}
+
+struct FoundLeg {
+    leg: Leg,
+    /// The version of the run for which the leg is valid.
+    version: u64,
+}
+
+struct EarlierMessage {
+    message: Followed,
+    arrival: EventTime,
+}
+
+/// The message that a stop keeps.
+struct KeptMessage {
+    /// The index of the stop's step in the scenario.
+    step: usize,
+    id: u64,
+}
+
+impl Following {
+    fn switch_to(&mut self, message: Followed) {
+        self.message = message;
+        self.found = None;
+    }
+
+    /// Lets a step back lead to the request, if the user has clicked on its reply.
+    fn add_request_of(&mut self, timeline: &Timeline, flight: &Flight) {
+        if self.earlier.is_empty()
+            && let Some(request) = request_of(timeline, flight)
+        {
+            self.start = EventTime { event: request.message.since, time: request.arrival.time };
+            self.earlier.push(request);
+        }
+    }
 }
 
 impl Playback {
@@ -47,13 +84,14 @@ impl Playback {
         let resumes = was_playing || self.following.as_ref().is_some_and(|following| following.resumes);
         let since = self.timeline.events();
         self.pause();
+
         match &mut self.following {
             Some(following) if following.message.id == id => following.resumes = resumes,
             _ => {
                 let message = Followed::new(id, since);
                 let start = EventTime { event: self.timeline.events(), time: self.now() };
                 self.following =
-                    Some(Following { message, leg: None, earlier: Vec::new(), start, kept: None, resumes });
+                    Some(Following { message, found: None, earlier: Vec::new(), start, kept: None, resumes });
             }
         }
     }
@@ -63,13 +101,14 @@ impl Playback {
         let Some((step, Followed { id, since, .. })) = self.kept_message() else { return false };
         let is_open = self.followed_message() == Some(id);
         self.open_card(id);
+
         if let Some(following) = &mut self.following {
             if !is_open {
                 // The message may have arrived, so its replay and the way back begin before this time.
                 following.message.since = since;
                 following.start.event = since;
             }
-            following.kept = Some((step, id));
+            following.kept = Some(KeptMessage { step, id });
             // The run stays at the stop when its card closes.
             following.resumes = false;
         }
@@ -81,6 +120,7 @@ impl Playback {
         if !self.can_follow() {
             return None;
         }
+
         let step = self.step_with_text_here()?;
         let choice = followed_in(&self.scenario().steps[step].actions)?;
         Some((step, PresentMessages::of(&self.timeline)?.followed(&choice)?))
@@ -116,8 +156,8 @@ impl Playback {
 
     /// Returns its leg, if [`Playback::find_leg`] has found it in this version of the run.
     pub fn leg(&self) -> Option<&Leg> {
-        let (leg, version) = self.following.as_ref()?.leg.as_ref()?;
-        (*version == self.version()).then_some(leg)
+        let found = self.following.as_ref()?.found.as_ref()?;
+        (found.version == self.version()).then_some(&found.leg)
     }
 
     /// Finds the leg after a click, an action or a rewind, and closes the card if the run no longer has its message.
@@ -126,28 +166,27 @@ impl Playback {
         let events = self.timeline.events();
         let version = self.version();
         let Some(following) = &mut self.following else { return false };
-        // Before its arrival, a request has no reply.
-        while let Some((message, _)) = following.earlier.pop_if(|(_, arrival)| events < arrival.event) {
-            following.message = message;
-            following.leg = None;
+
+        // After a rewind, return to the earlier message: before its arrival, a request has no reply.
+        while let Some(earlier) = following.earlier.pop_if(|earlier| events < earlier.arrival.event) {
+            following.switch_to(earlier.message);
         }
-        if following.leg.as_ref().is_some_and(|(_, known)| *known == version) {
+
+        let is_up_to_date = following.found.as_ref().is_some_and(|found| found.version == version);
+        if is_up_to_date {
             return false;
         }
-        let previous = following.leg.take();
-        if previous.is_some() && self.timeline.now() < following.start.time {
+
+        let outdated = following.found.take();
+        if outdated.is_some() && self.timeline.now() < following.start.time {
             // The user has rewound and acted, so this run no longer has the moment of the click.
             following.start = EventTime { event: events.saturating_sub(1), time: self.timeline.now() };
         }
+
         match exchange::follow(&self.timeline, following.message) {
-            Some(leg) if previous.is_none_or(|(old, _)| is_same_message(&old, &leg)) => {
-                if following.earlier.is_empty()
-                    && let Some((request, arrival)) = request_of(&self.timeline, &leg.flight)
-                {
-                    following.earlier.push((request, arrival));
-                    following.start = EventTime { event: request.since, time: arrival.time };
-                }
-                following.leg = Some((leg, version));
+            Some(leg) if outdated.is_none_or(|outdated| is_same_message(&outdated.leg, &leg)) => {
+                following.add_request_of(&self.timeline, &leg.flight);
+                following.found = Some(FoundLeg { leg, version });
             }
             _ => self.forget_card(),
         }
@@ -158,10 +197,12 @@ impl Playback {
     pub fn follow(&mut self, animates: bool) {
         let hurries = self.is_gliding() || !animates;
         self.turn_to_next_leg();
+
         let Some(end) = self.leg().and_then(|leg| leg.end) else { return };
         if end.event <= self.timeline.events() {
             return self.go_to_event(end);
         }
+
         self.glide_to(end);
         if hurries {
             self.finish_glide();
@@ -169,21 +210,25 @@ impl Playback {
     }
 
     fn turn_to_next_leg(&mut self) {
-        let ended = self.leg().filter(|leg| leg.has_ended(self.world()));
-        if let Some((next, arrival)) = ended.and_then(|leg| leg.next.zip(leg.end))
+        if let Some(leg) = self.ended_leg()
+            && let Some(next) = leg.next
+            && let Some(arrival) = leg.end
             && let Some(following) = &mut self.following
         {
-            following.earlier.push((following.message, arrival));
-            following.message = next.message;
-            following.leg = None;
+            following.earlier.push(EarlierMessage { message: following.message, arrival });
+            following.switch_to(next.message);
             self.find_leg();
         }
     }
 
+    fn ended_leg(&self) -> Option<&Leg> {
+        self.leg().filter(|leg| leg.has_ended(self.world()))
+    }
+
     /// Returns true if the card has shown something else before.
     pub fn can_follow_back(&self) -> bool {
-        self.following.as_ref().is_some_and(|following| !following.earlier.is_empty())
-            || self.leg().is_some_and(|leg| leg.has_ended(self.world()))
+        let has_earlier_message = self.following.as_ref().is_some_and(|following| !following.earlier.is_empty());
+        has_earlier_message || self.ended_leg().is_some()
     }
 
     /// Returns to the latest arrival before this moment, or to the moment of the click.
@@ -191,13 +236,14 @@ impl Playback {
         if let Some(end) = self.passed_end() {
             return self.go_to_event(end);
         }
+
         let Some(following) = &mut self.following else { return };
         let mut target = following.start;
-        if let Some((message, arrival)) = following.earlier.pop() {
-            following.message = message;
-            following.leg = None;
-            target = arrival;
+        if let Some(earlier) = following.earlier.pop() {
+            following.switch_to(earlier.message);
+            target = earlier.arrival;
         }
+
         self.go_to_event(target);
         self.find_leg();
     }
@@ -210,15 +256,24 @@ impl Playback {
     /// Returns the caption, which at the arrival of the followed message tells what its receiver has decided.
     pub fn caption_beside_card(&self) -> Caption {
         let mut caption = self.caption();
-        let is_at_end = self.leg().is_some_and(|leg| leg.has_ended(self.world())) && self.passed_end().is_none();
-        if is_at_end && caption.situation != Situation::Note {
-            let of_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
-            let mut decisions = of_event.filter(|it| matches!(it.what, What::Decided(..)) && !is_routine(&it.what));
-            if let Some(record) = decisions.clone().find(|record| is_listed(record)).or(decisions.next()) {
-                caption.text = line(record).text;
-            }
+        let is_at_end = self.ended_leg().is_some() && self.passed_end().is_none();
+        if is_at_end
+            && caption.situation != Situation::Note
+            && let Some(decision) = self.main_decision()
+        {
+            caption.text = line(decision).text;
         }
         caption
+    }
+
+    /// Returns the latest decision of the present event, preferring a main line of the event list.
+    fn main_decision(&self) -> Option<&Record> {
+        let of_event = self.records().iter().rev().take_while(|record| record.event == self.timeline.events());
+        let mut decisions =
+            of_event.filter(|record| matches!(record.what, What::Decided(..)) && !is_routine(&record.what));
+
+        let listed = decisions.clone().find(|record| is_listed(record));
+        listed.or(decisions.next())
     }
 
     /// Returns the time at which the message ended, if the run has moved on since.
@@ -228,8 +283,9 @@ impl Playback {
 
     fn passed_end(&self) -> Option<EventTime> {
         let leg = self.leg()?;
+
         // A stop is an event of its own, but it still shows the end of the message that it keeps.
-        if let Some((step, id)) = self.following.as_ref()?.kept
+        if let Some(KeptMessage { step, id }) = self.following.as_ref()?.kept
             && id == leg.flight.id
             && self.step_with_text_here() == Some(step)
         {
@@ -251,6 +307,7 @@ impl Playback {
         if self.passed_end().is_some() {
             return;
         }
+
         if leg.has_ended(world) && matches!(leg.fate, Fate::Arrives) {
             moment.show_arrived(world, &leg.flight);
         }
@@ -263,23 +320,27 @@ fn is_reply(flight: &Flight) -> bool {
 }
 
 /// Returns the request that has caused a reply, with its arrival. Its checks say why the reply refuses.
-fn request_of(timeline: &Timeline, reply: &Flight) -> Option<(Followed, EventTime)> {
+fn request_of(timeline: &Timeline, reply: &Flight) -> Option<EarlierMessage> {
     if !is_reply(reply) || timeline.run().world().is_under_heavy_load() {
         return None;
     }
-    let requests = timeline.records().iter().rev().filter_map(|record| match &record.what {
-        What::Arrived(trip) if (trip.from, trip.to) == (reply.to, reply.from) && record.at <= reply.sent => {
+
+    // The candidates came the opposite way, and arrived before the reply left.
+    let candidates = timeline.records().iter().rev().filter_map(|record| match &record.what {
+        What::Arrived(trip) if trip.from == reply.to && trip.to == reply.from && record.at <= reply.sent => {
             Some(Followed::new(trip.id, record.event.saturating_sub(1)))
         }
         _ => None,
     });
-    requests.take(MAX_TRIED_REQUESTS).find_map(|request| {
-        let leg = exchange::follow(timeline, request)?;
-        if leg.next?.message.id == reply.id { Some((request, leg.end?)) } else { None }
+
+    candidates.take(MAX_TRIED_REQUESTS).find_map(|message| {
+        let leg = exchange::follow(timeline, message)?;
+        let has_caused_reply = leg.next?.message.id == reply.id;
+        has_caused_reply.then_some(EarlierMessage { message, arrival: leg.end? })
     })
 }
 
 /// Returns false if a change of the run has given the number of a message to another one.
 fn is_same_message(old: &Leg, new: &Leg) -> bool {
-    (old.flight.from, old.flight.to, &old.flight.parcel) == (new.flight.from, new.flight.to, &new.flight.parcel)
+    old.flight.from == new.flight.from && old.flight.to == new.flight.to && old.flight.parcel == new.flight.parcel
 }

@@ -1,4 +1,8 @@
 //! One animation frame of a playing run: converts its real time to simulated time, and processes the events in it.
+//!
+//! The speed comes from a *glide* to one event, from a *steady* pace, or else from the automatic pace. The events run
+//! in batches, between which the frame checks its CPU time. The *shortfall* is the simulated time that a frame under a
+//! heavy load did not reach.
 
 use raft_core::Time;
 
@@ -25,14 +29,17 @@ impl Playback {
         if !self.is_playing() {
             return false;
         }
+
         let target = self.frame_target(real_micros.min(MAX_FRAME_MICROS));
         let first_new_record = self.record_count();
         let before = self.now();
         self.simulate_until(&target, has_time);
         self.end_glide_at_goal();
+
         let keeps_up_with_load = self.steady_pace().is_some() && self.world().is_under_heavy_load();
         self.shortfall = if keeps_up_with_load { target.time.since(self.now()) } else { Time::ZERO };
         self.speedometer.add_frame(self.steady_pace(), self.now().since(before), real_micros);
+
         self.sync_history();
         self.halt_if_due(first_new_record);
         true
@@ -49,20 +56,15 @@ impl Playback {
         let batch_size = if self.is_lesson() || awaits_end { 1 } else { EVENTS_PER_CLOCK_CHECK };
         // The number of batches is limited, in case the browser's clock does not advance.
         let max_events = if self.world().is_under_heavy_load() { MAX_EVENTS_UNDER_LOAD } else { MAX_EVENTS_PER_FRAME };
+
         for _ in 0..max_events / EVENTS_PER_CLOCK_CHECK {
+            // Pause when the script of a manual network is over, because nobody would deliver further messages.
             if awaits_end && self.is_stranded() {
                 self.stand_still();
                 return;
             }
-            let mut budget = batch_size;
-            if let Some(last_event) = target.last_event {
-                let events_left = last_event.saturating_sub(self.timeline.events());
-                if events_left == 0 && self.run().next_due().is_some_and(|due| due <= target.time) {
-                    return;
-                }
-                // With no events left, none is due either, so a budget of one only moves the clock.
-                budget = events_left.clamp(1, batch_size as u64) as usize;
-            }
+
+            let Some(budget) = self.event_budget(target, batch_size) else { return };
             let has_arrived = self.timeline.approach(target.time, budget);
             if has_arrived || self.is_at_stop() || !has_time() {
                 return;
@@ -70,16 +72,31 @@ impl Playback {
         }
     }
 
+    /// Returns the number of events that the next batch may process; `None` if it would pass the target's last event.
+    fn event_budget(&self, target: &Target, batch_size: usize) -> Option<usize> {
+        let Some(last_event) = target.last_event else { return Some(batch_size) };
+        let events_left = last_event.saturating_sub(self.timeline.events());
+        if events_left > 0 {
+            return Some(events_left.min(batch_size as u64) as usize);
+        }
+
+        // If no event is due, a budget of one only moves the clock.
+        let is_event_due = self.run().next_due().is_some_and(|due| due <= target.time);
+        if is_event_due { None } else { Some(1) }
+    }
+
     /// Advances the fixed or the automatic pace by a frame, and returns how far that frame goes.
     fn frame_target(&mut self, real_micros: u64) -> Target {
         if let Some(glide) = self.transport.glide() {
             return Target { time: glide.time_after(self.now(), real_micros), last_event: Some(glide.goal.event) };
         }
+
         if let Some(pace) = self.steady_pace() {
             let step = self.fixed_clock.advance(pace, real_micros);
             // A frame makes up for the one before it, but no more, so that the run never races.
             return Target { time: self.now() + step + self.shortfall.min(step), last_event: None };
         }
+
         let has_caption = matches!(self.drive, Drive::Clock { has_caption: true, .. });
         let limit = if has_caption { self.read_for(real_micros) } else { Limit::NONE };
         let mut step = self.auto_pace.step(self.timeline.run(), real_micros);

@@ -69,6 +69,7 @@ impl Halts {
         if outcome.event > current_event || has_earlier_halt {
             return recorded;
         }
+
         let mut halts = match recorded {
             Some(due) if due.event == outcome.event => due.halts,
             // The run rewinds to the outcome, so it will find later halts again.
@@ -103,6 +104,7 @@ impl Playback {
         if self.halt().is_some() || self.is_lesson() {
             return;
         }
+
         // A text stays while the user acts on it. Each action adds a step at the same time, so the text can belong to
         // an earlier event of this time.
         let now = self.now();
@@ -122,12 +124,14 @@ impl Playback {
             }
             return;
         }
+
         let records = self.timeline.records_from(first_new_record);
         let recorded = self.first_halts(records);
         let Some(due) = self.halts.merge_outcome(recorded, self.timeline.events()) else {
             self.halt_if_recording_ends();
             return;
         };
+
         // Fast play can have passed the event. The run waits at the time of the event, whatever the frame rate.
         let time = records.iter().find(|record| record.event == due.event).map_or(self.now(), |record| record.at);
         if due.event < self.timeline.events() {
@@ -135,6 +139,7 @@ impl Playback {
         } else if time < self.now() {
             self.timeline.approach(time, MAX_EVENTS_PER_SEEK);
         }
+
         self.stand_still();
         self.halts.show_in_order(due.halts);
     }

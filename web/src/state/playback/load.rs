@@ -1,4 +1,5 @@
-//! A run under load: its series, its play in real time, and the speed that the machine reaches.
+//! A run under *load*, a constant rate of writes: the time series for its charts, its play in real time, and the speed
+//! that the machine reaches.
 
 use raft_core::Time;
 use raft_sim_engine::metrics::Writes;
@@ -10,7 +11,7 @@ use super::{Drive, MAX_EVENTS_PER_SEEK, Pace, Playback};
 const MEASURED_MICROS: u64 = 1_000_000;
 
 /// The share of the wanted speed from which it counts as reached.
-const NEARLY: f64 = 0.95;
+const REACHED_SHARE: f64 = 0.95;
 
 /// The real time in which the eye can follow a message along its link, in microseconds.
 const MIN_FLIGHT_MICROS: f64 = 250_000.0;
@@ -31,6 +32,7 @@ impl Speedometer {
             *self = Speedometer { wanted, ..Speedometer::default() };
             return;
         }
+
         self.simulated = self.simulated + simulated;
         self.real_micros += real_micros;
         if self.real_micros >= MEASURED_MICROS {
@@ -58,10 +60,11 @@ impl Playback {
         if !is_automatic_sandbox || !self.world().is_under_heavy_load() {
             return false;
         }
+
         let from_present_step = self.scenario().steps.iter().skip(self.run().steps_done().saturating_sub(1));
-        !from_present_step
-            .flat_map(|step| &step.actions)
-            .any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Reason(_))))
+        let mut actions = from_present_step.flat_map(|step| &step.actions);
+        let has_notes = actions.any(|action| matches!(action.remark(), Some(Remark::Note(_) | Remark::Reason(_))));
+        !has_notes
     }
 
     /// Executes the rest of the present time's events if a heavy load is playing. A frame that runs out of CPU time can
@@ -92,13 +95,15 @@ impl Playback {
         let wanted = self.steady_pace()?;
         let is_measured =
             self.is_playing() && self.world().is_under_heavy_load() && self.speedometer.wanted == Some(wanted);
+
         match self.speedometer.reached {
-            Some(speed) if is_measured && speed < NEARLY * wanted.number() => Some(speed_name(speed)),
+            Some(speed) if is_measured && speed < REACHED_SHARE * wanted.number() => Some(speed_name(speed)),
             _ => self.plays_in_real_time().then(|| wanted.name()),
         }
     }
 }
 
+/// Formats a speed with one decimal, such as `0.4×`. Below a tenth, it is a fraction down to `1/1000`.
 fn speed_name(speed: f64) -> String {
     match (speed * 10.0) as u64 {
         0 => Pace::slow((1.0 / speed.max(0.001)) as u64).name(),

@@ -14,6 +14,7 @@ impl Playback {
         if let Some(reader) = self.reader() {
             return reader.moment();
         }
+
         let mut moment = if let Some(stop) = self.next_stop() {
             stop.run.moment(self.world(), self.records())
         } else if let Some(level) = self.level() {
@@ -23,6 +24,7 @@ impl Playback {
         };
         moment.sites = &self.scenario().sites;
         moment.pointed = self.pointed();
+
         if self.is_by_hand() || self.level().is_some() {
             // The cards of the messages name them, and show their checks.
             moment.latest_request = None;
@@ -43,6 +45,7 @@ impl Playback {
         // The labels of a whiteboard story hide the timers, which must be visible once they run.
         let labels = if self.is_drawn_story_live() { &NO_LABELS } else { &*self.labels };
         moment.read_labelled(self.scenario(), labels);
+
         let mechanisms = MechanismSet::used_by(self.scenario(), labels, self.world());
         moment.show_mechanisms(self.world(), self.records(), mechanisms);
         self.show_followed(&mut moment);

@@ -15,10 +15,10 @@ use raft_sim_picture::extent::Extent;
 use raft_sim_scenario::labels::Labelled;
 
 use super::changes::state_digest;
-use super::schedule::{Draft, Schedule};
+use super::schedule::{Schedule, ScheduleBuilder};
 
 /// The number of the latest records that are kept for the summary at the end of the story.
-const LAST_RECORDS: usize = 100;
+const MAX_LAST_RECORDS: usize = 100;
 
 /// The beginning, a stop or the end.
 #[derive(Clone, Debug)]
@@ -64,8 +64,7 @@ pub(super) struct Outline {
     pub scout: Walk,
     /// The latest records since the last stop, without the routine ones.
     pub last_records: VecDeque<Record>,
-    /// The schedule for the next station.
-    draft: Draft,
+    next_schedule: ScheduleBuilder,
     open_question: Option<OpenQuestion>,
     /// The outcome for the next station.
     outcome: Option<Outcome>,
@@ -82,7 +81,7 @@ impl Outline {
             longest_log: 0,
             extent,
             ending: None,
-            draft: Draft::new(scout.world()),
+            next_schedule: ScheduleBuilder::new(scout.world()),
             scout,
             last_records: VecDeque::new(),
             open_question: None,
@@ -96,46 +95,62 @@ impl Outline {
             if self.ending.is_some() {
                 return;
             }
-            let Some(step) = self.scout.next() else {
-                self.finish();
-                return;
-            };
-            self.draft.add(&step, self.scout.world());
-            self.watch_question(&step);
-            // A partition needs room in the picture even if it heals before the next stop.
-            if step.records.iter().any(|record| matches!(record.what, What::Cut(_) | What::Partitioned(_))) {
-                self.extent.include(self.scout.world());
-            }
-            self.last_records.extend(step.records.into_iter().filter(|record| !is_routine(&record.what)));
-            let surplus = self.last_records.len().saturating_sub(LAST_RECORDS);
-            self.last_records.drain(..surplus);
-            if let Some(index) = step.stop {
-                self.last_records.clear();
-                self.add_station();
-                self.stops += 1;
-                if self.scout.stops()[index].condition().is_some() {
-                    self.open_question = Some(OpenQuestion { asked_at: self.stops, is_due: false });
-                }
+            match self.scout.next() {
+                Some(step) => self.add_move(step),
+                None => self.finish(),
             }
         }
     }
 
-    /// Decides an open question as [`Walk::comes_true`] does, without a second simulation.
+    /// Records the move that the scout has just made.
+    fn add_move(&mut self, step: Move) {
+        self.next_schedule.add(&step, self.scout.world());
+        self.watch_question(&step);
+
+        // A partition needs room in the picture even if it heals before the next stop.
+        if step.records.iter().any(|record| matches!(record.what, What::Cut(_) | What::Partitioned(_))) {
+            self.extent.include(self.scout.world());
+        }
+
+        self.last_records.extend(step.records.into_iter().filter(|record| !is_routine(&record.what)));
+        let surplus = self.last_records.len().saturating_sub(MAX_LAST_RECORDS);
+        self.last_records.drain(..surplus);
+
+        if let Some(index) = step.stop {
+            self.last_records.clear();
+            self.add_station();
+            self.stops += 1;
+            if self.scout.stops()[index].condition().is_some() {
+                self.open_question = Some(OpenQuestion { asked_at: self.stops, is_due: false });
+            }
+        }
+    }
+
+    /// Decides an open question: yes as soon as its condition holds, and no at its deadline. [`Walk::comes_true`] does
+    /// the same, but would need a second simulation.
     fn watch_question(&mut self, step: &Move) {
         let Some(question) = &mut self.open_question else { return };
         let world_at_question = self.stations[question.asked_at].walk.world();
-        let mut later = step.records.iter().filter(|record| record.event > world_at_question.events());
-        question.is_due |= later.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_)));
         let stops = self.scout.stops();
-        let is_last_chance = step.stop.is_some_and(|index| question.is_due || stops[index].question.is_some());
+
+        let mut later_records = step.records.iter().filter(|record| record.event > world_at_question.events());
+        if later_records.any(|record| matches!(record.what, What::Stops(_) | What::Poses(_))) {
+            question.is_due = true;
+        }
+        let reaches_next_question = step.stop.is_some_and(|index| stops[index].question.is_some());
+        let is_at_deadline = question.is_due || reaches_next_question;
+
         // The condition is checked after whole events, unless a stop inside a step has to show the outcome.
         let is_inside_step = self.scout.event().is_none();
-        if is_inside_step && !is_last_chance {
+        let must_show_outcome = is_at_deadline && step.stop.is_some();
+        if is_inside_step && !must_show_outcome {
             return;
         }
+
         let condition = stops[question.asked_at - 1].condition();
-        let holds = condition.is_some_and(|it| world_at_question.holds(it) || self.scout.world().holds(it));
-        if holds || question.is_due || is_last_chance {
+        let holds = condition
+            .is_some_and(|condition| world_at_question.holds(condition) || self.scout.world().holds(condition));
+        if holds || is_at_deadline {
             self.decide(holds);
         }
     }
@@ -150,17 +165,21 @@ impl Outline {
 
     fn add_station(&mut self) {
         let world = self.scout.world();
-        let schedule = std::mem::replace(&mut self.draft, Draft::new(world)).finish();
-        let logs = world.servers().iter().map(|server| server.log().last_index().0);
-        self.longest_log = logs.fold(self.longest_log, u64::max);
+        for server in world.servers() {
+            self.longest_log = self.longest_log.max(server.log().last_index().0);
+        }
         self.extent.include(world);
+
+        let schedule = std::mem::replace(&mut self.next_schedule, ScheduleBuilder::new(world)).finish();
         self.stations.push(Station { walk: self.scout.clone(), schedule, outcome: self.outcome.take() });
     }
 
     fn finish(&mut self) {
-        self.ending = self.scout.ending().or(Some(Ending::Halted));
-        let condition = self.open_question.and_then(|question| self.scout.stops()[question.asked_at - 1].condition());
-        self.decide(condition.is_some_and(|condition| self.scout.world().holds(condition)));
+        self.ending = Some(self.scout.ending().unwrap_or(Ending::Halted));
+        if let Some(question) = self.open_question {
+            let condition = self.scout.stops()[question.asked_at - 1].condition();
+            self.decide(condition.is_some_and(|condition| self.scout.world().holds(condition)));
+        }
         self.add_station();
 
         // An end that shows nothing new would cost the user a click, so the last stop serves as the end.

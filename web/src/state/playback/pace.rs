@@ -71,6 +71,7 @@ impl Pace {
         if !value.is_finite() || value <= 0.0 {
             return None;
         }
+
         let thousandths = (value.clamp(0.001, 100.0) * 1_000.0).round() as u64;
         // Prefer the reduced fraction of the list, so that 0.05 is shown as 1/20 and not as 50/1000.
         let listed = Pace::ALL.iter().find(|pace| pace.simulated * 1_000 == thousandths * pace.real);

@@ -16,7 +16,7 @@ pub struct Printout {
     /// The story at the pictured stop.
     reader: Reader,
     /// The number of printed stops.
-    length: usize,
+    stop_count: usize,
 }
 
 impl Printout {
@@ -35,11 +35,12 @@ impl Printout {
     ) -> Option<Printout> {
         let mut reader = Reader::new(story, 0);
         reader.prepare(has_time);
-        let (_, reached) = reader.ending()?;
-        let first_question = reader.walk().stops()[..reached].iter().position(|stop| stop.question.is_some());
-        let length = first_question.map_or(reached, |index| index + 1);
-        reader.jump_to(key_stop.unwrap_or(length).min(length));
-        (length > 0).then_some(Printout { reader, length })
+        let (_, reached_stops) = reader.ending()?;
+
+        let first_question = reader.walk().stops()[..reached_stops].iter().position(|stop| stop.question.is_some());
+        let stop_count = first_question.map_or(reached_stops, |index| index + 1);
+        reader.jump_to(key_stop.unwrap_or(stop_count).min(stop_count));
+        (stop_count > 0).then_some(Printout { reader, stop_count })
     }
 
     /// Returns the story at the pictured stop.
@@ -49,7 +50,7 @@ impl Printout {
 
     /// Returns the printed stops.
     pub fn stops(&self) -> &[StopText] {
-        &self.reader.walk().stops()[..self.length]
+        &self.reader.walk().stops()[..self.stop_count]
     }
 
     /// Returns the number of the pictured stop, from 1.
@@ -76,6 +77,7 @@ impl Printout {
         if self.reader.has_open_question() {
             moment.hide_verdicts();
         }
+
         let stop = self.reader.picture(arrangement, translate);
         draw(&moment, stop.view(&moment, Surface::Embed, size))
     }

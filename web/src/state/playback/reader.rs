@@ -124,13 +124,14 @@ impl Reader {
     /// Returns the state for the views.
     pub fn bookmark(&self) -> Bookmark {
         let stops = self.walk.stops();
-        let reached = if self.is_outlined() { self.outline.stops } else { stops.len() };
+        let stop_count = if self.is_outlined() { self.outline.stops } else { stops.len() };
         let open_question = (self.passed..stops.len()).find(|index| stops[*index].question.is_some());
+
         Bookmark {
-            position: if self.position > reached { END } else { self.position },
-            stop: self.position.min(reached),
+            position: if self.position > stop_count { END } else { self.position },
+            stop: self.position.min(stop_count),
             revealed: open_question.map_or(stops.len(), |index| index + 1),
-            is_first: self.position <= self.first(),
+            is_first: self.position <= self.first_position(),
             has_arrived: self.has_arrived(),
             ending: if self.is_at_end() { self.outline.ending } else { None },
             is_outlined: self.is_outlined(),
@@ -152,11 +153,13 @@ impl Reader {
     pub fn outcome_at(&self, position: usize) -> Option<Asked> {
         let outcome = self.outline.stations.get(position)?.outcome?;
         let mut asked = self.question_at(outcome.asked_at)?;
+
         if let Some(guess) = self.guess
             && guess.position == outcome.asked_at
         {
             asked.picked.push(guess.answer);
         }
+
         asked.given = true;
         asked.prediction = Some(outcome.prediction);
         Some(asked)
@@ -168,8 +171,9 @@ impl Reader {
         if guess.position >= self.position || self.is_at_end() {
             return None;
         }
-        let since = self.outline.stations.get(guess.position..=self.position)?;
-        let mut outcomes = since.iter().filter_map(|station| station.outcome);
+
+        let stations_since_guess = self.outline.stations.get(guess.position..=self.position)?;
+        let mut outcomes = stations_since_guess.iter().filter_map(|station| station.outcome);
         if outcomes.any(|outcome| outcome.asked_at == guess.position) {
             return None;
         }
@@ -195,6 +199,7 @@ impl Reader {
         if self.reached_stop().is_none() {
             picture.mentions.clear();
         }
+
         picture.has_open_question = self.has_open_question();
         picture.extent = self.outline.extent;
         picture.final_index = self.outline.longest_log;
@@ -253,6 +258,7 @@ impl Reader {
 
     pub(super) fn moment(&self) -> Moment<'_> {
         let Phase::Moving { cue, clock } = self.phase else { return self.without_extras(self.walk.moment()) };
+
         let mut moment = self.walk.moment_in_motion();
         self.outline.stations[self.position].schedule.place_messages(&mut moment, cue, clock);
         self.without_extras(moment)
@@ -268,8 +274,9 @@ impl Reader {
         if self.is_outlined() {
             // A client that never asks is no part of the story.
             let end = self.outline.scout.world();
-            moment.clients.retain(|client| end.client(client.id).is_some_and(|it| it.last_call().is_some()));
+            moment.clients.retain(|client| end.client(client.id).is_some_and(|at_end| at_end.last_call().is_some()));
         }
+
         // The messages that a script does not deliver pile up, and would hide those that it is about.
         if !self.walk.story().is_drawn()
             && let Some(station) = self.outline.stations.get(self.position)
@@ -290,7 +297,7 @@ impl Reader {
     }
 
     fn head_for(&mut self, position: usize, phase: Phase) {
-        self.position = position.max(self.first());
+        self.position = position.max(self.first_position());
         // The questions before the position count as skipped.
         self.passed = self.passed.max(self.position.saturating_sub(1));
         self.phase = phase;
@@ -318,6 +325,8 @@ impl Reader {
             self.jump_to(self.position);
             return;
         }
+
+        // Make the move of each cue that has ended by now.
         let mut records = Vec::new();
         while schedule.cues[*cue].ends <= *clock {
             if schedule.cues[*cue].has_move
@@ -330,6 +339,7 @@ impl Reader {
                 break;
             }
         }
+
         self.walk.pass_time(schedule.time_at(*cue, *clock));
         self.add_news(&records);
     }
@@ -337,7 +347,8 @@ impl Reader {
     /// Adds a sentence for the most important of these records. A repeated sentence moves to the end.
     fn add_news(&mut self, records: &[Record]) {
         let protocol = self.walk.world().protocol();
-        for sentence in headlines(records, 1).into_iter().filter_map(|it| brief(it, ShownParts::default(), protocol)) {
+        for record in headlines(records, 1) {
+            let Some(sentence) = brief(record, ShownParts::default(), protocol) else { continue };
             self.news.retain(|earlier| *earlier != sentence);
             self.news.push(sentence);
         }
@@ -352,6 +363,7 @@ impl Reader {
             self.position = self.outline.stations.len() - 1;
             animates = false;
         }
+
         match self.outline.stations.get(self.position) {
             Some(station) if animates && station.schedule.length() > 0.0 => {
                 self.phase = Phase::Moving { cue: 0, clock: 0.0 };
@@ -365,8 +377,8 @@ impl Reader {
         }
     }
 
-    /// Returns the first position.
-    fn first(&self) -> usize {
+    /// Returns 1 for a story that skips its beginning, and otherwise 0.
+    fn first_position(&self) -> usize {
         usize::from(self.walk.story().opens_at_first_stop())
     }
 

@@ -101,6 +101,7 @@ impl Playback {
             Outlook::Ends { event, .. } | Outlook::Stays { event } => Limit { max_step: None, last_event: Some(event) },
             Outlook::Unknown => Limit::NONE,
         };
+
         reading.left = reading.left.saturating_sub(real_micros);
         self.reading = Some(reading);
         limit
@@ -120,6 +121,7 @@ impl Playback {
             Some(reading) if reading.is_valid_at(self.scenario(), event) => return reading,
             outdated => outdated,
         };
+
         let caption = self.caption();
         let left = match outdated {
             Some(reading) if caption.continues(&reading.caption) => reading.left,
@@ -133,19 +135,24 @@ impl Playback {
     fn outlook(&self, caption: &Caption) -> Outlook {
         let mut run = self.run().clone();
         let mut trace = Trace::new();
-        let mut ahead = Vec::new();
+        let mut future_records = Vec::new();
+
         for _ in 0..EVENTS_AHEAD {
             if !run.step(&mut trace) || run.world().question().is_some() {
                 return Outlook::Unknown;
             }
+
             let records: Vec<Record> = trace.drain().collect();
             if !records.is_empty() && records.iter().all(changes_no_caption) {
                 continue;
             }
+
             // The card of a halt replaces the caption.
-            let halts = records.iter().any(|it| matches!(it.what, What::Stops(_) | What::Poses(_) | What::Violates(_)));
-            ahead.extend(records.into_iter().filter(|record| !is_routine(&record.what)));
-            if halts || !situation::caption(&run, ahead.iter().rev().chain(self.past())).continues(caption) {
+            let halts =
+                records.iter().any(|record| matches!(record.what, What::Stops(_) | What::Poses(_) | What::Violates(_)));
+            future_records.extend(records.into_iter().filter(|record| !is_routine(&record.what)));
+            let latest_first = future_records.iter().rev().chain(self.past());
+            if halts || !situation::caption(&run, latest_first).continues(caption) {
                 return Outlook::Ends { event: run.world().events(), at: run.world().now() };
             }
         }
@@ -154,7 +161,8 @@ impl Playback {
 
     /// Returns the records until now without the routine ones, the latest first.
     fn past(&self) -> impl Iterator<Item = &Record> + Clone {
-        self.history.listed[..self.history.current(self.record_count())].iter().rev().map(|item| &item.record)
+        let past_count = self.history.current(self.record_count());
+        self.history.listed[..past_count].iter().rev().map(|item| &item.record)
     }
 }
 

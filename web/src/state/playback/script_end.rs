@@ -45,16 +45,19 @@ impl Playback {
         if self.at_script_end == AtScriptEnd::Declined && !self.is_stranded() {
             self.at_script_end = AtScriptEnd::Pauses;
         }
+
         if self.at_script_end != AtScriptEnd::Pauses {
             return false;
         }
         if self.run().is_over() {
             return self.is_stranded();
         }
+
         let turns_manual =
             |action: &Action| matches!(action, Action::Set(Set { change: Change::Network(Network::Manual), .. }));
-        let mut later = self.scenario().steps.iter().skip(self.run().steps_done()).flat_map(|step| &step.actions);
-        self.world().settings().network() == Network::Manual || later.any(turns_manual)
+        let mut later_actions =
+            self.scenario().steps.iter().skip(self.run().steps_done()).flat_map(|step| &step.actions);
+        self.world().settings().network() == Network::Manual || later_actions.any(turns_manual)
     }
 }
 

@@ -42,6 +42,7 @@ impl Playback {
     pub fn seek_event(&mut self, event: u64) {
         self.stand_still();
         self.halts.clear();
+
         // The timeline keeps its clock if it is at this event already.
         if event == self.timeline.events() {
             self.timeline.back();
@@ -59,6 +60,7 @@ impl Playback {
             // A step forward can still reach the outcome of an answered question.
             self.halts.shown = None;
         }
+
         let first_new_record = self.record_count();
         let mut done = 0;
         for _ in 0..events.unsigned_abs().min(MAX_EVENTS_PER_FRAME as u64) {
@@ -68,6 +70,7 @@ impl Playback {
             }
             done += 1;
         }
+
         self.sync_history();
         if events > 0 {
             self.halt_if_due(first_new_record);
@@ -79,19 +82,22 @@ impl Playback {
     pub fn next_listed_event(&mut self) -> bool {
         self.stand_still();
         self.halts.shown = None;
+
         let deadline = self.now() + Time::seconds(MAX_SKIPPED_SECONDS);
         for _ in 0..MAX_EVENTS_PER_FRAME {
             let first_new_record = self.record_count();
             if self.now() >= deadline || !self.timeline.step() {
                 break;
             }
-            let new = self.timeline.records_from(first_new_record);
-            if new.iter().any(is_listed) {
+
+            let new_records = self.timeline.records_from(first_new_record);
+            if new_records.iter().any(is_listed) {
                 self.sync_history();
                 self.halt_if_due(first_new_record);
                 return true;
             }
         }
+
         self.sync_history();
         false
     }
@@ -115,6 +121,7 @@ impl Playback {
         if progress == Progress::Open {
             return None;
         }
+
         self.search = None;
         Some(progress)
     }

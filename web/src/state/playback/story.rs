@@ -57,7 +57,47 @@ pub(super) struct ViewerState {
     /// The real microseconds for which "Play all" still shows this text.
     reading_time: u64,
     /// True if the timeline has yet to catch up with the reader.
-    is_ahead: bool,
+    needs_catch_up: bool,
+}
+
+/// The result of a frame in the viewer.
+enum ViewerTick {
+    /// The reader has reached its position, or plays although the story is over.
+    Arrived,
+    /// The time to read the caption is over.
+    CaptionRead,
+    /// The picture has moved, or the story has just been simulated to its end.
+    Changed,
+    Unchanged,
+}
+
+impl ViewerState {
+    /// Advances the animation and the reading time if the story plays, and simulates ahead in any case.
+    fn tick(&mut self, is_playing: bool, real_micros: u64, has_time: &mut dyn FnMut() -> bool) -> ViewerTick {
+        let reader = &mut self.reader;
+        let was_on_its_way = !reader.has_arrived();
+        let was_outlined = reader.is_outlined();
+
+        if is_playing {
+            reader.animate(real_micros as f64 / 1e6, has_time);
+            self.reading_time = self.reading_time.saturating_sub(real_micros);
+        }
+        reader.prepare(has_time);
+        self.needs_catch_up |= was_on_its_way;
+
+        let has_just_arrived = was_on_its_way && reader.has_arrived();
+        // A stop can turn out to be the end only later, when the rest of the story has been simulated.
+        let plays_at_end = is_playing && reader.is_at_end();
+        if has_just_arrived || plays_at_end {
+            return ViewerTick::Arrived;
+        }
+        if is_playing && !was_on_its_way && self.reading_time == 0 {
+            return ViewerTick::CaptionRead;
+        }
+
+        let has_moved = is_playing && was_on_its_way && !reader.is_pending();
+        if has_moved || reader.is_outlined() != was_outlined { ViewerTick::Changed } else { ViewerTick::Unchanged }
+    }
 }
 
 /// The treatment of a step that the viewer has shown only in part when the user leaves it.
@@ -79,7 +119,7 @@ impl Playback {
             animates,
             autoplay: Autoplay::Off,
             reading_time: 0,
-            is_ahead: true,
+            needs_catch_up: true,
         }));
         self.follow_reader();
     }
@@ -96,7 +136,7 @@ impl Playback {
 
     /// Returns true if a story needs further frames to simulate in the background, even if it is paused.
     pub fn is_preparing(&self) -> bool {
-        self.viewer().is_some_and(|viewer| viewer.is_ahead || !viewer.reader.is_outlined())
+        self.viewer().is_some_and(|viewer| viewer.needs_catch_up || !viewer.reader.is_outlined())
     }
 
     /// Returns true if [`StoryCommand::Next`] shows the answer to the present question.
@@ -122,11 +162,13 @@ impl Playback {
             self.skip();
             return true;
         }
+
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
         let ViewerState { reader, animates, autoplay, .. } = &mut **viewer;
         if command != StoryCommand::Next {
             *autoplay = Autoplay::Off;
         }
+
         match command {
             StoryCommand::Next if reader.is_at_end() => return false,
             StoryCommand::Next if reader.has_arrived() && *animates => reader.animate_to_next(),
@@ -140,6 +182,7 @@ impl Playback {
             StoryCommand::Back => reader.jump_to((reader.position() - 1).min(reader.walk().stops().len())),
             StoryCommand::To(position) => reader.jump_to(position),
         }
+
         self.follow_reader();
         true
     }
@@ -148,9 +191,11 @@ impl Playback {
     pub fn leave_viewer(&mut self, open_step: OpenStep) {
         let Some(walk) = self.reader().map(|reader| reader.walk().clone()) else { return };
         self.drive = Drive::FREE;
+
         let now = walk.world().now();
         let events = walk.world().events();
-        if open_step == OpenStep::Cut && walk.event().is_none() {
+        let is_inside_step = walk.event().is_none();
+        if open_step == OpenStep::Cut && is_inside_step {
             let copy = walk.scenario_until_here();
             // If not even the first action of the step has finished, the copy lacks the step, and thus its event.
             let has_step = copy.steps.len() > walk.steps_done();
@@ -168,11 +213,13 @@ impl Playback {
         if plays && self.reader().is_some_and(Reader::is_at_end) {
             self.turn(StoryCommand::To(0));
         }
+
         let was_playing = self.is_playing();
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         viewer.autoplay = autoplay;
         let has_arrived = viewer.reader.has_arrived();
         self.drive_on(plays);
+
         // The user has already read the stop at which the story was paused.
         if plays && !was_playing && has_arrived {
             self.turn(StoryCommand::Next);
@@ -183,29 +230,17 @@ impl Playback {
     pub fn tick_story(&mut self, real_micros: u64, has_time: &mut dyn FnMut() -> bool) -> bool {
         let is_playing = self.is_playing();
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
-        let ViewerState { reader, reading_time, is_ahead, .. } = &mut **viewer;
-        let real_micros = real_micros.min(MAX_FRAME_MICROS);
-        let had_arrived = reader.has_arrived();
-        let was_outlined = reader.is_outlined();
-        if is_playing {
-            reader.animate(real_micros as f64 / 1e6, has_time);
-            *reading_time = reading_time.saturating_sub(real_micros);
-        }
-        reader.prepare(has_time);
-        *is_ahead |= !had_arrived;
 
-        let has_moved = is_playing && !had_arrived && !reader.is_pending();
-        let has_just_arrived = reader.has_arrived() && !had_arrived;
-        // A stop can turn out to be the end only later, when the rest of the story has been simulated.
-        let plays_at_end = is_playing && reader.is_at_end();
-        let has_been_read = is_playing && had_arrived && *reading_time == 0;
-        let mut has_changed = has_moved || reader.is_outlined() != was_outlined;
-        if has_just_arrived || plays_at_end {
-            self.follow_reader();
-            has_changed = true;
-        } else if has_been_read {
-            has_changed = self.turn(StoryCommand::Next);
-        }
+        let has_changed = match viewer.tick(is_playing, real_micros.min(MAX_FRAME_MICROS), has_time) {
+            ViewerTick::Arrived => {
+                self.follow_reader();
+                true
+            }
+            ViewerTick::CaptionRead => self.turn(StoryCommand::Next),
+            ViewerTick::Changed => true,
+            ViewerTick::Unchanged => false,
+        };
+
         while self.catch_up(EVENTS_PER_CLOCK_CHECK) && has_time() {}
         has_changed
     }
@@ -214,6 +249,7 @@ impl Playback {
     pub(super) fn continue_story_after_answer(&mut self) {
         let Drive::Viewer(viewer) = &mut self.drive else { return };
         let Some(Halt::Asked(asked)) = &self.halts.shown else { return };
+
         if matches!(asked.quiz.answers, Answers::Run(_)) {
             viewer.reader.pass(asked.picked.first().copied());
             self.turn(StoryCommand::Next);
@@ -256,7 +292,7 @@ impl Playback {
         let moves = !reader.has_arrived() || continues_by_itself;
         self.halts.shown = reader.question().map(Halt::Asked);
 
-        viewer.is_ahead = true;
+        viewer.needs_catch_up = true;
         self.drive_on(moves);
         self.catch_up(IMMEDIATE_CATCH_UP);
     }
@@ -264,17 +300,19 @@ impl Playback {
     /// Moves the timeline towards the reader. Returns true if it needs more than this many events.
     pub(super) fn catch_up(&mut self, events: usize) -> bool {
         let Drive::Viewer(viewer) = &mut self.drive else { return false };
-        if !viewer.is_ahead {
+        if !viewer.needs_catch_up {
             return false;
         }
+
         let goal = viewer.reader.walk().world().events();
         let next = goal.min(self.timeline.events().saturating_add(events as u64));
         self.timeline.seek_event(next);
+
         // A timeline ends after a simulated day. If it fell short of `next`, it will never catch up.
-        let is_ahead = next < goal && self.timeline.events() == next;
-        viewer.is_ahead = is_ahead;
+        let needs_catch_up = next < goal && self.timeline.events() == next;
+        viewer.needs_catch_up = needs_catch_up;
         self.sync_history();
-        is_ahead
+        needs_catch_up
     }
 }
 

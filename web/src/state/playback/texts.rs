@@ -1,5 +1,8 @@
 //! The texts that the user adds to the run: answers to questions, and captions. They become part of the
 //! scenario and change none of its events. The later part of the run therefore stays, and there is no new branch.
+//!
+//! A *stop* is a moment with a caption, and a *story* is a scenario with stops. The viewer shows a story from stop to
+//! stop, so a new stop also records what its author sees.
 
 use std::sync::Arc;
 
@@ -11,7 +14,7 @@ use raft_sim_engine::world::network::Flight;
 use raft_sim_explain::exchange::PresentMessages;
 use raft_sim_explain::storyboard::{has_aftermath, point_at_flights, stops_in};
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Action, Answers, MAX_TEXT, Scenario, clean_text, whole_clean_text};
+use raft_sim_scenario::{Action, Answers, MAX_TEXT, Quiz, Scenario, Step, clean_text, whole_clean_text};
 
 use super::{MAX_EVENTS_PER_SEEK, Playback};
 use crate::state::quiz::{Asked, Halt};
@@ -21,21 +24,18 @@ impl Playback {
     pub fn write_answer(&mut self, answer: &str) {
         // In the viewer, the timeline can lag behind the picture, and may not have reached the question yet.
         self.catch_up(usize::MAX);
+
         let Some(Halt::Asked(Asked { quiz, .. })) = &self.halts.shown else { return };
         let quiz = quiz.clone();
         let is_question = |record: &&Record| matches!(&record.what, What::Poses(posed) if *posed == quiz);
         let Some(event) = self.records().iter().rfind(is_question).map(|record| record.event) else { return };
+
         let mut scenario = Scenario::clone(self.scenario());
-        let done = self.run().steps_done().min(scenario.steps.len());
-        // A scenario can ask the same question twice. The answer belongs to the latest step that has asked it.
-        let actions = scenario.steps[..done].iter_mut().rev().flat_map(|step| &mut step.actions);
-        let mut questions = actions.filter_map(|action| match action {
-            Action::Ask(asked) if *asked == quiz => Some(asked),
-            _ => None,
-        });
-        let Some(question) = questions.next() else { return };
+        let steps_done = self.run().steps_done().min(scenario.steps.len());
+        let Some(question) = latest_question(&mut scenario.steps[..steps_done], &quiz) else { return };
         question.answers = Answers::Text(clean_text(answer, MAX_TEXT));
-        let answered = question.clone();
+        let answered = Box::new(question.clone());
+
         self.revise(scenario, event);
         self.halts.shown = Some(Halt::Asked(Asked::new(answered, self.scenario())));
         self.reload_story();
@@ -45,6 +45,7 @@ impl Playback {
     pub fn keep_stop(&mut self, typed: &str) -> Result<(), Text> {
         let Some((step, _)) = self.caption_here() else { return self.add_stop(typed) };
         let edited = with_caption(self.scenario(), step, Some(whole_clean_text(typed, MAX_TEXT)?));
+
         self.stand_still();
         self.labels = self.labelled().reworded(edited.clone()).labels;
         self.revise(edited, self.timeline.events());
@@ -55,17 +56,21 @@ impl Playback {
     pub fn add_stop(&mut self, typed: &str) -> Result<(), Text> {
         let caption = whole_clean_text(typed, MAX_TEXT)?;
         self.stand_still();
+
         let followed = self.followed_flight().cloned();
         let is_new_story = stops_in(&self.labelled()).is_empty();
         let had_failed_step = self.run().is_halted();
+        let is_exercise = !self.scenario().goals.is_empty();
+
         // The steps of an exercise come before those of its solution.
-        let annotate = if self.scenario().goals.is_empty() { Timeline::annotate_here } else { Timeline::annotate };
+        let annotate = if is_exercise { Timeline::annotate } else { Timeline::annotate_here };
         let end = annotate(&mut self.timeline, Action::Stop(caption)).map_err(|error| error.text())?;
         if had_failed_step {
             self.history.cut_at_failure();
         }
+
         // Nobody reads a solution as a story.
-        if self.scenario().goals.is_empty() {
+        if !is_exercise {
             self.keep_shown_messages(followed.as_ref());
             self.keep_shown_ending();
             if is_new_story && !self.labelled().is_drawn() {
@@ -75,6 +80,7 @@ impl Playback {
                 labels.ends_at_stop = true;
             }
         }
+
         self.simulate_again(end);
         self.open_kept_card();
         Ok(())
@@ -87,11 +93,14 @@ impl Playback {
         if self.labelled().is_drawn() && followed.is_none() {
             return;
         }
+
         let Some((step, _)) = self.caption_here() else { return };
         let mut scenario = Scenario::clone(self.scenario());
         let actions = &mut scenario.steps[step].actions;
-        actions.extend(followed.as_ref().map(Action::point_messages));
-        // `point messages none` would seem to contradict that line.
+        if let Some(followed) = &followed {
+            actions.push(Action::point_messages(followed));
+        }
+        // With nothing in flight, this would add `point messages none`, and seem to contradict the line above.
         if followed.is_none() || !self.world().flights().is_empty() {
             actions.extend(point_at_flights(self.world()));
         }
@@ -110,6 +119,7 @@ impl Playback {
     pub fn remove_stop(&mut self) {
         let Some((step, _)) = self.caption_here() else { return };
         let scenario = with_caption(self.scenario(), step, None);
+
         // Each step is an event, so removing one lowers the number of the current event.
         let removed_steps = self.scenario().steps.len() - scenario.steps.len();
         self.show_moment(scenario, self.now(), self.timeline.events() - removed_steps as u64);
@@ -131,14 +141,25 @@ impl Playback {
     pub(super) fn simulate_again(&mut self, end: Time) {
         let event = self.timeline.events();
         let now = self.now();
+
         self.cut_history(now);
         self.timeline.approach(end, MAX_EVENTS_PER_SEEK);
         self.sync_history();
+
         // Return to the present. `seek_event` alone would not rewind the clock if no other event has followed.
         self.timeline.approach(now, 0);
         self.timeline.seek_event(event);
         self.pass_time(now);
     }
+}
+
+/// Finds a question in the latest step that asks it, because a scenario can ask the same question twice.
+fn latest_question<'s>(steps: &'s mut [Step], quiz: &Quiz) -> Option<&'s mut Quiz> {
+    let mut actions = steps.iter_mut().rev().flat_map(|step| &mut step.actions);
+    actions.find_map(|action| match action {
+        Action::Ask(asked) if **asked == *quiz => Some(&mut **asked),
+        _ => None,
+    })
 }
 
 #[cfg(test)]

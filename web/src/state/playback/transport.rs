@@ -32,6 +32,7 @@ impl Playback {
             self.autoplay(Autoplay::Notes);
             return;
         }
+
         if let Some(following) = &mut self.following {
             following.resumes = false;
         }
@@ -47,6 +48,7 @@ impl Playback {
         // These two depend on the halt that the user is leaving, so they come first.
         self.count_note_as_read();
         self.decline_choice();
+
         self.halts.show_next();
         let can_play = self.halt().is_none() && !self.is_by_hand();
         self.transport = if can_play { Transport { is_playing: true, glide } } else { Transport::default() };

@@ -59,12 +59,13 @@ impl UndoHistory {
     }
 }
 
-/// Takes one step in the history, and pauses. `story` is the present one, for the way back. Returns the times to which
-/// the next frames must still seek, if the run is too long for one.
+/// Takes one step in the history, and pauses. `story` is the present one, for the way back. If the run is too long for
+/// one frame, it returns `[end, moment]`: the times to which the next frames must seek, in this order.
 pub fn travel(playback: &mut Playback, travel: Travel, story: Option<Drawing>) -> Option<[Time; 2]> {
     let present = Checkpoint { story, ..Checkpoint::of(playback) };
     let UndoHistory { earlier, undone } = &mut playback.undo;
     let (from, to) = if travel == Travel::Undo { (earlier, undone) } else { (undone, earlier) };
+
     let checkpoint = from.pop()?;
     to.push(present);
     checkpoint.restore(playback)
@@ -104,42 +105,56 @@ impl Checkpoint {
     fn restore(self, playback: &mut Playback) -> Option<[Time; 2]> {
         playback.stand_still();
         playback.halts.clear();
+
         let scenario = Scenario::clone(&self.run.scenario);
         // A replay from the start takes many seconds under load, so the past stays if both versions share it.
-        if self.rewind(playback) {
+        let shares_past = self.rewind(playback);
+        if shares_past {
             playback.timeline.rewrite(scenario);
             playback.cut_history(self.time());
         } else {
             playback.restart_with(scenario);
         }
         playback.labels = self.run.labels.clone();
-        playback.timeline.rename(None, &self.branch_name);
-        while playback.timeline.drop_branch(0).is_some() {}
-        for (index, branch) in self.branches.iter().enumerate() {
-            playback.timeline.put_branch(index, branch.clone());
-        }
+        self.restore_branches(playback);
+
         // Going to the end first rebuilds the history of the future, which the views show.
         let has_arrived = playback.timeline.approach(self.end, MAX_EVENTS_PER_SEEK);
         playback.sync_history();
         if !has_arrived {
             return Some([self.end, self.time()]);
         }
+
         self.go_to_moment(playback);
         playback.halts.shown = self.halt;
         None
     }
 
+    fn restore_branches(&self, playback: &mut Playback) {
+        playback.rename(None, &self.branch_name);
+        while !playback.branches().is_empty() {
+            playback.drop_branch(0);
+        }
+        for (index, branch) in self.branches.iter().enumerate() {
+            playback.put_branch(index, branch.clone());
+        }
+    }
+
     /// Goes to this moment in the open run. Returns false if that run has another past.
     fn rewind(&self, playback: &mut Playback) -> bool {
-        let past = |scenario: &Scenario| {
+        if self.has_failed_step || self.time() > playback.end() {
+            return false;
+        }
+
+        let past_of = |scenario: &Scenario| {
             let mut past = scenario.clone();
             past.steps.truncate(self.cursor.steps);
             past
         };
-        if self.has_failed_step || self.time() > playback.end() || past(&self.run.scenario) != past(playback.scenario())
-        {
+        if past_of(&self.run.scenario) != past_of(playback.scenario()) {
             return false;
         }
+
         self.go_to_moment(playback);
         Cursor::of(playback.run()) == self.cursor && !playback.run().is_halted()
     }

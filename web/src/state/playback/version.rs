@@ -29,6 +29,7 @@ impl Version {
         if Arc::ptr_eq(&self.scenario, scenario) {
             return None;
         }
+
         let previous = std::mem::replace(self, Version::new(scenario));
         Some(previous.scenario)
     }
