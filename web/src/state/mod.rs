@@ -77,6 +77,8 @@ pub(crate) mod time;
 #[cfg(target_arch = "wasm32")]
 mod title;
 #[cfg(target_arch = "wasm32")]
+mod transport;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod turns;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod undo;
@@ -86,7 +88,7 @@ pub(crate) mod variant;
 /// Removes an item from a selection, or adds it at the end.
 pub fn toggle<T: PartialEq>(selection: &mut Vec<T>, item: T) {
     match selection.iter().position(|other| *other == item) {
-        Some(at) => _ = selection.remove(at),
+        Some(index) => _ = selection.remove(index),
         None => selection.push(item),
     }
 }

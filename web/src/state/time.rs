@@ -1,19 +1,18 @@
-//! Connects the [`Playback`] to the page: the work of each animation frame, and the commands that move through time.
+//! The work of each animation frame, which connects the [`Playback`] to the page.
 //!
 //! A frame does one of three things: it continues a long seek or search, animates the story in the viewer, or lets
 //! simulated time pass. Playing has a budget of CPU time, so a busy run slows down instead of dropping frames.
+//!
+//! In a *rush*, a frame has too many events to both simulate and draw them, so only every second frame draws.
 
 use std::sync::Arc;
 
-use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::timeline::go_to::Progress;
 use raft_sim_engine::world::World;
 
 use super::app_state::{Model, Page};
-use super::keymap::Command;
 use super::playback::{Pace, Playback};
 use super::tasks::Task;
 use crate::dom::scheduler;
@@ -54,6 +53,18 @@ pub(crate) enum Rush {
     Drawn,
 }
 
+/// The work that is left for the page after a frame has changed the model.
+#[derive(Default)]
+struct FrameOutcome {
+    needs_drawing: bool,
+    /// True if a seek, a search or the viewer's animation has just ended.
+    has_arrived: bool,
+    /// The view of the link whose moment a seek has just reached.
+    reached_link: Option<View>,
+    /// The result of a search that has just ended.
+    search_result: Option<Progress>,
+}
+
 impl Model {
     /// Returns true if a seek or a search continues in the next frame.
     pub(crate) fn is_seeking(&self) -> bool {
@@ -73,26 +84,63 @@ impl Model {
 
     /// Returns the view of the link that opened the run, if the run is unchanged and has the link's time.
     fn link_to_now(&self) -> Option<View> {
-        let route = &self.origin.as_ref().filter(|it| Arc::ptr_eq(&it.scenario, self.playback.scenario()))?.route;
+        let origin = self.origin.as_ref()?;
+        if !Arc::ptr_eq(&origin.scenario, self.playback.scenario()) {
+            return None;
+        }
+
+        let route = &origin.route;
         let is_now = route.view.at == Some(self.playback.now()) && route.view.event.is_none();
         // A link without its program has a notice of its own.
         (is_now && !route.needs_program).then_some(route.view)
     }
 
-    /// Continues a seek or a search. Returns the result of a search that has ended.
-    fn continue_seek(&mut self) -> Option<Progress> {
-        if let Some(to) = self.seek_target {
-            if self.playback.seek(to) {
+    fn advance_frame(&mut self, real_micros: u64) -> FrameOutcome {
+        if self.is_seeking() {
+            return self.continue_seek();
+        }
+        // Time waits while the pointer is down on a message, so that it is still there for the click.
+        if self.pressed_message.is_some() {
+            return FrameOutcome::default();
+        }
+        if self.playback.reader().is_some() {
+            return self.animate_story(real_micros);
+        }
+
+        let has_moved = self.advance_time(real_micros);
+        FrameOutcome { needs_drawing: has_moved || self.is_unsettled(), ..FrameOutcome::default() }
+    }
+
+    /// Continues a seek or a search.
+    fn continue_seek(&mut self) -> FrameOutcome {
+        let mut search_result = None;
+        if let Some(target) = self.seek_target {
+            let is_at_target = self.playback.seek(target);
+            if is_at_target {
                 self.seek_target = self.next_seek.take();
             }
-            return None;
+        } else {
+            search_result = self.playback.continue_search();
         }
-        self.playback.continue_search()
+
+        let has_arrived = !self.is_seeking();
+        let reached_link = if has_arrived && search_result.is_none() { self.link_to_now() } else { None };
+        FrameOutcome { needs_drawing: true, has_arrived, reached_link, search_result }
+    }
+
+    fn animate_story(&mut self, real_micros: u64) -> FrameOutcome {
+        let has_moved = self.playback.tick_story(real_micros, &mut scheduler::time(VIEWER_FRAME_BUDGET));
+        FrameOutcome {
+            needs_drawing: has_moved || self.is_stale || self.cluster_screen.is_sliding(),
+            has_arrived: has_moved && !self.playback.is_playing(),
+            ..FrameOutcome::default()
+        }
     }
 
     /// Lets time run for this many real microseconds. Returns true if there is something new to draw.
     fn advance_time(&mut self, real_micros: u64) -> bool {
         self.pending_micros += real_micros;
+
         // With reduced motion, the picture changes in larger steps with pauses between them.
         let skips_picture = self.reduced_motion && self.pending_micros < REDUCED_MOTION_INTERVAL;
         if self.playback.world().is_under_heavy_load() {
@@ -101,18 +149,27 @@ impl Model {
         if skips_picture {
             return false;
         }
+
         if self.rush == Rush::Undrawn {
             self.rush = Rush::Drawn;
             return true;
         }
+        self.simulate_pending_time()
+    }
+
+    /// Simulates the real time of this frame and of skipped ones, and starts or ends a rush. Returns true if this frame
+    /// has something new to draw.
+    fn simulate_pending_time(&mut self) -> bool {
         let real_micros = std::mem::take(&mut self.pending_micros);
         let mut has_time = scheduler::time(if self.rush == Rush::None { FRAME_BUDGET } else { RUSH_FRAME_BUDGET });
         let events_before = self.playback.world().events();
+
         let ticks = if self.reduced_motion { REDUCED_MOTION_TICKS } else { 1 };
         let mut has_moved = false;
         for _ in 0..ticks {
             has_moved |= self.playback.tick(real_micros / ticks, &mut has_time);
         }
+
         let plays_fast = self.playback.is_playing() && self.playback.fixed_pace().is_some_and(Pace::is_fast);
         let has_many_events = self.playback.world().events() > events_before + RUSH_EVENTS;
         let is_rush = plays_fast && !self.reduced_motion && (has_many_events || !has_time());
@@ -126,10 +183,12 @@ impl Model {
         let only_simulates = skips_picture || (self.playback.lags() && self.rush != Rush::Undrawn);
         let budget = if only_simulates { LOAD_RUSH_FRAME_BUDGET } else { LOAD_FRAME_BUDGET };
         let has_moved = self.playback.tick(real_micros, scheduler::time(budget));
+
         if only_simulates && self.playback.is_playing() {
             self.rush = Rush::Undrawn;
             return false;
         }
+
         self.rush = Rush::None;
         self.pending_micros = 0;
         has_moved
@@ -149,43 +208,22 @@ impl Page {
         if self.is_embed && self.with(|model| model.is_away) {
             return false;
         }
-        let mut search_result = None;
-        let mut has_arrived = false;
-        let mut reached_link = None;
-        let needs_drawing = self.try_update(|model| {
-            if model.is_seeking() {
-                search_result = model.continue_seek();
-                has_arrived = !model.is_seeking();
-                if has_arrived && search_result.is_none() {
-                    reached_link = model.link_to_now();
-                }
-                return true;
-            }
-            if model.pressed_message.is_some() {
-                return false;
-            }
-            if model.playback.reader().is_some() {
-                let moved = model.playback.tick_story(real_micros, &mut scheduler::time(VIEWER_FRAME_BUDGET));
-                has_arrived = moved && !model.playback.is_playing();
-                return moved || model.is_stale || model.cluster_screen.is_sliding();
-            }
-            let moved = model.advance_time(real_micros);
-            moved || model.is_unsettled()
-        });
-        if needs_drawing == Some(true) {
-            // No frame may follow the end of a seek or a search, so the texts cannot wait for their turn.
-            if has_arrived {
-                self.refresh();
-            } else {
-                self.refresh_throttled();
-            }
+
+        let outcome = self.try_update(|model| model.advance_frame(real_micros)).unwrap_or_default();
+        if outcome.has_arrived {
+            // This may be the last frame, so the texts cannot wait for their turn.
+            self.refresh();
+        } else if outcome.needs_drawing {
+            self.refresh_throttled();
         }
-        if let Some(view) = reached_link {
+
+        if let Some(view) = outcome.reached_link {
             self.compare_with_link(&view);
         }
-        if let Some(search_result) = search_result {
+        if let Some(search_result) = outcome.search_result {
             self.dispatch(Task::SearchEnded(search_result));
         }
+
         if self.read(Playback::needs_program) {
             self.dispatch(Task::AskProgram);
             // A program that is busy or has failed is asked again.
@@ -197,107 +235,11 @@ impl Page {
     /// Shows a notice if the run, which has reached the moment of its link, lacks the state of the link's digest.
     pub(crate) fn compare_with_link(&self, view: &View) {
         if view.digest.is_some_and(|expected| expected != self.world(World::digest)) {
-            self.inform("This run differs from the shared one.", "The link was made with an earlier version of the playground. In this version, the same steps lead to a different state.");
+            self.inform(
+                "This run differs from the shared one.",
+                "The link was made with an earlier version of the playground. In this version, the same steps lead to \
+                 a different state.",
+            );
         }
-    }
-
-    /// Starts to play.
-    pub fn play(&self) {
-        // A lesson and a level decide for themselves what Play does.
-        if self.read(Playback::is_staged) {
-            self.dispatch(Task::Command(Command::Play));
-            return;
-        }
-        self.poster.set(false);
-        self.is_menu_open.set(false);
-        self.change(Playback::play);
-    }
-
-    /// Pauses.
-    pub fn pause(&self) {
-        self.change(Playback::pause);
-    }
-
-    /// Pauses for a dialog that a URL can open. Unlike [`Page::pause`], it lets the run reach the URL's moment.
-    pub fn pause_behind_dialog(&self) {
-        let seeks = self.with(|model| (model.seek_target, model.next_seek));
-        self.pause();
-        self.update(|model| (model.seek_target, model.next_seek) = seeks);
-        scheduler::wake();
-    }
-
-    /// Starts to play, or pauses.
-    pub fn toggle(&self) {
-        if self.playing.get_untracked() {
-            self.pause();
-        } else {
-            self.play();
-        }
-    }
-
-    /// Goes to a time.
-    pub fn seek(&self, to: Time) {
-        self.unfold_story();
-        self.experiment();
-        let has_arrived = self.change(|playback| playback.seek(to));
-        if !has_arrived {
-            // The next frames continue the seek.
-            self.update(|model| model.seek_target = Some(to));
-            scheduler::wake();
-        }
-    }
-
-    /// Adds the other branches of a saved run, and names the current one.
-    pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
-        // `change` would cancel the seek to the saved moment, which takes several frames in a long run.
-        self.update(|model| {
-            model.playback.rename(None, name);
-            for (index, branch) in branches.enumerate() {
-                model.playback.put_branch(index, branch);
-            }
-        });
-        self.refresh();
-    }
-
-    /// Names another branch, or the current one for `None`.
-    pub fn rename(&self, index: Option<usize>, name: &str) {
-        self.update(|model| model.playback.rename(index, name));
-        self.refresh();
-    }
-
-    /// Goes to the moment after an event.
-    pub fn seek_event(&self, event: u64) {
-        self.unfold_story();
-        self.change(|playback| playback.seek_event(event));
-    }
-
-    /// Goes this many events forward, or back if negative.
-    pub fn step(&self, events: i64) -> u64 {
-        self.unfold_story();
-        self.experiment();
-        self.poster.set(false);
-        if events < 0 {
-            self.tried.update(|tried| tried.back = true);
-        }
-        let done = self.change(|playback| playback.step(events));
-        self.dispatch(Task::SayStep);
-        done
-    }
-
-    /// Goes to the next line of the event list.
-    pub fn next_listed_event(&self) {
-        self.change(Playback::next_listed_event);
-    }
-
-    /// Sets the speed; `None` is the automatic pace.
-    pub fn set_pace(&self, pace: Option<Pace>) {
-        self.unfold_story();
-        self.pace.set(pace);
-        self.change(|playback| playback.set_pace(pace));
-    }
-
-    /// Returns the current time.
-    pub fn now(&self) -> Time {
-        self.read(Playback::now)
     }
 }

@@ -1,0 +1,120 @@
+//! The user's commands that move through time: play, pause, seek, step and speed. `time.rs` does the work that they
+//! leave for the next frames.
+//!
+//! A story, a lesson or a level moves its run by itself. To move freely, a command first takes the run into the
+//! sandbox, with [`Page::unfold_story`] or [`Page::experiment`].
+
+use leptos::prelude::*;
+use raft_core::Time;
+use raft_sim_engine::timeline::Branch;
+
+use super::app_state::Page;
+use super::keymap::Command;
+use super::playback::{Pace, Playback};
+use super::tasks::Task;
+use crate::dom::scheduler;
+
+impl Page {
+    /// Starts to play.
+    pub fn play(&self) {
+        // A lesson and a level decide for themselves what Play does.
+        if self.read(Playback::is_staged) {
+            self.dispatch(Task::Command(Command::Play));
+            return;
+        }
+
+        self.poster.set(false);
+        self.is_menu_open.set(false);
+        self.change(Playback::play);
+    }
+
+    /// Pauses.
+    pub fn pause(&self) {
+        self.change(Playback::pause);
+    }
+
+    /// Pauses for a dialog that a URL can open. Unlike [`Page::pause`], it lets the run reach the URL's moment.
+    pub fn pause_behind_dialog(&self) {
+        let seeks = self.with(|model| (model.seek_target, model.next_seek));
+        self.pause();
+        self.update(|model| (model.seek_target, model.next_seek) = seeks);
+        scheduler::wake();
+    }
+
+    /// Starts to play, or pauses.
+    pub fn toggle(&self) {
+        if self.playing.get_untracked() {
+            self.pause();
+        } else {
+            self.play();
+        }
+    }
+
+    /// Goes to a time.
+    pub fn seek(&self, to: Time) {
+        self.unfold_story();
+        self.experiment();
+
+        let has_arrived = self.change(|playback| playback.seek(to));
+        if !has_arrived {
+            // The next frames continue the seek.
+            self.update(|model| model.seek_target = Some(to));
+            scheduler::wake();
+        }
+    }
+
+    /// Adds the other branches of a saved run, and names the current one.
+    pub fn restore_branches(&self, name: &str, branches: impl Iterator<Item = Branch>) {
+        // `change` would cancel the seek to the saved moment, which takes several frames in a long run.
+        self.update(|model| {
+            model.playback.rename(None, name);
+            for (index, branch) in branches.enumerate() {
+                model.playback.put_branch(index, branch);
+            }
+        });
+        self.refresh();
+    }
+
+    /// Names another branch, or the current one for `None`.
+    pub fn rename(&self, index: Option<usize>, name: &str) {
+        self.update(|model| model.playback.rename(index, name));
+        self.refresh();
+    }
+
+    /// Goes to the moment after an event.
+    pub fn seek_event(&self, event: u64) {
+        self.unfold_story();
+        self.change(|playback| playback.seek_event(event));
+    }
+
+    /// Goes this many events forward, or back if negative.
+    pub fn step(&self, events: i64) -> u64 {
+        self.unfold_story();
+        self.experiment();
+        self.poster.set(false);
+        if events < 0 {
+            self.tried.update(|tried| tried.back = true);
+        }
+
+        let done = self.change(|playback| playback.step(events));
+        self.dispatch(Task::SayStep);
+        done
+    }
+
+    /// Goes to the next line of the event list.
+    pub fn next_listed_event(&self) {
+        self.change(Playback::next_listed_event);
+    }
+
+    /// Sets the speed; `None` is the automatic pace.
+    pub fn set_pace(&self, pace: Option<Pace>) {
+        self.unfold_story();
+        self.pace.set(pace);
+        self.change(|playback| playback.set_pace(pace));
+    }
+
+    /// Returns the current time.
+    pub fn now(&self) -> Time {
+        self.read(Playback::now)
+    }
+}
