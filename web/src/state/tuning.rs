@@ -23,24 +23,29 @@ pub fn value_in(settings: &Scoped, setting: &Setting, scope: Scope) -> Change {
     values.current(setting.name).expect("each row of the table has a value")
 }
 
-/// Returns the step with which a control makes these changes.
-///
-/// A server that has once had a value of its own no longer follows the cluster's, so it gets a line of its own if the
-/// two were equal. Running timers that exceed a new setting start again.
+/// Returns the actions with which a control makes these changes. They also restart timers that exceed a new setting.
 pub fn step(world: &World, sets: Vec<Set>) -> Vec<Action> {
     let old = world.settings();
     let mut new = old.clone();
     let mut actions = Vec::new();
+
     for set in sets {
         new.apply(&set);
         actions.push(Action::Set(set.clone()));
+
+        // A server that has once had a value of its own no longer follows the cluster's. If the two were equal, it
+        // gets its own action, so that they stay equal.
         let setting = set.change.setting();
-        let shared = value_in(old, setting, Scope::All);
-        if set.on == Scope::All && set.change != shared {
-            let left_behind = world.ids().map(Scope::Server).filter(|on| value_in(&new, setting, *on) == shared);
-            actions.extend(left_behind.map(|on| Action::Set(Set { on, ..set.clone() })));
+        let old_value = value_in(old, setting, Scope::All);
+        if set.on == Scope::All && set.change != old_value {
+            for server in world.ids().map(Scope::Server) {
+                if value_in(&new, setting, server) == old_value {
+                    actions.push(Action::Set(Set { on: server, ..set.clone() }));
+                }
+            }
         }
     }
+
     actions.extend(world.timer_restarts(&actions));
     actions
 }
@@ -48,14 +53,14 @@ pub fn step(world: &World, sets: Vec<Set>) -> Vec<Action> {
 /// Returns the menu item that makes a server's disk slower than the cluster's, or like it again.
 pub fn disk_switch(settings: &Scoped, id: ServerId) -> (&'static str, Set) {
     let usual = settings.all().fsync;
-    let (words, time) = if settings.fsync(id) > usual {
+    let (label, time) = if settings.fsync(id) > usual {
         ("Normal disk speed", usual)
     } else if usual < SLOW_DISK {
         ("Slow disk: 50 ms per write", SLOW_DISK)
     } else {
         ("Slow disk: twice the usual time", (usual + usual).min(raft_sim_scenario::MAX_TIME))
     };
-    (words, Set { change: Change::Fsync(time), on: Scope::Server(id) })
+    (label, Set { change: Change::Fsync(time), on: Scope::Server(id) })
 }
 
 /// Returns both directions of each link between two groups of servers.

@@ -1,4 +1,6 @@
 //! The settings that the page adds when a load begins, and its remark about them.
+//!
+//! A *load* is a constant rate of writes. Its *companions* are the settings that suit it, such as group commit.
 
 use raft_library::companions::{self, GROUP_COMMIT, sets_of};
 use raft_sim_engine::world::run::Run;
@@ -13,12 +15,18 @@ pub fn companions(run: &Run) -> Vec<Set> {
 
 /// Returns the sentence about the settings that came with the load, until another setting changes.
 pub fn remark(run: &Run) -> Option<Text> {
-    let step = past_steps(run).iter().rfind(|step| sets_of(step).next().is_some())?;
-    let mut added = companions::all(run.scenario());
-    added.retain(|companion| sets_of(step).any(|set| set.change == companion.change));
-    if added.is_empty() || !sets_of(step).any(|set| matches!(set.change, Change::Load(_))) {
+    let last_settings_step = past_steps(run).iter().rfind(|step| sets_of(step).next().is_some())?;
+    let changes_load = sets_of(last_settings_step).any(|set| matches!(set.change, Change::Load(_)));
+    if !changes_load {
         return None;
     }
+
+    let mut added = companions::all(run.scenario());
+    added.retain(|companion| sets_of(last_settings_step).any(|set| set.change == companion.change));
+    if added.is_empty() {
+        return None;
+    }
+
     let settings = Text::list(added.iter().map(|companion| companion.name.clone()));
     let mut sentences = vec![text!("Also switched on for the load: {settings}.", settings)];
     if added.iter().any(|companion| companion.change == GROUP_COMMIT) {

@@ -1,4 +1,6 @@
 //! The remarks under a control, which say why moving it may not have the expected effect.
+//!
+//! A control changes one setting in some *scopes*: the whole cluster, single servers, or directions of links.
 
 use raft_core::{ServerId, Time};
 use raft_sim_engine::world::World;
@@ -32,87 +34,120 @@ pub fn all(run: &Run, setting: &Setting, scopes: &[Scope]) -> Text {
 
 /// Returns the reason why the protocol of the run allows no other value.
 pub fn refusal(world: &World, setting: &Setting) -> Option<&'static str> {
+    // A switch is tried as "on", and a list of words with its second word. A number is tried with its present value.
     let other = setting.choice(1).unwrap_or_else(|| value_in(world.settings(), setting, Scope::All));
     world.protocol().refuses_setting(&other)
 }
 
+/// Returns the reason why a setting makes no difference in this world.
 fn no_effect(world: &World, setting: &Setting) -> Option<Text> {
     if let Some(reason) = refusal(world, setting) {
         return Some(common::error(reason.into()));
     }
+
     let settings = world.settings();
-    let all = settings.all();
+    let cluster = settings.all();
     let anywhere = |holds: fn(&Settings) -> bool| {
         world.ids().any(|id| holds(settings.of_server(id)))
             || settings.special_links().any(|(from, to)| holds(settings.of_link(from, to)))
     };
+
     Some(match setting.name {
         _ if setting.is_own && world.has_programs() => text!("No effect: the program decides this itself."),
-        "window" | "window-bytes" | "adaptive-batch" if all.replication == Replication::StopAndWait => {
+        "window" | "window-bytes" | "adaptive-batch" if cluster.replication == Replication::StopAndWait => {
             text!("No effect with stop-and-wait.")
         }
-        "latency" | "latency-slow" | "bandwidth" if all.network == Network::Manual => {
+        "latency" | "latency-slow" | "bandwidth" if cluster.network == Network::Manual => {
             text!("No effect on messages that are delivered by hand.")
         }
-        "snapshot-margin" | "snapshot-piece" if !anywhere(|it| it.snapshot_every > 0) => {
+        "snapshot-margin" | "snapshot-piece" if !anywhere(|local| local.snapshot_every > 0) => {
             text!("No effect until a server takes a snapshot.")
         }
-        "slow-share" if !anywhere(|it| it.fsync_slow + it.latency_slow > Time::ZERO) => {
+        "slow-share" if !anywhere(|local| local.fsync_slow + local.latency_slow > Time::ZERO) => {
             text!("No effect until a slow disk write or a slow message has a duration.")
         }
-        "fsync-slow" | "latency-slow" if all.slow_share == 0 => text!("No effect while their share is 0 %."),
-        "disk-blocks" if !anywhere(|it| it.fsync + it.fsync_jitter + it.fsync_slow > Time::ZERO) => {
+        "fsync-slow" | "latency-slow" if cluster.slow_share == 0 => text!("No effect while their share is 0 %."),
+        "disk-blocks" if !anywhere(|local| local.fsync + local.fsync_jitter + local.fsync_slow > Time::ZERO) => {
             text!("No effect while disk writes take no time.")
         }
-        "sessions-kept" if !all.sessions => text!("No effect without client sessions."),
-        "clock-drift" if all.reads != Reads::Lease => text!("No effect unless reads use a leader lease."),
-        "reads" if all.reads == Reads::Lease && !anywhere(|it| it.check_quorum) => text!("A lease needs CheckQuorum."),
+        "sessions-kept" if !cluster.sessions => text!("No effect without client sessions."),
+        "clock-drift" if cluster.reads != Reads::Lease => text!("No effect unless reads use a leader lease."),
+        "reads" if cluster.reads == Reads::Lease && !anywhere(|local| local.check_quorum) => {
+            text!("A lease needs CheckQuorum.")
+        }
         _ => return None,
     })
 }
 
 /// Lists the servers or links whose value differs from the one that the control shows.
 fn other_values(world: &World, setting: &Setting, scopes: &[Scope]) -> Option<Text> {
-    let value = |scope| value_in(world.settings(), setting, scope);
-    let shown = value(*scopes.first()?);
-    let covered: Vec<Scope> = match (scopes, setting.scopes) {
+    let groups = differing_values(world, setting, scopes)?;
+    let descriptions = groups.into_iter().map(|group| group.describe(setting));
+    let values = descriptions.reduce(|first, second| text!("{first}; {second}", first, second))?;
+
+    if scopes != [Scope::All] {
+        return Some(text!("A change also replaces these values: {values}.", values));
+    }
+    Some(text!("Set separately: {values}.", values))
+}
+
+/// The servers or links that share a value of a setting.
+struct ValueGroup {
+    value: Change,
+    names: Vec<Text>,
+}
+
+impl ValueGroup {
+    fn describe(self, setting: &Setting) -> Text {
+        let names = match self.names.len() {
+            ..=MAX_NAMED => Text::list(self.names),
+            count if setting.scopes == Scopes::Links => text!("{count} links", count),
+            count => common::servers(count),
+        };
+        text!("{value} for {places}", value = setting_text::value(&self.value), places = names)
+    }
+}
+
+/// Groups the servers or links of a control by their value. It leaves out the value that the control shows, which is
+/// that of its first scope.
+fn differing_values(world: &World, setting: &Setting, scopes: &[Scope]) -> Option<Vec<ValueGroup>> {
+    let value_of = |scope| value_in(world.settings(), setting, scope);
+    let shown = value_of(*scopes.first()?);
+
+    let mut groups: Vec<ValueGroup> = Vec::new();
+    for scope in expand_scopes(world, setting, scopes) {
+        let value = value_of(scope);
+        if value == shown {
+            continue;
+        }
+
+        let name = match scope {
+            Scope::Server(id) => id.into(),
+            Scope::Link { from, to } if value_of(Scope::Link { from: to, to: from }) != value => {
+                text!("{from}→{to}", from, to)
+            }
+            // A link with the same value in both directions is named once.
+            Scope::Link { from, to } if from < to => text!("{from}–{to}", from, to),
+            _ => continue,
+        };
+
+        match groups.iter_mut().find(|group| group.value == value) {
+            Some(group) => group.names.push(name),
+            None => groups.push(ValueGroup { value, names: vec![name] }),
+        }
+    }
+    Some(groups)
+}
+
+/// Replaces the scope of the whole cluster by the servers or links that can have a value of their own.
+fn expand_scopes(world: &World, setting: &Setting, scopes: &[Scope]) -> Vec<Scope> {
+    match (scopes, setting.scopes) {
         ([Scope::All], Scopes::Servers) => world.ids().map(Scope::Server).collect(),
         ([Scope::All], Scopes::Links) => {
             world.settings().special_links().map(|(from, to)| Scope::Link { from, to }).collect()
         }
         _ => scopes.to_vec(),
-    };
-    let mut groups: Vec<(Change, Vec<Text>)> = Vec::new();
-    for scope in covered {
-        let own = value(scope);
-        let place = match scope {
-            _ if own == shown => continue,
-            Scope::Server(id) => id.into(),
-            Scope::Link { from, to } if value(Scope::Link { from: to, to: from }) != own => {
-                text!("{from}→{to}", from, to)
-            }
-            // Equal directions are named once.
-            Scope::Link { from, to } if from < to => text!("{from}–{to}", from, to),
-            _ => continue,
-        };
-        match groups.iter_mut().find(|(other, _)| *other == own) {
-            Some((_, places)) => places.push(place),
-            None => groups.push((own, vec![place])),
-        }
     }
-    let describe = |(change, places): (Change, Vec<Text>)| {
-        let places = match places.len() {
-            ..=MAX_NAMED => Text::list(places),
-            count if setting.scopes == Scopes::Links => text!("{count} links", count),
-            count => common::servers(count),
-        };
-        text!("{value} for {places}", value = setting_text::value(&change), places)
-    };
-    let values = groups.into_iter().map(describe).reduce(|first, second| text!("{first}; {second}", first, second))?;
-    if scopes != [Scope::All] {
-        return Some(text!("A change also replaces these values: {values}.", values));
-    }
-    Some(text!("Set separately: {values}.", values))
 }
 
 /// Describes the queued work, which delays the effect of a change.

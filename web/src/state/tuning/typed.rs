@@ -1,5 +1,8 @@
 //! Reads a typed value: as its field shows it (`10 to 20 ms`, `3,000`), as a scenario writes it, or in other common
 //! units (`3k`, `2 sec`, `1 Gbps`).
+//!
+//! The text is first rewritten into the scenario language, whose parser then checks it. [`Takes`] is the type of a
+//! setting's value: a `Length` is a duration, and a `Span` is a range of durations.
 
 use raft_sim_picture::text::grouped;
 use raft_sim_scenario::settings::{Setting, Takes};
@@ -29,8 +32,10 @@ pub fn read(setting: &Setting, typed: &str) -> Result<Change, Text> {
 
 /// Returns a number with its unit in the scenario language; `None` for any other text, such as `unlimited`.
 fn as_in_scenario(takes: Takes, typed: &str) -> Option<String> {
-    let (amount, unit) = split(typed);
+    let (amount, unit) = split_unit(typed);
+    // For the amount `1.5`, the prefix `k` gives 1500.
     let with_prefix = |prefix: &str| scaled(amount, prefix_factor(prefix.trim_end())?);
+
     Some(match takes {
         Takes::Span(..) => range(typed)?,
         Takes::Length(..) => time(typed, "ms")?,
@@ -43,7 +48,8 @@ fn as_in_scenario(takes: Takes, typed: &str) -> Option<String> {
         Takes::Bytes(..) => format!("{}B", with_prefix(unit.strip_suffix(['B', 'b']).unwrap_or(unit))?),
         Takes::Rate(_) if typed == "0" => "unlimited".into(),
         Takes::Rate(_) => {
-            let (prefix, per_byte) = RATE_UNITS.iter().find_map(|(name, n)| Some((unit.strip_suffix(name)?, n)))?;
+            let (prefix, per_byte) =
+                RATE_UNITS.iter().find_map(|(name, per_byte)| Some((unit.strip_suffix(name)?, per_byte)))?;
             format!("{}B/s", with_prefix(prefix)? / per_byte)
         }
         _ => return None,
@@ -58,6 +64,7 @@ fn advice(takes: Takes) -> Text {
             most = grouped(most.into())
         )
     };
+
     match takes {
         Takes::Percent(_) => whole(0, 100),
         Takes::Load(_) => whole(0, 100_000),
@@ -83,24 +90,27 @@ fn without_separators(typed: &str) -> String {
     if has_only_separators { typed.replace(',', "") } else { typed.to_owned() }
 }
 
+/// Rewrites `1 to 2 s` as `1000000us..2000000us`. A lower end without a unit has that of the upper end.
 fn range(typed: &str) -> Option<String> {
     let Some((low, high)) = RANGE_SIGNS.iter().find_map(|sign| typed.split_once(sign)) else {
         return time(typed, "ms");
     };
-    let (_, unit) = split(high);
+
+    let (_, unit) = split_unit(high);
     let unit = if unit.is_empty() { "ms" } else { unit };
     Some(format!("{}..{}", time(low, unit)?, time(high, unit)?))
 }
 
+/// Rewrites `2 sec` as `2000000us`.
 fn time(typed: &str, default_unit: &str) -> Option<String> {
-    let (amount, unit) = split(typed);
+    let (amount, unit) = split_unit(typed);
     let unit = if unit.is_empty() { default_unit } else { unit };
     let (_, micros) = TIME_UNITS.iter().find(|(names, _)| names.iter().any(|name| name.eq_ignore_ascii_case(unit)))?;
     Some(format!("{}us", scaled(amount, *micros)?))
 }
 
 /// Returns the number at the start of a text, and the rest.
-fn split(typed: &str) -> (&str, &str) {
+fn split_unit(typed: &str) -> (&str, &str) {
     let typed = typed.trim();
     let unit = typed.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == '.');
     (&typed[..typed.len() - unit.len()], unit.trim_start())
