@@ -38,6 +38,7 @@ impl Page {
         if self.embed_options.readonly {
             return false;
         }
+
         self.experiment_here();
         let before = self.read(Checkpoint::of);
         if let Err(reason) = self.make_move(&|playback| playback.act_all(actions.clone())) {
@@ -45,11 +46,13 @@ impl Page {
             return false;
         }
         undo::remember(*self, before);
+
         let cuts_links = actions
             .iter()
             .any(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
         self.tried.update(|tried| tried.wall |= cuts_links);
         self.keep_way_to_origin();
+
         // The home page promises that the data is safe, so a fault such as a wiped disk moves the run to the sandbox.
         let is_on_home_page = self.layout.get_untracked() == Layout::Start;
         if is_on_home_page && first_run::kind_of(&self.labelled()) != RunKind::Home {
@@ -60,11 +63,11 @@ impl Page {
 
     /// Tells the user why an action is not possible.
     pub fn refuse(&self, why: Text) {
-        self.inform(self.refusal(), common::error(why));
+        self.inform(self.refusal_heading(), common::error(why));
     }
 
     /// Returns the heading of a refusal. It names the time, because the notice stays while the run goes on.
-    fn refusal(&self) -> Text {
+    fn refusal_heading(&self) -> Text {
         scenario::text!("This action was not possible at {time}.", time = common::moment(self.now()))
     }
 
@@ -155,20 +158,20 @@ impl Page {
 
     /// Sends a client's request.
     pub fn request(&self, operation: Operation, to: Option<ServerId>) -> bool {
-        let writes = matches!(operation, Operation::Set { .. });
+        let is_write = matches!(operation, Operation::Set { .. });
         let by = self.read(|playback| membership::free_client(playback.scenario(), playback.world()));
-        let done = self.act(Action::Request { operation, to: to.map(Who::Server), by });
-        if done && writes {
+        let is_sent = self.act(Action::Request { operation, to: to.map(Who::Server), by });
+        if is_sent && is_write {
             self.tried.update(|tried| tried.write = true);
         }
-        done
+        is_sent
     }
 
     /// Asks the leader for a membership change. Returns false if that is impossible or the leader rejects it.
     pub fn reconfigure(&self, change: Reconfiguration) -> bool {
         let action = Action::Reconfigure { change, via: None };
         if let Some(reason) = self.world(|world| membership::rejection(world, &action)) {
-            self.inform(self.refusal(), reason);
+            self.inform(self.refusal_heading(), reason);
             return false;
         }
         self.act(action)
@@ -186,6 +189,7 @@ impl Page {
         if before.rules == rules {
             return;
         }
+
         self.restart_run(|playback| {
             let has_arrived = playback.edit_rules(rules);
             // The run with the earlier rules stays as a branch, so that the user can compare the two.
@@ -205,13 +209,15 @@ impl Page {
         if !has_same_participants(&self.scenario(), &scenario) {
             self.reset_selections();
         }
+
         self.restart_run(|playback| {
-            let pace = |playback: &Playback| Pace::of_scenario(playback.scenario());
-            let before = pace(playback);
+            let old_pace = Pace::of_scenario(playback.scenario());
             let has_arrived = playback.replace(scenario);
+
             // The user's choice of speed stays, unless the edit changes the scenario's own speed.
-            if pace(playback) != before {
-                playback.pace = pace(playback);
+            let new_pace = Pace::of_scenario(playback.scenario());
+            if new_pace != old_pace {
+                playback.pace = new_pace;
             }
             has_arrived
         });
@@ -224,6 +230,7 @@ impl Page {
         let now = before.time();
         let has_arrived = self.change(restart);
         undo::remember(*self, before);
+
         self.update(|model| {
             model.seek_target = if has_arrived { None } else { Some(now) };
             model.painter.forget();
@@ -266,6 +273,7 @@ fn last_written_value(playback: &Playback) -> Option<u16> {
         Operation::Set { key, value } if &**key == "x" => value.parse::<u16>().ok(),
         _ => None,
     };
+
     let scenario = playback.scenario();
     let past_steps = scenario.steps.iter().take(playback.run().steps_done());
     for action in past_steps.flat_map(|step| &step.actions).rev() {
@@ -275,6 +283,7 @@ fn last_written_value(playback: &Playback) -> Option<u16> {
             return Some(value);
         }
     }
+
     let initial_entries = scenario.starts.iter().flat_map(|start| &start.log);
     initial_entries.rev().find_map(|(_, operation)| value_of(operation.as_ref()?))
 }

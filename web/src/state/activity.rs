@@ -113,6 +113,7 @@ impl Activity {
         if is_presenting && self.can_be_presented() {
             return Layout::Present;
         }
+
         match self {
             Activity::Home => Layout::Start,
             Activity::Lesson(_) => Layout::Lesson,
@@ -175,11 +176,13 @@ impl Activity {
     pub fn way_back(&self) -> Option<Box<Route>> {
         match self {
             Activity::Lesson(_) | Activity::Level(_) => {
-                self.fixed_route().map(|it| Box::new(Route { back: None, ..it }))
+                self.fixed_route().map(|route| Box::new(Route { back: None, ..route }))
             }
             // The way back to a linked moment or a story belongs to the run of that link.
             Activity::Sandbox(sandbox) => {
-                sandbox.back.clone().filter(|back| !has_moment(&back.view) && !is_stop_of_story(back))
+                let back = sandbox.back.as_ref()?;
+                let belongs_to_run = has_moment(&back.view) || is_stop_of_story(back);
+                if belongs_to_run { None } else { Some(back.clone()) }
             }
             Activity::Library(library) => library.behind.way_back(),
             Activity::Home | Activity::Missing(_) => None,
@@ -201,6 +204,7 @@ impl Activity {
     /// Returns the activity that shows the same run without the tools, if there is one.
     pub fn without_tools(&self, run: RunKind) -> Option<Activity> {
         let sandbox = self.sandbox()?;
+
         // Without the tools, only the library's steps of "Write Raft" have a field for a rule.
         let is_rule_step = run == RunKind::RuleTask && sandbox.library_scenario.is_some();
         if sandbox.answer.is_some() || run == RunKind::Exercise || is_rule_step {

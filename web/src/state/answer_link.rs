@@ -8,8 +8,10 @@ use raft_sim_engine::share_link::route::{Frame, Place, Route};
 
 /// Returns the route to a moment of a scenario. If the library has a run with its fix, the user can compare the two.
 pub fn moment_route(scenario: &str, at: Time) -> Route {
-    let library_scenario = scenarios::fix_name(scenario).map(|_| scenario.into());
-    Route { view: View { at: Some(at), ..View::default() }, library_scenario, ..Place::Demo(scenario.into()).into() }
+    let has_fix = scenarios::fix_name(scenario).is_some();
+    let library_scenario = has_fix.then(|| scenario.into());
+    let view = View { at: Some(at), ..View::default() };
+    Route { view, library_scenario, ..Place::Demo(scenario.into()).into() }
 }
 
 /// Returns the route to an answer, beside the moment that shows it.

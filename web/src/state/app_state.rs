@@ -90,6 +90,7 @@ pub struct PageState {
     features: StoredValue<Vec<&'static dyn Any>, LocalStorage>,
     pub(crate) hooks: Hooks,
     pub(crate) model: StoredValue<Model, LocalStorage>,
+
     /// The thing that is open. Only `navigation.rs` writes it.
     pub(super) activity: RwSignal<Activity>,
     /// The number of activities entered so far. State that is valid for only one visit stores this number.
@@ -106,6 +107,7 @@ pub struct PageState {
     pub library_scenario: Memo<Option<&'static str>>,
     /// The answer that the run of the sandbox shows.
     pub answer: Memo<Option<ShownAnswer>>,
+
     /// The servers, clients and links, as far as they change with an event.
     pub cluster: RwSignal<ClusterState>,
     /// The indexes that the logs show.
@@ -120,6 +122,7 @@ pub struct PageState {
     pub is_drawing: RwSignal<bool>,
     /// The first visible index of the logs; `None` if they follow the latest entries.
     pub logs_from: RwSignal<Option<u64>>,
+
     /// True while time runs.
     pub playing: RwSignal<bool>,
     /// The speed of simulated time; `None` for the automatic pace.
@@ -132,6 +135,7 @@ pub struct PageState {
     pub title: RwSignal<String>,
     /// The description of the scenario.
     pub about: RwSignal<Vec<String>>,
+
     /// The selected object.
     pub selection: RwSignal<Option<Selection>>,
     /// True if its menu is open.
@@ -144,6 +148,7 @@ pub struct PageState {
     pub focus: RwSignal<Focus>,
     /// The messages that can be selected.
     pub targets: RwSignal<Vec<Target>>,
+
     /// The event list.
     pub event_list: RwSignal<EventList>,
     /// True if the event list also shows routine events.
@@ -154,6 +159,7 @@ pub struct PageState {
     pub version: RwSignal<u64>,
     /// The current event and time. It changes at most ten times per second, and with the version of the run.
     pub moment: RwSignal<(u64, Time)>,
+
     /// The open dialog.
     pub dialog: RwSignal<Option<Dialog>>,
     /// The latest content of a dialog whose URL depends on its content.
@@ -172,12 +178,14 @@ pub struct PageState {
     pub is_between_stops: RwSignal<bool>,
     /// The current announcement for screen readers.
     pub announcement: RwSignal<Text>,
+
     /// The open parts of the sandbox. [`Page::arrange`] changes them.
     pub workspace: RwSignal<Workspace>,
     /// A counter that changes with the language. All texts are then written again.
     pub language: RwSignal<u32>,
     /// The actions that the user has tried.
     pub tried: RwSignal<Tried>,
+
     /// True for an embed.
     pub is_embed: bool,
     /// Its visible parts and allowed actions.
@@ -197,6 +205,7 @@ impl Page {
         let model = Model { reduced_motion: browser::reduced_motion(), is_untouched: true, ..Model::default() };
         let activity = RwSignal::new(Activity::from(Sandbox::default()));
         let is_presenting = RwSignal::new(false);
+
         let state = PageState {
             owner: Owner::current().expect("the page is created by a component"),
             features: StoredValue::new_local(Vec::new()),
@@ -251,6 +260,7 @@ impl Page {
             needs_rows: RwSignal::new(false),
             poster: RwSignal::new(embed_options.poster),
         };
+
         // The state lives as long as the tab. Leaking it makes `Page` a `Copy` value for every closure.
         Page(Box::leak(Box::new(state)))
     }
@@ -264,13 +274,14 @@ impl Page {
 
     /// Does the work of [`Page::state`]. It is not generic, so the download contains its code only once.
     fn find_or_create(self, has_type: fn(&dyn Any) -> bool, create: fn() -> Box<dyn Any>) -> &'static dyn Any {
-        let existing = self.features.with_value(|all| all.iter().copied().find(|state| has_type(*state)));
+        let existing = self.features.with_value(|states| states.iter().copied().find(|state| has_type(*state)));
         if let Some(state) = existing {
             return state;
         }
+
         // The view that happens to ask first must neither own the new signals nor subscribe to anything.
         let state: &'static dyn Any = Box::leak(self.owner.with(|| untrack(create)));
-        self.features.update_value(|all| all.push(state));
+        self.features.update_value(|states| states.push(state));
         state
     }
 

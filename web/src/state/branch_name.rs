@@ -11,27 +11,35 @@ const MAX_NAMED_STEPS: usize = 3;
 
 /// Returns the first thing that happens in only one of two branches, as a name for the other one.
 pub fn first_difference(here: &Scenario, other: &Scenario) -> Text {
-    if let Some(first) = other_setup(here, other).into_iter().next() {
+    if let Some(first) = setup_differences(here, other).into_iter().next() {
         return first;
     }
-    let shared = actions(here).zip(actions(other)).take_while(|(ours, theirs)| ours == theirs).count();
-    let words = |action| Text::verbatim(format_action(action));
-    let without = |action| text!("without “{action}”", action = words(action));
-    match [here, other].map(|scenario| actions(scenario).nth(shared)) {
-        [Some((ours, action)), Some((theirs, _))] if time(ours) < time(theirs) => without(action),
-        [_, Some((_, action))] => words(action),
-        [Some((_, action)), None] => without(action),
-        [None, None] => text!("the same actions"),
+
+    let shared_count = actions(here).zip(actions(other)).take_while(|(ours, theirs)| ours == theirs).count();
+    let our_next = actions(here).nth(shared_count);
+    let their_next = actions(other).nth(shared_count);
+
+    // The earlier of the two actions names the other branch, which either has it or lacks it.
+    let with = |action| Text::verbatim(format_action(action));
+    let without = |action| text!("without “{action}”", action = with(action));
+    match (our_next, their_next) {
+        (Some((our_trigger, ours)), Some((their_trigger, _))) if time(our_trigger) < time(their_trigger) => {
+            without(ours)
+        }
+        (_, Some((_, theirs))) => with(theirs),
+        (Some((_, ours)), None) => without(ours),
+        (None, None) => text!("the same actions"),
     }
 }
 
 /// Lists the differences of two branches if there are several, so that nobody credits the first with the result.
 pub fn all_differences(here: &Scenario, other: &Scenario) -> Option<Text> {
     let ours = own_steps(here, other);
-    let theirs = [other_setup(here, other), own_steps(other, here)].concat();
+    let theirs = [setup_differences(here, other), own_steps(other, here)].concat();
     if ours.len() + theirs.len() < 2 {
         return None;
     }
+
     let mut sentences = vec![text!("The runs differ in more than one change.")];
     if !ours.is_empty() {
         sentences.push(text!("Only this run has {changes}.", changes = Text::list(ours)));
@@ -42,7 +50,7 @@ pub fn all_differences(here: &Scenario, other: &Scenario) -> Option<Text> {
     Some(Text::sentences(sentences))
 }
 
-fn other_setup(here: &Scenario, other: &Scenario) -> Vec<Text> {
+fn setup_differences(here: &Scenario, other: &Scenario) -> Vec<Text> {
     let mut differences = Vec::new();
     if here.bugs != other.bugs || here.rules != other.rules {
         differences.push(text!("other rules"));
@@ -64,6 +72,7 @@ fn own_steps(run: &Scenario, other: &Scenario) -> Vec<Text> {
             _ => text!("“{action}”", action),
         });
     }
+
     if names.len() > MAX_NAMED_STEPS {
         let count = names.split_off(MAX_NAMED_STEPS).len();
         names.push(text!("{count} more", count));

@@ -1,6 +1,8 @@
 //! The card of the selection: when it is open, where it appears, and what it may say.
 //!
-//! `page.selection` says whose card it is, and the workspace whether it is open.
+//! A *card* shows the details of the selected server, entry, message, client or link. `page.selection` says whose card
+//! it is, and the workspace whether it is open. While the card of a message is open, the playback *follows* that
+//! message to its arrival, and on to its reply.
 
 use leptos::prelude::*;
 use raft_sim_explain::inspect::Subject;
@@ -26,6 +28,7 @@ impl Page {
         if subject != Subject::Cluster {
             return self.card() == Selection::of_subject(subject);
         }
+
         let workspace = self.workspace.get();
         self.has_side_panel() && workspace.is_panel_open() && workspace.tab == INSPECT && !self.has_card_in_panel()
     }
@@ -42,11 +45,12 @@ impl Page {
         self.has_side_panel() && self.card().is_some_and(|card| !is_under_picture(card))
     }
 
-    /// Returns true if this place has a card for a selection.
+    /// Returns true if the open activity has a card for a selection.
     pub(super) fn has_card_for(&self, selection: Selection) -> bool {
         if selection.message().is_some() {
             return self.read(Playback::can_follow);
         }
+
         let has_own_cards = matches!(self.layout.get_untracked(), Layout::Lesson | Layout::Level | Layout::Whiteboard);
         !has_own_cards && !self.embed_options.exam
     }
@@ -76,6 +80,7 @@ impl Page {
         if let Some(selection) = Selection::of_subject(subject) {
             return self.inspect(selection);
         }
+
         self.clear_selection();
         self.open_tab(INSPECT);
         browser::focus_soon("pane");
@@ -86,6 +91,7 @@ impl Page {
         let Some(selection) = self.selection.get_untracked() else { return };
         self.is_menu_open.set_if_new(false);
         self.arrange(|workspace| workspace.card = Some(Card::Selection));
+
         if let Selection::Message(id) = selection {
             self.poster.set(false);
             self.change(|playback| playback.open_card(id));
@@ -110,20 +116,29 @@ impl Page {
     pub fn close_card(&self) {
         let Some(selection) = untrack(|| self.card()) else { return };
         let has_focus = browser::find(".card-place:focus-within").is_some();
-        let mut next = (has_focus || selection.message().is_some()).then_some(selection);
-        if let Selection::Message(id) = selection {
-            let server = self.read(|playback| {
-                let flight = &playback.leg()?.flight;
-                flight.to.server().or(flight.from.server())
-            });
-            self.change(Playback::close_card);
-            if self.targets.with_untracked(|all| all.iter().all(|target| target.id != id)) {
-                next = server.map(Selection::Server);
-            }
+        let focus_target = match selection {
+            Selection::Message(id) => self.stop_following(id),
+            _ => has_focus.then_some(selection),
+        };
+
+        // The logs take the focus at their emphasized entry, so this comes before the selection is cleared.
+        if let Some(target) = focus_target {
+            target.focus();
         }
-        // The logs take the focus at their emphasized entry, so this comes first.
-        next.into_iter().for_each(Selection::focus);
         self.clear_selection();
+    }
+
+    /// Stops following a message. Returns the object that takes the focus: the message if it can still be selected, or
+    /// else a server at one of its ends.
+    fn stop_following(&self, id: u64) -> Option<Selection> {
+        let server = self.read(|playback| {
+            let flight = &playback.leg()?.flight;
+            flight.to.server().or(flight.from.server())
+        });
+        self.change(Playback::close_card);
+
+        let is_selectable = self.targets.with_untracked(|targets| targets.iter().any(|target| target.id == id));
+        if is_selectable { Some(Selection::Message(id)) } else { server.map(Selection::Server) }
     }
 
     /// Closes the card because something else needs its place. Only a message is then no longer selected.

@@ -1,4 +1,7 @@
-//! The routes to the chapters of the course.
+//! The routes to the chapters of the course, and the reader's position in them, which the browser stores.
+//!
+//! A *stop* is one captioned moment of a chapter, and an *extra* is an optional chapter. Two stops are stored, so that
+//! rereading a finished chapter does not lose the position in an unfinished one.
 
 use raft_sim_engine::share_link::route::{Place, Route};
 
@@ -23,7 +26,14 @@ pub fn go(page: Page, number: usize) {
 
 /// Returns the route that starts the course, or continues it. After the last chapter, the contents offer what is left.
 pub fn next_chapter() -> Route {
-    unfinished().or_else(|| Some(route_to(Course::first().next(&done())? + 1))).unwrap_or_else(contents)
+    if let Some(route) = unfinished() {
+        return route;
+    }
+
+    match Course::first().next(&done()) {
+        Some(index) => route_to(index + 1),
+        None => contents(),
+    }
 }
 
 /// Returns the route to the contents of the course.
@@ -57,22 +67,31 @@ pub fn remember(lesson: &OpenLesson) {
     let Some(chapter) = lesson.number.and_then(|number| course.chapter(number)) else { return };
     let is_finished = lesson.is_at_end() || chapter.is_done(&done());
     let is_at_start = lesson.stop_index == 0 && lesson.detour.is_none();
-    let is_reread = is_finished && !is_at_start && !lesson.is_at_end();
-    // If this fails, "Continue" leads where "Learn" does.
-    _ = storage::set(REREAD, is_reread.then(|| lesson.route().to_string()).as_deref());
+    let current_stop = if lesson.is_at_end() { None } else { Some(lesson) };
 
-    let stored = unfinished();
-    let is_stored = stored.as_ref().is_some_and(|route| route.place == lesson.source);
+    let is_rereading = is_finished && !is_at_start;
+    store_stop(REREAD, if is_rereading { current_stop } else { None });
+
     // A look at an extra, a finished chapter or a first stop must not cost the reader their stop in another chapter.
-    let is_look = is_finished || (is_at_start && stored.is_some());
-    if chapter.is_extra || (is_look && !is_stored) {
-        return;
+    let replaces_stored = match unfinished() {
+        _ if chapter.is_extra => false,
+        Some(stored) if stored.place == lesson.source => true,
+        Some(_) => !is_finished && !is_at_start,
+        None => !is_finished,
+    };
+    if replaces_stored {
+        store_stop(UNFINISHED, current_stop);
     }
-    let stop = (!lesson.is_at_end()).then(|| lesson.route().to_string());
-    // If this fails, the course continues at the start of a chapter.
-    _ = storage::set(UNFINISHED, stop.as_deref());
+}
+
+/// Stores the URL of a lesson's stop under a name, or removes it for `None`.
+fn store_stop(name: &str, lesson: Option<&OpenLesson>) {
+    let url = lesson.map(|lesson| lesson.route().to_string());
+    // If the browser refuses, the reader loses only this position.
+    _ = storage::set(name, url.as_deref());
 }
 
 fn route_to(number: usize) -> Route {
-    Place::Lesson(Course::first().chapter(number).map(|lesson| lesson.scenario.clone()).unwrap_or_default()).into()
+    let name = Course::first().chapter(number).map(|chapter| chapter.scenario.clone());
+    Place::Lesson(name.unwrap_or_default()).into()
 }

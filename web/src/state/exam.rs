@@ -6,6 +6,8 @@ use raft_sim_classroom::possible_logs::exam::{Edition, ExamPlan, Level, Question
 use crate::dom::signal::SetIfNew as _;
 use crate::dom::versions::Versions;
 
+const MAX_RANDOM_SEED: u32 = 999_999;
+
 /// The chosen exam: `page.state::<ChosenExam>()`.
 pub struct ChosenExam {
     exam: RwSignal<ExamPlan>,
@@ -19,6 +21,7 @@ impl Default for ChosenExam {
     fn default() -> Self {
         let stored = Versions::new("exam");
         let link = stored.latest().unwrap_or_default();
+
         let exam = match ExamPlan::read(&link) {
             Ok(exam) if exam.edition != Edition::First => {
                 // Later changes replace this stored version instead of adding one.
@@ -26,8 +29,9 @@ impl Default for ChosenExam {
                 exam
             }
             _ => {
-                let seed = 1 + getrandom::u32().unwrap_or_default() % 999_999;
-                ExamPlan::new(QuestionKind::Mixed, Level::Medium, 10, seed)
+                let seed = 1 + getrandom::u32().unwrap_or_default() % MAX_RANDOM_SEED;
+                let question_count = 10;
+                ExamPlan::new(QuestionKind::Mixed, Level::Medium, question_count, seed)
             }
         };
         ChosenExam { exam: RwSignal::new(exam), stored }

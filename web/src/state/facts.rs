@@ -32,6 +32,7 @@ impl From<MessageFacts> for Facts {
             let value = if card.marked.contains(&name) { text!("{value} *", value) } else { value };
             (Text::verbatim(name), value)
         };
+
         Facts {
             name: card.name,
             detail: card.route,
@@ -47,5 +48,6 @@ impl From<MessageFacts> for Facts {
 
 /// Returns the index of the check that a card stresses: the one about the marked entry, or else the last one reached.
 pub fn deciding_check(checks: &[Check]) -> Option<usize> {
-    checks.iter().position(|check| check.decides).or_else(|| checks.iter().rposition(|check| check.passes.is_some()))
+    let marked = checks.iter().position(|check| check.decides);
+    marked.or_else(|| checks.iter().rposition(|check| check.passes.is_some()))
 }

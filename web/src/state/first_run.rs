@@ -13,12 +13,19 @@ use crate::drawing::history::Sign;
 /// A seed with which S1 wins the first election. A client asks S1 first, so its write takes no detour.
 const SEED: u64 = 19;
 
+/// The number of events in which [`opening_time`] looks for an election.
+const MAX_EVENTS_TO_ELECTION: usize = 200;
+
+/// The simulated time that a visitor sees before the first election.
+const LEAD_IN: Time = Time::millis(5);
+
 /// Returns the sandbox's cluster with a value to keep: every server has applied x=1 of term 1, and no server leads.
 pub fn with_value() -> Scenario {
     let scenario = scenarios::first();
     let log = vec![(Term(1), Some(Operation::Set { key: "x".into(), value: "1".into() }))];
     let start = |id: &_| Start { server: *id, term: Term(1), vote: None, log: log.clone(), commit: Index(1) };
     let starts = scenario.servers.iter().map(start).collect();
+
     // With stop-and-wait, a heartbeat would repeat the visitor's write in a second wave of messages.
     let settings = vec![Set { change: Change::Replication(Replication::Pipelined), on: Scope::All }];
     Scenario { starts, settings, seed: SEED, ..scenario }
@@ -50,16 +57,17 @@ fn fits_home_page(scenario: &Scenario) -> bool {
     if scenario.starts.is_empty() || scenario.steps.iter().flat_map(|step| &step.actions).any(breaks_promise) {
         return false;
     }
+
     // The user's actions add steps and clients. Everything else must be unchanged.
     *scenario == Scenario { steps: scenario.steps.clone(), clients: scenario.clients, ..with_value() }
 }
 
-/// Returns the time at which a first visit begins: shortly before the first election, if it starts within 200 events.
+/// Returns the time at which a first visit begins: shortly before the first election, or at zero if none starts soon.
 pub fn opening_time(scenario: &Scenario) -> Time {
     let mut playback = Playback::plain(scenario.clone());
-    for _ in 0..200 {
+    for _ in 0..MAX_EVENTS_TO_ELECTION {
         if playback.history.marks.iter().any(|mark| mark.sign == Sign::Campaigns) {
-            return playback.now().since(Time::millis(5));
+            return playback.now().since(LEAD_IN);
         }
         playback.step(1);
     }

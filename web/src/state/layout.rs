@@ -37,9 +37,11 @@ pub fn first_workspace(is_embed: bool, options: EmbedOptions) -> Workspace {
         Some(_) => Fold::Folded,
         None => Fold::Automatic,
     };
+
     let has_diagram =
         if is_embed { options.shows(Part::Time) } else { browser::stored(DIAGRAM_KEY).as_deref() == Some("open") };
     let diagram = if has_diagram { Diagram::IfRoom } else { Diagram::Closed };
+
     let mut workspace = Workspace::new(browser::width(), browser::height(), fold, diagram);
     workspace.tab = first_tab(is_embed);
     workspace
@@ -125,6 +127,7 @@ impl Page {
         if is_behind_sheet {
             self.fold_side_panel();
         }
+
         let shows = is_behind_sheet || !workspace.shows_diagram();
         browser::store(DIAGRAM_KEY, if shows { "open" } else { "" });
         self.arrange(|workspace| workspace.set_diagram(shows));

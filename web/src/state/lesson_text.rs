@@ -27,6 +27,7 @@ pub const NEXT_EXTRA: &str = "Next extra";
 pub const TO_SUMMARY: &str = "See all your rules";
 /// The button that opens the run of a stop with all tools.
 pub const WITH_TOOLS: &str = "Try it with all tools";
+
 /// The words above a button that switches a rule on.
 pub const NEW_RULE: &str = "Switch a rule on:";
 /// The words above the rules of a choice.
@@ -37,6 +38,7 @@ pub const CHOOSE_AGAIN: &str = "Choose another rule";
 pub const TO_CONTROL_RUN: &str = "Watch the right rule";
 /// The button after a control run.
 pub const BACK_TO_CHOICE: &str = "Back to the choice";
+
 /// The button that unfolds the essay of a chapter.
 pub const ESSAY: &str = "Chapter summary";
 /// The heading of the essay's paragraph about other implementations.
@@ -47,6 +49,7 @@ pub const BREAK_IT: &str = "Now break it yourself";
 pub const NO_DETOUR: &str = "This chapter offers no rule with this name. Leave out “&try=…” to open its start.";
 /// The words before the answers to a question.
 pub const PREDICT: &str = "Predict:";
+
 /// The heading of the rules so far.
 pub const RULES: &str = "Your rules";
 /// The text in the place of the first rule.
@@ -63,6 +66,7 @@ pub const WHAT_NEXT: &str = "What next";
 pub const WRITE: &str = "Write Raft";
 /// The link to the course as one page.
 pub const AS_PAGE: &str = "Read the course as one page";
+
 /// The message about a lesson with a mistake.
 pub const UNREADABLE: &str = "This lesson cannot be read.";
 /// The advice after a link to an unknown lesson.
@@ -81,22 +85,23 @@ pub fn title(course: &Course, number: usize) -> Text {
 
 /// Returns the text of the button that opens a lesson.
 pub fn open(lesson: usize, chapters: usize) -> Text {
-    match lesson <= chapters {
-        true => text!("Open chapter {n}", n = lesson),
-        false => text!("Open extra {n}", n = lesson - chapters),
+    if lesson <= chapters {
+        text!("Open chapter {n}", n = lesson)
+    } else {
+        text!("Open extra {n}", n = lesson - chapters)
     }
 }
 
 /// Returns the verdict on a prediction.
 pub fn verdict(answer: &Answer, right: &Answer) -> Text {
-    match answer.right {
-        true => text!("✓ You predicted it: {answer}.", answer = answer.text.clone()),
-        false => text!(
-            "✕ You predicted: {answer}. The answer is: {right}.",
-            answer = answer.text.clone(),
-            right = right.text.clone()
-        ),
+    if answer.right {
+        return text!("✓ You predicted it: {answer}.", answer = answer.text.clone());
     }
+    text!(
+        "✕ You predicted: {answer}. The answer is: {right}.",
+        answer = answer.text.clone(),
+        right = right.text.clone()
+    )
 }
 
 /// Returns the button of a rule that the user has tried.

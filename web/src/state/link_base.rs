@@ -47,6 +47,7 @@ pub fn public_url() -> Option<String> {
     if !takes_public_url() {
         return None;
     }
+
     let url = storage::read(PUBLIC_URL).text;
     is_public(&url).then_some(url)
 }
@@ -106,6 +107,7 @@ fn parse(typed: &str) -> Result<String, Text> {
             most = MAX_LENGTH
         ));
     }
+
     // A browser takes the second scheme of `https://https://example.org/` for the host.
     let Some(url) = web_url(typed).filter(|url| !["http", "https"].contains(&url.hostname().as_str())) else {
         return Err(text!(
@@ -122,6 +124,7 @@ fn parse(typed: &str) -> Result<String, Text> {
     if !url.username().is_empty() || !url.password().is_empty() || !url.search().is_empty() {
         return Err(text!("Write “{url}” without a user name, a password or a part after “?”.", url = quoted));
     }
+
     let mut base = url.origin() + &url.pathname();
     // Snippets name files inside the folder.
     if !base.ends_with('/') && page_name(&base).is_none() {

@@ -12,20 +12,25 @@ use raft_sim_scenario::{Action, MAX_CLIENTS, MAX_SERVER_NUMBER, MAX_SERVERS, Sce
 
 /// Returns the names of the servers that the run can still start.
 pub fn unused_names(scenario: &Scenario, world: &World) -> Vec<ServerId> {
-    let room = if scenario.programs.are_needed() { 0 } else { MAX_SERVERS.saturating_sub(world.servers().len()) };
-    (1..=MAX_SERVER_NUMBER).map(ServerId).filter(|id| world.server(*id).is_none()).take(room).collect()
+    // A run of the user's program cannot start further servers.
+    let free_slots = if scenario.programs.are_needed() { 0 } else { MAX_SERVERS.saturating_sub(world.servers().len()) };
+
+    let unused = (1..=MAX_SERVER_NUMBER).map(ServerId).filter(|id| world.server(*id).is_none());
+    unused.take(free_slots).collect()
 }
 
 /// Returns the server to add: a spare that has never been a member, a new one, or else one that was removed.
 pub fn next_server(scenario: &Scenario, world: &World) -> Option<ServerId> {
     let is_member = |id| members(world).is_none_or(|members| members.contains(id));
     let mut non_members = world.servers().iter().filter(|server| server.is_up() && !is_member(server.id));
+
     for server in non_members.clone() {
         let has_empty_log = server.log().last_index() == Index(0);
         if scenario.spares.contains(&server.id) && has_empty_log {
             return Some(server.id);
         }
     }
+
     if let Some(id) = unused_names(scenario, world).first() {
         return Some(*id);
     }
@@ -38,8 +43,9 @@ pub fn rejection(world: &World, action: &Action) -> Option<Text> {
     // Try the change on a copy, so that a rejected one adds no step to the run.
     world.clone().act(action, &mut trace).ok()?;
     let rejected = trace.drain().find(|record| matches!(record.what, What::Decided(_, Note::RefusesChange { .. })))?;
-    let is_early = matches!(rejected.what, What::Decided(_, Note::RefusesChange { why: NoChange::TooEarly { .. } }));
+
     // A leader must first commit an entry of its own term. Without a no-op, only a write provides one.
+    let is_early = matches!(rejected.what, What::Decided(_, Note::RefusesChange { why: NoChange::TooEarly { .. } }));
     let advice = (is_early && !world.settings().no_op()).then(|| "Commit a write first.".into());
     Some(Text::sentences([line(&rejected).text].into_iter().chain(advice)))
 }
@@ -47,15 +53,31 @@ pub fn rejection(world: &World, action: &Action) -> Option<Text> {
 /// Returns the client for a new request: an idle one, or else a new one. `None` means the default client C1, at which
 /// the request waits in line if necessary.
 pub fn free_client(scenario: &Scenario, world: &World) -> Option<ClientId> {
-    let is_idle = |client: &&Client| client.waits_for().is_none() && client.wishes.is_empty() && !client.is_paused();
     // A solution must have the header of its exercise, and a program knows the clients from its start.
-    let can_grow = scenario.goals.is_empty() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
-    // Any other client would first ask a follower, or wait for a server that is down.
-    let knows_leader = |client: &Client| world.leader().is_some() && client.presumed_leader() == world.leader();
-    let client = match world.clients().iter().filter(is_idle).min_by_key(|client| !knows_leader(client)) {
+    let can_add_client = scenario.goals.is_empty() && !scenario.programs.are_needed() && scenario.clients < MAX_CLIENTS;
+
+    let client = match idle_client(world) {
         Some(idle) => idle.id,
-        None if can_grow => ClientId(scenario.clients + 1),
+        None if can_add_client => ClientId(scenario.clients + 1),
         None => return None,
     };
     if client == ClientId(1) { None } else { Some(client) }
+}
+
+/// Returns a running client with no open or queued request. It prefers one that knows the leader, because any other
+/// would first ask a follower, or wait for a server that is down.
+fn idle_client(world: &World) -> Option<&Client> {
+    let leader = world.leader();
+    let mut first_idle = None;
+    for client in world.clients() {
+        let is_idle = client.waits_for().is_none() && client.wishes.is_empty() && !client.is_paused();
+        if !is_idle {
+            continue;
+        }
+        if leader.is_some() && client.presumed_leader() == leader {
+            return Some(client);
+        }
+        first_idle = first_idle.or(Some(client));
+    }
+    first_idle
 }

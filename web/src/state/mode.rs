@@ -27,7 +27,7 @@ use super::playback::Playback;
 use crate::dom::browser;
 
 /// The run in Auto, as the user left it for the whiteboard.
-struct LeftAuto {
+struct SuspendedAuto {
     scenario: Arc<Scenario>,
     was_playing: bool,
     /// The visit of the whiteboard.
@@ -43,7 +43,7 @@ pub struct ReachedMoment {
 }
 
 /// A story as its author left it for Auto, which plays a copy.
-struct LeftStory {
+struct OriginalStory {
     sandbox: Sandbox,
     story: Labelled,
     cursor: Cursor,
@@ -55,6 +55,7 @@ struct LeftStory {
 
 /// A change that appends a step to the run.
 pub type Move<'m> = &'m dyn Fn(&mut Playback) -> Result<(), Text>;
+
 type Warning = fn(Page) -> Option<Text>;
 
 /// A function that makes a move in a story.
@@ -68,8 +69,8 @@ pub struct ByHand {
     pub reached: RwSignal<Option<ReachedMoment>>,
     /// The whiteboard's warning about captions that may be outdated.
     pub caption_warning: Cell<Option<Warning>>,
-    left_auto: RefCell<Option<LeftAuto>>,
-    left_story: RefCell<Option<LeftStory>>,
+    suspended_auto: RefCell<Option<SuspendedAuto>>,
+    original_story: RefCell<Option<OriginalStory>>,
 }
 
 impl Page {
@@ -87,61 +88,72 @@ impl Page {
             self.return_to(original);
             return;
         }
+
         let was_playing = self.playing.get_untracked();
         let sandbox = self.activity.with_untracked(Activity::to_sandbox);
         self.poster.set(false);
         self.enter(sandbox.on_whiteboard().into());
-        let left = LeftAuto { scenario: self.scenario(), was_playing, visit: self.visit.get_untracked() };
-        self.state::<ByHand>().left_auto.replace(Some(left));
+
+        let suspended = SuspendedAuto { scenario: self.scenario(), was_playing, visit: self.visit.get_untracked() };
+        self.state::<ByHand>().suspended_auto.replace(Some(suspended));
+
         self.reset_selections();
         // The switch counts as a change of the run: it cancels a seek, and draws the page.
         self.change(|_| ());
     }
 
     /// Returns the story of which the run is an unchanged copy.
-    fn take_original_story(&self) -> Option<LeftStory> {
-        if let Some(left) = self.state::<ByHand>().left_story.take()
-            && left.visit == self.visit.get_untracked()
-            && left.copy == self.labelled()
+    fn take_original_story(&self) -> Option<OriginalStory> {
+        if let Some(original) = self.state::<ByHand>().original_story.take()
+            && original.visit == self.visit.get_untracked()
+            && original.copy == self.labelled()
         {
-            return Some(left);
+            return Some(original);
         }
+
         // After a reload, only the URL still knows the story.
         self.story_of_back_link()
     }
 
     /// Returns the story to which the back link leads, if the run is its unchanged copy.
-    fn story_of_back_link(&self) -> Option<LeftStory> {
+    fn story_of_back_link(&self) -> Option<OriginalStory> {
         let sandbox = self.activity.get_untracked().sandbox()?.clone();
         let back = sandbox.back.as_deref()?;
         if back.frame != Some(Frame::Board) {
             return None;
         }
+
         let story = match &back.place {
             Place::Scenario(story) => story.clone(),
             Place::Text(text) => Document::parse(text).ok()?.first_run().labelled(),
             _ => return None,
         };
+
         // Repeat the switch to Auto, and compare its result with the open run.
         let mut replay = Playback::new(story.clone());
-        replay.show_moment(Scenario::clone(&story.scenario), back.view.at?, back.view.event?.min(MAX_LINKED_EVENT));
+        let time = back.view.at?;
+        let event = back.view.event?.min(MAX_LINKED_EVENT);
+        replay.show_moment(Scenario::clone(&story.scenario), time, event);
         let cursor = Cursor::of(replay.run());
         replay.let_flow();
         if replay.labelled().format() != self.text() {
             return None;
         }
+
         let sandbox = sandbox.back_on_whiteboard();
-        Some(LeftStory { sandbox, story, cursor, copy: self.labelled(), visit: self.visit.get_untracked() })
+        Some(OriginalStory { sandbox, story, cursor, copy: self.labelled(), visit: self.visit.get_untracked() })
     }
 
     /// Replaces a copy with its story, at the moment at which the author left it.
-    fn return_to(&self, left: LeftStory) {
-        let reached = (self.now() > left.cursor.now).then(|| self.route_to_whiteboard());
-        self.enter(left.sandbox.into());
+    fn return_to(&self, original: OriginalStory) {
+        let reached = (self.now() > original.cursor.now).then(|| self.route_to_whiteboard());
+
+        self.enter(original.sandbox.into());
         self.reset_selections();
-        self.change(|playback| playback.show_cursor(&left.story.scenario, left.cursor));
-        self.edit_labels(left.story.labels);
+        self.change(|playback| playback.show_cursor(&original.story.scenario, original.cursor));
+        self.edit_labels(original.story.labels);
         self.mark_unedited();
+
         let visit = self.visit.get_untracked();
         self.state::<ByHand>().reached.set(reached.map(|route| ReachedMoment { route, visit }));
     }
@@ -149,11 +161,11 @@ impl Page {
     /// Lets the run move by itself. A run without a move since [`Page::go_by_hand`] stays as it was.
     pub fn go_auto(&self) {
         let Activity::Sandbox(sandbox) = self.activity.get_untracked() else { return };
-        let plays = match self.state::<ByHand>().left_auto.take() {
-            Some(left) if self.can_resume(&left) => {
+        let plays = match self.state::<ByHand>().suspended_auto.take() {
+            Some(suspended) if self.can_resume(&suspended) => {
                 self.enter(sandbox.off_whiteboard().into());
                 self.reset_selections();
-                left.was_playing
+                suspended.was_playing
             }
             _ if self.is_at_end_of_sandbox_story() => {
                 self.continue_story_in_auto();
@@ -164,13 +176,14 @@ impl Page {
                 !browser::reduced_motion()
             }
         };
+
         if plays { self.play() } else { self.refresh() }
     }
 
     /// Returns true if the user has neither made a move nor gone elsewhere since leaving Auto.
-    fn can_resume(&self, left: &LeftAuto) -> bool {
+    fn can_resume(&self, suspended: &SuspendedAuto) -> bool {
         let scenario = self.scenario();
-        left.visit == self.visit.get_untracked() && moves(&left.scenario).eq(moves(&scenario))
+        suspended.visit == self.visit.get_untracked() && moves(&suspended.scenario).eq(moves(&scenario))
     }
 
     fn is_at_end_of_sandbox_story(&self) -> bool {
@@ -190,6 +203,7 @@ impl Page {
         if let Err(why) = self.make_move(&start_clock) {
             self.refuse(why);
         }
+
         self.enter(self.activity.with_untracked(Activity::to_sandbox).off_whiteboard().into());
         self.reset_selections();
     }
@@ -212,8 +226,8 @@ impl Page {
         let has_lost_steps = !self.scenario().steps.starts_with(&story.scenario.steps);
         let returns_to_original = is_story || has_lost_steps;
         let visit = self.visit.get_untracked();
-        let left = LeftStory { sandbox: whiteboard, story, cursor, copy: self.labelled(), visit };
-        self.state::<ByHand>().left_story.replace(returns_to_original.then_some(left));
+        let original = OriginalStory { sandbox: whiteboard, story, cursor, copy: self.labelled(), visit };
+        self.state::<ByHand>().original_story.replace(returns_to_original.then_some(original));
     }
 
     /// Returns the route that shares the whiteboard: it opens at the first stop. A solution, and a story without

@@ -45,25 +45,34 @@ impl Page {
     pub(super) fn enter_with(&self, activity: Activity, release: &dyn Fn(&mut Playback)) {
         self.dispatch(Task::LeavePlace);
         self.visit.update(|visit| *visit += 1);
+
         // These announce no events, so the last one of the previous place would stay for a screen reader to find.
-        if matches!(activity.layout(false), Layout::Lesson | Layout::Level | Layout::Viewer | Layout::Library) {
+        let layout = activity.layout(false);
+        if matches!(layout, Layout::Lesson | Layout::Level | Layout::Viewer | Layout::Library) {
             self.announcement.set_if_new(Text::default());
         }
         if !activity.can_be_presented() {
             self.is_presenting.set_if_new(false);
         }
-        if activity.layout(false) != Layout::Tools {
-            self.arrange(|workspace| {
-                workspace.tab = if workspace.edits_story() { STOPS } else { first_tab(self.is_embed) }
-            });
-            self.leave_card();
-            self.popover.set_if_new(None);
-            self.highlight.set_if_new(None);
+
+        if layout != Layout::Tools {
+            self.close_tools();
         }
+
         self.update(|model| release(&mut model.playback));
         self.mark_unedited();
         self.advance(activity);
         self.adapt_playback();
+    }
+
+    /// Resets the side panel's tab, and closes the popover, the highlight, and any card but that of a message.
+    fn close_tools(&self) {
+        self.arrange(|workspace| {
+            workspace.tab = if workspace.edits_story() { STOPS } else { first_tab(self.is_embed) }
+        });
+        self.leave_card();
+        self.popover.set_if_new(None);
+        self.highlight.set_if_new(None);
     }
 
     /// Returns true if the user has changed the run in this place. Moving through time or a lesson is no change.
@@ -153,12 +162,14 @@ impl Page {
             Activity::Library(library) => library.behind,
             other => other,
         };
+
         if self.read(Playback::is_playing) {
             // Pausing counts as an action of the user, but this pause is none.
             let was_untouched = self.with(|model| model.is_untouched);
             self.pause();
             self.update(|model| model.is_untouched = was_untouched);
         }
+
         self.is_menu_open.set_if_new(false);
         self.notice.set_if_new(None);
         self.enter_with(Activity::Library(Box::new(OpenLibrary { section, behind, last_story })), &|_| ());
@@ -191,6 +202,7 @@ impl Page {
             Place::Src(_) => route.place = Place::Scenario(self.labelled().with_scenario(scenario)),
             _ => {}
         }
+
         // The link of a saved story opens its latest version, so it would lead to the changed run.
         if route.saved_story.is_some() {
             return;
@@ -205,9 +217,14 @@ impl Page {
     pub(super) fn adapt_playback(&self) {
         let layout = self.layout.get_untracked();
         let has_own_texts = matches!(layout, Layout::Lesson | Layout::Level | Layout::Answer) || self.has_lesson();
-        self.update(|model| model.playback.adapt_to(layout, !has_own_texts && self.embed_options.has_caption));
+        let has_caption = !has_own_texts && self.embed_options.has_caption;
         // The command `play` of an embed plays on.
-        self.update(|model| model.playback.pause_at_script_end(layout == Layout::Tools && !self.is_embed));
+        let pauses_at_end = layout == Layout::Tools && !self.is_embed;
+
+        self.update(|model| {
+            model.playback.adapt_to(layout, has_caption);
+            model.playback.pause_at_script_end(pauses_at_end);
+        });
     }
 
     /// Returns true if a lesson is open, and does not subscribe to that.

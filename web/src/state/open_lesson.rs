@@ -84,7 +84,8 @@ impl OpenLesson {
 
     /// Returns true at a stop that leads back to the choice: the last one of a wrong rule, or of its control run.
     pub fn ends_detour(&self) -> bool {
-        self.finished_rule().is_some() || self.is_in_control_run() && self.stop_index + 1 == self.stops().len()
+        let is_last_stop = self.stop_index + 1 == self.stops().len();
+        self.finished_rule().is_some() || (self.is_in_control_run() && is_last_stop)
     }
 
     /// Returns the detour whose rule has its last stop here.
@@ -146,6 +147,8 @@ impl PartialEq for OpenLesson {
     fn eq(&self, other: &OpenLesson) -> bool {
         // Stops are shared and never change, so comparing their address is enough.
         std::ptr::eq(self.stops(), other.stops())
-            && (self.stop_index, self.answer, &self.tried) == (other.stop_index, other.answer, &other.tried)
+            && self.stop_index == other.stop_index
+            && self.answer == other.answer
+            && self.tried == other.tried
     }
 }

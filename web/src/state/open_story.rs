@@ -67,6 +67,7 @@ impl Page {
     pub fn edit_story(&self) {
         let saved_story = untrack(|| self.saved_story());
         self.present(false);
+
         let mut sandbox = Sandbox::editing(saved_story);
         if !self.labelled().is_drawn() {
             sandbox = sandbox.off_whiteboard();
@@ -112,6 +113,7 @@ impl Page {
         self.with(|model| {
             let stop = Some(stop_name(model.playback.reader()?.bookmark().position));
             let run = model.playback.labelled();
+
             // An unchanged story of the library keeps its short link, which has its name instead of its text.
             if let Some(origin) = &model.origin
                 && Arc::ptr_eq(&origin.scenario, &run.scenario)
@@ -121,6 +123,7 @@ impl Page {
                 let view = View { seed, servers, ..View::default() };
                 return Some(Route { view, stop, ..origin.route.place.clone().into() });
             }
+
             Some(Route { stop, saved_story: untrack(|| self.saved_story()), ..Place::of_run(&run).into() })
         })
     }

@@ -27,7 +27,7 @@ pub struct Tried {
 impl Tried {
     /// Notes the actions of a run that is opened again.
     pub fn recall(&mut self, scenario: &Scenario) {
-        let has = |is_it: fn(&Action) -> bool| scenario.steps.iter().flat_map(|step| &step.actions).any(is_it);
+        let has = |is_wanted: fn(&Action) -> bool| scenario.steps.iter().flat_map(|step| &step.actions).any(is_wanted);
         self.crash = has(|action| matches!(action, Action::Crash(_)));
         self.write = has(|action| matches!(action, Action::Request { .. }));
         self.wall = has(|action| matches!(action, Action::Partition(_) | Action::Isolate(_) | Action::Cut { .. }));
@@ -40,11 +40,11 @@ impl Tried {
 }
 
 /// The prefix of a story whose plain name stands for a chapter.
-const STORY: &str = "story:";
+const STORY_PREFIX: &str = "story:";
 
 /// Returns the name under which a scenario of the library is completed, so that reading it completes no chapter.
 pub fn story_key(name: &str) -> String {
-    if Course::first().number(name).is_some() { [STORY, name].concat() } else { name.to_owned() }
+    if Course::first().number(name).is_some() { [STORY_PREFIX, name].concat() } else { name.to_owned() }
 }
 
 /// The completed scenarios of the library. They are stored as names with spaces between them.
@@ -55,7 +55,7 @@ impl Done {
     /// Reads stored names, and omits names that neither the library nor the course contains.
     pub fn read(stored: &str) -> Done {
         let is_known = |name: &&str| {
-            scenarios::name(name.strip_prefix(STORY).unwrap_or(name)).is_some() || lesson_files::exists(name)
+            scenarios::name(name.strip_prefix(STORY_PREFIX).unwrap_or(name)).is_some() || lesson_files::exists(name)
         };
         Done(stored.split_whitespace().filter(is_known).map(String::from).collect())
     }
@@ -72,7 +72,7 @@ impl Done {
 
     /// Returns true if this story is completed. Releases up to 0.1.5 stored each story under its plain name.
     pub fn has_story(&self, name: &str) -> bool {
-        self.has(name) || self.has(&[STORY, name].concat())
+        self.has(name) || self.has(&[STORY_PREFIX, name].concat())
     }
 
     /// Adds the progress of another browser. Returns true if any of it is new.
@@ -85,12 +85,12 @@ impl Done {
 
 /// The name under which the browser stores the completed scenarios.
 #[cfg(target_arch = "wasm32")]
-const STORED: &str = "done";
+const STORAGE_KEY: &str = "done";
 
 /// Returns the scenarios that are completed in any tab.
 #[cfg(target_arch = "wasm32")]
 pub fn done() -> Done {
-    Done::read(&storage::read(STORED).text)
+    Done::read(&storage::read(STORAGE_KEY).text)
 }
 
 /// Adds the progress in a file. Returns true if any of it is new.
@@ -100,7 +100,7 @@ pub fn take_in(other: &Done) -> bool {
     if is_new {
         let other = other.clone();
         // Unknown names stay: another tab can have a later version of the library.
-        storage::change(STORED, move |stored| {
+        storage::change(STORAGE_KEY, move |stored| {
             let mut all = other.clone();
             all.0.extend(stored.split_whitespace().map(String::from));
             all.write()

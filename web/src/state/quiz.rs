@@ -126,6 +126,7 @@ impl Asked {
         if self.given || index >= count {
             return;
         }
+
         super::toggle(&mut self.picked, index);
         self.given = match self.quiz.answers {
             Answers::Choice(_) | Answers::Run(_) => true,
@@ -151,6 +152,7 @@ impl Asked {
         if !self.can_reveal() {
             return false;
         }
+
         self.picked.clear();
         self.given = true;
         true
@@ -166,8 +168,8 @@ impl Asked {
 
     /// Returns the position of an answer in the selected order, from 1.
     pub fn rank(&self, index: usize) -> Option<usize> {
-        let at = self.picked.iter().position(|picked| *picked == index)?;
-        matches!(self.quiz.answers, Answers::Order(_)).then_some(at + 1)
+        let position = self.picked.iter().position(|picked| *picked == index)?;
+        matches!(self.quiz.answers, Answers::Order(_)).then_some(position + 1)
     }
 
     /// Returns true if the answer at this position is right, if that is known.
@@ -175,7 +177,9 @@ impl Asked {
         match &self.quiz.answers {
             Answers::Choice(answers) | Answers::All(answers) => answers.get(index).map(|answer| answer.right),
             Answers::Order(_) => {
-                Some(self.display_order().get(index).copied() == self.rank(index).map(|rank| rank - 1))
+                let right_position = self.display_order().get(index).copied();
+                let picked_position = self.rank(index).map(|rank| rank - 1);
+                Some(right_position == picked_position)
             }
             Answers::Run(_) => self.prediction.map(|prediction| prediction.yes == (index == YES_INDEX)),
             Answers::Text(_) => None,
@@ -196,13 +200,14 @@ impl Asked {
 
     /// Returns true if the whole answer is right, if that is known.
     fn is_all_right(&self) -> Option<bool> {
-        let listed = self.quiz.answers.listed();
-        let mut right = true;
+        let mut are_picks_right = true;
         for index in &self.picked {
-            right &= self.is_right(*index)?;
+            are_picks_right &= self.is_right(*index)?;
         }
-        let wanted = if self.wants_all() { listed.iter().filter(|answer| answer.right).count() } else { 1 };
-        Some(right && self.picked.len() >= wanted)
+
+        let listed = self.quiz.answers.listed();
+        let needed_picks = if self.wants_all() { listed.iter().filter(|answer| answer.right).count() } else { 1 };
+        Some(are_picks_right && self.picked.len() >= needed_picks)
     }
 
     /// Returns the text about the answer, when the result is known.
@@ -213,6 +218,7 @@ impl Asked {
         if self.written().is_some() {
             return Some(texts::SAVED.into());
         }
+
         let is_right = self.is_all_right()?;
         let verdict = if self.picked.is_empty() {
             // A user who has not answered is not wrong.
@@ -222,6 +228,8 @@ impl Asked {
         } else {
             texts::WRONG.into()
         };
+
+        // A prediction is followed by its outcome, and a wrong or skipped answer by the right one.
         let listed = self.quiz.answers.listed();
         let mut right_answers = listed.iter().filter(|answer| answer.right).map(|answer| answer.text.as_str());
         let solution = match (&self.quiz.answers, self.prediction) {
@@ -261,20 +269,17 @@ impl Asked {
 
     /// Returns the condition under which the wrong answer would be right, if the page can search for it.
     pub fn counterfactual(&self) -> Option<Counterfactual> {
-        if let Answers::Run(predicate) = &self.quiz.answers {
-            let prediction = self.prediction?;
-            let wrong_index = if prediction.yes { NO_INDEX } else { YES_INDEX };
-            if self.picked.first() != Some(&wrong_index) {
-                return None;
-            }
-            let predicate = Predicate::clone(predicate);
-            return Some(if prediction.yes {
-                Counterfactual::Never(predicate, prediction.at)
-            } else {
-                Counterfactual::Holds(predicate)
-            });
+        let Answers::Run(predicate) = &self.quiz.answers else {
+            let condition = self.picked_wrong_answer()?.so.as_deref()?;
+            return Some(Counterfactual::Holds(condition.clone()));
+        };
+
+        let outcome = self.prediction?;
+        match *self.picked.first()? {
+            NO_INDEX if outcome.yes => Some(Counterfactual::Never(Predicate::clone(predicate), outcome.at)),
+            YES_INDEX if !outcome.yes => Some(Counterfactual::Holds(Predicate::clone(predicate))),
+            _ => None,
         }
-        self.picked_wrong_answer()?.so.as_deref().cloned().map(Counterfactual::Holds)
     }
 }
 

@@ -68,15 +68,15 @@ pub fn rank(n: usize) -> String {
 
 /// Returns the correct order of the answers.
 pub fn order_is(answers: &mut dyn Iterator<Item = &str>) -> Text {
-    text!("The right order is: {answers}.", answers = all(answers))
+    text!("The right order is: {answers}.", answers = answer_list(answers))
 }
 
 /// Returns the correct answers.
 pub fn right_is(answers: &mut dyn Iterator<Item = &str>) -> Text {
-    text!("The right answer is: {answers}.", answers = all(answers))
+    text!("The right answer is: {answers}.", answers = answer_list(answers))
 }
 
-fn all(answers: &mut dyn Iterator<Item = &str>) -> Text {
+fn answer_list(answers: &mut dyn Iterator<Item = &str>) -> Text {
     with_commas(&mut answers.map(|answer| Text::from(answer.to_owned())))
 }
 

@@ -30,16 +30,21 @@ pub enum Failure {
     None,
 }
 
-/// Searches a failure of these rules, and gives the result to `then`. A new search ends the one before.
-pub fn find(page: Page, rules: Vec<EditedRule>, then: impl FnOnce(Failure) + 'static) {
+/// Searches a failure of these rules, and gives the result to `on_result`. A new search ends the one before.
+pub fn find(page: Page, rules: Vec<EditedRule>, on_result: impl FnOnce(Failure) + 'static) {
     let Rounds(rounds) = page.state();
     let round = rounds.get().wrapping_add(1);
     rounds.set(round);
+
     // Rules that are known to be safe can only stall.
     let is_safe = rules.iter().all(|edited| edited.compare().is_safe());
     let phase = if is_safe { Phase::Progress } else { Phase::Safety };
-    let search =
-        Search { round, safety_runs: known_runs(&rules), progress_runs: worse_runs(&rules), then: Box::new(then) };
+    let search = Search {
+        round,
+        safety_runs: known_runs(&rules),
+        progress_runs: worse_runs(&rules),
+        on_result: Box::new(on_result),
+    };
     advance(page, search, phase);
 }
 
@@ -49,7 +54,7 @@ struct Search {
     round: u32,
     safety_runs: Trials,
     progress_runs: Trials,
-    then: Box<dyn FnOnce(Failure)>,
+    on_result: Box<dyn FnOnce(Failure)>,
 }
 
 /// The phases of a search, in order.
@@ -66,14 +71,16 @@ fn advance(page: Page, mut search: Search, phase: Phase) {
     if is_superseded {
         return;
     }
+
     let (runs, next_phase) = match phase {
         Phase::Safety => (&mut search.safety_runs, Phase::Progress),
         Phase::Progress => (&mut search.progress_runs, Phase::Done),
-        Phase::Done => return (search.then)(Failure::None),
+        Phase::Done => return (search.on_result)(Failure::None),
     };
+
     match scheduler::work(|| runs.run(EVENTS_PER_SLICE), |trial| *trial == Trial::Open) {
-        Trial::Fails(run) if phase == Phase::Safety => (search.then)(Failure::Violates(Scenario::clone(&run))),
-        Trial::Fails(run) => (search.then)(Failure::Stalls(Scenario::clone(&run), end_of(&run))),
+        Trial::Fails(run) if phase == Phase::Safety => (search.on_result)(Failure::Violates(Scenario::clone(&run))),
+        Trial::Fails(run) => (search.on_result)(Failure::Stalls(Scenario::clone(&run), end_of(&run))),
         Trial::Passed => scheduler::later(0, move || advance(page, search, next_phase)),
         Trial::Open => scheduler::later(0, move || advance(page, search, phase)),
     }

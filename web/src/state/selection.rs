@@ -1,7 +1,9 @@
 //! The effects of clicking and pointing in the picture.
 //!
-//! A click selects an object and opens its card, unless an open highlight or question takes it as input. Pointing
-//! emphasizes a fact, such as a log entry, in every picture that shows it.
+//! A click selects an object and opens its *card*, which shows its details. A server can also get a *menu* with its
+//! actions. An open highlight or question can take the click as its input instead.
+//!
+//! Pointing emphasizes a *fact*, such as a log entry, in every picture that shows it. A *pinned* fact stays emphasized.
 
 use leptos::prelude::*;
 use raft_core::{Position, ServerId};
@@ -72,7 +74,11 @@ impl Selection {
             Selection::Server(id) => browser::focus(&format!("server-{}", id.0)),
             Selection::Message(id) => browser::focus(&format!("flight-{id}")),
             Selection::Client(id) => browser::focus(&format!("client-{}", id.0)),
-            Selection::Entry(_) => browser::find(".matrix[tabindex]").iter().for_each(browser::focus_in_place),
+            Selection::Entry(_) => {
+                if let Some(logs) = browser::find(".matrix[tabindex]") {
+                    browser::focus_in_place(&logs);
+                }
+            }
             Selection::Link(..) => {}
         }
     }
@@ -115,39 +121,58 @@ impl Page {
     }
 
     fn choose(&self, selection: Selection, input: Input) {
-        if selection.server().is_some_and(|id| self.use_as_input(id, input)) {
+        if let Selection::Server(id) = selection
+            && self.use_as_input(id, input)
+        {
             return;
         }
-        let opens_card = self.opens_card(selection, input);
-        // The card of a server has its actions only in the workspace.
-        let opens_menu = input == Input::Press && self.has_menu(selection) && !(opens_card && self.is_in_workspace());
-        if !opens_card {
-            self.forget_card();
+
+        if self.opens_card(selection, input) {
+            self.select_with_card(selection, input);
+        } else {
+            self.select_without_card(selection, input);
         }
+    }
+
+    fn select_with_card(&self, selection: Selection, input: Input) {
+        // In the workspace, the card of a server has its actions. Elsewhere, they need the menu.
+        let opens_menu = input == Input::Press && self.has_menu(selection) && !self.is_in_workspace();
+
         self.set_selection(Some(selection));
-        if opens_card {
-            self.open_card();
-        } else if selection.message().is_some() {
+        self.open_card();
+
+        self.card_wants_focus.set(input == Input::Press && !opens_menu);
+        self.is_menu_open.set(opens_menu);
+        if opens_menu {
+            self.refresh();
+        }
+    }
+
+    fn select_without_card(&self, selection: Selection, input: Input) {
+        let opens_menu = input == Input::Press && self.has_menu(selection);
+
+        self.forget_card();
+        self.set_selection(Some(selection));
+        if selection.message().is_some() {
             // A moving message is hard to select, so the run pauses.
             self.pause();
         }
-        self.card_wants_focus.set(opens_card && input == Input::Press && !opens_menu);
+
+        self.card_wants_focus.set(false);
         self.is_menu_open.set(opens_menu);
-        if opens_menu || !opens_card {
-            self.refresh();
-        }
+        self.refresh();
     }
 
     fn opens_card(&self, selection: Selection, input: Input) -> bool {
         let has_side_panel = untrack(|| self.has_side_panel());
         let workspace = self.workspace.get_untracked();
-        let has_place = match selection {
+        let has_room = match selection {
             Selection::Server(_) if input == Input::Move && !workspace.is_panel_open() => false,
             Selection::Server(_) => has_side_panel && workspace.takes_server_card(),
             Selection::Client(_) | Selection::Link(..) => has_side_panel || !self.is_embed,
             Selection::Message(_) | Selection::Entry(_) => true,
         };
-        has_place && self.has_card_for(selection)
+        has_room && self.has_card_for(selection)
     }
 
     /// Changes the selection, with the emphasis that outlines the copies of an entry.
@@ -156,6 +181,7 @@ impl Page {
         if selection.and_then(Selection::message).is_none() {
             self.update(|model| model.playback.forget_card());
         }
+
         let mut focus = self.focus.get_untracked();
         if let Some(Selection::Entry(at)) = selection {
             focus.pinned = Some(Fact::Entry(at));
@@ -166,11 +192,12 @@ impl Page {
         self.selection.set(selection);
     }
 
-    /// Handles a click or Enter on an entry. A question takes it first, and a place without its card only emphasizes it.
+    /// Handles a click or Enter on an entry. A question takes it first, and a layout without its card only pins it.
     pub fn press_entry(&self, at: Position) {
         if self.answer_by(&at.to_string()) {
             return;
         }
+
         if self.has_card_for(Selection::Entry(at)) {
             self.select(Selection::Entry(at));
         } else if self.world(|world| world.servers().iter().any(|server| server.log().holds(at))) {
@@ -193,6 +220,7 @@ impl Page {
             Some(Highlight::Knowledge(_)) => true,
             Some(Highlight::Commit) | None => false,
         });
+
         if is_for_highlight {
             return self.pick(id);
         }
@@ -264,13 +292,13 @@ impl Page {
     /// Adds a server to what the open highlight shows, or removes it. Returns false if the highlight takes no servers.
     pub fn pick(&self, id: ServerId) -> bool {
         let Some(mut highlight) = self.highlight.get_untracked() else { return false };
-        let wanted = highlight.pick(id);
-        if wanted {
+        let is_picked = highlight.pick(id);
+        if is_picked {
             self.highlight.set(Some(highlight));
             self.dispatch(Task::AnnounceHighlight);
             self.refresh();
         }
-        wanted
+        is_picked
     }
 
     /// Selects an answer to the current question.
@@ -280,7 +308,7 @@ impl Page {
 
     /// Answers the current question with a selected server or entry. Returns false if it is not an answer.
     pub fn answer_by(&self, name: &str) -> bool {
-        let index = self.halt.with_untracked(|waits| match waits {
+        let index = self.halt.with_untracked(|halt| match halt {
             Some(Halt::Asked(asked)) => asked.named(name),
             _ => None,
         });

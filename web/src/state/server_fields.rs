@@ -12,17 +12,22 @@ pub fn variables(world: &World, id: ServerId) -> Vec<(Text, Text)> {
     let Some(server) = world.server(id) else { return Vec::new() };
     let term = (Text::verbatim("currentTerm"), server.term().into());
     let vote = (Text::verbatim("votedFor"), server.voted_for().map_or(text!("none"), Text::from));
+
     if world.has_programs() {
         let Some(report) = world.program_report(id) else { return Vec::new() };
-        return report.term.and(Some(term)).into_iter().chain(report.vote.and(Some(vote))).collect();
+        let reported_term = report.term.is_some().then_some(term);
+        let reported_vote = report.vote.is_some().then_some(vote);
+        return reported_term.into_iter().chain(reported_vote).collect();
     }
-    let last = server.log().last_index().0;
-    let log = match last {
+
+    let has_snapshot = server.log().base().index.0 > 0;
+    let log = match server.log().last_index().0 {
         0 => text!("empty"),
-        _ if server.log().base().index.0 > 0 => text!("up to {index}", index = last),
+        index if has_snapshot => text!("up to {index}", index),
         1 => text!("1 entry"),
         n => text!("{n} entries", n),
     };
+
     let mut fields = vec![term, vote, (text!("log"), log)];
     if server.is_up() {
         fields.push((Text::verbatim("commitIndex"), server.commit().into()));
@@ -33,12 +38,17 @@ pub fn variables(world: &World, id: ServerId) -> Vec<(Text, Text)> {
 
 /// Returns the time until the next heartbeat or election timeout of a running server.
 pub fn timer(world: &World, id: ServerId) -> Option<(Text, Text)> {
-    let server = world.server(id).filter(|server| server.runs() && !world.has_programs())?;
+    let server = world.server(id)?;
+    if !server.runs() || world.has_programs() {
+        return None;
+    }
+
     let (name, timer) = if server.leads() {
         (text!("heartbeat in"), server.heartbeat_timer())
     } else {
         (text!("timeout in"), server.election_timer())
     };
+
     let (_, due) = timer?;
     Some((name, Text::verbatim(common::length(due.since(world.now())))))
 }

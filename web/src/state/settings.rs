@@ -19,13 +19,15 @@ impl Page {
     /// Changes settings now, in one step. Returns false if that is impossible, or if the run would outgrow its link.
     pub fn set_all(&self, sets: Vec<Set>) -> bool {
         let actions = self.world(|world| tuning::step(world, sets));
-        let mut longer = self.read(|playback| playback.run().scenario_until_now());
-        longer.steps.push(Step { trigger: Trigger::At(self.now()), actions: actions.clone() });
+        let mut with_step = self.read(|playback| playback.run().scenario_until_now());
+        with_step.steps.push(Step { trigger: Trigger::At(self.now()), actions: actions.clone() });
+
         // A run from a large file has no link to lose.
-        if !fits_link(&longer, 0) && fits_link(&self.scenario(), 0) {
+        if !fits_link(&with_step, 0) && fits_link(&self.scenario(), 0) {
             self.refuse(text!("a share link has no room for another step, so go back in time or start a new cluster"));
             return false;
         }
+
         self.act_all(actions)
     }
 }

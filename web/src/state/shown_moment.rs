@@ -27,30 +27,34 @@ impl Page {
         if matches!(playback.halt(), Some(Halt::Asked(_))) {
             return true;
         }
-        let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|it| it.stop().question.is_some());
+
+        let asks = |lesson: &Option<OpenLesson>| lesson.as_ref().is_some_and(|lesson| lesson.stop().question.is_some());
         playback.is_lesson() && self.lesson.with_untracked(asks)
     }
 
-    /// Returns the present moment with the mechanisms that this place shows.
+    /// Returns the present moment with the mechanisms that the open activity shows.
     pub(crate) fn shown_moment(self, playback: &Playback) -> Moment<'_> {
         let mut moment = playback.moment();
         self.adjust_moment(playback, &mut moment);
         moment
     }
 
-    /// Adds to a moment of the run what this place shows, and hides the rest.
+    /// Adds to a moment of the run what the open activity shows, and hides the rest.
     pub(crate) fn adjust_moment(self, playback: &Playback, moment: &mut Moment<'_>) {
         if self.embed_options.exam {
             moment.hide_mechanisms();
         } else if self.layout.get_untracked() == Layout::Start {
             moment.keep_only_winners();
-        } else if let Some(question) = self.answer.with_untracked(|answer| answer.as_ref().map(|it| it.question)) {
+        } else if let Some(question) =
+            self.answer.with_untracked(|answer| answer.as_ref().map(|answer| answer.question))
+        {
             // An answer also shows the mechanisms that its question names.
             let wanted = moment.mechanism_set().with_subjects_of(question);
             if wanted != moment.mechanism_set() {
                 moment.show_mechanisms(playback.world(), playback.records(), wanted);
             }
         }
+
         if self.state::<OtherMessages>().are_shown.get_untracked() {
             moment.show_other_messages();
         }

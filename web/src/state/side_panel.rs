@@ -88,6 +88,7 @@ impl Page {
         if self.is_embed && !untrack(|| self.has_card_in_panel()) {
             return self.arrange(|workspace| workspace.tab = id);
         }
+
         self.forget_card();
         if !self.workspace.get_untracked().is_panel_open() {
             self.is_menu_open.set(false);

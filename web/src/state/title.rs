@@ -28,6 +28,7 @@ impl Page {
     pub fn set_title(&self, typed: &str) -> Result<(), Text> {
         let title = whole_clean_text(typed, MAX_TITLE)?;
         let scenario = Scenario { title, ..Scenario::clone(&self.scenario()) };
+
         let before = self.read(Checkpoint::of);
         let now = self.now();
         self.change(|playback| {
@@ -39,6 +40,7 @@ impl Page {
             }
         });
         undo::remember(*self, before);
+
         // A very long run returns only part of the way at once.
         if self.now() < now {
             self.seek(now);

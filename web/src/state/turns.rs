@@ -45,6 +45,7 @@ impl RenderTurns {
     pub fn next(&mut self, is_crowded: bool, events: u64) -> RenderPart {
         let is_busy = is_crowded || events > self.events + BUSY_EVENTS;
         self.events = events;
+
         self.last = match self.last {
             _ if !is_busy => RenderPart::All,
             RenderPart::Logs => RenderPart::Diagram,

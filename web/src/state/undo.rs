@@ -37,8 +37,10 @@ pub fn remember(page: Page, before: Checkpoint) {
     if state.is_skipping.get() || page.read(|playback| playback.is_by_hand() || !before.is_outdated(playback)) {
         return;
     }
+
     // One click can make several steps, such as the crash and the start of a restart.
     skip(page);
+
     let has_branched = page.read(|playback| before.has_become_branch(playback));
     state.notice.set_if_new(has_branched.then(|| Surprise::Branched(before.time())));
     page.update(|model| model.playback.undo.remember(before));
@@ -61,13 +63,15 @@ pub fn is_possible(page: Page, travel: Travel) -> bool {
 /// Takes one step in the history, and pauses. `story` is the present one, if the step changes a caption.
 pub fn travel(page: Page, travel: Travel, story: Option<Drawing>) {
     let Some(time) = page.read(|playback| playback.undo.next(travel).map(Checkpoint::time)) else { return };
+
     // The selected server or message can be missing in the other version.
     page.reset_selections();
-    let seeks = page.change(|playback| undo::travel(playback, travel, story));
+    let unfinished = page.change(|playback| undo::travel(playback, travel, story));
     page.update(|model| {
-        model.seek_target = seeks.map(|[end, _]| end);
-        model.next_seek = seeks.map(|[_, moment]| moment);
+        model.seek_target = unfinished.map(|[end, _]| end);
+        model.next_seek = unfinished.map(|[_, moment]| moment);
     });
+
     page.repaint();
     page.state::<UndoState>().notice.set((travel == Travel::Undo).then_some(Surprise::Undone(time)));
 }

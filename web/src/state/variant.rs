@@ -46,6 +46,7 @@ impl Page {
         if name_by_title(&scenario).is_none() || scenario.programs.are_needed() {
             return self.load_variant(Scenario { seed, ..scenario }, at.unwrap_or_default(), at.is_none());
         }
+
         let place = Place::of_run(&self.labelled().with_scenario(scenario));
         let view = View { seed: Some(seed), at, ..View::default() };
         self.go(Route { view, frame: Some(Frame::Tools), ..place.into() });

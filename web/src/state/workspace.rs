@@ -170,6 +170,7 @@ impl Workspace {
         if !self.is_panel_open() {
             return PanelPlace::Folded;
         }
+
         match self.shape() {
             WindowShape::Narrow if self.is_enlarged => PanelPlace::TallSheet,
             WindowShape::Narrow => PanelPlace::Sheet,
@@ -217,8 +218,12 @@ impl Workspace {
 
     /// Closes a card if it is the open one. The panel returns to its tab, or folds again.
     pub fn close_card(&mut self, card: Card) {
-        self.card.take_if(|open| *open == card);
-        self.is_enlarged &= self.is_panel_open();
+        if self.card == Some(card) {
+            self.card = None;
+        }
+        if !self.is_panel_open() {
+            self.is_enlarged = false;
+        }
     }
 
     /// Returns true if the user has asked for the story editor, or works on a saved story.
@@ -240,7 +245,10 @@ impl Workspace {
     pub fn shows_diagram(&self) -> bool {
         match self.diagram {
             Diagram::Closed => false,
-            Diagram::IfRoom => self.height / self.zoom >= MIN_DIAGRAM_HEIGHT && (!self.has_charts || self.fits_both()),
+            Diagram::IfRoom => {
+                let is_tall_enough = self.height / self.zoom >= MIN_DIAGRAM_HEIGHT;
+                is_tall_enough && (!self.has_charts || self.fits_both())
+            }
             Diagram::Asked => true,
         }
     }

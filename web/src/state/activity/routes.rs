@@ -45,23 +45,21 @@ impl Activity {
         if sandbox.is_in_viewer() {
             return sandbox.into();
         }
+
         sandbox.typed_rule = route.typed_rule.clone();
-        let is_by_hand = match route.frame {
-            Some(frame) => frame == Frame::Board,
-            None if matches!(route.place, Place::Board(_)) => true,
-            // A scenario of the library can pass for a drawn story, but its texts are written for the tools.
-            None => run == RunKind::DrawnStory && sandbox.library_scenario.is_none(),
-        };
-        let hides_tools = match route.frame {
-            // The URL does not say to which layout "Auto" leads from the whiteboard.
-            Some(Frame::Board) => run.has_task() && !is_embed,
-            Some(frame) => frame != Frame::Tools,
-            None if route.place == Place::Home => true,
-            None => run.has_task() && sandbox.library_scenario.is_some() && !is_embed,
-        };
-        if is_by_hand {
+        if opens_on_whiteboard(route, &sandbox, run) {
             sandbox = sandbox.on_whiteboard();
         }
+
+        let is_task_on_page = run.has_task() && !is_embed;
+        let hides_tools = match route.frame {
+            // The URL does not say to which layout "Auto" leads from the whiteboard.
+            Some(Frame::Board) => is_task_on_page,
+            Some(frame) => frame != Frame::Tools,
+            None if route.place == Place::Home => true,
+            None => is_task_on_page && sandbox.library_scenario.is_some(),
+        };
+
         let activity = Activity::from(sandbox);
         if hides_tools {
             // Not every run has a layout without the tools.
@@ -80,9 +78,11 @@ impl Activity {
             Layout::Whiteboard => Frame::Board,
             _ => Frame::Tools,
         };
+
         // The viewer has no frame: a story opens there unless its URL asks for something else.
         let is_implied = sandbox.is_in_viewer() || implied_frame(&route, &sandbox, run) == Some(frame);
         route.frame = if is_implied { None } else { Some(frame) };
+
         if library_scenario(&route) != sandbox.library_scenario {
             // An empty name says that there is none, although the place would imply one.
             route.library_scenario = Some(sandbox.library_scenario.unwrap_or_default().into());
@@ -90,8 +90,21 @@ impl Activity {
         if !matches!(route.place, Place::Trial(_)) {
             route.trial = sandbox.trial.map(|trial| trial.name.into());
         }
+
         route.saved_story = sandbox.saved_story;
-        Route { answer: sandbox.answer.map(|it| it.name), typed_rule: sandbox.typed_rule, back: sandbox.back, ..route }
+        route.answer = sandbox.answer.map(|answer| answer.name);
+        route.typed_rule = sandbox.typed_rule;
+        route.back = sandbox.back;
+        route
+    }
+}
+
+fn opens_on_whiteboard(route: &Route, sandbox: &Sandbox, run: RunKind) -> bool {
+    match route.frame {
+        Some(frame) => frame == Frame::Board,
+        None if matches!(route.place, Place::Board(_)) => true,
+        // A scenario of the library can pass for a drawn story, but its texts are written for the tools.
+        None => run == RunKind::DrawnStory && sandbox.library_scenario.is_none(),
     }
 }
 
@@ -119,7 +132,8 @@ fn implied_frame(route: &Route, sandbox: &Sandbox, run: RunKind) -> Option<Frame
 /// Returns the scenario of the library that a route works on. A share link to a moment of one only shows its run.
 pub fn library_scenario(route: &Route) -> Option<&str> {
     match (&route.library_scenario, &route.place) {
-        (Some(name), _) => Some(name.as_str()).filter(|name| !name.is_empty()),
+        (Some(name), _) if name.is_empty() => None,
+        (Some(name), _) => Some(name.as_str()),
         (None, Place::Demo(name)) => {
             let has_task = matches!(route.frame, Some(Frame::Tools | Frame::Exercise | Frame::Board));
             (has_task || !has_moment(&route.view)).then_some(name)
@@ -136,12 +150,13 @@ pub fn has_moment(view: &View) -> bool {
 /// Returns true if a route opens the viewer, provided that its run is a story.
 pub fn asks_for_story(route: &Route) -> bool {
     let View { select, speed, compare, .. } = route.view;
-    let has_tool = select.is_some() || speed.is_some() || compare.is_some() || route.needs_program;
-    let is_bare = match route.answer.as_deref() {
+    let needs_tools = select.is_some() || speed.is_some() || compare.is_some() || route.needs_program;
+
+    let allows_viewer = match route.answer.as_deref() {
         Some(answer) => answer == ABOUT && route.frame.is_none_or(|frame| frame == Frame::Answer),
         None => route.frame.is_none(),
     };
-    is_bare && !has_tool && !has_moment(&route.view) && !matches!(route.place, Place::Board(_))
+    allows_viewer && !needs_tools && !has_moment(&route.view) && !matches!(route.place, Place::Board(_))
 }
 
 /// Returns true if a way back leads to the viewer.
@@ -156,5 +171,8 @@ pub fn stop_name(position: usize) -> String {
 
 /// Returns the position for a value of `&stop=`, in a story with this many stops.
 pub fn stop_position(name: &str, stops: usize) -> Option<usize> {
-    if name == stop_name(END) { Some(END) } else { name.parse().ok().filter(|number| *number <= stops) }
+    if name == stop_name(END) {
+        return Some(END);
+    }
+    name.parse().ok().filter(|position| *position <= stops)
 }

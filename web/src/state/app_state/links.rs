@@ -23,6 +23,7 @@ impl Page {
             let stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
             return link_base::get() + &Route { stop, ..Place::of_run(&self.labelled()).into() }.to_string();
         }
+
         if self.layout.get_untracked() == Layout::Whiteboard {
             return link_base::get() + &self.story_route().to_string();
         }
@@ -34,6 +35,7 @@ impl Page {
         // The bare link of a drawn story opens on the whiteboard, where this run would stand still.
         let frame = self.read(Playback::is_drawn_story_live).then_some(Frame::Tools);
         let trial = untrack(|| self.trial()).map(|trial| trial.name.into());
+
         let mut route = Route { frame, trial, ..route_to(&self.labelled(), at, digest) };
         if route.view.digest.is_some() {
             route.view.event = self.read(Playback::linked_event);

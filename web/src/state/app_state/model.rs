@@ -26,9 +26,10 @@ pub struct Model {
     /// The run before any edit, with which `Page::is_edited` compares. `None` after an edit that is not part of the run
     /// yet, such as a half-typed caption.
     pub(crate) unedited: Option<Labelled>,
+
     /// The picture of the cluster.
     pub(crate) cluster_screen: Screen,
-    /// The places from which its messages go on, and to which they head.
+    /// The positions from which the messages of that picture move, and to which they head.
     pub(crate) motion: Motion,
     /// True if the pictures must be drawn again although the run has not changed.
     pub(crate) is_stale: bool,
@@ -42,6 +43,7 @@ pub struct Model {
     pub(crate) emphasis: Emphasis,
     /// True if a highlight has marked the pictures.
     pub(crate) has_highlight_marks: bool,
+
     /// The part of the page that the next frame draws, if a busy run leaves no time for all of them.
     pub(crate) render_turns: RenderTurns,
     /// The real time for which the run still has to advance. It collects frames that were skipped because of reduced
@@ -51,16 +53,19 @@ pub struct Model {
     pub(crate) rush: Rush,
     /// The browser's `prefers-reduced-motion`.
     pub(crate) reduced_motion: bool,
+
     /// The earliest real time of the next throttled update of `page.moment`, in microseconds.
     pub(crate) moment_due_micros: u64,
     /// The same for the description of the space-time diagram.
     pub(crate) diagram_due_micros: u64,
     /// The same for the logs.
     pub(crate) logs_due_micros: u64,
+
     /// The target of a seek that takes more than one frame.
     pub(crate) seek_target: Option<Time>,
     /// The target of a second seek, which starts when the first one has arrived.
     pub(crate) next_seek: Option<Time>,
+
     /// The time up to which the author of this run's link has compared it with another.
     pub(crate) linked_end: Time,
     /// True for the first scenario before any action of the user.

@@ -76,16 +76,19 @@ impl Page {
 
     /// Applies the user's edit of the labels. The run stays at its moment, because they change no event.
     pub fn edit_labels(&self, labels: Arc<Labels>) {
-        if self.labels() != labels {
-            self.update(|model| {
-                model.playback.labels = labels;
-                // The link that opened the run has the old labels.
-                model.origin = None;
-            });
-            // The version stays, but its subscribers show the names.
-            self.version.update(|_| ());
-            self.repaint();
+        if self.labels() == labels {
+            return;
         }
+
+        self.update(|model| {
+            model.playback.labels = labels;
+            // The link that opened the run has the old labels.
+            model.origin = None;
+        });
+
+        // The version stays, but its subscribers show the names.
+        self.version.update(|_| ());
+        self.repaint();
     }
 
     /// Changes the run and shows the result.
@@ -106,15 +109,8 @@ impl Page {
     /// Shows a run at a time, in the same activity.
     pub fn replace_run(&self, run: Labelled, at: Time, playing: bool) {
         self.reset_selections();
-        if self.is_embed {
-            // The viewer shrinks its picture until the rows fit.
-            let has_room = self.layout.get_untracked() == Layout::Viewer
-                || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
-            self.needs_rows.set_if_new(has_room && self.embeds_logs_of(&run));
-        } else {
-            let arrangement = Surface::Viewer.arrangement(&run, self.is_library_story(&run));
-            self.needs_rows.set_if_new(arrangement == Arrangement::Rows);
-        }
+        self.needs_rows.set_if_new(self.opens_with_logs(&run));
+
         self.update(|model| {
             model.is_untouched = false;
             model.cancel_seek();
@@ -129,34 +125,52 @@ impl Page {
         });
         self.adapt_playback();
         self.pace.set(self.read(|playback| playback.pace));
+
         if at > Time::ZERO {
             self.seek(at);
         } else {
             // If the scenario starts with a text for the user, the run waits from the start.
             self.refresh();
         }
+
         // Users who ask for less motion start the run themselves.
         if playing && self.with(|model| model.playback.halt().is_none() && !model.reduced_motion) {
             self.play();
         }
     }
 
+    /// Returns true if an embed or the viewer shows this run as rows with logs, and not as a ring.
+    fn opens_with_logs(&self, run: &Labelled) -> bool {
+        if !self.is_embed {
+            return Surface::Viewer.arrangement(run, self.is_library_story(run)) == Arrangement::Rows;
+        }
+
+        // The viewer shrinks its picture until the rows fit.
+        let has_room = self.layout.get_untracked() == Layout::Viewer
+            || rows_fit(run.scenario.servers.len(), js::number(&browser::window(), "innerHeight"));
+        has_room && self.embeds_logs_of(run)
+    }
+
     /// Updates everything that depends on the run as a whole, if the run has changed. Each picture starts with this, so
     /// an action cannot forget it.
     pub(crate) fn follow_run(&self, playback: &Playback) {
         language::use_names(&playback.labels);
+
         let world = playback.world();
         // A step can start a server.
         let has_same_servers = self.roster.with_untracked(|roster| roster.servers.len() == world.servers().len());
         if self.version.get_untracked() == playback.version() && has_same_servers {
             return;
         }
+
         let clients = world.clients().iter().map(|client| client.id).collect();
         self.roster.set_if_new(Roster { servers: world.ids().collect(), clients });
         self.version.set_if_new(playback.version());
+
         // Notify the subscribers: these values can be equal in another run, and still mean something else.
         self.moment.update(|_| ());
         self.scrub_bar.update(|_| ());
+
         let scenario = playback.scenario();
         self.title.set_if_new(scenario.title.clone());
         self.about.set_if_new(scenario.about.clone());
