@@ -1,4 +1,7 @@
 //! The list of completions at the cursor.
+//!
+//! The parser knows what can follow: words to choose from (its *offers*), or a *hint* such as "a time". This file
+//! decides when they appear, and handles the keys of the field.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent};
@@ -6,7 +9,7 @@ use raft_sim_scenario::Help;
 use raft_sim_scenario::document::Document;
 use raft_sim_scenario::text::Text;
 
-use super::field::scroll_to;
+use super::field::{Placement, scroll_to};
 use super::text as texts;
 use super::view::Editor;
 use crate::dom::{browser, scheduler};
@@ -16,128 +19,168 @@ use crate::text::language::t;
 /// The id of the list.
 pub const ID: &str = "editor-offers";
 
-/// The possible words at the cursor, and the selected one.
+/// The list follows the word to the right up to this column.
+const MAX_COLUMN: usize = 60;
+
+/// The content of the list. The default is a closed list.
 #[derive(Clone, PartialEq, Default)]
-pub struct Offers {
+pub struct Completions {
     help: Help,
+    /// The index of the selected offer.
     active: Option<usize>,
-    /// The typed part of the word.
+    /// The typed part of the word, which starts at `line` and `column`.
     typed: String,
     line: u32,
     column: usize,
 }
 
-impl Offers {
+impl Completions {
     /// Returns true if there are words or a hint to show.
     pub fn is_shown(&self) -> bool {
-        self.is_open() || self.help.hint.is_some()
+        self.has_offers() || self.help.hint.is_some()
     }
 
     /// Returns true if there are words to choose from.
-    pub fn is_open(&self) -> bool {
+    pub fn has_offers(&self) -> bool {
         !self.help.offers.is_empty()
     }
 
     /// Returns the id of the selected word.
     pub fn active_id(&self) -> Option<String> {
-        self.active.map(|place| format!("{ID}-{place}"))
+        self.active.map(option_id)
     }
+}
+
+fn option_id(index: usize) -> String {
+    format!("{ID}-{index}")
+}
+
+/// The reason for updating the list.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Cause {
+    Typing,
+    /// Ctrl+Space, which also opens the list where typing would not.
+    Shortcut,
 }
 
 /// Closes the list.
-pub fn close(list: RwSignal<Offers>) {
+pub fn close(list: RwSignal<Completions>) {
     // The field also loses the focus when its panel is removed.
-    if list.try_with_untracked(Offers::is_shown) == Some(true) {
-        list.set(Offers::default());
+    if list.try_with_untracked(Completions::is_shown) == Some(true) {
+        list.set(Completions::default());
     }
 }
 
-/// Searches for the possible words at the cursor. `asked` is true if the user has requested them, also before the first
-/// letter.
-pub fn look(editor: Editor, list: RwSignal<Offers>, text: &str, asked: bool) {
-    let at = editor.field.cursor();
-    let help = Document::complete(text, at);
-    let typed = text.get(help.word.start..at).unwrap_or_default().to_owned();
-    let (line, column) = line_and_column(text, help.word.start);
-    let before = &text[..at];
-    let goes_on =
-        before.ends_with([' ', '>', '=', '|']) && !before[before.rfind('\n').unwrap_or(0)..].trim().is_empty();
-    let is_whole = help.offers.first().is_some_and(|offer| offer.word == typed);
-    let is_worth = asked || if typed.is_empty() { goes_on } else { !(is_whole && help.offers.len() == 1) };
-    if !is_worth || typed.is_empty() && help.offers.is_empty() && help.hint.is_none() {
+/// Shows the completions at the cursor, or closes the list if they would not help.
+pub fn update(editor: Editor, list: RwSignal<Completions>, text: &str, cause: Cause) {
+    let cursor = editor.field.cursor();
+    let mut help = Document::complete(text, cursor);
+    let typed = text.get(help.word.start..cursor).unwrap_or_default().to_owned();
+    let is_word_complete = help.offers.first().is_some_and(|offer| offer.word == typed);
+
+    let is_wanted = match cause {
+        Cause::Shortcut => true,
+        Cause::Typing if typed.is_empty() => expects_word(&text[..cursor]),
+        Cause::Typing => !is_word_complete || help.offers.len() > 1,
+    };
+    let has_nothing = typed.is_empty() && help.offers.is_empty() && help.hint.is_none();
+    if !is_wanted || has_nothing {
         return close(list);
     }
-    // Enter inserts the selected word. No word is selected where Enter probably means a new line.
-    let active = (!help.offers.is_empty() && !is_whole && (asked || !typed.is_empty())).then_some(0);
-    let hint = help.hint.clone().filter(|_| typed.is_empty());
-    list.set(Offers { help: Help { hint, ..help }, active, typed, line, column });
+
+    // Enter inserts the selected word, so none is selected where Enter probably means a new line.
+    let may_end_line = is_word_complete || (cause == Cause::Typing && typed.is_empty());
+    let active = if help.offers.is_empty() || may_end_line { None } else { Some(0) };
+
+    if !typed.is_empty() {
+        help.hint = None;
+    }
+    let (line, column) = line_and_column(text, help.word.start);
+    list.set(Completions { help, active, typed, line, column });
 }
 
-/// Handles a key in the field while the list is open.
-pub fn key(editor: Editor, list: RwSignal<Offers>, event: &KeyboardEvent) {
-    let key = event.key();
-    if key == " " && event.ctrl_key() {
-        event.prevent_default();
-        return look(editor, list, &editor.field.text(), true);
+/// Returns true after a separator, as in `crash ` or `cut S1->`, but not after mere indentation.
+fn expects_word(before_cursor: &str) -> bool {
+    let line = &before_cursor[before_cursor.rfind('\n').unwrap_or(0)..];
+    line.ends_with([' ', '>', '=', '|']) && !line.trim().is_empty()
+}
+
+/// Handles a key in the field: Ctrl+Space, undo, and the keys of the list.
+pub fn on_key(editor: Editor, list: RwSignal<Completions>, event: &KeyboardEvent) {
+    let has_ctrl_or_meta = event.ctrl_key() || event.meta_key();
+    match event.key().as_str() {
+        " " if event.ctrl_key() => {
+            event.prevent_default();
+            update(editor, list, &editor.field.text(), Cause::Shortcut);
+        }
+        "z" if has_ctrl_or_meta && !event.alt_key() => {
+            event.prevent_default();
+            close(list);
+            editor.undo();
+        }
+        _ if has_ctrl_or_meta || event.alt_key() => {}
+        _ => on_list_key(editor, list, event),
     }
-    if key == "z" && (event.ctrl_key() || event.meta_key()) && !event.alt_key() {
-        event.prevent_default();
-        close(list);
-        return editor.undo();
-    }
-    if event.ctrl_key() || event.meta_key() || event.alt_key() {
-        return;
-    }
-    let (open, shown, active) = list.with_untracked(|list| (list.is_open(), list.is_shown(), list.active));
-    let count = list.with_untracked(|list| list.help.offers.len());
-    match key.as_str() {
-        "ArrowDown" if open => go(list, active.map_or(0, |place| (place + 1) % count)),
-        "ArrowUp" if open => go(list, active.map_or(count - 1, |place| (place + count - 1) % count)),
-        "Enter" | "Tab" if active.is_some() && !event.shift_key() => take(editor, list, active.unwrap_or_default()),
+}
+
+/// Operates the list. A key that the list does not consume keeps its default action.
+fn on_list_key(editor: Editor, list: RwSignal<Completions>, event: &KeyboardEvent) {
+    let (active, count) = list.with_untracked(|list| (list.active, list.help.offers.len()));
+
+    match (event.key().as_str(), active) {
+        ("ArrowDown", Some(index)) => select(list, (index + 1) % count),
+        ("ArrowUp", Some(index)) => select(list, (index + count - 1) % count),
+        ("ArrowDown", None) if count > 0 => select(list, 0),
+        ("ArrowUp", None) if count > 0 => select(list, count - 1),
+        ("Enter" | "Tab", Some(index)) if !event.shift_key() => accept(editor, list, index),
         // Closes only the list.
-        "Escape" if shown => {
+        ("Escape", _) if list.with_untracked(Completions::is_shown) => {
             event.stop_propagation();
             close(list);
         }
+
         // The list closes first, so that Tab does not stop at it.
-        "Tab" => return close(list),
-        "ArrowLeft" | "ArrowRight" | "Home" | "End" | "PageUp" | "PageDown" | "ArrowUp" | "ArrowDown" | "Enter" => {
-            return close(list);
-        }
+        ("Tab", _) => return close(list),
+        // These keys move the cursor.
+        ("ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown", _)
+        | ("Home" | "End" | "PageUp" | "PageDown" | "Enter", _) => return close(list),
         _ => return,
     }
     event.prevent_default();
 }
 
-fn go(list: RwSignal<Offers>, place: usize) {
-    list.update(|list| list.active = Some(place));
+fn select(list: RwSignal<Completions>, index: usize) {
+    list.update(|list| list.active = Some(index));
     scheduler::soon(move || {
-        if let Some(option) = browser::by_id(&format!("{ID}-{place}")) {
+        if let Some(option) = browser::by_id(&option_id(index)) {
             scroll_to(&option);
         }
     });
 }
 
-/// Replaces the typed part of a word by the whole word.
-fn take(editor: Editor, list: RwSignal<Offers>, place: usize) {
-    let taken = list.with_untracked(|list| Some((list.help.word.clone(), list.help.offers.get(place)?.word.clone())));
+/// Replaces the word at the cursor by an offer.
+fn accept(editor: Editor, list: RwSignal<Completions>, index: usize) {
+    let edit = list.with_untracked(|list| Some((list.help.word.clone(), list.help.offers.get(index)?.word.clone())));
     close(list);
-    if let Some((at, word)) = taken {
-        editor.put(at.start, at.end, &word);
+
+    if let Some((range, word)) = edit {
+        editor.replace(range, &word);
+        // The insertion counts as typing, which can open the list again.
         close(list);
     }
 }
 
 /// The list as it is now, below or above the line.
 #[component]
-pub fn CompletionList(editor: Editor, list: RwSignal<Offers>) -> impl IntoView {
-    let Offers { help, active, typed, line, column } = list.get_untracked();
-    let (distance, above) = editor.field.below(line);
-    let options = help.offers.iter().enumerate().map(|(place, offer)| {
+pub fn CompletionList(editor: Editor, list: RwSignal<Completions>) -> impl IntoView {
+    let Completions { help, active, typed, line, column } = list.get_untracked();
+    let Placement { distance, is_above } = editor.field.list_placement(line);
+
+    let options = help.offers.iter().enumerate().map(|(index, offer)| {
         let start = offer.word.get(..typed.len()).unwrap_or_default().to_owned();
         let rest = offer.word[start.len()..].to_owned();
         view! {
-            <li role="option" id=format!("{ID}-{place}") aria-selected=(active == Some(place)).to_string()>
+            <li role="option" id=option_id(index) aria-selected=(active == Some(index)).to_string()>
                 <code>
                     <b>{start}</b>
                     <span>{rest}</span>
@@ -153,24 +196,30 @@ pub fn CompletionList(editor: Editor, list: RwSignal<Offers>) -> impl IntoView {
             </ul>
         }
     });
+
     let pick = move |event: MouseEvent| {
         // The field keeps the focus.
         event.prevent_default();
-        let option = browser::target(&event).and_then(|target| browser::closest(&target, "[role=option]"));
-        let place = option.and_then(|option| option.id().rsplit('-').next().and_then(|n| n.parse().ok()));
-        if let Some(place) = place {
-            take(editor, list, place);
+        if let Some(index) = clicked_index(&event) {
+            accept(editor, list, index);
         }
     };
+
     view! {
         <div
-            class=if above { "editor-offers above" } else { "editor-offers" }
+            class=if is_above { "editor-offers above" } else { "editor-offers" }
             style=("--at", format!("{distance}px"))
-            style=("--column", column.min(60).to_string())
+            style=("--column", column.min(MAX_COLUMN).to_string())
             on:mousedown=pick
         >
             {help.hint.as_deref().map(|hint| view! { <p>{t(Text::from(hint.to_owned()))}</p> })}
             {words}
         </div>
     }
+}
+
+/// Reads the index of the clicked offer from its [`option_id`].
+fn clicked_index(event: &MouseEvent) -> Option<usize> {
+    let option = browser::closest(&browser::target(event)?, "[role=option]")?;
+    option.id().rsplit('-').next()?.parse().ok()
 }

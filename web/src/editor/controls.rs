@@ -9,7 +9,7 @@ use raft_sim_scenario::{MAX_BYTES, ParseError};
 
 use super::text as texts;
 use super::view::Editor;
-use super::{field, fixed, fragment_with_comments, has_comments, line_and_column, tidied};
+use super::{correction, field, formatted, fragment_with_comments, has_comments};
 use crate::components::link_notice::LinkNotice;
 use crate::components::one_file::OneFile;
 use crate::dom::browser;
@@ -25,45 +25,46 @@ use crate::text::file_name::file_name;
 use crate::text::language::t;
 
 /// The maximum number of errors below the text.
-const MAX_MISTAKES: usize = 4;
+const MAX_ERRORS: usize = 4;
 
 /// The buttons above the text.
 #[component]
 pub fn EditorBar(editor: Editor) -> impl IntoView {
-    let Editor { field, links, said, .. } = editor;
-    let is_wrong = move || editor.is_wrong();
+    let Editor { field, shows_link, message, .. } = editor;
+    let has_errors = move || editor.has_errors();
+
     let link = use_page().embed_options.links.then(|| {
-        let toggle = move |_| links.update(|links| *links = !*links);
+        let toggle = move |_| shows_link.update(|is_shown| *is_shown = !*is_shown);
         view! {
             <button
-                aria-expanded=move || links.get().to_string()
-                disabled=move || is_wrong() || editor.is_apart()
+                aria-expanded=move || shows_link.get().to_string()
+                disabled=move || has_errors() || editor.is_standalone()
                 on:click=toggle
             >
                 {t(texts::LINK)}
             </button>
         }
     });
-    let go_to_line = move |_| editor.seek_line(line_and_column(&field.text(), field.cursor()).0);
+
+    let go_to_line = move |_| editor.seek_line(field.cursor_line());
+    let copy_text = move |_| copy(field::ID, field.text(), message);
+    let copy_label = move || t(if message.get() == texts::COPIED { texts::COPIED } else { texts::COPY });
+
     view! {
         <div class="actions editor-bar">
-            <button disabled=move || editor.is_apart() on:click=go_to_line>
+            <button disabled=move || editor.is_standalone() on:click=go_to_line>
                 {t(texts::GO)}
             </button>
-            <button disabled=is_wrong on:click=move |_| in_order(editor)>
+            <button disabled=has_errors on:click=move |_| format_text(editor)>
                 {t(texts::FORMAT)}
             </button>
             <button on:click=move |_| editor.undo()>{t(texts::UNDO)}</button>
-            <button on:click=move |_| copy(
-                field::ID,
-                field.text(),
-                said,
-            )>{move || t(if said.get() == texts::COPIED { texts::COPIED } else { texts::COPY })}</button>
+            <button on:click=copy_text>{copy_label}</button>
             {link}
             <button on:click=move |_| download(&field.text())>{t(texts::DOWNLOAD)}</button>
             <label class="button">
                 // With `accept`, iOS greys out the files whose ending it does not know.
-                <input type="file" on:change=on_file(move |file| open(editor, file)) />
+                <input type="file" on:change=on_file(move |file| open_file(editor, file)) />
                 {t(texts::OPEN)}
             </label>
         </div>
@@ -76,28 +77,32 @@ fn download(text: &str) {
     save_file(&file_name(&title.unwrap_or_default(), ".raft"), text);
 }
 
-fn in_order(editor: Editor) {
-    let text = editor.field.text();
-    let Some(tidy) = tidied(&text).filter(|tidy| *tidy != text) else { return };
-    let (line, _) = line_and_column(&text, editor.field.cursor());
-    editor.put_all(&tidy);
-    let lines = tidy.split_inclusive('\n').take(line.saturating_sub(1) as usize);
-    editor.field.set_cursor(lines.map(str::len).sum());
+/// Formats the text. The cursor goes to the start of the line with the same number as before.
+fn format_text(editor: Editor) {
+    let old_text = editor.field.text();
+    let Some(new_text) = formatted(&old_text).filter(|text| *text != old_text) else { return };
+
+    let cursor_line = editor.field.cursor_line();
+    editor.replace_all(&new_text);
+
+    let lines_above = new_text.split_inclusive('\n').take(cursor_line.saturating_sub(1) as usize);
+    editor.field.set_cursor(lines_above.map(str::len).sum());
 }
 
-fn open(editor: Editor, file: File) {
+fn open_file(editor: Editor, file: File) {
     // A character can have two bytes.
     if file.size() > 2.0 * MAX_BYTES as f64 {
-        return editor.said.set(texts::NO_FILE);
+        return editor.message.set(texts::NO_FILE);
     }
+
     leptos::task::spawn_local(async move {
         match browser::read_file(&file).await {
             _ if editor.is_closed() => {}
             Some(text) => {
-                editor.said.set("");
-                editor.put_all(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
+                editor.message.set("");
+                editor.replace_all(&Document::repaired(&text).unwrap_or(text).replace("\r\n", "\n"));
             }
-            None => editor.said.set(texts::NO_FILE),
+            None => editor.message.set(texts::NO_FILE),
         }
     });
 }
@@ -105,24 +110,30 @@ fn open(editor: Editor, file: File) {
 /// The state of the text: it equals the run, is being written, has errors, or has a line that failed.
 #[component]
 pub fn EditorStatus(editor: Editor) -> impl IntoView {
-    let said = move || match editor.said.get() {
+    let message = move || match editor.message.get() {
+        // The copy button shows this message itself.
         texts::COPIED => "",
-        said => said,
+        message => message,
     };
-    let has_failed = move || !editor.writes.get() && editor.failure.with(Option::is_some);
+    let has_failed = move || !editor.has_pending_edits.get() && editor.failure.with(Option::is_some);
     let state = move || {
-        if editor.writes.get() { texts::WRITING.into() } else { editor.failure.get().unwrap_or(texts::SAME.into()) }
+        if editor.has_pending_edits.get() {
+            texts::WRITING.into()
+        } else {
+            editor.failure.get().unwrap_or(texts::SAME.into())
+        }
     };
+
     view! {
         <div class="editor-state" id="editor-state">
-            <Anew view=move || editor.kind_apart.get().map(|kind| view! { <OpenCard editor kind /> }) />
-            <When holds=move || !editor.is_wrong() && !editor.is_apart()>
+            <Anew view=move || editor.standalone_kind.get().map(|kind| view! { <OpenCard editor kind /> }) />
+            <When holds=move || !editor.has_errors() && !editor.is_standalone()>
                 <p class=move || if has_failed() { "failed" } else { "fine" }>{move || t(state())}</p>
             </When>
-            <Anew view=move || editor.is_wrong().then(|| view! { <MistakeList editor all=editor.wrong.get() /> }) />
-            <p role="status">{move || t(said())}</p>
+            <Anew view=move || editor.has_errors().then(|| view! { <ErrorList editor errors=editor.errors.get() /> }) />
+            <p role="status">{move || t(message())}</p>
             // If the text has an error, the message about it uses this space.
-            <small class=move || editor.is_wrong().then_some("unseen")>{t(texts::HOW)}</small>
+            <small class=move || editor.has_errors().then_some("unseen")>{t(texts::COMPLETION_KEYS)}</small>
         </div>
     }
 }
@@ -132,52 +143,57 @@ pub fn EditorStatus(editor: Editor) -> impl IntoView {
 fn OpenCard(editor: Editor, kind: DocumentKind) -> impl IntoView {
     let page = use_page();
     let open = move |_| _ = page.dispatch(Task::OpenText(editor.field.text(), View::default()));
-    let words = if kind == DocumentKind::Level { texts::OPEN_LEVEL } else { texts::OPEN_LESSON };
+    let label = if kind == DocumentKind::Level { texts::OPEN_LEVEL } else { texts::OPEN_LESSON };
+
     view! {
         <div class="editor-card">
-            <p>{t(texts::APART)}</p>
+            <p>{t(texts::STANDALONE)}</p>
             <div class="with">
-                <button on:click=open>{t(words)}</button>
-                <button on:click=move |_| editor.take_run()>{t(texts::TAKE_RUN)}</button>
+                <button on:click=open>{t(label)}</button>
+                <button on:click=move |_| editor.reset_to_run()>{t(texts::TAKE_RUN)}</button>
             </div>
         </div>
     }
 }
 
-/// The first mistakes. All of them are marked in the text.
+/// The first errors. All of them are marked in the text.
 #[component]
-fn MistakeList(editor: Editor, all: Vec<ParseError>) -> impl IntoView {
-    let more = all.len().saturating_sub(MAX_MISTAKES);
-    let shown = all.into_iter().take(MAX_MISTAKES).map(|wrong| view! { <MistakeItem editor wrong /> });
+fn ErrorList(editor: Editor, errors: Vec<ParseError>) -> impl IntoView {
+    let omitted = errors.len().saturating_sub(MAX_ERRORS);
+    let shown = errors.into_iter().take(MAX_ERRORS).map(|error| view! { <ErrorItem editor error /> });
+
     view! {
         <div>
             <p>{t(texts::WRONG)}</p>
             <ul>{shown.collect_view()}</ul>
-            {(more > 0).then(|| view! { <p>{t(texts::more(more))}</p> })}
+            {(omitted > 0).then(|| view! { <p>{t(texts::more_errors(omitted))}</p> })}
         </div>
     }
 }
 
-/// A mistake with its place and its correction.
+/// An error with its position and its correction.
 #[component]
-fn MistakeItem(editor: Editor, wrong: ParseError) -> impl IntoView {
-    let mend = wrong.nearest.as_deref().map(|word| {
-        let wrong = wrong.clone();
-        let mend = move |_| {
-            if let Some((at, word)) = fixed(&editor.field.text(), &wrong) {
-                editor.put(at.start, at.end, &word);
+fn ErrorItem(editor: Editor, error: ParseError) -> impl IntoView {
+    let fix_button = error.nearest.as_deref().map(|word| {
+        let error = error.clone();
+        let fix = move |_| {
+            if let Some((range, word)) = correction(&editor.field.text(), &error) {
+                editor.replace(range, &word);
             }
         };
-        view! { <button on:click=mend>{t(texts::instead(word))}</button> }
+        view! { <button on:click=fix>{t(texts::instead(word))}</button> }
     });
-    let (place, words) = (texts::place(wrong.line, wrong.column), common::mistake(&wrong));
+
+    let position = texts::position(error.line, error.column);
+    let description = common::mistake(&error);
+
     view! {
         <li>
-            <button class="quiet" on:click=move |_| editor.field.go_to(&wrong)>
-                {t(place)}
+            <button class="quiet" on:click=move |_| editor.field.select_error(&error)>
+                {t(position)}
             </button>
-            <span>{t(words)}</span>
-            {mend}
+            <span>{t(description)}</span>
+            {fix_button}
         </li>
     }
 }
@@ -188,26 +204,31 @@ pub fn TextLinkCard(text: String) -> impl IntoView {
     let page = use_page();
     let event = page.read(Playback::linked_event);
     let view = View { at: Some(page.now()), event, digest: Some(page.world(World::digest)), ..View::default() };
-    let whole = fragment_with_comments(&text, &view);
-    let carries = match &whole {
+    let commented_fragment = fragment_with_comments(&text, &view);
+    let note = match &commented_fragment {
         Some(_) => texts::LINK_WITH,
         None if has_comments(&text) => texts::LINK_TOO_LONG,
         None => texts::LINK_PLAIN,
     };
-    let link = Memo::new(move |_| whole.as_ref().map_or_else(|| page.link(), |fragment| link_base::get() + fragment));
-    let said = RwSignal::new("");
+
+    let link = Memo::new(move |_| match &commented_fragment {
+        Some(fragment) => link_base::get() + fragment,
+        None => page.link(),
+    });
+    let message = RwSignal::new("");
+
     view! {
         <div class="editor-card">
             <div class="with">
                 <input type="text" id="editor-link" readonly value=move || link.get() aria-label=t(texts::LINK) />
-                <button on:click=move |_| copy("editor-link", link.get(), said)>{t(texts::COPY_LINK)}</button>
+                <button on:click=move |_| copy("editor-link", link.get(), message)>{t(texts::COPY_LINK)}</button>
             </div>
-            <small>{t(carries)}</small>
+            <small>{t(note)}</small>
             <LinkNotice file=move || OneFile {
                 title: page.shared_title(""),
                 link: link.get(),
             } />
-            <small role="status">{move || t(said.get())}</small>
+            <small role="status">{move || t(message.get())}</small>
         </div>
     }
 }
@@ -218,7 +239,7 @@ pub fn OutdatedCard(editor: Editor) -> impl IntoView {
     view! {
         <div class="editor-card" role="status">
             <p>{t(texts::OUTDATED)}</p>
-            <button on:click=move |_| editor.take_run()>{t(texts::TAKE_RUN)}</button>
+            <button on:click=move |_| editor.reset_to_run()>{t(texts::TAKE_RUN)}</button>
         </div>
     }
 }

@@ -1,4 +1,9 @@
-//! The text field, and the layer with the coloured lines below it.
+//! A text field with syntax highlighting.
+//!
+//! A `<textarea>` cannot colour its text, so it lies on top of a layer that repeats each line as coloured spans. The
+//! browser does the editing, and [`Field::draw`] updates the layer. Line numbers start at 1.
+
+use std::ops::Range;
 
 use leptos::html;
 use leptos::prelude::*;
@@ -7,16 +12,16 @@ use leptos::web_sys::{Element, Event, HtmlDivElement, HtmlTextAreaElement, Mouse
 use raft_sim_scenario::{Class, MAX_BYTES, ParseError};
 
 use super::completion;
-use super::completion::{CompletionList, Offers};
+use super::completion::{Cause, CompletionList, Completions};
 use super::text as texts;
 use super::view::Editor;
 use crate::dom::flow::Anew;
 use crate::dom::{browser, js};
-use crate::editor::{Piece, bytes_before, difference, line_and_column, pieces, place_of, units_before};
+use crate::editor::{Piece, bytes_before, error_offset, line_and_column, pieces, unchanged_lines, units_before};
 use crate::text::language::t;
 
 /// The maximum number of replaced texts that undo can restore.
-const MAX_BEFORE: usize = 20;
+const MAX_UNDO_STEPS: usize = 20;
 
 /// The id of the field.
 pub const ID: &str = "editor-text";
@@ -28,19 +33,26 @@ pub struct Field {
     lines: NodeRef<html::Div>,
     /// The element that scrolls.
     frame: NodeRef<html::Div>,
-    drawn: StoredValue<Drawn>,
+    state: StoredValue<FieldState>,
 }
 
-/// The state of the visible lines.
 #[derive(Default)]
-struct Drawn {
+struct FieldState {
+    /// The text of each line in the coloured layer.
     lines: Vec<String>,
-    /// The marked errors.
-    wrong: Vec<ParseError>,
-    /// The current line of the run, from 1.
-    stands: u32,
+    /// The errors that are marked in these lines.
+    errors: Vec<ParseError>,
+    /// The line of the run's last executed step; 0 for none.
+    current_line: u32,
     /// The texts that the page replaced. The browser cannot undo these changes.
-    before: Vec<String>,
+    undo_stack: Vec<String>,
+}
+
+/// The vertical position of the list of completions.
+pub struct Placement {
+    /// Pixels from the bottom of the box if the list is above its line, and otherwise from the top.
+    pub distance: i32,
+    pub is_above: bool,
 }
 
 impl Field {
@@ -61,7 +73,6 @@ impl Field {
         self.frame.get_untracked().expect("the field is built")
     }
 
-    /// Returns the element of a line, from 1.
     fn line(&self, line: u32) -> Option<Element> {
         self.lines().children().item(line.checked_sub(1)?)
     }
@@ -73,23 +84,24 @@ impl Field {
 
     /// Shows another text, and stores the previous one for undo.
     pub fn show(&self, text: &str) {
-        let was = self.text();
-        if !was.is_empty() && was != text {
-            let before = &mut self.drawn.write_value().before;
-            if before.len() == MAX_BEFORE {
-                before.remove(0);
+        let old_text = self.text();
+        if !old_text.is_empty() && old_text != text {
+            let undo_stack = &mut self.state.write_value().undo_stack;
+            if undo_stack.len() == MAX_UNDO_STEPS {
+                undo_stack.remove(0);
             }
-            before.push(was);
+            undo_stack.push(old_text);
         }
+
         self.write(text);
     }
 
     /// Replaces the text and keeps the position of the cursor if possible.
     fn write(&self, text: &str) {
         let area = self.area();
-        let at = js::number(&area, "selectionStart") as u32;
+        let cursor = js::number(&area, "selectionStart") as u32;
         area.set_value(text);
-        self.select(at, at);
+        self.select(cursor, cursor);
     }
 
     /// Returns the position of the cursor in bytes.
@@ -97,131 +109,156 @@ impl Field {
         bytes_before(&self.text(), js::number(&self.area(), "selectionStart") as usize)
     }
 
-    /// Sets the position of the cursor.
-    pub fn set_cursor(&self, bytes: usize) {
-        let at = units_before(&self.text(), bytes) as u32;
-        self.select(at, at);
+    pub fn cursor_line(&self) -> u32 {
+        let (line, _) = line_and_column(&self.text(), self.cursor());
+        line
     }
 
+    pub fn set_cursor(&self, bytes: usize) {
+        let cursor = units_before(&self.text(), bytes) as u32;
+        self.select(cursor, cursor);
+    }
+
+    /// Selects a range of UTF-16 units.
     fn select(&self, from: u32, to: u32) {
         js::call(&self.area(), "setSelectionRange", &[from.into(), to.into()]);
     }
 
-    /// Selects the text of an error.
-    pub fn go_to(&self, wrong: &ParseError) {
-        let text = self.text();
-        let from = place_of(&text, wrong);
-        let to = if text[from..].starts_with(&wrong.found) { from + wrong.found.len() } else { from };
+    /// Selects a range of bytes in `text`, which is the text of the field.
+    fn focus_and_select(&self, text: &str, range: Range<usize>) {
         let _ = self.area().focus();
-        let (from, to) = (units_before(&text, from) as u32, units_before(&text, to) as u32);
-        self.select(from, to);
-        self.reveal(wrong.line);
+        self.select(units_before(text, range.start) as u32, units_before(text, range.end) as u32);
     }
 
-    /// Inserts text like typed text, so that the browser can undo it. Returns false if the browser refuses.
-    pub fn insert(&self, from: usize, to: usize, text: &str) -> bool {
-        let whole = self.text();
-        let _ = self.area().focus();
-        self.select(units_before(&whole, from) as u32, units_before(&whole, to) as u32);
+    /// Selects the wrong word of an error, and scrolls to it.
+    pub fn select_error(&self, error: &ParseError) {
+        let text = self.text();
+        let start = error_offset(&text, error);
+        let length = if text[start..].starts_with(&error.found) { error.found.len() } else { 0 };
+
+        self.focus_and_select(&text, start..start + length);
+        self.reveal(error.line);
+    }
+
+    /// Replaces a range of bytes as if by typing, so that the browser can undo it. Returns false if the browser
+    /// refuses.
+    pub fn type_over(&self, range: Range<usize>, text: &str) -> bool {
+        self.focus_and_select(&self.text(), range);
         if text.is_empty() { exec_command("delete", None) } else { exec_command("insertText", Some(text)) }
     }
 
     /// Undoes the last change. If the browser has nothing to undo, restores the last text that the page replaced, and
     /// returns it.
     pub fn undo(&self) -> Option<String> {
-        let was = self.text();
+        let old_text = self.text();
         let _ = self.area().focus();
         exec_command("undo", None);
-        if self.text() != was {
+        if self.text() != old_text {
             return None;
         }
-        let before = self.drawn.write_value().before.pop()?;
-        self.write(&before);
-        Some(before)
+
+        let restored = self.state.write_value().undo_stack.pop()?;
+        self.write(&restored);
+        Some(restored)
     }
 
     /// Keeps the message about the text visible while the user types, and also the line with the cursor if the message
     /// would cover it.
-    pub fn keep_in_view(&self, said: &str) {
-        if !self.is_typed_in() {
+    pub fn keep_in_view(&self, message_id: &str) {
+        if !self.has_focus() {
             return;
         }
-        if let Some(said) = browser::by_id(said) {
-            scroll_to(&said);
+
+        if let Some(message) = browser::by_id(message_id) {
+            scroll_to(&message);
         }
-        self.reveal(line_and_column(&self.text(), self.cursor()).0);
+        self.reveal(self.cursor_line());
     }
 
     /// Scrolls to the current line of the run.
-    pub fn reveal_present(&self) {
-        let line = self.drawn.read_value().stands;
+    pub fn reveal_current_line(&self) {
+        let line = self.state.read_value().current_line;
         self.reveal(line);
     }
 
-    fn is_typed_in(&self) -> bool {
+    fn has_focus(&self) -> bool {
         browser::document().active_element().is_some_and(|active| active == **self.area())
     }
 
     // ---- The coloured lines ------------------------------------------------------------------------
 
-    /// Draws the lines that have changed.
-    pub fn draw(&self, text: &str, wrong: &[ParseError]) {
-        let mut drawn = self.drawn.write_value();
-        for old in std::mem::take(&mut drawn.wrong) {
-            self.draw_again(&drawn.lines, old.line, None);
+    /// Updates the coloured layer to show this text with these errors.
+    pub fn draw(&self, text: &str, errors: &[ParseError]) {
+        let mut state = self.state.write_value();
+
+        // The old marks go first, while their line numbers are still valid.
+        for old_error in std::mem::take(&mut state.errors) {
+            self.redraw_line(&state.lines, old_error.line, None);
         }
-        let new: Vec<&str> = text.split('\n').collect();
-        let (start, end) = difference(&drawn.lines, &new);
-        let node = self.lines();
-        for n in (start..drawn.lines.len() - end).rev() {
-            if let Some(old) = node.children().item(n as u32) {
-                old.remove();
-            }
+        self.replace_changed_lines(&mut state.lines, text);
+        for error in errors {
+            self.redraw_line(&state.lines, error.line, Some(error));
         }
-        let after = node.children().item(start as u32);
-        for line in &new[start..new.len() - end] {
-            self.draw_line(line, None, after.as_ref());
-        }
-        let changed = start..drawn.lines.len() - end;
-        drawn.lines.splice(changed, new[start..new.len() - end].iter().map(|line| String::from(*line)));
-        for mistake in wrong {
-            self.draw_again(&drawn.lines, mistake.line, Some(mistake));
-        }
-        drawn.wrong = wrong.to_vec();
-        let stands = drawn.stands;
-        drop(drawn);
-        self.stand(stands);
+        state.errors = errors.to_vec();
+
+        // The current line may have a new element. Marking it borrows the state again.
+        let current_line = state.current_line;
+        drop(state);
+        self.mark_current_line(current_line);
     }
 
-    /// Draws a line again, with its error if it has one.
-    fn draw_again(&self, lines: &[String], line: u32, wrong: Option<&ParseError>) {
-        let place = line.saturating_sub(1);
-        if let (Some(old), Some(line)) = (self.lines().children().item(place), lines.get(place as usize)) {
-            self.draw_line(line, wrong, Some(&old));
-            old.remove();
+    /// Replaces everything from the first to the last changed line, both in the layer and in `lines`.
+    fn replace_changed_lines(&self, lines: &mut Vec<String>, text: &str) {
+        let new_lines: Vec<&str> = text.split('\n').collect();
+        let (prefix, suffix) = unchanged_lines(lines, &new_lines);
+        let removed = prefix..lines.len() - suffix;
+        let inserted = &new_lines[prefix..new_lines.len() - suffix];
+
+        let layer = self.lines();
+        for index in removed.clone().rev() {
+            if let Some(element) = layer.children().item(index as u32) {
+                element.remove();
+            }
+        }
+        let first_of_suffix = layer.children().item(prefix as u32);
+        for line in inserted {
+            self.insert_line(line, None, first_of_suffix.as_ref());
+        }
+
+        lines.splice(removed, inserted.iter().map(|line| String::from(*line)));
+    }
+
+    fn redraw_line(&self, lines: &[String], number: u32, error: Option<&ParseError>) {
+        let index = number.saturating_sub(1);
+        if let Some(old_element) = self.lines().children().item(index)
+            && let Some(line) = lines.get(index as usize)
+        {
+            self.insert_line(line, error, Some(&old_element));
+            old_element.remove();
         }
     }
 
     /// Adds a line before another one, or at the end.
-    fn draw_line(&self, line: &str, wrong: Option<&ParseError>, next: Option<&Element>) {
-        let line = view! { <ColouredLine line=line.to_owned() wrong=wrong.cloned() /> };
+    fn insert_line(&self, line: &str, error: Option<&ParseError>, next: Option<&Element>) {
+        let line = view! { <ColouredLine line=line.to_owned() error=error.cloned() /> };
         line.build().mount(&self.lines(), next.map(|next| &**next));
     }
 
     /// Marks the current line of the run, from 1; 0 marks none.
-    pub fn stand(&self, line: u32) {
-        self.drawn.write_value().stands = line;
+    pub fn mark_current_line(&self, line: u32) {
+        self.state.write_value().current_line = line;
         let marked = self.lines().query_selector(".here").ok().flatten();
-        let here = self.line(line);
-        if marked == here {
+        let current = self.line(line);
+        if marked == current {
             return;
         }
+
         if let Some(marked) = marked {
             let _ = marked.class_list().remove_1("here");
         }
-        if let Some(here) = here {
-            let _ = here.class_list().add_1("here");
-            if !self.is_typed_in() {
+        if let Some(current) = current {
+            let _ = current.class_list().add_1("here");
+            if !self.has_focus() {
                 self.reveal(line);
             }
         }
@@ -231,7 +268,9 @@ impl Field {
     fn reveal(&self, line: u32) {
         let Some(line) = self.line(line) else { return };
         let frame = self.frame();
-        let (top, height) = (js::number(&line, "offsetTop") as i32, js::number(&line, "offsetHeight") as i32);
+        let top = js::number(&line, "offsetTop") as i32;
+        let height = js::number(&line, "offsetHeight") as i32;
+
         if top < frame.scroll_top() {
             frame.set_scroll_top(top);
         } else if top + height > frame.scroll_top() + frame.client_height() {
@@ -239,37 +278,31 @@ impl Field {
         }
     }
 
-    /// Returns the position of the list of words: its distance from the top of the box, and true if it must be above
-    /// the line.
-    pub fn below(&self, line: u32) -> (i32, bool) {
-        let Some(line) = self.line(line) else {
-            return (0, false);
-        };
+    /// Places the list of completions above a line in the lower half of the box, and otherwise below it.
+    pub fn list_placement(&self, line: u32) -> Placement {
+        let Some(line) = self.line(line) else { return Placement { distance: 0, is_above: false } };
         let frame = self.frame();
+
         let top = js::number(&line, "offsetTop") as i32 - frame.scroll_top();
-        let above = top > frame.client_height() / 2;
-        if above {
-            (frame.client_height() - top, true)
+        if top > frame.client_height() / 2 {
+            Placement { distance: frame.client_height() - top, is_above: true }
         } else {
-            (top + js::number(&line, "offsetHeight") as i32, false)
+            Placement { distance: top + js::number(&line, "offsetHeight") as i32, is_above: false }
         }
     }
 }
 
 /// A line with its colours and its error.
 #[component]
-fn ColouredLine(line: String, wrong: Option<ParseError>) -> impl IntoView {
-    let piece = |(at, class, wrong): Piece| {
-        let (name, words) = (class.map_or("", class_name), line[at].to_owned());
-        view! { <span class=if wrong { [name, " wrong"].concat() } else { name.into() }>{words}</span> }
+fn ColouredLine(line: String, error: Option<ParseError>) -> impl IntoView {
+    let span = |piece: Piece| {
+        let colour = piece.class.map_or("", class_name);
+        let class = if piece.is_error { [colour, " wrong"].concat() } else { colour.into() };
+        view! { <span class=class>{line[piece.range].to_owned()}</span> }
     };
-    view! {
-        <div class=if wrong.is_some() {
-            "ed-line bad"
-        } else {
-            "ed-line"
-        }>{pieces(&line, wrong.as_ref()).into_iter().map(piece).collect_view()}</div>
-    }
+
+    let class = if error.is_some() { "ed-line bad" } else { "ed-line" };
+    view! { <div class=class>{pieces(&line, error.as_ref()).into_iter().map(span).collect_view()}</div> }
 }
 
 /// Scrolls as little as necessary.
@@ -292,9 +325,9 @@ fn class_name(class: Class) -> &'static str {
 }
 
 /// Executes a command of the browser's editor.
-fn exec_command(what: &str, text: Option<&str>) -> bool {
+fn exec_command(command: &str, text: Option<&str>) -> bool {
     let text = text.map_or(JsValue::UNDEFINED, JsValue::from_str);
-    js::call(&browser::document(), "execCommand", &[what.into(), JsValue::FALSE, text]).is_truthy()
+    js::call(&browser::document(), "execCommand", &[command.into(), JsValue::FALSE, text]).is_truthy()
 }
 
 // ---- The view ----------------------------------------------------------------------------------------
@@ -302,18 +335,23 @@ fn exec_command(what: &str, text: Option<&str>) -> bool {
 /// The box: line numbers, coloured lines, the field above them, and the list of completions.
 #[component]
 pub fn EditorFrame(editor: Editor) -> impl IntoView {
-    let (field, list) = (editor.field, RwSignal::new(Offers::default()));
-    let gutter = move |event: MouseEvent| {
-        let Some(line) = browser::target(&event).and_then(|at| browser::closest(&at, ".ed-line")) else { return };
-        let all = field.lines().children();
-        let place = (0..all.length()).find(|n| all.item(*n).is_some_and(|other| other == line));
-        editor.seek_line(place.map_or(0, |place| place + 1));
+    let field = editor.field;
+    let list = RwSignal::new(Completions::default());
+
+    let seek_line = move |event: MouseEvent| {
+        let Some(line) = browser::target(&event).and_then(|target| browser::closest(&target, ".ed-line")) else {
+            return;
+        };
+        let lines = field.lines().children();
+        let index = (0..lines.length()).find(|index| lines.item(*index).as_ref() == Some(&line));
+        editor.seek_line(index.map_or(0, |index| index + 1));
     };
+
     view! {
         <div class="editor-frame">
             <div class="editor-box" node_ref=field.frame on:scroll=move |_| completion::close(list)>
                 <div class="editor-paper">
-                    <div class="editor-lines" aria-hidden="true" dir="ltr" node_ref=field.lines on:click=gutter />
+                    <div class="editor-lines" aria-hidden="true" dir="ltr" node_ref=field.lines on:click=seek_line />
                     <textarea
                         id=ID
                         spellcheck="false"
@@ -323,27 +361,32 @@ pub fn EditorFrame(editor: Editor) -> impl IntoView {
                         autocomplete="off"
                         maxlength=MAX_BYTES.to_string()
                         aria-autocomplete="list"
-                        aria-invalid=move || editor.is_wrong().to_string()
+                        aria-invalid=move || editor.has_errors().to_string()
                         aria-describedby="editor-state"
-                        aria-controls=move || list.with(Offers::is_open).then_some(completion::ID)
-                        aria-activedescendant=move || list.with(Offers::active_id)
+                        aria-controls=move || list.with(Completions::has_offers).then_some(completion::ID)
+                        aria-activedescendant=move || list.with(Completions::active_id)
                         node_ref=field.area
-                        on:input=move |event| typed(editor, list, &event)
-                        on:keydown=move |event| completion::key(editor, list, &event)
+                        on:input=move |event| on_input(editor, list, &event)
+                        on:keydown=move |event| completion::on_key(editor, list, &event)
                         on:click=move |_| completion::close(list)
                         on:blur=move |_| completion::close(list)
                     />
                 </div>
             </div>
-            <Anew view=move || list.with(Offers::is_shown).then(|| view! { <CompletionList editor list /> }) />
+            <Anew view=move || list.with(Completions::is_shown).then(|| view! { <CompletionList editor list /> }) />
         </div>
     }
 }
 
-fn typed(editor: Editor, list: RwSignal<Offers>, event: &Event) {
+fn on_input(editor: Editor, list: RwSignal<Completions>, event: &Event) {
     let text = editor.field.text();
-    let kind = js::get(event, "inputType").as_string();
-    let fixed_times = matches!(kind.as_deref(), Some("insertText" | "deleteContentBackward" | "insertCompositionText"));
-    editor.typed(text.clone());
-    if fixed_times { completion::look(editor, list, &text, false) } else { completion::close(list) }
+    editor.text_changed(text.clone());
+
+    // Only keystrokes open the list. Pasting, undoing and the like close it.
+    match js::get(event, "inputType").as_string().as_deref() {
+        Some("insertText" | "deleteContentBackward" | "insertCompositionText") => {
+            completion::update(editor, list, &text, Cause::Typing);
+        }
+        _ => completion::close(list),
+    }
 }

@@ -1,9 +1,16 @@
 //! Tests of the text beside a run: comments, the current line, positions of characters.
 
-use raft_sim_scenario::{Action, Who, parse};
+use std::sync::Arc;
 
+use raft_core::Time;
+use raft_sim_engine::share_link::View;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::{Action, Parsed, Scenario, Who, parse};
+
+use super::draft::{Content, merged, parse_for, text_of};
 use super::*;
 use crate::state::playback::Playback;
+use crate::state::scenarios;
 
 const TEXT: &str = "raft 1\n# Mine.\nservers 3\n\nat 0ms timeout S1 # go\nwhen S1 is leader\n  write x=1\n  # later\nafter 5ms crash S1\n";
 
@@ -32,7 +39,7 @@ fn the_text_keeps_its_comments_while_programs_are_the_servers() {
     assert_eq!(text_of(&run, Some(TEXT)), TEXT);
     let longer = [TEXT, "at 1s restart S1\n"].concat();
     let now = Scenario { steps: read(&longer).scenario.steps, ..run.clone() };
-    let Reading::Run(parsed) = read_for(&run, TEXT) else { panic!("the text is a scenario") };
+    let Content::Run(parsed) = parse_for(&run, TEXT) else { panic!("the text is a scenario") };
     assert_eq!(merged(TEXT, &parsed, &now), longer);
 }
 
@@ -50,14 +57,14 @@ fn another_header_leaves_the_steps_as_they_were_written() {
 fn formatting_keeps_comments_and_the_meaning() {
     let untidy = "raft 1\n\n\n  seed 3\n# why\nat 0ms\ncrash S1\n      pause S2  # x\n";
     let parsed = read(untidy);
-    let text = tidied(untidy).expect("a scenario");
+    let text = formatted(untidy).expect("a scenario");
     assert_eq!(text, "raft 1\n\nseed 3\n# why\nat 0ms\n  crash S1\n  pause S2  # x\n");
     assert_eq!(read(&text).scenario, parsed.scenario);
     let plain = "raft 1\nat 0ms\n  crash S1\n";
-    assert_eq!(tidied(plain).as_deref(), Some("raft 1\nat 0ms crash S1\n"));
+    assert_eq!(formatted(plain).as_deref(), Some("raft 1\nat 0ms crash S1\n"));
     let pasted = "> Raft 1;\n> at 1,5 s # why\n> crash s1;\n";
-    assert_eq!(tidied(pasted).as_deref(), Some("raft 1\nat 1.5s # why\n  crash S1\n"));
-    assert_eq!(tidied("raft 1\nat once"), None);
+    assert_eq!(formatted(pasted).as_deref(), Some("raft 1\nat 1.5s # why\n  crash S1\n"));
+    assert_eq!(formatted("raft 1\nat once"), None);
 }
 
 #[test]
@@ -72,7 +79,7 @@ fn a_scenario_of_the_page_keeps_its_text() {
 #[test]
 fn the_line_of_the_present_and_the_time_of_a_line() {
     let parsed = read(TEXT);
-    assert_eq!([0, 1, 2, 3].map(|done| line_now(&parsed, done)), [0, 5, 6, 9]);
+    assert_eq!([0, 1, 2, 3].map(|done| current_line(&parsed, done)), [0, 5, 6, 9]);
     assert_eq!(
         [1, 4, 5, 7, 9, 99].map(|line| step_of_line(&parsed, line)),
         [None, None, Some(0), Some(1), Some(2), Some(2)]
@@ -90,9 +97,9 @@ fn check_pieces(line: &str, wrong: &str) {
     let text = format!("raft 1\nat 0ms\n{line}\n");
     let error = parse(&text).err();
     let all = pieces(line, error.as_ref());
-    let whole: String = all.iter().map(|(at, ..)| &line[at.clone()]).collect();
+    let whole: String = all.iter().map(|piece| &line[piece.range.clone()]).collect();
     assert_eq!(whole, line);
-    let marked: String = all.iter().filter(|(.., wrong)| *wrong).map(|(at, ..)| &line[at.clone()]).collect();
+    let marked: String = all.iter().filter(|piece| piece.is_error).map(|piece| &line[piece.range.clone()]).collect();
     assert_eq!(marked, wrong, "{error:?}");
 }
 
@@ -111,11 +118,11 @@ fn only_the_wrong_part_of_a_line_is_marked() {
 #[test]
 fn lines_that_stay_are_not_drawn_again() {
     let old = ["a", "b", "c", "d"].map(String::from);
-    assert_eq!(difference(&old, &["a", "b", "x", "d"]), (2, 1));
-    assert_eq!(difference(&old, &["a", "b", "c", "d"]), (4, 0));
-    assert_eq!(difference(&old, &["a", "d"]), (1, 1));
-    assert_eq!(difference(&old, &["a", "b", "b", "c", "d"]), (2, 2));
-    assert_eq!(difference(&[], &["a"]), (0, 0));
+    assert_eq!(unchanged_lines(&old, &["a", "b", "x", "d"]), (2, 1));
+    assert_eq!(unchanged_lines(&old, &["a", "b", "c", "d"]), (4, 0));
+    assert_eq!(unchanged_lines(&old, &["a", "d"]), (1, 1));
+    assert_eq!(unchanged_lines(&old, &["a", "b", "b", "c", "d"]), (2, 2));
+    assert_eq!(unchanged_lines(&[], &["a"]), (0, 0));
 }
 
 #[test]
@@ -129,10 +136,10 @@ fn positions_are_converted_between_bytes_letters_and_utf_16() {
     assert_eq!(line_and_column(text, 9), (2, 1));
     let wrong = "raft 1\nat 0ms crsh S1\n";
     let error = parse(wrong).expect_err("a slip");
-    assert_eq!(place_of(wrong, &error), 14);
-    assert_eq!(fixed(wrong, &error), Some((14..18, "crash".to_owned())));
+    assert_eq!(error_offset(wrong, &error), 14);
+    assert_eq!(correction(wrong, &error), Some((14..18, "crash".to_owned())));
     let end = "raft 1\nat 0ms cut S1->S9\n";
-    assert_eq!(place_of(end, &parse(end).expect_err("there is no S9")), end.len() - 3);
+    assert_eq!(error_offset(end, &parse(end).expect_err("there is no S9")), end.len() - 3);
 }
 
 #[test]
@@ -141,7 +148,7 @@ fn a_draft_follows_the_run_and_unfinished_text_stays() {
     let mut playback = Playback::plain(parsed.scenario.clone());
     let mut draft = Draft::of(playback.scenario(), None);
     draft.write(TEXT.to_owned());
-    assert!(draft.news().is_none() && !draft.follow(&playback.scenario().clone(), None));
+    assert!(draft.pending_scenario().is_none() && !draft.follow(&playback.scenario().clone(), None));
     playback.seek(Time::seconds(1));
     playback.act(Action::Restart(Who::Server(raft_core::ServerId(1)))).expect("it is down");
     assert!(draft.follow(playback.scenario(), None));
@@ -153,8 +160,8 @@ fn a_draft_follows_the_run_and_unfinished_text_stays() {
     assert!(!draft.follow(playback.scenario(), None) && draft.outdated);
     assert_eq!(draft.text, half);
     draft.write([&half, "sh S1"].concat());
-    let news = draft.news().expect("another run").clone();
-    playback.replace(news);
+    let pending_scenario = draft.pending_scenario().expect("another run").clone();
+    playback.replace(pending_scenario);
     assert!(!draft.follow(playback.scenario(), None) && !draft.outdated);
     assert_eq!(playback.now(), Time::seconds(1));
 }

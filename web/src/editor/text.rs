@@ -10,7 +10,7 @@ pub const ABOUT: &str = "This run as text. The page writes your actions here. Wh
 /// The label of the field.
 pub const FIELD: &str = "Text of this run";
 /// The explanation of the keys for completion.
-pub const HOW: &str = "Completions appear as you type: ↑ ↓ select, Enter or Tab inserts, Escape closes the list. After Escape, Tab leaves the field.";
+pub const COMPLETION_KEYS: &str = "Completions appear as you type: ↑ ↓ select, Enter or Tab inserts, Escape closes the list. After Escape, Tab leaves the field.";
 /// The label of the list of completions.
 pub const OFFERS: &str = "Completions";
 /// The button that formats the text.
@@ -43,7 +43,7 @@ pub const GO: &str = "Go to this line";
 /// The state if the run matches the text.
 pub const SAME: &str = "The run matches this text.";
 /// The state if the text is a lesson or a level.
-pub const APART: &str = "A lesson or a level has its own screen, so this text does not change the run.";
+pub const STANDALONE: &str = "A lesson or a level has its own screen, so this text does not change the run.";
 /// The button that opens the lesson in the text.
 pub const OPEN_LESSON: &str = "Try this lesson";
 /// The button that opens the level in the text.
@@ -66,8 +66,8 @@ pub const STORED: &str = "This browser has a text from another tab or from an ea
 /// The error for a file that is not a text.
 pub const NO_FILE: &str = "This file cannot be opened: choose a text file, such as a .raft file.";
 
-/// Returns the place of an error.
-pub fn place(line: u32, column: u32) -> Text {
+/// Returns the position of an error.
+pub fn position(line: u32, column: u32) -> Text {
     text!("Line {line}, column {column}", line, column)
 }
 
@@ -77,7 +77,7 @@ pub fn instead(word: &str) -> Text {
 }
 
 /// Returns the number of errors that are not shown; empty for none.
-pub fn more(errors: usize) -> Text {
+pub fn more_errors(errors: usize) -> Text {
     match errors {
         0 => Text::default(),
         1 => "One more line has an error.".into(),

@@ -1,7 +1,13 @@
-//! The editor. Actions on the page change its text, and changes of the text change the run. Each change is stored
-//! first, so that not even a panic loses it.
+//! The editor's panel, which keeps the text and the run in step:
+//!
+//! - Text to run: [`Editor::text_changed`] stores each change first, so that not even a panic loses it. After a pause
+//!   in typing, [`Editor::apply`] runs the text or shows its errors.
+//! - Run to text: [`Editor::follow_run`] writes actions on the page into the text.
+//!
+//! [`EditorTexts`] outlives the panel, whereas [`Editor`] has the signals of one open panel.
 
 use std::cell::RefCell;
+use std::ops::Range;
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -17,7 +23,7 @@ use crate::dom::flow::When;
 use crate::dom::signal::{SetIfNew as _, react};
 use crate::dom::versions::{VersionCards, Versions};
 use crate::dom::{browser, scheduler};
-use crate::editor::{Draft, has_comments, line_now, step_of_line, time_of_step};
+use crate::editor::{Draft, current_line, has_comments, step_of_line, time_of_step};
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::side_panel::{Panel, scroll_to_top};
@@ -26,8 +32,8 @@ use crate::state::workspace::TEXT;
 use crate::text::common;
 use crate::text::language::t;
 
-/// The time without typing before a text is run, in milliseconds.
-const REST: u64 = 250;
+/// The time without typing before a text is run.
+const DEBOUNCE_MILLIS: u64 = 250;
 
 /// The texts of the editor. They stay while the panel is closed.
 struct EditorTexts {
@@ -36,35 +42,42 @@ struct EditorTexts {
     /// The text in the editor.
     draft: RefCell<Option<Draft>>,
     /// The original text of the last opened run, with its comments.
-    came: RefCell<Option<String>>,
+    opened_text: RefCell<Option<String>>,
 }
 
 impl Default for EditorTexts {
     fn default() -> Self {
-        EditorTexts { stored: Versions::new("draft"), draft: RefCell::default(), came: RefCell::default() }
+        EditorTexts { stored: Versions::new("draft"), draft: RefCell::default(), opened_text: RefCell::default() }
     }
 }
 
 impl EditorTexts {
-    fn draft_of(&self, now: &Labelled) -> Draft {
-        Draft::of(&now.scenario, self.source(now).as_deref())
+    fn draft_of(&self, run: &Labelled) -> Draft {
+        Draft::of(&run.scenario, self.source(run).as_deref())
     }
 
-    fn follows(&self, draft: &mut Draft, now: &Labelled) -> bool {
-        draft.follow(&now.scenario, self.source(now).as_deref())
+    /// Returns true if the text of the draft has changed.
+    fn follow_run(&self, draft: &mut Draft, run: &Labelled) -> bool {
+        draft.follow(&run.scenario, self.source(run).as_deref())
     }
 
-    /// Returns the text that the run came from, unless the run has other labels by now.
-    fn source(&self, now: &Labelled) -> Option<String> {
-        let came = self.came.borrow().clone();
-        let is_current = |text: &String| {
-            let draft = Draft::of(&now.scenario, Some(text));
-            draft.text == *text && draft.labels().as_ref() == Some(&*now.labels)
-        };
-        if now.labels.is_empty() && came.as_ref().is_none_or(|text| !has_labels(text)) {
-            return came;
+    /// Returns the text that the run came from. A scenario has no labels, so if the run or that text has some and the
+    /// two no longer agree, it returns the run formatted with its labels.
+    fn source(&self, run: &Labelled) -> Option<String> {
+        let opened_text = self.opened_text.borrow().clone();
+        let involves_labels = !run.labels.is_empty() || opened_text.as_deref().is_some_and(has_labels);
+        if !involves_labels {
+            return opened_text;
         }
-        came.filter(is_current).or_else(|| Some(now.format()))
+
+        if let Some(text) = opened_text {
+            // A draft keeps its source only if that describes the scenario.
+            let draft = Draft::of(&run.scenario, Some(&text));
+            if draft.text == text && draft.labels().as_ref() == Some(&*run.labels) {
+                return Some(text);
+            }
+        }
+        Some(run.format())
     }
 
     /// Reads or changes the text in the editor, if it has been open.
@@ -77,23 +90,28 @@ fn has_labels(text: &str) -> bool {
     Document::parse(text).is_ok_and(|document| !document.first_run().extras.labels.is_empty())
 }
 
-fn texts(page: Page) -> &'static EditorTexts {
+fn editor_texts(page: Page) -> &'static EditorTexts {
     page.state()
 }
 
 /// Records that a run is opened from a text.
 pub fn came_as(page: Page, text: &str) {
-    texts(page).came.replace(Some(text.to_owned()));
+    editor_texts(page).opened_text.replace(Some(text.to_owned()));
 }
 
 /// Returns true if the run has comments that a link omits.
 pub fn run_has_comments(page: Page) -> bool {
-    let (texts, run) = (texts(page), page.labelled());
-    let text = texts.with_draft(|draft| {
-        texts.follows(draft, &run);
-        (draft.news().is_none() && draft.kind_apart().is_none()).then(|| draft.text.clone())
-    });
-    has_comments(&text.flatten().unwrap_or_else(|| texts.draft_of(&run).text))
+    let texts = editor_texts(page);
+    let run = page.labelled();
+
+    if let Some(draft) = texts.draft.borrow_mut().as_mut() {
+        texts.follow_run(draft, &run);
+        let is_about_run = draft.pending_scenario().is_none() && draft.standalone_kind().is_none();
+        if is_about_run {
+            return has_comments(&draft.text);
+        }
+    }
+    has_comments(&texts.draft_of(&run).text)
 }
 
 /// Opens the editor, or closes it.
@@ -101,6 +119,7 @@ pub fn toggle(page: Page) {
     if page.shows_panel(PANEL.id) {
         return page.show_first_tab();
     }
+
     page.show_panel(PANEL.id);
     scroll_to_top();
     browser::focus_soon(super::field::ID);
@@ -111,21 +130,31 @@ pub fn toggle(page: Page) {
 pub struct Editor {
     page: Page,
     pub(super) field: Field,
-    /// The mistakes in the text after a pause in typing.
-    pub(super) wrong: RwSignal<Vec<ParseError>>,
+    /// The errors that are shown. New ones appear only after a pause in typing.
+    pub(super) errors: RwSignal<Vec<ParseError>>,
     /// True if the text describes another run than the visible one.
-    pub(super) writes: RwSignal<bool>,
+    pub(super) has_pending_edits: RwSignal<bool>,
     /// The first line that has failed in the run so far, with the reason.
     pub(super) failure: RwSignal<Option<Text>>,
+    /// See [`Draft::outdated`].
     outdated: RwSignal<bool>,
     /// The kind of the text, if it is a lesson or a level.
-    pub(super) kind_apart: RwSignal<Option<DocumentKind>>,
+    pub(super) standalone_kind: RwSignal<Option<DocumentKind>>,
     /// True if the link to the text is visible.
-    pub(super) links: RwSignal<bool>,
+    pub(super) shows_link: RwSignal<bool>,
     /// The message beside the buttons.
-    pub(super) said: RwSignal<&'static str>,
+    pub(super) message: RwSignal<&'static str>,
     /// Counts the changes of the text, so that an older timer has no effect.
-    turn: RwSignal<u64>,
+    edit_count: RwSignal<u64>,
+}
+
+/// A copy of what the panel shows about the draft, so that the draft is not borrowed while the panel changes.
+struct DraftStatus {
+    new_text: Option<String>,
+    current_line: u32,
+    is_outdated: bool,
+    has_pending_edits: bool,
+    standalone_kind: Option<DocumentKind>,
 }
 
 /// The panel, as `app/side_panel.rs` lists it.
@@ -141,25 +170,31 @@ pub const PANEL: Panel = Panel {
 #[component]
 fn EditorPanel() -> impl IntoView {
     let page = use_page();
-    let (editor, versions) = (Editor::new(page), texts(page).stored);
-    let text = move || texts(page).with_draft(|draft| draft.text.clone()).unwrap_or_default();
-    let mut first = Some(text());
+    let editor = Editor::new(page);
+    let versions = editor_texts(page).stored;
+    let text = move || editor_texts(page).with_draft(|draft| draft.text.clone()).unwrap_or_default();
+
+    // The field gets its text once its elements exist, and follows the run from then on.
+    let mut initial_text = Some(text());
     react(move || {
         if !editor.field.is_built() {
             return;
         }
-        if let Some(text) = first.take() {
+        if let Some(text) = initial_text.take() {
             editor.field.show(&text);
-            editor.field.draw(&text, &editor.wrong.get_untracked());
+            editor.field.draw(&text, &editor.errors.get_untracked());
         }
+
         page.moment.track();
         page.title.track();
         page.scrub_bar.track();
         page.branches.track();
-        untrack(|| editor.follow());
+        untrack(|| editor.follow_run());
     });
-    editor.soon(|field| field.reveal_present());
-    let restore = move |text: &str| editor.put_all(text);
+    editor.soon(|field| field.reveal_current_line());
+
+    let restore = move |text: &str| editor.replace_all(text);
+
     view! {
         <div class="editor">
             <VersionCards versions about=texts::STORED field=super::field::ID shown=text show=restore />
@@ -167,7 +202,7 @@ fn EditorPanel() -> impl IntoView {
                 <OutdatedCard editor />
             </When>
             <EditorBar editor />
-            <When holds=move || editor.links.get() && !editor.is_apart()>
+            <When holds=move || editor.shows_link.get() && !editor.is_standalone()>
                 <TextLinkCard text=editor.field.text() />
             </When>
             <EditorFrame editor />
@@ -180,39 +215,45 @@ fn EditorPanel() -> impl IntoView {
 impl Editor {
     /// Continues with the text of the last panel, or starts with the text of the run.
     fn new(page: Page) -> Editor {
-        let (texts, now) = (texts(page), page.labelled());
+        let texts = editor_texts(page);
+        let run = page.labelled();
         let mut draft = texts.draft.borrow_mut();
-        // The whiteboard can rename servers and leave the scenario as it is.
-        draft.take_if(|draft| draft.news().is_none() && draft.labels().is_some_and(|own| own != *page.labels()));
-        let draft = draft.get_or_insert_with(|| texts.draft_of(&now));
-        texts.follows(draft, &now);
+
+        // The whiteboard can rename servers and leave the scenario as it is. A draft with the old names is dropped.
+        let has_old_labels = |draft: &Draft| draft.labels().is_some_and(|labels| labels != *page.labels());
+        draft.take_if(|draft| draft.pending_scenario().is_none() && has_old_labels(draft));
+        let draft = draft.get_or_insert_with(|| texts.draft_of(&run));
+        texts.follow_run(draft, &run);
+
+        // Further typing replaces this stored version.
         if texts.stored.has(&draft.text) {
             texts.stored.edit(&draft.text);
         }
+
         Editor {
             page,
             field: Field::default(),
-            wrong: RwSignal::new(draft.mistakes().to_vec()),
-            writes: RwSignal::new(draft.news().is_some()),
+            errors: RwSignal::new(draft.errors().to_vec()),
+            has_pending_edits: RwSignal::new(draft.pending_scenario().is_some()),
             failure: RwSignal::new(None),
             outdated: RwSignal::new(draft.outdated),
-            kind_apart: RwSignal::new(draft.kind_apart()),
-            links: RwSignal::new(false),
-            said: RwSignal::new(""),
-            turn: RwSignal::new(0),
+            standalone_kind: RwSignal::new(draft.standalone_kind()),
+            shows_link: RwSignal::new(false),
+            message: RwSignal::new(""),
+            edit_count: RwSignal::new(0),
         }
     }
 
-    pub(super) fn is_wrong(&self) -> bool {
-        self.wrong.with(|wrong| !wrong.is_empty())
+    pub(super) fn has_errors(&self) -> bool {
+        self.errors.with(|errors| !errors.is_empty())
     }
 
-    pub(super) fn is_apart(&self) -> bool {
-        self.kind_apart.get().is_some()
+    pub(super) fn is_standalone(&self) -> bool {
+        self.standalone_kind.get().is_some()
     }
 
     pub(super) fn is_closed(&self) -> bool {
-        self.turn.is_disposed()
+        self.edit_count.is_disposed()
     }
 
     /// Calls a function with the next frame, if the panel is still open.
@@ -225,130 +266,154 @@ impl Editor {
     }
 
     /// Writes the current run into the text, and marks its current line.
-    fn follow(self) {
-        let (now, done) = self.page.read(|playback| (playback.labelled(), playback.run().steps_done()));
-        let texts = texts(self.page);
-        let seen = texts.with_draft(|draft| {
-            let text = texts.follows(draft, &now).then(|| draft.text.clone());
-            let line = draft.parsed().map_or(0, |parsed| line_now(parsed, done));
-            (text, line, draft.outdated, draft.news().is_some())
+    fn follow_run(self) {
+        let run = self.page.labelled();
+        let steps_done = self.page.read(|playback| playback.run().steps_done());
+        let texts = editor_texts(self.page);
+
+        let status = texts.with_draft(|draft| {
+            let has_changed = texts.follow_run(draft, &run);
+            DraftStatus {
+                new_text: has_changed.then(|| draft.text.clone()),
+                current_line: draft.parsed().map_or(0, |parsed| current_line(parsed, steps_done)),
+                is_outdated: draft.outdated,
+                has_pending_edits: draft.pending_scenario().is_some(),
+                standalone_kind: draft.standalone_kind(),
+            }
         });
-        let Some((text, line, outdated, news)) = seen.filter(|_| !self.is_closed()) else { return };
-        if let Some(text) = text {
+        let Some(status) = status else { return };
+        if self.is_closed() {
+            return;
+        }
+
+        if let Some(text) = status.new_text {
             self.field.show(&text);
             self.field.draw(&text, &[]);
-            self.wrong.set(Vec::new());
+            self.errors.set(Vec::new());
         }
-        self.outdated.set_if_new(outdated);
-        self.writes.set_if_new(news);
-        self.kind_apart.set_if_new(texts.with_draft(|draft| draft.kind_apart()).flatten());
+
+        self.outdated.set_if_new(status.is_outdated);
+        self.has_pending_edits.set_if_new(status.has_pending_edits);
+        self.standalone_kind.set_if_new(status.standalone_kind);
         self.failure.set_if_new(self.first_failure());
-        self.field.stand(line);
+        self.field.mark_current_line(status.current_line);
     }
 
     fn first_failure(self) -> Option<Text> {
         let failure = self.page.read(|playback| playback.run().failures().first().cloned())?;
-        let line = texts(self.page).with_draft(|draft| Some(failure.line(&draft.parsed()?.lines)))??;
+        let line = editor_texts(self.page).with_draft(|draft| Some(failure.line(&draft.parsed()?.lines)))??;
         Some(text!("Line {line}: {what}.", line, what = failure.text))
     }
 
-    /// Handles typed text.
-    pub(super) fn typed(self, text: String) {
-        texts(self.page).stored.write(&text);
-        let known = self.wrong.get_untracked();
-        let still = texts(self.page).with_draft(|draft| {
+    /// Takes the new text of the field.
+    pub(super) fn text_changed(self, text: String) {
+        editor_texts(self.page).stored.write(&text);
+
+        // A corrected error disappears at once. A new one waits, because it can be a half-typed word.
+        let shown_errors = self.errors.get_untracked();
+        let mut remaining_errors = Vec::new();
+        editor_texts(self.page).with_draft(|draft| {
             draft.write(text.clone());
-            // A corrected mistake disappears at once. A half-typed word is not a mistake yet.
-            draft.mistakes().iter().filter(|mistake| was_there(mistake, &known)).cloned().collect()
+            remaining_errors.extend(draft.errors().iter().filter(|error| is_among(error, &shown_errors)).cloned());
         });
-        let still: Vec<_> = still.unwrap_or_default();
-        self.field.draw(&text, &still);
-        self.wrong.set_if_new(still);
-        self.writes.set_if_new(true);
-        self.turn.update(|turn| *turn += 1);
-        let turn = self.turn.get_untracked();
-        scheduler::later(REST, move || {
+        self.field.draw(&text, &remaining_errors);
+        self.errors.set_if_new(remaining_errors);
+
+        self.has_pending_edits.set_if_new(true);
+        self.apply_after_pause();
+    }
+
+    fn apply_after_pause(self) {
+        self.edit_count.update(|count| *count += 1);
+        let this_edit = self.edit_count.get_untracked();
+
+        scheduler::later(DEBOUNCE_MILLIS, move || {
             if self.is_closed() {
                 // The text still becomes the run.
-                return run(self.page);
-            }
-            if self.turn.get_untracked() == turn {
-                self.rest();
+                run_draft(self.page);
+            } else if self.edit_count.get_untracked() == this_edit {
+                self.apply();
             }
         });
     }
 
-    /// Runs the text after a pause in typing, or shows its mistakes.
-    fn rest(self) {
-        let wrong = texts(self.page).with_draft(|draft| draft.mistakes().to_vec()).unwrap_or_default();
-        self.field.draw(&self.field.text(), &wrong);
-        if let Some((first, more)) = wrong.split_first() {
-            self.page.announcement.set(Text::sentences([common::mistake_there(first), texts::more(more.len())]));
+    /// Runs the text, or shows its errors.
+    fn apply(self) {
+        let errors = editor_texts(self.page).with_draft(|draft| draft.errors().to_vec()).unwrap_or_default();
+        self.field.draw(&self.field.text(), &errors);
+        if let Some((first, others)) = errors.split_first() {
+            let sentences = [common::mistake_there(first), texts::more_errors(others.len())];
+            self.page.announcement.set(Text::sentences(sentences));
         }
-        self.wrong.set_if_new(wrong);
-        run(self.page);
-        self.follow();
+        self.errors.set_if_new(errors);
+
+        run_draft(self.page);
+        self.follow_run();
         self.soon(|field| field.keep_in_view("editor-state"));
     }
 
-    /// Replaces a part of the text, so that the browser can undo it.
-    pub(super) fn put(self, from: usize, to: usize, text: &str) {
-        if self.field.insert(from, to, text) {
+    /// Replaces a range of bytes in a way that can be undone.
+    pub(super) fn replace(self, range: Range<usize>, replacement: &str) {
+        if self.field.type_over(range.clone(), replacement) {
             return;
         }
-        let mut whole = self.field.text();
-        whole.replace_range(from..to, text);
-        self.field.show(&whole);
-        self.typed(whole);
+
+        // The browser has refused, so no input event reports the change either.
+        let mut text = self.field.text();
+        text.replace_range(range, replacement);
+        self.field.show(&text);
+        self.text_changed(text);
     }
 
-    /// Replaces the whole text, so that the browser can undo it.
-    pub(super) fn put_all(self, text: &str) {
-        self.put(0, self.field.text().len(), text);
+    pub(super) fn replace_all(self, text: &str) {
+        self.replace(0..self.field.text().len(), text);
     }
 
     /// Replaces the text by that of the run.
-    pub(super) fn take_run(self) {
-        let draft = texts(self.page).draft_of(&self.page.labelled());
-        self.put_all(&draft.text);
-        texts(self.page).draft.replace(Some(draft));
-        self.rest();
+    pub(super) fn reset_to_run(self) {
+        let draft = editor_texts(self.page).draft_of(&self.page.labelled());
+        self.replace_all(&draft.text);
+        editor_texts(self.page).draft.replace(Some(draft));
+        self.apply();
     }
 
     /// Undoes the last change in the text or on the page.
     pub(super) fn undo(self) {
         if let Some(text) = self.field.undo() {
-            self.typed(text);
+            self.text_changed(text);
         }
     }
 
     /// Goes to the time at which the step of a line happens.
     pub(super) fn seek_line(self, line: u32) {
-        let step = texts(self.page).with_draft(|draft| {
+        let step = editor_texts(self.page).with_draft(|draft| {
             let parsed = draft.parsed()?;
             Some((step_of_line(parsed, line)?, parsed.scenario.clone()))
         });
-        let Some((step, scenario)) = step.flatten() else { return self.said.set(texts::HEADER) };
+        let Some((step, scenario)) = step.flatten() else { return self.message.set(texts::HEADER) };
+
         match time_of_step(&scenario, step) {
             Some(time) => {
-                self.said.set("");
+                self.message.set("");
                 self.page.pause();
                 self.page.seek(time);
             }
-            None => self.said.set(texts::NEVER),
+            None => self.message.set(texts::NEVER),
         }
     }
 }
 
-/// Returns true if an error was known before, possibly on another line.
-fn was_there(mistake: &ParseError, known: &[ParseError]) -> bool {
-    known.iter().any(|other| ParseError { line: mistake.line, ..other.clone() } == *mistake)
+/// Returns true if the list has this error, possibly on another line.
+fn is_among(error: &ParseError, errors: &[ParseError]) -> bool {
+    errors.iter().any(|other| ParseError { line: error.line, ..other.clone() } == *error)
 }
 
-/// Runs the text if it describes another run.
-fn run(page: Page) {
-    if let Some(scenario) = texts(page).with_draft(|draft| draft.news().cloned()).flatten() {
+/// Gives the run the scenario and the labels of the draft.
+fn run_draft(page: Page) {
+    if let Some(scenario) = editor_texts(page).with_draft(|draft| draft.pending_scenario().cloned()).flatten() {
         page.dispatch(Task::Rewrite(Box::new(scenario)));
     }
-    texts(page).with_draft(|draft| draft.labels()).flatten().into_iter().for_each(|it| page.edit_labels(Arc::new(it)));
+    if let Some(labels) = editor_texts(page).with_draft(|draft| draft.labels()).flatten() {
+        page.edit_labels(Arc::new(labels));
+    }
 }

@@ -1,0 +1,184 @@
+//! The text in the editor, and how it follows a run that changes.
+//!
+//! A run has only a [`Scenario`], without comments or layout. To keep both, the editor starts from the run's *source*,
+//! the text from which it was opened, and merges later changes of the run into that text.
+
+use std::sync::Arc;
+
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::document::{Document, DocumentKind};
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::{ParseError, Parsed, Scenario, format_step};
+
+use crate::state::scenarios;
+
+/// The text in the editor, which can differ from the run.
+#[derive(Clone, Debug)]
+pub struct Draft {
+    /// The text in the field.
+    pub text: String,
+    content: Content,
+    /// The run that the draft has seen last.
+    run: Arc<Scenario>,
+    /// True if the run has changed while the text could not follow it.
+    pub outdated: bool,
+}
+
+/// The result of parsing a text.
+#[derive(Clone, Debug)]
+pub(super) enum Content {
+    /// A scenario, which the run follows.
+    Run(Box<Parsed>),
+    /// A lesson or a level. It has a screen of its own, so the run and the text leave each other alone.
+    Standalone(DocumentKind),
+    Errors(Vec<ParseError>),
+}
+
+impl Draft {
+    /// Creates a draft that describes a run.
+    pub fn of(run: &Arc<Scenario>, source: Option<&str>) -> Draft {
+        let text = text_of(run, source);
+        Draft { content: parse_for(run, &text), text, run: run.clone(), outdated: false }
+    }
+
+    /// Replaces the text after typing.
+    pub fn write(&mut self, text: String) {
+        self.content = parse_for(&self.run, &text);
+        self.text = text;
+        if self.standalone_kind().is_some() {
+            self.outdated = false;
+        }
+    }
+
+    /// Returns the errors in the text.
+    pub fn errors(&self) -> &[ParseError] {
+        if let Content::Errors(errors) = &self.content { errors } else { &[] }
+    }
+
+    /// Returns the scenario in the text; `None` for a lesson, a level, or a text with errors.
+    pub fn parsed(&self) -> Option<&Parsed> {
+        if let Content::Run(parsed) = &self.content { Some(parsed) } else { None }
+    }
+
+    /// Returns the labels in the text of a scenario.
+    pub fn labels(&self) -> Option<Labels> {
+        let (_, labels) = Document::read(&self.text).ok()?.labelled()?;
+        Some(labels)
+    }
+
+    /// Returns the kind of the text, if it is a lesson or a level without errors.
+    pub fn standalone_kind(&self) -> Option<DocumentKind> {
+        if let Content::Standalone(kind) = self.content { Some(kind) } else { None }
+    }
+
+    /// Returns the scenario in the text, if it differs from the run.
+    pub fn pending_scenario(&self) -> Option<&Scenario> {
+        let scenario = &self.parsed()?.scenario;
+        (*scenario != *self.run).then_some(scenario)
+    }
+
+    /// Updates the text for a changed run. If the text described the old run, it then describes the new one. Returns
+    /// true if the text has changed.
+    pub fn follow(&mut self, new_run: &Arc<Scenario>, source: Option<&str>) -> bool {
+        if Arc::ptr_eq(&self.run, new_run) {
+            return false;
+        }
+
+        let old_run = std::mem::replace(&mut self.run, new_run.clone());
+        let described_old_run = self.parsed().is_some_and(|parsed| parsed.scenario == *old_run);
+        if old_run.programs != new_run.programs {
+            self.content = parse_for(new_run, &self.text);
+        }
+
+        match &self.content {
+            // The run has caught up with the text.
+            Content::Run(parsed) if parsed.scenario == **new_run => {
+                self.outdated = false;
+                false
+            }
+            Content::Run(parsed) if described_old_run => {
+                // A run with another title or its own source does not inherit the old comments.
+                let is_unrelated =
+                    parsed.scenario.title != new_run.title || source.is_some_and(|text| describes(text, new_run));
+                let text = if is_unrelated { text_of(new_run, source) } else { merged(&self.text, parsed, new_run) };
+                self.write(text);
+                true
+            }
+            // Unfinished edits are never overwritten.
+            Content::Run(_) | Content::Errors(_) => {
+                self.outdated |= *old_run != **new_run;
+                false
+            }
+            Content::Standalone(_) => false,
+        }
+    }
+}
+
+/// Parses the text of a run. No text says that the servers are programs, so this comes from the run.
+pub(super) fn parse_for(run: &Scenario, text: &str) -> Content {
+    let document = match Document::read(text) {
+        Ok(document) => document,
+        Err(errors) => return Content::Errors(errors),
+    };
+    let Some((mut parsed, _)) = document.labelled() else { return Content::Standalone(document.kind()) };
+
+    parsed.scenario.programs.clone_from(&run.programs);
+    Content::Run(Box::new(parsed))
+}
+
+fn describes(text: &str, run: &Scenario) -> bool {
+    let parsed = Document::parse(text).ok().and_then(|document| document.labelled());
+    parsed.is_some_and(|(parsed, _)| Scenario { programs: run.programs.clone(), ..parsed.scenario } == *run)
+}
+
+/// Returns the first of these that describes a run: its source, a text of the library, or the canonical text.
+pub(super) fn text_of(run: &Scenario, source: Option<&str>) -> String {
+    if let Some(source) = source
+        && describes(source, run)
+    {
+        return source.to_owned();
+    }
+
+    // Only texts with the run's title are worth parsing.
+    let title_line = ["title ", &run.title].concat();
+    for shipped in scenarios::SHIPPED.iter().chain(scenarios::BROKEN).chain(scenarios::EXERCISES) {
+        let has_title = shipped.text.lines().any(|line| line == title_line);
+        if has_title && describes(shipped.text, run) {
+            return shipped.text.to_owned();
+        }
+    }
+
+    scenario::format(run)
+}
+
+/// Returns a text for `new` that keeps the lines and comments of `old_text` up to the first step that differs.
+pub(super) fn merged(old_text: &str, old: &Parsed, new: &Scenario) -> String {
+    let lines: Vec<&str> = old_text.lines().collect();
+    let start_of_step = |step: usize| match old.lines.trigger(step) {
+        0 => lines.len(), // There is no such step.
+        number => number as usize - 1,
+    };
+
+    // The header is everything before the first step. It is kept or replaced as a whole.
+    let header_of = |scenario: &Scenario| Scenario { steps: Vec::new(), ..scenario.clone() };
+    let new_header = header_of(new);
+    let mut text = if header_of(&old.scenario) == new_header {
+        join_lines(&lines[..start_of_step(0)])
+    } else {
+        scenario::format(&new_header)
+    };
+
+    let common_steps = old.scenario.steps.iter().zip(&new.steps).take_while(|(old, new)| old == new).count();
+    text.push_str(&join_lines(&lines[start_of_step(0)..start_of_step(common_steps)]));
+    text.extend(new.steps[common_steps..].iter().map(format_step));
+
+    // The right meaning matters more than the comments.
+    match parse_for(new, &text) {
+        Content::Run(parsed) if parsed.scenario == *new => text,
+        _ => scenario::format(new),
+    }
+}
+
+fn join_lines(lines: &[&str]) -> String {
+    lines.iter().flat_map(|line| [line, "\n"]).collect()
+}
