@@ -16,11 +16,12 @@ pub fn present(page: Page) -> Memo<Caption> {
         page.cluster.track();
         page.selection.track();
         let mut caption = page.watch(Playback::caption_beside_card);
+
         // The author of a stop sees the same things stressed as its reader.
         if page.shows_story_editor()
-            && let Some(kept) = page.read(|playback| Some(playback.caption_here()?.1.to_owned()))
+            && let Some(stop_caption) = page.read(|playback| Some(playback.caption_here()?.1.to_owned()))
         {
-            caption.text = kept.into();
+            caption.text = stop_caption.into();
             caption.situation = Situation::Note;
         }
         caption
@@ -32,14 +33,13 @@ pub fn present(page: Page) -> Memo<Caption> {
 pub fn CaptionLine() -> impl IntoView {
     let page = use_page();
     let caption = present(page);
-    // The cards of a highlight, a violation and an exercise take its place, and a calm cluster would be pale for good.
-    let leads = Memo::new(move |_| {
-        caption.with(|caption| !matches!(caption.situation, Situation::Calm | Situation::Measured))
-            && page.watch(|playback| playback.scenario().goals.is_empty())
-            && page.highlight.with(Option::is_none)
-            && page.cluster.with(|cluster| cluster.broken.is_empty())
-    });
+
+    // The caption emphasizes nothing where another card takes its place, or where the rest of the picture would stay
+    // pale for good.
+    let is_steady = move || caption.with(|caption| matches!(caption.situation, Situation::Calm | Situation::Measured));
+    let leads = Memo::new(move |_| !is_steady() && !is_replaced_by_card(page));
     let is_note = move || caption.with(|caption| caption.situation == Situation::Note);
+
     view! {
         <div class="hint">
             <p class=move || if is_note() { "says by-author" } else { "says" }>
@@ -52,11 +52,19 @@ pub fn CaptionLine() -> impl IntoView {
     }
 }
 
+/// Returns true during an exercise, a highlight or a violation, and subscribes to that.
+fn is_replaced_by_card(page: Page) -> bool {
+    page.watch(|playback| !playback.scenario().goals.is_empty())
+        || page.highlight.with(Option::is_some)
+        || page.cluster.with(|cluster| !cluster.broken.is_empty())
+}
+
 /// The note of the step at which the run waits. A question often refers to it.
 #[component]
 pub fn NoteBeforeHalt() -> impl IntoView {
     let page = use_page();
     let caption = present(page);
+
     view! {
         <When holds=move || page.watch(Playback::has_note_at_halt)>
             <p class="note-before">

@@ -13,57 +13,60 @@ use crate::text::common;
 /// Describes the picture: time, leader, unavailable servers, commit index, messages in flight. Each sentence is
 /// separate, because each is translated separately.
 pub fn summary(cluster: &ClusterState, world: &World) -> Vec<Text> {
-    let (now, commit) = (world.now(), world.committed());
-    let last = world.servers().iter().map(|server| server.log().last_index()).max().unwrap_or_default();
-    let mut says = vec![text!("Time: {moment}.", moment = common::moment(now))];
-    let leader = cluster.leader.and_then(|id| cluster.server(id));
-    says.push(match leader {
-        Some(leader) => text!("{server} is the leader of term {term}.", server = leader.id, term = leader.term),
-        None => text!("There is no leader. The highest term is {term}.", term = newest_term(cluster)),
-    });
-    let of = |is: &dyn Fn(&ServerState) -> bool| {
-        cluster.servers.iter().filter(|server| is(server)).map(|server| server.id).collect::<Vec<_>>()
-    };
-    let stands = |s: &ServerState| s.condition == Condition::Up && s.role == RoleName::Candidate;
-    for (head, those) in [
-        ("Candidates", of(&stands)),
-        ("Crashed", of(&|s| s.condition == Condition::Down)),
-        ("Paused", of(&|s| s.condition == Condition::Paused)),
-    ] {
-        if !those.is_empty() {
-            says.push(text!("{state}: {who}.", state = head, who = common::list(&those)));
-        }
+    let mut sentences = vec![text!("Time: {moment}.", moment = common::moment(world.now())), leadership(cluster)];
+
+    let is_candidate = |server: &ServerState| server.condition == Condition::Up && server.role == RoleName::Candidate;
+    sentences.extend(servers_in_state(cluster, "Candidates", is_candidate));
+    sentences.extend(servers_in_state(cluster, "Crashed", |server| server.condition == Condition::Down));
+    sentences.extend(servers_in_state(cluster, "Paused", |server| server.condition == Condition::Paused));
+    sentences.extend(network(cluster));
+    sentences.push(commit_progress(world));
+
+    let flights = world.flights();
+    sentences.extend(in_transit(flights.iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.kind())));
+    sentences
+}
+
+fn leadership(cluster: &ClusterState) -> Text {
+    if let Some(leader) = cluster.leader.and_then(|id| cluster.server(id)) {
+        return text!("{server} is the leader of term {term}.", server = leader.id, term = leader.term);
     }
-    says.extend(network(cluster));
-    says.push(match last {
+
+    let term = cluster.servers.iter().map(|server| server.term.0).max().unwrap_or_default();
+    text!("There is no leader. The highest term is {term}.", term)
+}
+
+/// Returns a sentence such as `Crashed: S1 and S3.`, if any server is in this state.
+fn servers_in_state(cluster: &ClusterState, state: &'static str, matches: fn(&ServerState) -> bool) -> Option<Text> {
+    let ids: Vec<_> = cluster.servers.iter().filter(|server| matches(server)).map(|server| server.id).collect();
+    (!ids.is_empty()).then(|| text!("{state}: {who}.", state, who = common::list(&ids)))
+}
+
+fn commit_progress(world: &World) -> Text {
+    match world.servers().iter().map(|server| server.log().last_index()).max().unwrap_or_default() {
         Index(0) => "The logs are empty.".into(),
-        last => text!("Committed up to entry {index} of {last}.", index = commit, last),
-    });
-    says.extend(in_transit(world.flights().iter().filter(|flight| flight.lost.is_none()).map(|flight| flight.kind())));
-    says
+        last => text!("Committed up to entry {index} of {last}.", index = world.committed(), last),
+    }
 }
 
-fn newest_term(cluster: &ClusterState) -> u64 {
-    cluster.servers.iter().map(|server| server.term.0).max().unwrap_or_default()
-}
-
-/// Returns the number of messages of each kind.
+/// Returns a sentence with the number of all messages, and one for each kind.
 fn in_transit(flights: impl Iterator<Item = MessageKind>) -> Vec<Text> {
-    let mut kinds: Vec<(&'static str, usize)> = Vec::new();
+    let mut counts: Vec<(&'static str, usize)> = Vec::new();
     for name in flights.map(common::kind) {
-        match kinds.iter_mut().find(|(known, _)| *known == name) {
+        match counts.iter_mut().find(|(known, _)| *known == name) {
             Some((_, count)) => *count += 1,
-            None => kinds.push((name, 1)),
+            None => counts.push((name, 1)),
         }
     }
-    let all: usize = kinds.iter().map(|(_, count)| count).sum();
-    let head = match all {
+
+    let total: usize = counts.iter().map(|(_, count)| count).sum();
+    let head = match total {
         0 => "No message is in flight.".into(),
         1 => "One message is in flight.".into(),
         n => text!("{n} messages are in flight.", n),
     };
-    let each = kinds.iter().map(|(kind, n)| text!("{n} × {kind}.", n, kind = *kind));
-    std::iter::once(head).chain(each).collect()
+    let by_kind = counts.iter().map(|(kind, n)| text!("{n} × {kind}.", n, kind = *kind));
+    std::iter::once(head).chain(by_kind).collect()
 }
 
 #[cfg(test)]

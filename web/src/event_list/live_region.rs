@@ -10,6 +10,7 @@ use raft_sim_scenario::text::Text;
 use super::description::summary;
 use crate::dom::flow::Anew;
 use crate::dom::signal::SetIfNew as _;
+use crate::drawing::ClusterState;
 use crate::drawing::history::main_records;
 use crate::drawing::partition::network;
 use crate::state::app_state::{Model, PICTURE_SUMMARY, Page, use_page};
@@ -17,30 +18,39 @@ use crate::state::playback::Playback;
 use crate::text::common;
 use crate::text::language::t;
 
+/// The most lines of the event list in the announcement of a step.
+const MAX_LINES_OF_STEP: usize = 4;
+
+/// The shortest real time between two announcements during play, in microseconds.
+const ANNOUNCEMENT_INTERVAL: u64 = 1_500_000;
+
 /// The description of the picture. It is updated while time stands still.
 #[component]
 pub fn PictureSummary() -> impl IntoView {
     let page = use_page();
-    let says = move || {
-        let sentences = page.cluster.with(|cluster| {
-            page.watch(|playback| {
-                let mut moment = page.shown_moment(playback);
-                // In a chapter, the buttons that follow this text name the messages.
-                if playback.is_lesson() {
-                    moment.messages.clear();
-                }
-                match playback.is_staged() {
-                    true => [in_words(&moment), network(cluster)].concat(),
-                    false => [summary(cluster, playback.world()), mechanisms_in_words(&moment)].concat(),
-                }
-            })
-        });
+    let description = move || {
+        let sentences = page.cluster.with(|cluster| page.watch(|playback| describe_picture(page, cluster, playback)));
         view! { <span>{sentences.iter().map(|sentence| t(sentence) + " ").collect::<String>()}</span> }
     };
+
     view! {
         <p class="unseen" id=PICTURE_SUMMARY>
-            <Anew view=says />
+            <Anew view=description />
         </p>
+    }
+}
+
+fn describe_picture(page: Page, cluster: &ClusterState, playback: &Playback) -> Vec<Text> {
+    let mut moment = page.shown_moment(playback);
+    // In a chapter, the buttons that follow this text name the messages.
+    if playback.is_lesson() {
+        moment.messages.clear();
+    }
+
+    if playback.is_staged() {
+        [in_words(&moment), network(cluster)].concat()
+    } else {
+        [summary(cluster, playback.world()), mechanisms_in_words(&moment)].concat()
     }
 }
 
@@ -49,27 +59,24 @@ pub fn say_step(page: Page) {
     page.announcement.set(if page.embed_options.exam {
         Text::verbatim(common::moment(page.now()))
     } else {
-        page.read(of_step)
+        page.read(describe_last_event)
     });
 }
 
-fn of_step(playback: &Playback) -> Text {
+fn describe_last_event(playback: &Playback) -> Text {
     let event = playback.world().events();
     let records = playback.records();
-    let here = &records[records.iter().rposition(|record| record.event != event).map_or(0, |last| last + 1)..];
-    let mut lines: Vec<_> = (0..here.len()).filter_map(|place| line_at(here, place)).collect();
-    let Some(weight) = lines.iter().map(|line| line.weight).max() else { return common::quiet(playback.now()) };
+    let first_of_event = records.iter().rposition(|record| record.event != event).map_or(0, |earlier| earlier + 1);
+    let records = &records[first_of_event..];
+    let mut lines: Vec<_> = (0..records.len()).filter_map(|index| line_at(records, index)).collect();
+
     // The lesser lines go without saying, such as the arrival of the request that a server answers.
-    lines.retain(|line| line.weight == weight);
+    let Some(max_weight) = lines.iter().map(|line| line.weight).max() else { return common::quiet(playback.now()) };
+    lines.retain(|line| line.weight == max_weight);
+
     let omitted = lines.len().saturating_sub(MAX_LINES_OF_STEP);
     common::and_more(Text::sentences(lines.into_iter().take(MAX_LINES_OF_STEP).map(|line| line.text)), omitted)
 }
-
-/// The most lines of the event list in the announcement of a step.
-const MAX_LINES_OF_STEP: usize = 4;
-
-/// The shortest real time between two announcements during play, in microseconds.
-const ANNOUNCEMENT_INTERVAL: u64 = 1_500_000;
 
 /// The state between two announcements.
 #[derive(Default)]
@@ -85,21 +92,24 @@ struct Announcer {
 }
 
 /// Announces new lines of the event list: the effect of the user's action at once, and other events at intervals.
-pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
+pub fn follow(model: &Model, page: Page, at_once: bool, real_micros: u64) {
     let announcer = page.state::<Announcer>();
     let playback = &model.playback;
     let past_lines = playback.history.current(playback.record_count());
+
     let is_new_run = announcer.opened_runs.get() != model.opened_runs;
     let has_moved = is_new_run || announcer.announced_lines.get() != past_lines;
     let follows_action = announcer.changes.get() != model.changes;
-    let is_due = follows_action || real >= announcer.due.get() || (at_once && !playback.is_playing());
+    let is_due = follows_action || real_micros >= announcer.due.get() || (at_once && !playback.is_playing());
     if !has_moved || !is_due {
         return;
     }
-    let since = announcer.announced_lines.replace(past_lines);
+
+    let announced_lines = announcer.announced_lines.replace(past_lines);
     announcer.opened_runs.set(model.opened_runs);
     announcer.changes.set(model.changes);
-    announcer.due.set(real + ANNOUNCEMENT_INTERVAL);
+    announcer.due.set(real_micros + ANNOUNCEMENT_INTERVAL);
+
     // The lines with which a run opens are no news.
     if is_new_run {
         return;
@@ -108,16 +118,23 @@ pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
     if page.embed_options.exam || playback.is_staged() || playback.reader().is_some() {
         return;
     }
-    if let Some(news) = news(playback, since) {
+    if let Some(news) = news(playback, announced_lines) {
         page.announcement.set_if_new(news);
     }
 }
 
 /// Returns the newest line of the event list since the last announcement, and the number of other new lines.
-fn news(playback: &Playback, since: usize) -> Option<Text> {
-    let past = playback.history.current(playback.record_count());
-    let listed = playback.history.listed.get(if since < past { since } else { 0 }..past)?;
-    let mut told = main_records(listed);
-    let newest = line_at(listed, told.next_back()?.0)?.text;
-    Some(common::and_more(newest, if since < past { told.count() } else { 0 }))
+fn news(playback: &Playback, announced_lines: usize) -> Option<Text> {
+    let past_lines = playback.history.current(playback.record_count());
+
+    // After a step back, no line is new, so the latest one of the whole past is announced alone.
+    let has_advanced = announced_lines < past_lines;
+    let first_line = if has_advanced { announced_lines } else { 0 };
+    let listed = playback.history.listed.get(first_line..past_lines)?;
+
+    let mut records = main_records(listed);
+    let (newest_index, _) = records.next_back()?;
+    let newest = line_at(listed, newest_index)?.text;
+    let omitted = if has_advanced { records.count() } else { 0 };
+    Some(common::and_more(newest, omitted))
 }

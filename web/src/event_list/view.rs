@@ -1,5 +1,10 @@
 //! The panel with the event list. It follows the current moment.
+//!
+//! A seek builds all lines again, so a line has no effect and no listener of its own: if each one listened for the
+//! present moment, the time to build them would grow with the square of their number. Instead, each line registers as
+//! a [`Row`], and two effects of the list change the rows' elements directly.
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use leptos::html;
@@ -8,7 +13,7 @@ use leptos::tachys::view::any_view::AnyViewState;
 use leptos::web_sys::{Element, FocusEvent, KeyboardEvent, MouseEvent, Node};
 use raft_sim_scenario::text::Text;
 
-use super::visible_lines::{EventListRoom, more_lines};
+use super::visible_lines::{PanelSize, more_lines};
 use crate::components::sentence::PointingSentence;
 use crate::dom::direction::directed;
 use crate::dom::flow::{Each, When};
@@ -20,6 +25,12 @@ use crate::state::app_state::{EventLine, EventList, Page, use_page};
 use crate::state::side_panel::{EVENT_LIST, Panel};
 use crate::text::common;
 use crate::text::language::t;
+
+/// The pixels that scrolling leaves between the current line and the edge of the panel.
+const SCROLL_MARGIN: f64 = 8.0;
+
+/// The height of a panel that grows with its lines.
+const UNLIMITED_HEIGHT: f64 = u16::MAX as f64;
 
 /// The panel, as `app/side_panel.rs` lists it.
 pub const PANEL: Panel = Panel {
@@ -49,35 +60,46 @@ fn EventListPanel() -> impl IntoView {
 enum Mark {
     Past,
     Now,
-    Yet,
+    Future,
 }
 
-/// The visible lines with their buttons and marks. One effect marks all lines. If each line listened for the present
-/// moment, the time to build all lines would grow with the square of their number.
-type Shown = Vec<(Arc<EventLine>, NodeRef<html::Button>, Option<Mark>)>;
+/// A line with its element.
+struct Row {
+    line: Arc<EventLine>,
+    button: NodeRef<html::Button>,
+    /// The mark that the button shows; `None` for a new row.
+    mark: Option<Mark>,
+}
 
 /// The lines around the current moment.
 #[component]
 fn EventLines() -> impl IntoView {
     let page = use_page();
-    let (shown, added) = (StoredValue::new(Shown::new()), Trigger::new());
+    let rows = StoredValue::new(Vec::new());
+    let row_added = Trigger::new();
+
     let item = move |line: Arc<EventLine>| {
         let button = NodeRef::new();
-        shown.update_value(|shown| shown.push((line.clone(), button, None)));
-        added.notify();
+        rows.update_value(|rows| rows.push(Row { line: line.clone(), button, mark: None }));
+        row_added.notify();
         view! { <EventItem line button /> }
     };
-    let focused = |event: FocusEvent| {
-        browser::target(&event).filter(|line| line.class_list().contains("line")).iter().for_each(be_stop);
+    let on_focus = |event: FocusEvent| {
+        if let Some(target) = browser::target(&event)
+            && target.class_list().contains("line")
+        {
+            make_tab_stop(&target);
+        }
     };
-    let go = move |event: MouseEvent| {
+    let seek_to_line = move |event: MouseEvent| {
         let line = browser::target(&event).and_then(|target| browser::closest(&target, ".line"));
         if let Some(Fact::Event(event)) = line.as_ref().and_then(fact_of) {
             page.seek_event(event);
         }
     };
+
     let list = view! {
-        <ol class="story" on:keydown=|event| walk(&event) on:focusin=focused on:click=go>
+        <ol class="story" on:keydown=|event| move_focus(&event) on:focusin=on_focus on:click=seek_to_line>
             <When holds=move || page.event_list.with(|event_list| event_list.earlier)>
                 <MoreLinesButton words="Earlier lines" />
             </When>
@@ -87,14 +109,14 @@ fn EventLines() -> impl IntoView {
             </When>
         </ol>
     };
+
     // These effects start after that of the list, so that they run once for each change, and find the new lines.
-    point_at_selected(page, shown, added);
-    follow_moment(page, shown, added);
+    point_at_selected(page, rows, row_added);
+    follow_moment(page, rows, row_added);
     list
 }
 
-/// A line of the event list. It has no effect and no listener, because a seek builds all lines: the list marks its
-/// button and hears its click.
+/// A line of the event list. The list sets the classes of its button, and handles its clicks.
 #[component]
 fn EventItem(line: Arc<EventLine>, button: NodeRef<html::Button>) -> impl IntoView {
     let fact = Fact::Event(line.event).to_string();
@@ -125,79 +147,117 @@ fn MoreLinesButton(words: &'static str) -> impl IntoView {
     }
 }
 
+/// The facts whose change can move the current line out of view.
+#[derive(PartialEq)]
+struct ScrollInputs {
+    first_line: Option<Arc<EventLine>>,
+    current_line: Option<Arc<EventLine>>,
+    pages: usize,
+}
+
 /// Keeps the lines marked. The current line stays visible, and the page does not scroll.
-fn follow_moment(page: Page, shown: StoredValue<Shown>, added: Trigger) {
-    let mut before: Option<(_, _, usize)> = None;
+fn follow_moment(page: Page, rows: StoredValue<Vec<Row>>, row_added: Trigger) {
+    let mut previous: Option<ScrollInputs> = None;
     react(move || {
-        added.track();
-        let now = page.event_list.with(|event_list| {
-            shown.update_value(|shown| mark_all(event_list, shown));
-            let current = event_list.past.checked_sub(1).and_then(|n| event_list.lines.get(n));
-            (event_list.lines.first().cloned(), current.cloned(), event_list.pages)
+        row_added.track();
+        let inputs = page.event_list.with(|list| {
+            rows.update_value(|rows| update_rows(list, rows));
+            ScrollInputs {
+                first_line: list.lines.first().cloned(),
+                current_line: list.past.checked_sub(1).and_then(|index| list.lines.get(index)).cloned(),
+                pages: list.pages,
+            }
         });
+
         // After a click on "more", the reader is reading the new lines.
-        if before.as_ref() != Some(&now) && before.as_ref().is_none_or(|before| before.2 >= now.2) {
-            scheduler::soon(move || keep_in_sight(page));
+        let has_opened_page = previous.as_ref().is_some_and(|previous| inputs.pages > previous.pages);
+        if previous.as_ref() != Some(&inputs) && !has_opened_page {
+            scheduler::soon(move || scroll_to_current_line(page));
         }
-        before = Some(now);
+        previous = Some(inputs);
     });
 }
 
-/// Returns the line that leads the picture: the pinned one, or the one at which the run is paused. A text of the
-/// scenario that waits for the reader leads by itself.
-fn selected(page: Page) -> Option<Arc<EventLine>> {
-    let event = match page.focus.get().pinned {
-        Some(Fact::Event(event)) => event,
-        _ if page.playing.get() || page.halt.with(Option::is_some) => return None,
-        _ if page.workspace.get().card.is_some() => return None,
-        _ => page.moment.get().0,
+/// Returns the line whose subjects the picture emphasizes: the pinned one, or the one at which the run is paused. A
+/// text of the scenario that waits for the reader has its own emphasis.
+fn selected_line(page: Page) -> Option<Arc<EventLine>> {
+    let event = if let Some(Fact::Event(pinned)) = page.focus.get().pinned {
+        pinned
+    } else if page.playing.get() || page.halt.with(Option::is_some) || page.workspace.get().card.is_some() {
+        return None;
+    } else {
+        let (current_event, _) = page.moment.get();
+        current_event
     };
+
     page.event_list.with(|event_list| event_list.lines.iter().rfind(|line| line.event == event).cloned())
 }
 
-/// Replaces the title of the selected line by a sentence that points. One effect serves all lines, as for their marks.
-fn point_at_selected(page: Page, shown: StoredValue<Shown>, added: Trigger) {
-    let button = move |line: &Arc<EventLine>| {
-        shown.with_value(|shown| shown.iter().rfind(|(other, ..)| other == line)?.1.try_get_untracked()?)
+/// Gives the selected line a [`PointingTitle`] as soon as its button exists.
+fn point_at_selected(page: Page, rows: StoredValue<Vec<Row>>, row_added: Trigger) {
+    let button_of = move |line: &Arc<EventLine>| {
+        rows.with_value(|rows| rows.iter().rfind(|row| row.line == *line)?.button.try_get_untracked()?)
     };
-    let selected = Memo::new(move |_| selected(page));
-    let built = Memo::new(move |_| {
-        added.track();
-        selected.get().filter(|line| button(line).is_some())
+    let selected = Memo::new(move |_| selected_line(page));
+    let selected_with_button = Memo::new(move |_| {
+        row_added.track();
+        selected.get().filter(|line| button_of(line).is_some())
     });
-    let mut replaced: Option<(Element, Node, AnyViewState)> = None;
+
+    let mut title: Option<PointingTitle> = None;
     react(move || {
-        if let Some((title, plain, mut sentence)) = replaced.take() {
-            sentence.unmount();
-            let _ = title.insert_before(&plain, title.first_child().as_ref());
+        if let Some(previous) = title.take() {
+            previous.restore_plain_text();
         }
-        replaced = built.get().and_then(|line| {
-            let title = button(&line)?.query_selector("b").ok()??;
-            let plain = title.remove_child(&title.first_child()?).ok()?;
-            let mut sentence = view! { <PointingSentence text=move || line.title.clone() /> }.into_any().build();
-            sentence.mount(&title, None);
-            Some((title, plain, sentence))
-        });
+        if let Some(line) = selected_with_button.get()
+            && let Some(button) = button_of(&line)
+        {
+            title = PointingTitle::mount(&button, line);
+        }
     });
+}
+
+/// A line's title whose plain text is replaced by a [`PointingSentence`], which emphasizes its subjects in the picture.
+struct PointingTitle {
+    element: Element,
+    plain_text: Node,
+    sentence: AnyViewState,
+}
+
+impl PointingTitle {
+    fn mount(button: &Element, line: Arc<EventLine>) -> Option<PointingTitle> {
+        let element = button.query_selector("b").ok()??;
+        let plain_text = element.remove_child(&element.first_child()?).ok()?;
+
+        let mut sentence = view! { <PointingSentence text=move || line.title.clone() /> }.into_any().build();
+        sentence.mount(&element, None);
+        Some(PointingTitle { element, plain_text, sentence })
+    }
+
+    fn restore_plain_text(mut self) {
+        self.sentence.unmount();
+        let _ = self.element.insert_before(&self.plain_text, self.element.first_child().as_ref());
+    }
 }
 
 /// Makes a line the only one that Tab reaches: the current line, or the last one that had the focus. The arrow keys
 /// reach the others.
-fn be_stop(line: &Element) {
-    if let Some(before) = browser::find(".story .line[tabindex='0']") {
-        browser::set(&before, "tabindex", "-1");
+fn make_tab_stop(line: &Element) {
+    if let Some(previous) = browser::find(".story .line[tabindex='0']") {
+        browser::set(&previous, "tabindex", "-1");
     }
     browser::set(line, "tabindex", "0");
 }
 
 /// Moves the focus from line to line with the arrow keys.
-fn walk(event: &KeyboardEvent) {
-    let Some(here) = browser::document().active_element().and_then(|line| line.parent_element()) else { return };
+fn move_focus(event: &KeyboardEvent) {
+    let Some(item) = browser::document().active_element().and_then(|line| line.parent_element()) else { return };
     let next = match event.key().as_str() {
-        "ArrowDown" => here.next_element_sibling(),
-        "ArrowUp" => here.previous_element_sibling(),
+        "ArrowDown" => item.next_element_sibling(),
+        "ArrowUp" => item.previous_element_sibling(),
         _ => return,
     };
+
     event.prevent_default();
     event.stop_propagation();
     if let Some(button) = next.and_then(|line| line.first_element_child()) {
@@ -205,61 +265,66 @@ fn walk(event: &KeyboardEvent) {
     }
 }
 
-fn mark_of(n: usize, past: usize) -> Mark {
-    match n + 1 {
-        next if next < past => Mark::Past,
-        next if next == past => Mark::Now,
-        _ => Mark::Yet,
-    }
-}
+/// Forgets the rows whose lines have left the list, and updates the marks of the others.
+fn update_rows(list: &EventList, rows: &mut Vec<Row>) {
+    rows.retain_mut(|row| {
+        let Some(index) = list.lines.iter().position(|line| *line == row.line) else { return false };
 
-/// Marks the current lines and removes the old ones.
-fn mark_all(event_list: &EventList, shown: &mut Shown) {
-    shown.retain_mut(|(shown, button, old)| {
-        let found = event_list.lines.iter().position(|line| line == shown);
-        if let Some(n) = found {
-            let mark = mark_of(n, event_list.past);
-            if old.replace(mark) != Some(mark)
-                && let Some(button) = button.try_get_untracked().flatten()
-            {
-                mark_as(&button, event_list, n, mark);
+        // The current line is the last of the past ones.
+        let mark = match (index + 1).cmp(&list.past) {
+            Ordering::Less => Mark::Past,
+            Ordering::Equal => Mark::Now,
+            Ordering::Greater => Mark::Future,
+        };
+
+        if row.mark != Some(mark) {
+            row.mark = Some(mark);
+            if let Some(button) = row.button.try_get_untracked().flatten() {
+                show_mark(&button, list, index, mark);
             }
         }
-        found.is_some()
+        true
     });
 }
 
-fn mark_as(button: &Element, event_list: &EventList, n: usize, mark: Mark) {
-    let line = &event_list.lines[n];
+fn show_mark(button: &Element, list: &EventList, index: usize, mark: Mark) {
     browser::set(button, "tabindex", "-1");
-    if n == event_list.past.saturating_sub(1) {
-        be_stop(button);
+    if index == list.past.saturating_sub(1) {
+        make_tab_stop(button);
     }
-    let when = match mark {
+
+    let line = &list.lines[index];
+    let mark_class = match mark {
         Mark::Past => "line",
         Mark::Now => "line now",
-        Mark::Yet => "line yet",
+        Mark::Future => "line yet",
     };
-    let class = [when, if line.is_important { " big" } else { "" }, if line.note { " note" } else { "" }].concat();
-    browser::set(button, "class", &class);
+    let classes = [mark_class, if line.is_important { " big" } else { "" }, if line.note { " note" } else { "" }];
+    browser::set(button, "class", &classes.concat());
     browser::set_or_remove(button, "aria-current", (mark == Mark::Now).then_some("step"));
 }
 
-fn keep_in_sight(page: Page) {
-    let EventListRoom(room) = page.state();
+/// Scrolls the panel as little as necessary, and records its size for `visible_lines`.
+fn scroll_to_current_line(page: Page) {
+    let size = page.state::<PanelSize>();
     let Some(pane) = browser::by_id("pane") else { return };
-    let Ok(Some(now)) = pane.query_selector(".line.now") else { return };
-    let (outer, inner) = (pane.get_bounding_client_rect(), now.get_bounding_client_rect());
-    let below = inner.bottom() + 8.0 - outer.bottom();
-    let above = outer.top() + 8.0 - inner.top();
+    let Ok(Some(line)) = pane.query_selector(".line.now") else { return };
+    let pane_box = pane.get_bounding_client_rect();
+    let line_box = line.get_bounding_client_rect();
+
     // If the pane does not scroll itself, the reader scrolls the page.
-    if pane.scroll_height() <= pane.client_height() {
-        return room.set((outer.width(), f64::from(u16::MAX)));
+    let can_scroll = pane.scroll_height() > pane.client_height();
+    size.width.set(pane_box.width());
+    size.height.set(if can_scroll { pane_box.height() } else { UNLIMITED_HEIGHT });
+    if !can_scroll {
+        return;
     }
-    room.set((outer.width(), outer.height()));
-    if below > 0.0 {
-        pane.set_scroll_top(pane.scroll_top() + below as i32);
-    } else if above > 0.0 {
-        pane.set_scroll_top(pane.scroll_top() - above as i32);
+
+    let overflow_below = line_box.bottom() + SCROLL_MARGIN - pane_box.bottom();
+    let overflow_above = pane_box.top() + SCROLL_MARGIN - line_box.top();
+    if overflow_below > 0.0 {
+        pane.set_scroll_top(pane.scroll_top() + overflow_below as i32);
+    } else if overflow_above > 0.0 {
+        pane.set_scroll_top(pane.scroll_top() - overflow_above as i32);
     }
 }

@@ -1,4 +1,9 @@
 //! The visible lines of the event list: a limited number around the current moment, and more on demand.
+//!
+//! Lines come from two sources. The *listed* records are the notable ones of the whole run. The *stored* records also
+//! have routine events, but cover only a stretch around the present moment.
+//!
+//! While the lines change too fast to be read, the list is *brief*: it has only about as many as the panel can show.
 
 use std::borrow::Borrow;
 use std::cell::Cell;
@@ -16,26 +21,39 @@ use crate::state::app_state::{EventLine, EventList, Model, Page};
 use crate::state::playback::Playback;
 use crate::text::{common, setting_text};
 
-/// The number of lines before the present moment, and after it. Each additional page adds twice as many.
-const BEFORE: usize = 60;
-const AFTER: usize = 20;
-/// The most lines before the present moment during a drag through time. A third as many follow it.
-const GLANCE: usize = 24;
+/// The number of lines before the present moment. Each additional page adds twice as many.
+const PAST_LINES: usize = 60;
+const MAX_BRIEF_PAST_LINES: usize = 24;
+const PAST_LINES_PER_FUTURE_LINE: usize = 3;
 
-/// The height of a line with one row of text, in pixels.
-const LOWEST_LINE: f64 = 28.0;
+/// The number of records before a note in which its event is searched.
+const MAX_NOTE_DISTANCE: usize = 60;
 
-/// The width and height of the panel, in pixels.
-pub(super) struct EventListRoom(pub Cell<(f64, f64)>);
+// Estimates for the height of a line, in pixels.
+const ONE_ROW_HEIGHT: f64 = 28.0;
+const EXTRA_ROW_HEIGHT: f64 = 17.0;
+const WIDTH_BESIDE_TEXT: f64 = 110.0;
+/// No font has narrower letters on average.
+const LETTER_WIDTH: f64 = 5.5;
+const MIN_LETTERS_PER_ROW: f64 = 10.0;
 
-impl Default for EventListRoom {
+/// The last measured size of the panel, in pixels.
+pub(super) struct PanelSize {
+    pub width: Cell<f64>,
+    pub height: Cell<f64>,
+}
+
+impl Default for PanelSize {
     fn default() -> Self {
-        EventListRoom(Cell::new((600.0, 600.0)))
+        PanelSize { width: Cell::new(600.0), height: Cell::new(600.0) }
     }
 }
 
 /// The shortest real time between two updates of the event list, in microseconds.
 const UPDATE_INTERVAL: u64 = 120_000;
+
+/// The real time after which a brief list gets its remaining lines.
+const SETTLE_MILLIS: u64 = 2 * UPDATE_INTERVAL / 1_000;
 
 /// The inputs of the event list. While they stay equal, so do its lines.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -49,13 +67,25 @@ struct ListInputs {
     stored_records: Option<(usize, usize)>,
 }
 
+impl ListInputs {
+    fn of(playback: &Playback, shows_routine: bool) -> ListInputs {
+        let past_records = playback.record_count();
+        ListInputs {
+            version: playback.version(),
+            current_line: if shows_routine { past_records } else { playback.history.current(past_records) },
+            known_lines: playback.history.listed.len(),
+            plays_under_load: playback.is_playing() && playback.world().is_under_heavy_load(),
+            stored_records: shows_routine.then(|| (playback.first_record(), playback.all_records().len())),
+        }
+    }
+}
+
 /// The state of the event list between two updates.
 #[derive(Default)]
 struct ListUpdates {
     shown: Cell<Option<ListInputs>>,
     /// The earliest real time of the next throttled update, in microseconds.
     due: Cell<u64>,
-    /// True while the list has only the lines that fit into the panel.
     is_brief: Cell<bool>,
     /// The number of additional pages that the user has opened.
     pages: Cell<usize>,
@@ -64,127 +94,168 @@ struct ListUpdates {
 }
 
 /// Updates the lines if they have changed. Without `at_once`, this happens only at intervals.
-pub fn follow(model: &Model, page: Page, at_once: bool, real: u64) {
+pub fn follow(model: &Model, page: Page, at_once: bool, real_micros: u64) {
     let updates = page.state::<ListUpdates>();
     let is_new_run = updates.opened_runs.replace(model.opened_runs) != model.opened_runs;
     if is_new_run {
         updates.pages.set(0);
     }
+
     let playback = &model.playback;
     let shows_routine = page.shows_routine_events.get_untracked();
-    let records = playback.record_count();
-    let plays_under_load = playback.is_playing() && playback.world().is_under_heavy_load();
-    let inputs = ListInputs {
-        version: playback.version(),
-        current_line: if shows_routine { records } else { playback.history.current(records) },
-        known_lines: playback.history.listed.len(),
-        plays_under_load,
-        stored_records: shows_routine.then(|| (playback.first_record(), playback.all_records().len())),
-    };
-    let is_due = at_once || real >= updates.due.get();
+    let inputs = ListInputs::of(playback, shows_routine);
+    let is_due = at_once || real_micros >= updates.due.get();
     if !is_due || updates.shown.get() == Some(inputs) {
         return;
     }
     updates.shown.set(Some(inputs));
-    // A drag along the bar and a heavy load replace all lines each time. Only the visible ones are built meanwhile.
-    let is_fleeting = !page.playing.get_untracked() || plays_under_load;
-    let is_brief = is_fleeting && real < updates.due.get() + UPDATE_INTERVAL / 2;
+
+    // A drag along the time bar and a heavy load replace all lines in each update.
+    let may_replace_all = !page.playing.get_untracked() || inputs.plays_under_load;
+    let follows_closely = real_micros < updates.due.get() + UPDATE_INTERVAL / 2;
+    let is_brief = may_replace_all && follows_closely;
     updates.is_brief.set(is_brief);
-    updates.due.set(real + UPDATE_INTERVAL);
+    updates.due.set(real_micros + UPDATE_INTERVAL);
+
     if playback.is_playing() {
         updates.pages.set(0);
     }
-    page.event_list.set_if_new(visible_part(page, playback, shows_routine, updates.pages.get(), is_brief));
-    if is_brief && !plays_under_load {
-        scheduler::later(2 * UPDATE_INTERVAL / 1_000, move || add_remaining_lines(page, updates));
+    page.event_list.set_if_new(build_list(page, playback, updates, shows_routine));
+
+    if is_brief && !inputs.plays_under_load {
+        scheduler::later(SETTLE_MILLIS, move || add_remaining_lines(page, updates));
     }
 }
 
-/// Returns the lines around the present moment. `pages` is the number of additional pages; `brief` is true while the
-/// lines change too fast to be read.
-fn visible_part(page: Page, playback: &Playback, shows_routine: bool, pages: usize, brief: bool) -> EventList {
-    let times = 2 * pages + 1;
-    let (width, height) = page.state::<EventListRoom>().0.get();
-    let glance = ((height / LOWEST_LINE) as usize + 1).min(GLANCE);
-    let most = if brief { (glance, glance / 3) } else { (BEFORE * times, AFTER * times) };
-    let mut lines = if shows_routine { every_step(playback, most) } else { lines(playback, most) };
-    if brief {
-        keep_filling(&mut lines, width, height);
-    }
-    EventList { pages, ..lines }
-}
-
-/// Removes the lines that a panel of this size cannot show, because the others wrap.
-fn keep_filling(list: &mut EventList, width: f64, mut height: f64) {
-    // No font has narrower letters on average.
-    let per_row = ((width - 110.0) / 5.5).max(10.0) as usize;
-    let is_visible = |line: &&Arc<EventLine>| {
-        let (rows, has_room) = (line.title.len() / per_row + line.detail.len().div_ceil(per_row), height > 0.0);
-        height -= LOWEST_LINE + 17.0 * rows as f64;
-        has_room
+fn build_list(page: Page, playback: &Playback, updates: &ListUpdates, shows_routine: bool) -> EventList {
+    let panel = page.state::<PanelSize>();
+    let pages = updates.pages.get();
+    let max_past = if updates.is_brief.get() {
+        let fitting_lines = (panel.height.get() / ONE_ROW_HEIGHT) as usize + 1;
+        fitting_lines.min(MAX_BRIEF_PAST_LINES)
+    } else {
+        PAST_LINES * (2 * pages + 1)
     };
-    let kept = list.lines[..list.past].iter().rev().take_while(is_visible).count();
-    if kept < list.past {
-        (list.earlier, list.later) = (true, list.later || list.lines.len() > list.past + kept / 3);
-        list.lines.truncate(list.past + kept / 3);
-        list.lines.drain(..list.past - kept);
-        list.past = kept;
+
+    let mut list = if shows_routine { lines_with_routine(playback, max_past) } else { main_lines(playback, max_past) };
+    if updates.is_brief.get() {
+        trim_to_panel(&mut list, panel);
     }
+    EventList { pages, ..list }
 }
 
-fn lines(playback: &Playback, most: (usize, usize)) -> EventList {
+/// Removes the lines that the panel cannot show, because the others wrap.
+fn trim_to_panel(list: &mut EventList, panel: &PanelSize) {
+    let kept_past = count_visible(&list.lines[..list.past], panel);
+    if kept_past == list.past {
+        return;
+    }
+
+    let end = list.past + kept_past / PAST_LINES_PER_FUTURE_LINE;
+    list.later |= list.lines.len() > end;
+    list.lines.truncate(end);
+
+    list.earlier = true;
+    list.lines.drain(..list.past - kept_past);
+    list.past = kept_past;
+}
+
+/// Estimates how many of the last lines fill the panel.
+fn count_visible(lines: &[Arc<EventLine>], panel: &PanelSize) -> usize {
+    let letters_per_row = ((panel.width.get() - WIDTH_BESIDE_TEXT) / LETTER_WIDTH).max(MIN_LETTERS_PER_ROW) as usize;
+
+    let mut free_height = panel.height.get();
+    for (count, line) in lines.iter().rev().enumerate() {
+        if free_height <= 0.0 {
+            return count;
+        }
+        let extra_rows = line.title.len() / letters_per_row + line.detail.len().div_ceil(letters_per_row);
+        free_height -= ONE_ROW_HEIGHT + EXTRA_ROW_HEIGHT * extra_rows as f64;
+    }
+    lines.len()
+}
+
+fn main_lines(playback: &Playback, max_past: usize) -> EventList {
     let listed = &playback.history.listed;
     let (past, future) = listed.split_at(playback.history.current(playback.record_count()));
-    let of = |n: usize| line_of_record(playback.scenario(), listed, n, listed[n].place);
-    let before = main_records(past).rev().filter_map(|(n, _)| of(n));
-    around(before, main_records(future).filter_map(|(n, _)| of(past.len() + n)), most)
+
+    let past_lines = main_records(past).rev().filter_map(|(index, _)| listed_line(playback, index));
+    let future_lines = main_records(future).filter_map(|(index, _)| listed_line(playback, past.len() + index));
+    collect_lines(past_lines, future_lines, max_past)
 }
 
-/// Returns all events: those of the event list, and near the present moment also arrivals, disk writes and heartbeats.
-fn every_step(playback: &Playback, most: (usize, usize)) -> EventList {
-    let (first, records, place) = (playback.first_record(), playback.all_records(), playback.record_count());
-    let (listed, scenario) = (&playback.history.listed, playback.scenario());
-    let of = |n: usize| line_of_record(scenario, listed, n, listed[n].place);
-    let here = place - first;
-    let kept = |from: usize, to: usize| (from..to).filter_map(|n| line_of_record(scenario, records, n, first + n));
-    let older = (0..listed.partition_point(|item| item.place < first)).rev().filter_map(of);
-    let newer = (listed.partition_point(|item| item.place < first + records.len())..listed.len()).filter_map(of);
-    around(kept(0, here).rev().chain(older), kept(here, records.len()).chain(newer), most)
+/// Returns the lines of all stored records, such as arrivals, disk writes and heartbeats, between listed ones:
+///
+/// ```text
+/// older listed | stored … present … stored | newer listed
+/// ```
+fn lines_with_routine(playback: &Playback, max_past: usize) -> EventList {
+    let stored = playback.all_records();
+    let first_stored = playback.first_record();
+    let present = playback.record_count() - first_stored;
+    let from_stored = |index: usize| line_of_record(playback.scenario(), stored, index, first_stored + index);
+
+    let history = &playback.history;
+    let older = 0..history.current(first_stored);
+    let newer = history.current(first_stored + stored.len())..history.listed.len();
+    let from_listed = |index: usize| listed_line(playback, index);
+
+    let past_lines = (0..present).rev().filter_map(from_stored).chain(older.rev().filter_map(from_listed));
+    let future_lines = (present..stored.len()).filter_map(from_stored).chain(newer.filter_map(from_listed));
+    collect_lines(past_lines, future_lines, max_past)
 }
 
-/// Combines the lines before the present moment, the latest first, with those after it.
-fn around(
-    before: impl Iterator<Item = EventLine>,
-    after: impl Iterator<Item = EventLine>,
-    (most, least): (usize, usize),
+/// Takes lines from two iterators that both lead away from the present moment.
+fn collect_lines(
+    past_lines: impl Iterator<Item = EventLine>,
+    future_lines: impl Iterator<Item = EventLine>,
+    max_past: usize,
 ) -> EventList {
-    let mut lines: Vec<_> = before.take(most + 1).map(Arc::new).collect();
-    let earlier = lines.len() > most;
-    lines.truncate(most);
+    // One extra line on each side shows whether there are more.
+    let mut lines: Vec<_> = past_lines.take(max_past + 1).map(Arc::new).collect();
+    let earlier = lines.len() > max_past;
+    lines.truncate(max_past);
     lines.reverse();
     let past = lines.len();
-    lines.extend(after.take(least + 1).map(Arc::new));
-    let later = lines.len() > past + least;
-    lines.truncate(past + least);
+
+    let max_future = max_past / PAST_LINES_PER_FUTURE_LINE;
+    lines.extend(future_lines.take(max_future + 1).map(Arc::new));
+    let later = lines.len() > past + max_future;
+    lines.truncate(past + max_future);
+
     EventList { lines, past, earlier, later, pages: 0 }
 }
 
-/// Returns the line of a record, if it has its own. `place` is the number of the record in the run.
-fn line_of_record(scenario: &Scenario, records: &[impl Borrow<Record>], n: usize, place: usize) -> Option<EventLine> {
-    let (record, line) = (records[n].borrow(), line_at(records, n)?);
+fn listed_line(playback: &Playback, index: usize) -> Option<EventLine> {
+    let listed = &playback.history.listed;
+    line_of_record(playback.scenario(), listed, index, listed[index].place)
+}
+
+/// Returns the line of `records[index]`, if it has its own.
+fn line_of_record(
+    scenario: &Scenario,
+    records: &[impl Borrow<Record>],
+    index: usize,
+    number_in_run: usize,
+) -> Option<EventLine> {
+    let record = records[index].borrow();
+    let line = line_at(records, index)?;
     let title = match &record.what {
-        What::Says(note) if repeats_event(note, record, &records[..n]) => return None,
+        What::Says(note) if repeats_event(note, record, &records[..index]) => return None,
         What::Changed(statement) => setting_text::event_line(statement).unwrap_or(line.text),
         _ => line.text,
     };
+
     // These reasons are those of Raft. A program may have others, and may not have written its state to disk.
     let is_unknown = scenario.programs.are_needed() && matches!(record.what, What::Decided(..) | What::Crashed(_, 0));
+    let reason = if is_unknown { None } else { own_rule(record, scenario).or(line.why) };
+
     Some(EventLine {
-        place,
+        place: number_in_run,
         event: record.event,
         at: common::stamp(record.at),
         title,
-        detail: own_rule(record, scenario).or(line.why).filter(|_| !is_unknown).unwrap_or_default(),
+        detail: reason.unwrap_or_default(),
         section: line.section,
         is_important: line.weight == Weight::Story,
         note: record.what.is_text() || matches!(record.what, What::Marks(_)),
@@ -192,10 +263,10 @@ fn line_of_record(scenario: &Scenario, records: &[impl Borrow<Record>], n: usize
 }
 
 /// Returns true if a note is the very sentence of an event of its moment, as in a run that the search has found.
-fn repeats_event(note: &str, own: &Record, earlier: &[impl Borrow<Record>]) -> bool {
+fn repeats_event(note: &str, note_record: &Record, earlier: &[impl Borrow<Record>]) -> bool {
     // The note about a violation waits for the end of its run.
-    let can_be_meant = |record: &&Record| record.at == own.at || matches!(record.what, What::Violates(_));
-    let mut candidates = earlier.iter().rev().take(BEFORE).map(Borrow::borrow).filter(can_be_meant);
+    let can_be_meant = |record: &&Record| record.at == note_record.at || matches!(record.what, What::Violates(_));
+    let mut candidates = earlier.iter().rev().take(MAX_NOTE_DISTANCE).map(Borrow::borrow).filter(can_be_meant);
     candidates.any(|record| !record.what.is_text() && line(record).text.as_str() == note)
 }
 
