@@ -1,7 +1,10 @@
-//! The state of a search for a violation: its progress and its result. Plain data; `view` runs the search.
+//! The state of a search for a violation: its progress and its result. Plain data; `script` runs the search, and `view`
+//! shows it.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
+#[cfg(target_arch = "wasm32")]
+mod script;
 pub mod text;
 
 use raft_core::Time;
@@ -20,7 +23,7 @@ pub enum Target {
     #[default]
     Violation,
     /// A fixed number of random runs with all rules. The search must find nothing.
-    Histories,
+    RandomRuns,
 }
 
 /// The state of a search.
@@ -30,15 +33,15 @@ pub enum Stage {
     #[default]
     Idle,
     /// The search has started and reported nothing yet.
-    Begins,
+    Starting,
     /// Nothing was found yet.
-    Looks,
+    Searching,
     /// A violation was found, and its schedule is being shortened.
-    Shortens,
+    Shortening,
     /// The result is complete.
     Found(Finding),
     /// The search ended without a result.
-    None,
+    NotFound,
     /// The reader has ended it.
     Cancelled,
     /// This file of the search did not load.
@@ -53,11 +56,13 @@ pub struct Finding {
     /// Its text.
     pub scenario: String,
     /// The violated safety property.
-    pub promise: String,
+    pub property: String,
     /// The time at which it differs from the current run.
-    pub begins: Time,
-    /// The number of its steps at first and now.
-    pub steps: [u64; 2],
+    pub diverges_at: Time,
+    /// The number of its steps before it was shortened.
+    pub original_steps: u64,
+    /// The number of its steps now.
+    pub steps: u64,
     /// The number of its servers.
     pub servers: u64,
 }
@@ -86,20 +91,20 @@ pub struct Search {
 
 impl Search {
     /// Returns true while the search runs.
-    pub fn goes(&self) -> bool {
-        matches!(self.stage, Stage::Begins | Stage::Looks | Stage::Shortens)
+    pub fn is_running(&self) -> bool {
+        matches!(self.stage, Stage::Starting | Stage::Searching | Stage::Shortening)
     }
 
     /// Returns the text about the search.
-    pub fn says(&self) -> Text {
+    pub fn status(&self) -> Text {
         let tried = texts::tried(&self.tally);
         match &self.stage {
             Stage::Idle | Stage::NotLoaded(_) => Text::default(),
-            Stage::Begins => texts::BEGINS.into(),
-            Stage::Looks => texts::looks(tried),
-            Stage::Shortens => texts::shortens(tried),
+            Stage::Starting => texts::BEGINS.into(),
+            Stage::Searching => texts::searching(tried),
+            Stage::Shortening => texts::shortening(tried),
             Stage::Found(found) => texts::found(found, tried),
-            Stage::None => texts::none(tried),
+            Stage::NotFound => texts::not_found(tried),
             Stage::Cancelled => texts::cancelled(tried),
             Stage::Failed(why) => texts::failed(why),
         }
@@ -107,7 +112,7 @@ impl Search {
 }
 
 /// Returns the error in a fault budget, if there is one.
-pub fn wrong_budget(text: &str) -> Option<String> {
+pub fn budget_error(text: &str) -> Option<String> {
     Budget::parse(text).err()
 }
 
@@ -118,7 +123,7 @@ mod tests {
     #[test]
     fn the_default_fault_budget_is_that_of_the_explorer() {
         assert_eq!(Budget::parse(BUDGET), Ok(Budget::default()));
-        assert!(wrong_budget("2 cats").is_some_and(|why| why.contains("cats")));
-        assert_eq!(wrong_budget(""), None);
+        assert!(budget_error("2 cats").is_some_and(|why| why.contains("cats")));
+        assert_eq!(budget_error(""), None);
     }
 }

@@ -18,7 +18,7 @@ pub const HERE: &str = "this run at this time";
 /// The label of the fault budget.
 pub const FAULTS: &str = "Faults per run";
 /// The label of the time limit.
-pub const FOR: &str = "Time limit";
+pub const TIME_LIMIT: &str = "Time limit";
 /// The button that starts the search.
 pub const BEGIN: &str = "Search for a violation";
 /// The button that shows the form of the search.
@@ -34,13 +34,13 @@ pub const ALREADY_VIOLATED: &str =
     "A safety property was violated before this time. Step back to an earlier time, or search from any small cluster.";
 
 /// The heading of the random runs.
-pub const LOOK_AGAIN: &str = "Repeat in this browser";
+pub const RANDOM_RUNS: &str = "Repeat in this browser";
 /// The explanation of the random runs.
-pub const HISTORIES_ARE: &str =
+pub const RANDOM_RUNS_ABOUT: &str =
     "Random runs of small clusters with all rules on, checked after every event. No run may violate a safety property.";
 
 /// Returns the button that starts the random runs.
-pub fn look_at(count: u64) -> Text {
+pub fn check_random_runs(count: u64) -> Text {
     text!("Check {n} random runs", n = grouped(count))
 }
 
@@ -54,6 +54,7 @@ pub fn tried(tally: &Tally) -> Text {
     let Tally { runs, events, milliseconds } = *tally;
     let events = grouped(events);
     let time = format!("{}.{}", milliseconds / 1_000, milliseconds % 1_000 / 100);
+
     match runs {
         1 => text!("1 run, {events} events, {time} s", events, time),
         _ => text!("{runs} runs, {events} events, {time} s", runs = grouped(runs), events, time),
@@ -61,21 +62,21 @@ pub fn tried(tally: &Tally) -> Text {
 }
 
 /// Returns the message of a running search.
-pub fn looks(tried: Text) -> Text {
+pub fn searching(tried: Text) -> Text {
     text!("No violation yet in {tried}.", tried)
 }
 
 /// Returns the message while a found run is being shortened.
-pub fn shortens(tried: Text) -> Text {
+pub fn shortening(tried: Text) -> Text {
     text!("Found. Shortening the run: {tried}.", tried)
 }
 
 /// Returns the message about a found violation.
 pub fn found(found: &Finding, tried: Text) -> Text {
-    let Finding { promise, steps: [before, after], servers, .. } = found;
+    let Finding { property, original_steps: before, steps: after, servers, .. } = found;
     text!(
         "{property} is violated in {after} steps on {servers} servers (shortened from {before} steps). Searched: {tried}.",
-        property = promise.to_string(),
+        property = property.to_string(),
         after,
         servers,
         before,
@@ -84,7 +85,7 @@ pub fn found(found: &Finding, tried: Text) -> Text {
 }
 
 /// Returns the message if no violation was found.
-pub fn none(tried: Text) -> Text {
+pub fn not_found(tried: Text) -> Text {
     text!("No violation in {tried}.", tried)
 }
 

@@ -1,76 +1,39 @@
-//! The search on the page. `search/search.js` runs the explorer in a worker, or in slices if workers are refused. The
-//! page loads the script when a search starts, and receives its progress.
+//! The controls and the results of both searches: for a violation, and through random runs.
 
-use raft_sim_scenario::labels::Labels;
-use raft_sim_scenario::text::Text;
-use std::cell::RefCell;
-
-use js_sys::Function;
 use leptos::prelude::*;
-use leptos::wasm_bindgen::closure::Closure;
-use leptos::wasm_bindgen::{JsCast, JsValue};
-use raft_core::Time;
 use raft_sim_engine::share_link::View;
-use raft_sim_engine::world::broken_rules::Bug;
-use raft_sim_scenario as scenario;
-use raft_sim_scenario::rule::EditedRule;
 use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
+use super::script::{self, RANDOM_RUNS, StartFrom};
 use super::text as texts;
-use super::{BUDGET, Finding, Search, Stage, Tally, Target, wrong_budget};
+use super::{BUDGET, Finding, Stage, Target, budget_error};
+use crate::dom::browser;
 use crate::dom::events::{on_enter, on_number};
 use crate::dom::fields::{Choice, Labelled};
 use crate::dom::flow::{Anew, When};
-use crate::dom::signal::react;
 use crate::dom::widgets::{Expander, NotLoaded};
-use crate::dom::{browser, js, lazy_script};
 use crate::state::app_state::{Model, Page, use_page};
 use crate::state::side_panel::EVENT_LIST;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The script that runs a search.
-const SCRIPT: &str = "search/search.js";
-
 /// The time limits to choose from, in seconds.
-const TIMES: [u64; 3] = [10, 60, 600];
-
-/// The number of random runs that a visitor can start.
-const HISTORIES: u64 = 10_000;
-
-/// The function that receives the messages of a search.
-type MessageHandler = Closure<dyn FnMut(JsValue)>;
-
-/// The current search, and the connection to its script.
-#[derive(Default)]
-struct SearchState {
-    search: RwSignal<Search>,
-    /// Its parameters, for another attempt.
-    order: RefCell<JsValue>,
-    /// The labels of the run from which it began.
-    labels: RefCell<Labels>,
-    /// The switched-off and the edited rules that its result is about.
-    rules: RefCell<(Vec<Bug>, Vec<EditedRule>)>,
-    /// The function that ends it while it runs.
-    end: RefCell<Option<Function>>,
-    /// The receiver of its messages.
-    news: RefCell<Option<MessageHandler>>,
-}
-
-fn state(page: Page) -> &'static SearchState {
-    page.state()
-}
+const TIME_LIMITS: [u64; 3] = [10, DEFAULT_TIME_LIMIT, 600];
+const DEFAULT_TIME_LIMIT: u64 = 60;
 
 /// The button that starts a search, with its result and its folded options. `beside` follows the button.
 #[component]
 pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
     let page = use_page();
-    forget_search_of_other_rules(page);
-    let anywhere = RwSignal::new(true);
+    script::reset_when_rules_change(page);
+
+    let starts_anywhere = RwSignal::new(true);
     let budget = RwSignal::new(String::from(BUDGET));
-    let seconds = RwSignal::new(TIMES[1]);
+    let seconds = RwSignal::new(DEFAULT_TIME_LIMIT);
     let shows_options = RwSignal::new(false);
-    let wrong = Memo::new(move |_| budget.with(|text| wrong_budget(text)));
+    let error = Memo::new(move |_| budget.with(|text| budget_error(text)));
+
     let warning = |why: String| {
         view! {
             <p class="warm" role="alert">
@@ -78,27 +41,32 @@ pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
             </p>
         }
     };
-    let time = |n: u64| view! { <Choice value=n.to_string() name=texts::seconds(n) is_chosen=n == TIMES[1] /> };
+    let time_choices = TIME_LIMITS.map(|limit| {
+        view! { <Choice value=limit.to_string() name=texts::seconds(limit) is_chosen=limit == DEFAULT_TIME_LIMIT /> }
+    });
+
     // The card does not submit a form, because a sandboxed frame refuses that.
-    let begin = move || {
+    let start = move || {
         let budget = budget.get_untracked();
-        if wrong_budget(&budget).is_none() {
-            find(page, anywhere.get_untracked(), budget, seconds.get_untracked() * 1_000);
-        } else {
-            shows_options.set(true);
+        if budget_error(&budget).is_some() {
+            return shows_options.set(true);
         }
+
+        let from = if starts_anywhere.get_untracked() { StartFrom::AnyCluster } else { StartFrom::PresentMoment };
+        script::find_violation(page, from, budget, seconds.get_untracked() * 1_000);
     };
+
     view! {
         <section class="violation-search" aria-label=t(texts::FIND)>
             <div class="row">
-                <SearchButton target=Target::Violation words=texts::BEGIN begin />
+                <SearchButton target=Target::Violation words=texts::BEGIN start />
                 {beside}
                 <Expander name=texts::OPTIONS open=shows_options class="small quiet" />
             </div>
             <div class="hunt-form" hidden=move || !shows_options.get()>
                 <p>{t(texts::ABOUT)}</p>
                 <Labelled name=texts::FROM>
-                    <select on:change=move |event| anywhere.set(event_target_value(&event) == "anywhere")>
+                    <select on:change=move |event| starts_anywhere.set(event_target_value(&event) == "anywhere")>
                         <Choice value="anywhere" name=texts::ANYWHERE is_chosen=true />
                         <Choice value="here" name=texts::HERE is_chosen=false />
                     </select>
@@ -108,15 +76,15 @@ pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
                         rows="2"
                         id="hunt-faults"
                         spellcheck="false"
-                        aria-invalid=move || wrong.with(Option::is_some).to_string()
+                        aria-invalid=move || error.with(Option::is_some).to_string()
                         prop:value=move || budget.get()
                         on:input=move |event| budget.set(event_target_value(&event))
-                        on:keydown=on_enter(begin)
+                        on:keydown=on_enter(start)
                     />
                 </Labelled>
-                <Anew view=move || wrong.get().map(warning) />
-                <Labelled name=texts::FOR>
-                    <select on:change=on_number(move |n| seconds.set(n))>{TIMES.map(time).collect_view()}</select>
+                <Anew view=move || error.get().map(warning) />
+                <Labelled name=texts::TIME_LIMIT>
+                    <select on:change=on_number(move |limit| seconds.set(limit))>{time_choices.collect_view()}</select>
                 </Labelled>
             </div>
             <SearchOutcome target=Target::Violation />
@@ -124,31 +92,21 @@ pub fn ViolationSearch(beside: AnyView) -> impl IntoView {
     }
 }
 
-/// Ends the search and removes its result when the rules change, because it says nothing about the new ones.
-fn forget_search_of_other_rules(page: Page) {
-    let SearchState { search, rules, .. } = state(page);
-    react(move || {
-        let now = page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone()));
-        if rules.replace(now.clone()) != now && search.with_untracked(|search| search.target == Target::Violation) {
-            end(page);
-            search.set(Search::default());
-        }
-    });
-}
-
 /// The button for random runs, with its result.
 #[component]
 pub fn RandomRuns() -> impl IntoView {
     let page = use_page();
-    let search = state(page).search;
+    let search = script::current_search(page);
+    let start = move || script::check_random_runs(page);
+
     view! {
-        <section class="hunt" aria-label=t(texts::LOOK_AGAIN)>
-            <h3>{t(texts::LOOK_AGAIN)}</h3>
-            <When holds=move || search.with(|search| search.target != Target::Histories)>
-                <p>{t(texts::HISTORIES_ARE)}</p>
+        <section class="hunt" aria-label=t(texts::RANDOM_RUNS)>
+            <h3>{t(texts::RANDOM_RUNS)}</h3>
+            <When holds=move || search.with(|search| search.target != Target::RandomRuns)>
+                <p>{t(texts::RANDOM_RUNS_ABOUT)}</p>
             </When>
-            <SearchOutcome target=Target::Histories />
-            <SearchButton target=Target::Histories words=texts::look_at(HISTORIES) begin=move || histories(page) />
+            <SearchOutcome target=Target::RandomRuns />
+            <SearchButton target=Target::RandomRuns words=texts::check_random_runs(RANDOM_RUNS) start />
         </section>
     }
 }
@@ -158,175 +116,77 @@ pub fn RandomRuns() -> impl IntoView {
 fn SearchButton(
     target: Target,
     #[prop(into)] words: Text,
-    begin: impl Fn() + Copy + Send + Sync + 'static,
+    start: impl Fn() + Copy + Send + Sync + 'static,
 ) -> impl IntoView {
     let page = use_page();
-    let search = state(page).search;
-    let goes = move || search.with(|search| search.target == target && search.goes());
-    let begin = move || {
+    let search = script::current_search(page);
+    let is_running = move || search.with(|search| search.target == target && search.is_running());
+
+    let start_button = move || {
         view! {
-            <button class="primary" on:click=move |_| begin()>
+            <button class="primary" on:click=move |_| start()>
                 {t(&words)}
             </button>
         }
     };
+
     view! {
-        <When holds=goes fallback=begin>
-            <button type="button" on:click=move |_| cancel(page)>
+        <When holds=is_running fallback=start_button>
+            <button type="button" on:click=move |_| script::cancel(page)>
                 {t(texts::CANCEL)}
             </button>
         </When>
     }
 }
 
-/// The state and the result of the search for a target.
+/// The state and the result of the page's one search, while it has this target.
 #[component]
 fn SearchOutcome(target: Target) -> impl IntoView {
     let page = use_page();
-    let search = state(page).search;
-    let says = move || search.with(|search| if search.target == target { search.says() } else { Text::default() });
+    let search = script::current_search(page);
+    let status = move || search.with(|search| if search.target == target { search.status() } else { Text::default() });
+
     let found = Memo::new(move |_| {
         search.with(|search| match &search.stage {
             Stage::Found(found) if search.target == target => Some(found.clone()),
             _ => None,
         })
     });
-    let open = move |found| {
+    let open_button = move |found| {
         view! {
-            <button class="primary" id="hunt-open" on:click=move |_| open(page, &found)>
+            <button class="primary" id="hunt-open" on:click=move |_| open_finding(page, &found)>
                 {t(texts::OPEN)}
             </button>
         }
     };
-    let again = move || begin(page, target, state(page).order.take());
-    let missing = move || {
+
+    let again = move || script::retry(page, target);
+    let load_error = move || {
         search.with(|search| match &search.stage {
             Stage::NotLoaded(file) if search.target == target => Some(view! { <NotLoaded file again /> }),
             _ => None,
         })
     };
+
     view! {
         <div class="why-row hunt-outcome">
             <p role="status" class="hunt-says">
-                {move || t(says())}
+                {move || t(status())}
             </p>
-            <Anew view=move || found.get().map(open) />
-            <Anew view=missing />
+            <Anew view=move || found.get().map(open_button) />
+            <Anew view=load_error />
         </div>
     }
 }
 
-fn open(page: Page, found: &Finding) {
-    let view = View { at: Some(found.begins), ..View::default() };
-    let labels = state(page).labels.borrow().clone();
-    let named = scenario::parse(&found.scenario).ok().filter(|_| !labels.is_empty());
-    let text = named.map_or_else(|| found.scenario.clone(), |parsed| labels.format(&parsed.scenario));
-    page.dispatch(Task::OpenText(text, view));
+fn open_finding(page: Page, found: &Finding) {
+    let view = View { at: Some(found.diverges_at), ..View::default() };
+    page.dispatch(Task::OpenText(script::labelled_text(page, found), view));
     page.arrange(|workspace| workspace.tab = EVENT_LIST);
+
     // Playing would cancel a long seek to the beginning of the finding.
     if !browser::reduced_motion() && !page.with(Model::is_seeking) {
         page.play();
     }
     browser::focus_soon("play");
-}
-
-fn find(page: Page, anywhere: bool, budget: String, milliseconds: u64) {
-    let fell = page.world(|world| !world.checker().violations().is_empty());
-    if fell && !anywhere {
-        return state(page)
-            .search
-            .set(Search { stage: Stage::Failed(texts::ALREADY_VIOLATED.into()), ..Search::default() });
-    }
-    let scenario = page.read(|playback| playback.run().scenario_until_now());
-    let at = (!anywhere).then_some(page.now().0 as f64);
-    let order = [
-        ("text", scenario::format(&scenario).into()),
-        ("at", at.into()),
-        ("budget", budget.into()),
-        ("seed", 0.into()),
-        ("milliseconds", (milliseconds as f64).into()),
-    ];
-    state(page).labels.replace(if anywhere { Labels::default() } else { page.labels_without_look() });
-    begin(page, Target::Violation, js::object(&order));
-}
-
-/// Starts the random runs with all rules on. Most of these schedules are new.
-fn histories(page: Page) {
-    // If the browser refuses random numbers, each search uses the same seed.
-    let seed = getrandom::u32().unwrap_or_default();
-    let order = [("histories", (HISTORIES as f64).into()), ("seed", seed.into()), ("milliseconds", 600_000.into())];
-    state(page).labels.take();
-    begin(page, Target::Histories, js::object(&order));
-}
-
-/// Ends the running search.
-fn cancel(page: Page) {
-    end(page);
-    state(page).search.update(|search| {
-        if search.goes() {
-            search.stage = Stage::Cancelled;
-        }
-    });
-}
-
-fn end(page: Page) {
-    if let Some(end) = state(page).end.take() {
-        let _ = end.call0(&JsValue::NULL);
-    }
-}
-
-/// Starts a search. `order` has the parameters for the script.
-fn begin(page: Page, target: Target, order: JsValue) {
-    end(page);
-    state(page).search.set(Search { target, stage: Stage::Begins, tally: Tally::default() });
-    state(page).order.replace(order.clone());
-    lazy_script::with(SCRIPT, "raftSearch", move |script| match script {
-        Some(script) => start(page, &script, &order),
-        None => state(page).search.update(|search| search.stage = Stage::NotLoaded(SCRIPT.into())),
-    });
-}
-
-fn start(page: Page, script: &Function, order: &JsValue) {
-    // The search may have been cancelled.
-    if !state(page).search.with_untracked(Search::goes) {
-        return;
-    }
-    let news = Closure::new(move |news: JsValue| hear(page, &news));
-    let end = script.call2(&JsValue::NULL, order, news.as_ref());
-    state(page).news.replace(Some(news));
-    state(page).end.replace(end.ok().and_then(|end| end.dyn_into().ok()));
-}
-
-fn hear(page: Page, news: &JsValue) {
-    let number = |name: &str| js::number(news, name) as u64;
-    let text = |name: &str| js::get(news, name).as_string();
-    let tally = Tally { runs: number("runs"), events: number("events"), milliseconds: number("milliseconds") };
-    let stage = match text("type").as_deref() {
-        Some("looks") => Stage::Looks,
-        Some("shortens") => Stage::Shortens,
-        Some("done") => match text("scenario") {
-            Some(scenario) => Stage::Found(Finding {
-                scenario,
-                promise: text("promise").unwrap_or_default(),
-                begins: Time(number("begins")),
-                steps: [number("foundSteps"), number("steps")],
-                servers: number("servers"),
-            }),
-            None => Stage::None,
-        },
-        Some("missing") => Stage::NotLoaded(text("file").unwrap_or_default()),
-        _ => Stage::Failed(text("what").unwrap_or_default()),
-    };
-    state(page).search.update(|search| {
-        if !search.goes() {
-            return;
-        }
-        if !matches!(stage, Stage::Failed(_)) {
-            search.tally = tally;
-        }
-        search.stage = stage;
-    });
-    if state(page).search.with_untracked(|search| matches!(search.stage, Stage::Found(_))) {
-        browser::focus_soon("hunt-open");
-    }
 }

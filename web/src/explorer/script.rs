@@ -1,0 +1,202 @@
+//! Runs the page's one search. `search/search.js` runs the explorer in a worker, or in slices if workers are refused.
+//!
+//! The page loads that script when a search starts. The script takes the parameters and a handler for its messages, and
+//! returns a function that stops it.
+
+use std::cell::RefCell;
+
+use js_sys::Function;
+use leptos::prelude::*;
+use leptos::wasm_bindgen::closure::Closure;
+use leptos::wasm_bindgen::{JsCast, JsValue};
+use raft_core::Time;
+use raft_sim_engine::world::broken_rules::Bug;
+use raft_sim_scenario as scenario;
+use raft_sim_scenario::labels::Labels;
+use raft_sim_scenario::rule::EditedRule;
+
+use super::text as texts;
+use super::{Finding, Search, Stage, Tally, Target};
+use crate::dom::signal::react;
+use crate::dom::{browser, js, lazy_script};
+use crate::state::app_state::Page;
+
+const SCRIPT: &str = "search/search.js";
+
+/// The number of random runs that a visitor can start.
+pub const RANDOM_RUNS: u64 = 10_000;
+const MAX_RANDOM_RUNS_MILLIS: i32 = 600_000;
+
+type MessageHandler = Closure<dyn FnMut(JsValue)>;
+
+/// The current search, and the connection to its script.
+#[derive(Default)]
+struct SearchState {
+    search: RwSignal<Search>,
+    /// Kept for another attempt.
+    parameters: RefCell<JsValue>,
+    /// The labels of the run from which the search began.
+    labels: RefCell<Labels>,
+    /// The switched-off and the edited rules that the result is about.
+    rules: RefCell<(Vec<Bug>, Vec<EditedRule>)>,
+    stop: RefCell<Option<Function>>,
+    /// Kept because JavaScript cannot call a dropped closure.
+    handler: RefCell<Option<MessageHandler>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum StartFrom {
+    AnyCluster,
+    PresentMoment,
+}
+
+fn state(page: Page) -> &'static SearchState {
+    page.state()
+}
+
+pub fn current_search(page: Page) -> RwSignal<Search> {
+    state(page).search
+}
+
+/// Starts a search with the rules of the open run. `budget` lists the faults per run.
+pub fn find_violation(page: Page, from: StartFrom, budget: String, milliseconds: u64) {
+    let continues_run = from == StartFrom::PresentMoment;
+    let has_violation = page.world(|world| !world.checker().violations().is_empty());
+    if continues_run && has_violation {
+        let stage = Stage::Failed(texts::ALREADY_VIOLATED.into());
+        return current_search(page).set(Search { stage, ..Search::default() });
+    }
+
+    let scenario = page.read(|playback| playback.run().scenario_until_now());
+    let start_time = continues_run.then_some(page.now().0 as f64);
+    let parameters = [
+        ("text", scenario::format(&scenario).into()),
+        ("at", start_time.into()),
+        ("budget", budget.into()),
+        ("seed", 0.into()),
+        ("milliseconds", (milliseconds as f64).into()),
+    ];
+
+    state(page).labels.replace(if continues_run { page.labels_without_look() } else { Labels::default() });
+    start(page, Target::Violation, js::object(&parameters));
+}
+
+/// Starts the random runs with all rules on. Most of these schedules are new.
+pub fn check_random_runs(page: Page) {
+    // If the browser refuses random numbers, each search uses the same seed.
+    let seed = getrandom::u32().unwrap_or_default();
+    let parameters = [
+        ("histories", (RANDOM_RUNS as f64).into()),
+        ("seed", seed.into()),
+        ("milliseconds", MAX_RANDOM_RUNS_MILLIS.into()),
+    ];
+
+    state(page).labels.take();
+    start(page, Target::RandomRuns, js::object(&parameters));
+}
+
+pub fn retry(page: Page, target: Target) {
+    start(page, target, state(page).parameters.take());
+}
+
+pub fn cancel(page: Page) {
+    stop_script(page);
+    current_search(page).update(|search| {
+        if search.is_running() {
+            search.stage = Stage::Cancelled;
+        }
+    });
+}
+
+/// Ends the search for a violation and removes its result when the rules change: it says nothing about the new ones.
+pub fn reset_when_rules_change(page: Page) {
+    let SearchState { search, rules, .. } = state(page);
+    react(move || {
+        let new_rules = page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone()));
+        let old_rules = rules.replace(new_rules.clone());
+        if old_rules != new_rules && search.with_untracked(|search| search.target == Target::Violation) {
+            stop_script(page);
+            search.set(Search::default());
+        }
+    });
+}
+
+/// Returns the found scenario with the labels of the run from which the search began.
+pub fn labelled_text(page: Page, found: &Finding) -> String {
+    let labels = state(page).labels.borrow();
+    match scenario::parse(&found.scenario) {
+        Ok(parsed) if !labels.is_empty() => labels.format(&parsed.scenario),
+        _ => found.scenario.clone(),
+    }
+}
+
+fn start(page: Page, target: Target, parameters: JsValue) {
+    stop_script(page);
+    current_search(page).set(Search { target, stage: Stage::Starting, tally: Tally::default() });
+    state(page).parameters.replace(parameters.clone());
+
+    lazy_script::with(SCRIPT, "raftSearch", move |script| match script {
+        Some(script) => call_script(page, &script, &parameters),
+        None => current_search(page).update(|search| search.stage = Stage::NotLoaded(SCRIPT.into())),
+    });
+}
+
+fn call_script(page: Page, script: &Function, parameters: &JsValue) {
+    // The search may have been cancelled while the script was loading.
+    if !current_search(page).with_untracked(Search::is_running) {
+        return;
+    }
+
+    let handler = Closure::new(move |message: JsValue| receive(page, &message));
+    let stop = script.call2(&JsValue::NULL, parameters, handler.as_ref());
+    state(page).handler.replace(Some(handler));
+    state(page).stop.replace(stop.ok().and_then(|stop| stop.dyn_into().ok()));
+}
+
+fn stop_script(page: Page) {
+    if let Some(stop) = state(page).stop.take() {
+        let _ = stop.call0(&JsValue::NULL);
+    }
+}
+
+fn receive(page: Page, message: &JsValue) {
+    let (stage, tally) = parse_message(message);
+    current_search(page).update(|search| {
+        if !search.is_running() {
+            return;
+        }
+        if !matches!(stage, Stage::Failed(_)) {
+            search.tally = tally;
+        }
+        search.stage = stage;
+    });
+
+    if current_search(page).with_untracked(|search| matches!(search.stage, Stage::Found(_))) {
+        browser::focus_soon("hunt-open");
+    }
+}
+
+fn parse_message(message: &JsValue) -> (Stage, Tally) {
+    let number = |name: &str| js::number(message, name) as u64;
+    let text = |name: &str| js::get(message, name).as_string();
+
+    let tally = Tally { runs: number("runs"), events: number("events"), milliseconds: number("milliseconds") };
+    let stage = match text("type").as_deref() {
+        Some("looks") => Stage::Searching,
+        Some("shortens") => Stage::Shortening,
+        Some("done") => match text("scenario") {
+            Some(scenario) => Stage::Found(Finding {
+                scenario,
+                property: text("promise").unwrap_or_default(),
+                diverges_at: Time(number("begins")),
+                original_steps: number("foundSteps"),
+                steps: number("steps"),
+                servers: number("servers"),
+            }),
+            None => Stage::NotFound,
+        },
+        Some("missing") => Stage::NotLoaded(text("file").unwrap_or_default()),
+        _ => Stage::Failed(text("what").unwrap_or_default()),
+    };
+    (stage, tally)
+}
