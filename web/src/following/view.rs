@@ -17,15 +17,17 @@ use crate::state::keymap::{self, Command};
 use crate::state::playback::Playback;
 use crate::text::language::t;
 
-/// The card.
+/// The fields of the message, its checks, and the buttons that step through its exchange.
 #[component]
 pub fn FollowedMessage() -> impl IntoView {
     let page = use_page();
     let card = present_card(page);
     let facts = Memo::new(move |_| card.with(|card| card.facts.clone()));
+
     let close = Callback::new(move |()| page.close_card());
     let more = view! { <BeforeArrival card /> }.into_any();
     page.focus_card_with(focus_card);
+
     view! {
         <MessageCard facts close=Some(close) more>
             <CardButtons card />
@@ -47,6 +49,8 @@ fn present_card(page: Page) -> RwSignal<FollowedCard> {
         page.moment.track();
         page.playing.track();
         page.halt.track();
+
+        // A leg is the trip of one message of the exchange.
         if page.update(|model| model.playback.find_leg()) {
             page.redraw_soon();
         }
@@ -69,7 +73,10 @@ fn BeforeArrival(card: RwSignal<FollowedCard>) -> impl IntoView {
     let shows_forecast = RwSignal::new(false);
     let shows_explanations = RwSignal::new(false);
     let forecast = move || if shows_forecast.get() { card.with(|card| card.forecast.clone()) } else { None };
+
+    // The picture marks the entry that has decided the checks, or would decide them now.
     mark_deciding(use_page(), move || card.with(|card| card.deciding).or_else(|| forecast()?.deciding));
+
     let checks = move || {
         let forecast = forecast()?;
         Some(view! {
@@ -78,6 +85,7 @@ fn BeforeArrival(card: RwSignal<FollowedCard>) -> impl IntoView {
         })
     };
     let explanations = move || if shows_explanations.get() { card.get().explanations } else { Vec::new() };
+
     view! {
         <p class="card-timing" hidden=move || card.with(|card| card.timing.is_empty())>
             {move || t(card.with(|card| card.timing.clone()))}
@@ -96,18 +104,21 @@ fn BeforeArrival(card: RwSignal<FollowedCard>) -> impl IntoView {
 #[component]
 fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
     let page = use_page();
+
     let move_button = move |(command, label): (Command, Text)| {
-        view! {
-            <button on:click=move |_| {
-                _ = page.command(command);
-            }>{t(label)} {(!page.is_embed).then(|| view! { <kbd>{t(keymap::shown(command))}</kbd> })}</button>
-        }
+        let run_command = move |_| _ = page.command(command);
+        let key = (!page.is_embed).then(|| view! { <kbd>{t(keymap::shown(command))}</kbd> });
+        view! { <button on:click=run_command>{t(label)} {key}</button> }
     };
-    let label = move || match card.with(|card| card.onward.clone()) {
+
+    let back_label = move || t(card.with(|card| card.back.clone().unwrap_or_default()));
+    let go_back = move |_| page.change(Playback::follow_back);
+
+    let onward_label = move || match card.with(|card| card.onward.clone()) {
         Some(Onward::Follow(label)) => t(label),
         _ => t("Play on"),
     };
-    let go_on = move |_| {
+    let go_onward = move |_| {
         // The layout of an answer has no controls for time.
         page.experiment_here();
         if card.with_untracked(|card| card.onward == Some(Onward::PlayOn)) {
@@ -117,18 +128,17 @@ fn CardButtons(card: RwSignal<FollowedCard>) -> impl IntoView {
             page.change(|playback| playback.follow(!browser::reduced_motion()));
         }
     };
+
     view! {
         <div class="message-moves" hidden=move || card.with(|card| card.moves.is_empty())>
             <Each items=move || card.with(|card| card.moves.clone()) children=move_button />
         </div>
         <When holds=move || card.with(|card| card.back.is_some())>
-            <button on:click=move |_| {
-                page.change(Playback::follow_back)
-            }>{move || t(card.with(|card| card.back.clone().unwrap_or_default()))}</button>
+            <button on:click=go_back>{back_label}</button>
         </When>
         <When holds=move || card.with(|card| card.onward.is_some())>
-            <button class="primary first" on:click=go_on>
-                {label}
+            <button class="primary first" on:click=go_onward>
+                {onward_label}
             </button>
         </When>
     }
