@@ -15,6 +15,7 @@ pub fn ClusterFacts(questions: AnyView) -> impl IntoView {
     let subject = Subject::Cluster;
     let explanation = explanation(subject);
     let shows_table = RwSignal::new(false);
+
     view! {
         <ReasonBox subject explanation />
         {questions}

@@ -7,6 +7,7 @@ use crate::state::playback::Playback;
 /// Explains a subject at the present moment.
 pub fn of(subject: Subject, playback: &Playback) -> Explanation {
     let mut explanation = explain_in(subject, playback.world(), playback.timeline());
+
     if subject == Subject::Cluster {
         // A long run pushes its turning points out of the timeline's records, but the event list keeps them.
         let listed = &playback.history.listed;

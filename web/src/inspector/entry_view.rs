@@ -20,6 +20,7 @@ pub fn EntryCard(entry: Position, questions: AnyView) -> impl IntoView {
     let explanation = explanation(subject);
     let detail = Memo::new(move |_| page.watch(|playback| heading::of_entry(playback.world(), entry)));
     let snapshots = Memo::new(move |_| page.watch(|playback| heading::of_snapshots(playback.world(), entry)));
+
     view! {
         <CardFrame name=text!("Entry {index}", index = entry.index) detail>
             <p class="snapshot-note" hidden=move || snapshots.with(Option::is_none)>

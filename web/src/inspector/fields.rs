@@ -15,7 +15,7 @@ use crate::text::common;
 
 /// Returns the state of a server: memory, disk and timers.
 pub fn of_server(world: &World, server: &Server, now: Time) -> Vec<Field> {
-    let mut fields = if world.has_programs() { program_fields::reported(world, server) } else { state(server) };
+    let mut fields = if world.has_programs() { program_fields::reported(world, server) } else { raft_state(server) };
     add_timers(server, now, &mut fields);
     fields
 }
@@ -23,7 +23,10 @@ pub fn of_server(world: &World, server: &Server, now: Time) -> Vec<Field> {
 /// Returns a key of a running server's state machine with its value: x, unless it has only other keys.
 pub fn applied_value(server: &Server) -> Option<(Text, Text)> {
     let store = server.store()?;
-    Some(match store.value("x").map(|value| ("x", value)).or_else(|| store.iter().find(|(key, _)| *key != FILLER)) {
+    let value_of_x = store.value("x").map(|value| ("x", value));
+    let pair = value_of_x.or_else(|| store.iter().find(|(key, _)| *key != FILLER));
+
+    Some(match pair {
         Some((key, value)) => (Text::verbatim(key), Text::verbatim(value)),
         None => (Text::verbatim("x"), text!("none")),
     })
@@ -36,27 +39,34 @@ pub const OVERVIEW: [&str; 7] =
 /// Returns a server's values for [`OVERVIEW`], with a dash for each that it lacks.
 pub fn overview(world: &World, id: ServerId) -> [Text; OVERVIEW.len()] {
     let mut fields = world.server(id).map(|server| of_server(world, server, world.now())).unwrap_or_default();
+
+    // The leader keeps these two for each follower.
     if let Some(leader) = world.leading().and_then(Server::view)
         && let Some(progress) = leader.followers.iter().find(|progress| progress.server == id)
     {
         fields.push(field("nextIndex", progress.next, ""));
         fields.push(field("matchIndex", progress.matched, ""));
     }
-    OVERVIEW
-        .map(|name| fields.iter().find(|field| field.name == name).map_or("–".into(), |field| field.value.clone()))
+
+    OVERVIEW.map(|name| match fields.iter().find(|field| field.name == name) {
+        Some(field) => field.value.clone(),
+        None => "–".into(),
+    })
 }
 
-fn state(server: &Server) -> Vec<Field> {
+fn raft_state(server: &Server) -> Vec<Field> {
     let vote = server.voted_for().map_or("none".into(), Text::from);
-    let log = server.log().last();
+    let last = server.log().last();
     let disk = server.disk();
-    let has_term = disk.state.term == server.term();
-    let has_vote = has_term && disk.state.voted_for == server.voted_for();
+    let is_term_stored = disk.state.term == server.term();
+    let is_vote_stored = is_term_stored && disk.state.voted_for == server.voted_for();
+
     let mut fields = vec![
-        field("currentTerm", Text::verbatim(server.term()), if has_term { "on disk" } else { "not on disk yet" }),
-        field("votedFor", vote, if has_vote { "in this term; on disk" } else { "not on disk yet" }),
-        field("last entry", if log.index == Index(0) { "none".into() } else { Text::from(log) }, "index @ term"),
+        field("currentTerm", Text::verbatim(server.term()), if is_term_stored { "on disk" } else { "not on disk yet" }),
+        field("votedFor", vote, if is_vote_stored { "in this term; on disk" } else { "not on disk yet" }),
+        field("last entry", if last.index == Index(0) { "none".into() } else { Text::from(last) }, "index @ term"),
     ];
+
     if let Some(view) = server.view() {
         fields.push(field("on disk up to", Text::verbatim(view.durable.min(disk.log.last_index())), ""));
         fields.push(field("commitIndex", Text::verbatim(view.commit), "known to be committed"));
@@ -75,6 +85,7 @@ fn add_timers(server: &Server, now: Time, fields: &mut Vec<Field>) {
     if server.pace() != Pace::TRUE {
         fields.push(field("clock", Text::verbatim(server.pace()), "its timers use this clock"));
     }
+
     let pending = server.pending_reads();
     if pending > 0 {
         fields.push(field("pending reads", Text::verbatim(pending), "not answered yet"));
@@ -83,13 +94,14 @@ fn add_timers(server: &Server, now: Time, fields: &mut Vec<Field>) {
         let left = text!("{time} left", time = common::length(due.since(now)));
         fields.push(field("read lease", left, "until then it answers reads without a heartbeat round"));
     }
-    if let Some((since, due)) = server.election_timer() {
-        let left =
-            text!("{time} of {all}", time = common::length(due.since(now)), all = common::length(due.since(since)));
+
+    if let Some((started, due)) = server.election_timer() {
+        let timeout = common::length(due.since(started));
+        let left = text!("{time} of {all}", time = common::length(due.since(now)), all = timeout);
         fields.push(field("election timer", left, "left"));
     }
-    if let Some((_, due)) =
-        server.heartbeat_timer().filter(|_| server.view().is_some_and(|v| v.role == RoleName::Leader))
+    if let Some((_, due)) = server.heartbeat_timer()
+        && server.view().is_some_and(|view| view.role == RoleName::Leader)
     {
         fields.push(field("next heartbeat", text!("in {time}", time = common::length(due.since(now))), ""));
     }
@@ -103,22 +115,23 @@ pub fn pipelining(server: &Server) -> Text {
 /// Returns the leader's state of each follower: server, `nextIndex`, `matchIndex`, unanswered messages.
 pub fn followers(server: &Server) -> Vec<[Text; 4]> {
     let Some(view) = server.view() else { return Vec::new() };
-    let rows = view.followers.iter().map(|p| {
-        let open = match &p.state {
-            State::Probe { in_flight: None } => "–".into(),
-            State::Probe { in_flight: Some(sent) } => text!("up to {index}", index = sent.last),
-            State::Replicate { window } => text!("{n} in flight", n = window.messages()),
-            State::Stream { window, .. } => text!("stream, {n} in flight", n = window.messages()),
-            State::Snapshot { snapshot, offset, .. } => {
-                text!(
-                    "snapshot up to {index}, {offset} of {all} bytes",
-                    index = snapshot.last.index,
-                    offset,
-                    all = snapshot.image.len()
-                )
-            }
-        };
-        [p.server.into(), p.next.into(), p.matched.into(), open]
+    let rows = view.followers.iter().map(|progress| {
+        [progress.server.into(), progress.next.into(), progress.matched.into(), unanswered(&progress.state)]
     });
     rows.collect()
+}
+
+fn unanswered(state: &State) -> Text {
+    match state {
+        State::Probe { in_flight: None } => "–".into(),
+        State::Probe { in_flight: Some(sent) } => text!("up to {index}", index = sent.last),
+        State::Replicate { window } => text!("{n} in flight", n = window.messages()),
+        State::Stream { window, .. } => text!("stream, {n} in flight", n = window.messages()),
+        State::Snapshot { snapshot, offset, .. } => text!(
+            "snapshot up to {index}, {offset} of {all} bytes",
+            index = snapshot.last.index,
+            offset,
+            all = snapshot.image.len()
+        ),
+    }
 }

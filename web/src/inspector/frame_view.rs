@@ -20,8 +20,15 @@ pub fn CardFrame(
 ) -> impl IntoView {
     let page = use_page();
     let is_unfolded = RwSignal::new(false);
+    let detail = move || detail.map(|detail| t(detail.get()));
+
     // The focus goes to the card and not to its first action, so that Space still plays and pauses.
-    page.focus_card_with(|| browser::find(".inspect-card").iter().for_each(browser::focus_in_place));
+    page.focus_card_with(|| {
+        if let Some(card) = browser::find(".inspect-card") {
+            browser::focus_in_place(&card);
+        }
+    });
+
     view! {
         <section
             class="inspect inspect-card"
@@ -31,7 +38,7 @@ pub fn CardFrame(
             tabindex="-1"
         >
             <div class="inspect-head">
-                <h3>{t(&name)} " " <small id="inspect-detail">{move || detail.map(|it| t(it.get()))}</small></h3>
+                <h3>{t(&name)} " " <small id="inspect-detail">{detail}</small></h3>
                 <Expander name="Show all" open=is_unfolded class="card-fold" />
                 <CloseButton name="Close" close=move || page.close_card() />
             </div>

@@ -22,23 +22,28 @@ pub fn of_server(server: &ServerState) -> Text {
 
 /// Returns the content, the term and the copies of an entry: `x=1, term 1, on S1 and S3`.
 pub fn of_entry(world: &World, entry: Position) -> Text {
+    // The checker still knows an entry that has left all logs.
     let logs = world.servers().iter().map(|server| server.log());
     let stored = logs.filter_map(|log| log.entry(entry.index)).find(|stored| stored.term == entry.term);
     let payload = stored.map(|stored| &stored.payload).or_else(|| world.checker().created_payload(entry));
     let content = payload.map(|payload| common::said(&caption(payload))).unwrap_or_default();
+
     let holders = holders(world, entry);
     let copies = match holders.len() {
         0 => text!("in no log"),
-        n if n > 2 && n == world.servers().len() => text!("on all servers"),
+        count if count > 2 && count == world.servers().len() => text!("on all servers"),
         _ => text!("on {servers}", servers = common::list(&holders)),
     };
+
     let parts = [content, text!("term {n}", n = entry.term), copies];
     common::with_commas(&mut parts.into_iter().filter(|part| !part.is_empty()))
 }
 
 /// Returns the sentence about the snapshots that end with an entry, because a click on a snapshot selects this entry.
 pub fn of_snapshots(world: &World, entry: Position) -> Option<Text> {
-    let servers: Vec<_> = world.servers().iter().filter(|it| it.log().base() == entry).map(|it| it.id).collect();
+    let with_snapshot = world.servers().iter().filter(|server| server.log().base() == entry);
+    let servers: Vec<_> = with_snapshot.map(|server| server.id).collect();
+
     (!servers.is_empty()).then(|| {
         text!(
             "On {servers}, a snapshot of the state machine replaces the log up to this entry (§7).",

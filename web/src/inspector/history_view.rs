@@ -1,4 +1,7 @@
 //! The history on a card. A line's time goes to its moment, and one button returns from there.
+//!
+//! The moment that the user leaves in this way is the *departure*. Until the run is back there, the card keeps the
+//! history of that moment, so that the lines after the clicked one do not vanish.
 
 use leptos::prelude::*;
 use raft_sim_explain::exchange::EventTime;
@@ -19,17 +22,15 @@ use crate::text::language::t;
 /// The number of latest lines that fit between a server's state and its actions.
 const LINES_OF_SERVER: usize = 3;
 
-/// The moment that the user has left by a line of a history.
 #[derive(Clone, PartialEq)]
 struct Departure {
     moment: EventTime,
     version: u64,
     subject: Subject,
-    /// The history at that moment. An earlier one would lack the lines after the clicked one.
     explanation: Explanation,
 }
 
-/// It outlives a card, so that the user can inspect other things in the past.
+/// The departure outlives a card, so that the user can inspect other things in the past.
 #[derive(Default)]
 struct LastDeparture(RwSignal<Option<Departure>>);
 
@@ -42,43 +43,28 @@ fn departure(page: Page) -> RwSignal<Option<Departure>> {
 pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl IntoView {
     let page = use_page();
     react(move || forget_passed_departure(page));
+
     let shown = Memo::new(move |_| match departure(page).get() {
         Some(departure) if departure.subject == subject && !page.hides_reasons() => departure.explanation,
         _ => explanation.get(),
     });
-    let go_to = Callback::new(move |target: EventTime| {
-        let present = page.world(|world| EventTime { event: world.events(), time: world.now() });
-        let moment = departure(page).with_untracked(|first| first.as_ref().map_or(present, |first| first.moment));
-        let version = page.read(Playback::version);
-        departure(page).set(Some(Departure { moment, version, subject, explanation: shown.get_untracked() }));
-        page.change(|playback| playback.go_to_event(target));
-    });
-    let has_departed = move || departure(page).with(Option::is_some);
-    let shows_all = RwSignal::new(!matches!(subject, Subject::Server(_)));
-    let folded = move || {
-        let earlier = shown.with(|shown| shown.history.len().saturating_sub(LINES_OF_SERVER));
-        // The button that unfolds them takes the room of one line.
-        if shows_all.get() || earlier == 1 { 0 } else { earlier }
-    };
-    let lines = move || shown.get().history.into_iter().skip(folded()).collect::<Vec<_>>();
-    let gap = move || if folded() == 0 { shown.with(|shown| shown.gap.clone()) } else { None };
-    let title = if subject == Subject::Cluster {
-        view! { <h3>{t("What happened")}</h3> }.into_any()
-    } else {
-        view! { <h4>{t("History")}</h4> }.into_any()
-    };
     let is_empty = move || shown.with(|shown| shown.history.is_empty() && shown.gap.is_none());
+    let has_departed = move || departure(page).with(Option::is_some);
+    let go_to = Callback::new(move |target| depart(page, target, subject, shown.get_untracked()));
+
+    let shows_all = RwSignal::new(!matches!(subject, Subject::Server(_)));
+    let folded_count = move || if shows_all.get() { 0 } else { shown.with(foldable_lines) };
+    let lines = move || shown.get().history.into_iter().skip(folded_count()).collect::<Vec<_>>();
+
     view! {
         <div class="card-history" hidden=move || is_empty() && !has_departed()>
             <div class="history-head">
-                {title} <When holds=has_departed>
+                {title(subject)} <When holds=has_departed>
                     <ReturnButton />
                 </When>
             </div>
-            <p class="history-gap" hidden=move || gap().is_none()>
-                {move || gap().map(t)}
-            </p>
-            <button class="inspect-fold" hidden=move || folded() == 0 on:click=move |_| shows_all.set(true)>
+            {gap_note(shown, folded_count)}
+            <button class="inspect-fold" hidden=move || folded_count() == 0 on:click=move |_| shows_all.set(true)>
                 {t("Earlier events")}
             </button>
             <ol>
@@ -90,10 +76,50 @@ pub fn HistoryList(subject: Subject, explanation: RwSignal<Explanation>) -> impl
     }
 }
 
+fn title(subject: Subject) -> AnyView {
+    if subject == Subject::Cluster {
+        view! { <h3>{t("What happened")}</h3> }.into_any()
+    } else {
+        view! { <h4>{t("History")}</h4> }.into_any()
+    }
+}
+
+/// Returns the note about events that the history lacks. It folds away with the earliest lines.
+fn gap_note(shown: Memo<Explanation>, folded_count: impl Fn() -> usize + Copy + Send + 'static) -> impl IntoView {
+    let gap = move || if folded_count() == 0 { shown.with(|shown| shown.gap.clone()) } else { None };
+    view! {
+        <p class="history-gap" hidden=move || gap().is_none()>
+            {move || gap().map(t)}
+        </p>
+    }
+}
+
+/// Returns the number of early lines that a server's card folds away.
+fn foldable_lines(explanation: &Explanation) -> usize {
+    match explanation.history.len().saturating_sub(LINES_OF_SERVER) {
+        // The button that unfolds them takes the room of one line.
+        1 => 0,
+        excess => excess,
+    }
+}
+
+/// Goes to the moment of a line. After several such jumps, the way back still leads to where the first one began.
+fn depart(page: Page, target: EventTime, subject: Subject, explanation: Explanation) {
+    let present = page.world(|world| EventTime { event: world.events(), time: world.now() });
+    let moment = departure(page).with_untracked(|first| first.as_ref().map_or(present, |first| first.moment));
+    let version = page.read(Playback::version);
+
+    departure(page).set(Some(Departure { moment, version, subject, explanation }));
+    page.change(|playback| playback.go_to_event(target));
+}
+
 /// Forgets the departure once the run has reached it again, or has become another run.
 fn forget_passed_departure(page: Page) {
     let is_passed = departure(page).with_some(|Departure { moment, version, .. }| {
-        page.watch(|it| it.version() != *version || (it.world().events(), it.now()) >= (moment.event, moment.time))
+        page.watch(|playback| {
+            let is_reached = (playback.world().events(), playback.now()) >= (moment.event, moment.time);
+            is_reached || playback.version() != *version
+        })
     });
     if is_passed {
         departure(page).set(None);
@@ -104,11 +130,13 @@ fn forget_passed_departure(page: Page) {
 fn ReturnButton() -> impl IntoView {
     let page = use_page();
     let moment = move || departure(page).with(|departure| Some(departure.as_ref()?.moment));
+
     let go_back = move |_| {
         if let Some(moment) = untrack(moment) {
             page.change(|playback| playback.go_to_event(moment));
         }
     };
+
     view! {
         <button class="small" on:click=go_back>
             {move || moment().map(|moment| t(text!("Back to {time}", time = common::moment(moment.time))))}
@@ -121,6 +149,7 @@ fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -
     let page = use_page();
     let moment = EventTime { event: line.event, time: line.at };
     let time = texts::rounded(line.at);
+
     // A story moves only from stop to stop, and the author of an embed decides whether the user moves its time.
     let is_story = page.bookmark.with_untracked(Option::is_some);
     let has_time_controls = page.embed_options.has(Control::Play) || page.embed_options.has(Control::Step);
@@ -135,9 +164,14 @@ fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -
     } else {
         view! { <span class="history-time">{t(Text::verbatim(&time))}</span> }.into_any()
     };
+
     let message = if is_story { None } else { line.message };
-    let open_message = move || message.into_iter().for_each(|message| page.inspect(Selection::Message(message.id)));
-    let message_link = message.map(|_| {
+    let open_message = move |_| {
+        if let Some(message) = message {
+            page.inspect(Selection::Message(message.id));
+        }
+    };
+    let message_link = message.is_some().then(|| {
         let label = t(text!("Show the message: {event}", event = line.text.clone()));
         view! {
             " "
@@ -148,12 +182,15 @@ fn HistoryRow(line: HistoryLine, subject: Subject, go_to: Callback<EventTime>) -
             </button>
         }
     });
-    let is_later = move || departure(page).with(Option::is_some) && page.moment.get().0 < moment.event;
+
+    let current_event = move || page.moment.get().0;
+    let is_later = move || departure(page).with(Option::is_some) && current_event() < moment.event;
+
     view! {
         <li class:by-user=line.is_action class:later=is_later>
             {time}
-            // A press on the button in it also ends here.
-            <p class:has-message=message.is_some() on:click=move |_| open_message()>
+            // The click on the message's button bubbles up to here.
+            <p class:has-message=message.is_some() on:click=open_message>
                 {with_names(line.text, &line.entries, subject, NameStyle::Plain)}
                 {message_link}
             </p>

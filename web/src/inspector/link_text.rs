@@ -9,16 +9,16 @@ pub const CUT_BOTH: &str = "Cut both directions";
 /// The button that heals both directions.
 pub const HEAL_BOTH: &str = "Heal both directions";
 /// The heading of the messages.
-pub const ON_IT: &str = "In flight";
+pub const IN_FLIGHT: &str = "In flight";
 /// The text for a link without messages.
 pub const NOTHING: &str = "No message is on this link. A held message waits here until you release or drop it.";
 /// The state of a held message.
 pub const HELD: &str = "held";
 /// The state of a moving message.
-pub const MOVES: &str = "moving";
+pub const MOVING: &str = "moving";
 
 /// Returns the name of a direction.
-pub fn way(from: ServerId, to: ServerId) -> Text {
+pub fn direction(from: ServerId, to: ServerId) -> Text {
     text!("From {from} to {to}", from, to)
 }
 
@@ -33,12 +33,12 @@ pub fn hold(from: ServerId, to: ServerId) -> Text {
 }
 
 /// Returns the label of the lowest latency.
-pub fn least(from: ServerId, to: ServerId) -> Text {
+pub fn min_latency(from: ServerId, to: ServerId) -> Text {
     text!("Minimum latency from {from} to {to}, in milliseconds", from, to)
 }
 
 /// Returns the label of the highest latency.
-pub fn most(from: ServerId, to: ServerId) -> Text {
+pub fn max_latency(from: ServerId, to: ServerId) -> Text {
     text!("Maximum latency from {from} to {to}, in milliseconds", from, to)
 }
 
@@ -53,6 +53,6 @@ pub fn bandwidth(from: ServerId, to: ServerId) -> Text {
 }
 
 /// Returns the name of a button that acts on a message.
-pub fn action(words: &'static str, message: Text) -> Text {
-    text!("{action}: {message}", action = words, message)
+pub fn action(label: &'static str, message: Text) -> Text {
+    text!("{action}: {message}", action = label, message)
 }

@@ -1,4 +1,5 @@
-//! The cards of the Inspect tab: the cluster, a server, an entry, a client and a link. `following` has that of a message.
+//! The cards of the Inspect tab: the cluster, a server, an entry, a client and a link. `following` has that of a
+//! message.
 //!
 //! Each card has the same order: name, reason, state, history, actions. `raft_sim_explain::inspect` writes the reasons
 //! and histories, and `app/cards.rs` adds the parts that belong to other features.
@@ -25,11 +26,15 @@ mod overview;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod server_view;
 #[cfg(target_arch = "wasm32")]
+mod store_view;
+#[cfg(target_arch = "wasm32")]
 mod program_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod entry_view;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod clients_view;
+#[cfg(target_arch = "wasm32")]
+mod signs_view;
 #[cfg(target_arch = "wasm32")]
 mod proof_view;
 #[cfg(target_arch = "wasm32")]

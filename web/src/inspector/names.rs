@@ -7,14 +7,15 @@ use raft_sim_picture::mentions::mentions;
 /// Splits a translated sentence into plain words and names. `entries` are those that the sentence is about.
 pub fn split<'s>(sentence: &'s str, entries: &[Position]) -> Vec<(&'s str, Option<Subject>)> {
     let mut pieces = Vec::new();
-    let mut end = 0;
-    for (words, mention) in mentions(sentence) {
+    let mut previous_end = 0;
+    for (range, mention) in mentions(sentence) {
         let Some(subject) = named(&mention, entries) else { continue };
-        pieces.push((&sentence[end..words.start], None));
-        end = words.end;
-        pieces.push((&sentence[words], Some(subject)));
+        pieces.push((&sentence[previous_end..range.start], None));
+        previous_end = range.end;
+        pieces.push((&sentence[range], Some(subject)));
     }
-    pieces.push((&sentence[end..], None));
+
+    pieces.push((&sentence[previous_end..], None));
     pieces.retain(|(words, _)| !words.is_empty());
     pieces
 }

@@ -10,14 +10,18 @@ use crate::state::app_state::{Selection, use_page};
 use crate::text::common;
 use crate::text::language::t;
 
+/// The first columns of [`OVERVIEW`] are the persistent state.
+const PERSISTENT_COLUMNS: usize = 3;
+
 /// The state of every server, in one table for each box of Figure 2.
 #[component]
 pub fn ServerOverview() -> impl IntoView {
     let page = use_page();
     let pipelining = Memo::new(move |_| page.watch(|playback| playback.world().leading().map(fields::pipelining)));
+
     view! {
-        <StateTable title="Persistent state" columns=0..3 has_roles=true />
-        <StateTable title="Volatile state" columns=3..OVERVIEW.len() has_roles=false />
+        <StateTable title="Persistent state" columns=0..PERSISTENT_COLUMNS has_roles=true />
+        <StateTable title="Volatile state" columns=PERSISTENT_COLUMNS..OVERVIEW.len() has_roles=false />
         <p class="empty">
             {t("The leader keeps nextIndex and matchIndex.")} " " {move || t(pipelining.get().unwrap_or_default())}
         </p>
@@ -28,6 +32,7 @@ pub fn ServerOverview() -> impl IntoView {
 fn StateTable(title: &'static str, columns: std::ops::Range<usize>, has_roles: bool) -> impl IntoView {
     let page = use_page();
     let heads = OVERVIEW[columns.clone()].iter().map(|name| view! { <th scope="col">{t(name)}</th> }).collect_view();
+
     view! {
         <table class="grid-table overview">
             <caption>{t(title)}</caption>
@@ -50,9 +55,13 @@ fn StateTable(title: &'static str, columns: std::ops::Range<usize>, has_roles: b
 fn ServerRow(id: ServerId, columns: std::ops::Range<usize>, has_role: bool) -> impl IntoView {
     let page = use_page();
     let values = Memo::new(move |_| page.watch(|playback| fields::overview(playback.world(), id)));
-    let role = move || page.cluster.with(|cluster| cluster.server(id).map(|it| t(common::role(it.role, it.condition))));
+
+    let role = move || {
+        page.cluster.with(|cluster| cluster.server(id).map(|server| t(common::role(server.role, server.condition))))
+    };
     let cell = |column: usize| view! { <td>{move || values.with(|values| t(&values[column]))}</td> };
     let select = move |_| page.inspect(Selection::Server(id));
+
     view! {
         <tr>
             <th scope="row">

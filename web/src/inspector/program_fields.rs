@@ -37,6 +37,7 @@ pub fn reported(world: &World, server: &Server) -> Vec<Field> {
     let Some(report) = world.program_report(server.id) else {
         return vec![field("in memory", "nothing", "a crash loses everything that is not on disk")];
     };
+
     let unknown = || Text::from("not reported");
     let vote = report.vote.map_or_else(unknown, |vote| vote.map_or("none".into(), Text::from));
     let last = report.log.as_ref().map_or_else(unknown, |log| match log.end() {
@@ -44,43 +45,47 @@ pub fn reported(world: &World, server: &Server) -> Vec<Field> {
         Some(end) => end.into(),
         None => Text::verbatim(log.last()),
     });
+
     let mut fields = vec![
         field("currentTerm", report.term.map_or_else(unknown, Text::verbatim), ""),
         field("votedFor", vote, ""),
         field("last entry", last, ""),
     ];
-    let snapshot = report.log.as_ref().map(|log| log.first.previous()).filter(|index| *index > Index(0));
-    fields.extend(snapshot.map(|index| field("snapshot", text!("up to {index}", index), "")));
+    if let Some(log) = &report.log
+        && log.first.previous() > Index(0)
+    {
+        fields.push(field("snapshot", text!("up to {index}", index = log.first.previous()), ""));
+    }
     fields.push(field("lastApplied", Text::verbatim(server.applied()), "applied to the state machine"));
     fields
 }
 
 /// Returns the variables that a program shows. Those of a crashed server are its last ones.
 pub fn variables(world: &World, id: ServerId) -> VariableTable {
-    let heading = match world.server(id).is_some_and(Server::is_up) {
-        true => "Your fields",
-        false => "Your fields before the crash",
-    };
+    let is_up = world.server(id).is_some_and(Server::is_up);
+    let heading = if is_up { "Your fields" } else { "Your fields before the crash" };
+
     let row = |field: &ProgramField| VariableRow {
         name: Text::verbatim(&field.name),
         value: Text::verbatim(&field.value),
-        change: field.previous.as_ref().map_or_else(Text::default, |previous| {
-            with_source(
-                text!("was {value} until {moment}", value = Text::verbatim(previous), moment = moment(field.since)),
-                field,
-            )
-        }),
+        change: latest_change(field),
         is_new: field.is_new,
     };
-    let rows = world.program_fields(id).into_iter().flat_map(|all| &all.fields).map(row).collect();
+    let rows = world.program_fields(id).into_iter().flat_map(|program| &program.fields).map(row).collect();
     VariableTable { heading: heading.into(), rows }
+}
+
+fn latest_change(field: &ProgramField) -> Text {
+    let Some(previous) = &field.previous else { return Text::default() };
+    let change = text!("was {value} until {moment}", value = Text::verbatim(previous), moment = moment(field.since));
+    with_source(change, field)
 }
 
 /// Returns the variables whose values did not survive the latest restart.
 pub fn lost(world: &World, id: ServerId) -> VariableTable {
-    let Some((at, lost)) = world.program_fields(id).and_then(|all| Some((all.restarted?, &all.lost))) else {
-        return VariableTable::default();
-    };
+    let Some(program) = world.program_fields(id) else { return VariableTable::default() };
+    let Some(restarted_at) = program.restarted else { return VariableTable::default() };
+
     let row = |LostValue { before, after, .. }: &LostValue| VariableRow {
         name: Text::verbatim(&before.name),
         value: Text::verbatim(format!("{} → {after}", before.value)),
@@ -90,10 +95,12 @@ pub fn lost(world: &World, id: ServerId) -> VariableTable {
         },
         is_new: false,
     };
-    let heading = text!("Lost in the restart at {moment}", moment = moment(at));
-    VariableTable { heading, rows: lost.iter().map(row).collect() }
+
+    let heading = text!("Lost in the restart at {moment}", moment = moment(restarted_at));
+    VariableTable { heading, rows: program.lost.iter().map(row).collect() }
 }
 
+/// Adds the line of the program that made a change, if it is known.
 fn with_source(change: Text, field: &ProgramField) -> Text {
     match &field.source {
         Some(source) => text!("{change} · {source}", change, source = Text::verbatim(source)),

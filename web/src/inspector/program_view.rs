@@ -17,6 +17,7 @@ pub fn ProgramVariables(id: ServerId) -> impl IntoView {
     let table = move |read: fn(&World, ServerId) -> VariableTable| {
         Memo::new(move |_| page.watch(|playback| read(playback.world(), id)))
     };
+
     view! {
         <Variables table=table(program_fields::lost) />
         <Variables table=table(program_fields::variables) />
@@ -27,25 +28,34 @@ pub fn ProgramVariables(id: ServerId) -> impl IntoView {
 #[component]
 fn Variables(table: Memo<VariableTable>) -> impl IntoView {
     let heading = move || t(table.with(|table| table.heading.clone()));
-    let part =
-        move |n: usize, of: fn(&VariableRow) -> Text| table.with(|table| table.rows.get(n).map(of).unwrap_or_default());
-    let has = move |n: usize, holds: fn(&VariableRow) -> bool| table.with(|table| table.rows.get(n).is_some_and(holds));
+
+    // The elements stay while the values change, so each part looks its row up again.
+    let variable = move |index: usize| {
+        let text_of = move |read: fn(&VariableRow) -> Text| {
+            t(table.with(|table| table.rows.get(index).map(read).unwrap_or_default()))
+        };
+        let row_matches =
+            move |test: fn(&VariableRow) -> bool| table.with(|table| table.rows.get(index).is_some_and(test));
+
+        view! {
+            <dt>{move || text_of(|row| row.name.clone())}</dt>
+            <dd>
+                {move || text_of(|row| row.value.clone())} <When holds=move || row_matches(|row| row.is_new)>
+                    <mark>{t("just changed")}</mark>
+                </When>
+            </dd>
+            <When holds=move || row_matches(|row| row.change != Text::default())>
+                <dd class="why">{move || text_of(|row| row.change.clone())}</dd>
+            </When>
+        }
+    };
+
     view! {
         <When holds=move || table.with(|table| !table.rows.is_empty())>
             <section aria-label=heading>
                 <h4>{heading}</h4>
                 <dl class="facts variables">
-                    <Repeat count=move || table.with(|table| table.rows.len()) let:n>
-                        <dt>{move || t(part(n, |row| row.name.clone()))}</dt>
-                        <dd>
-                            {move || t(part(n, |row| row.value.clone()))} <When holds=move || has(n, |row| row.is_new)>
-                                <mark>{t("just changed")}</mark>
-                            </When>
-                        </dd>
-                        <When holds=move || has(n, |row| row.change != Text::default())>
-                            <dd class="why">{move || t(part(n, |row| row.change.clone()))}</dd>
-                        </When>
-                    </Repeat>
+                    <Repeat count=move || table.with(|table| table.rows.len()) children=variable />
                 </dl>
             </section>
         </When>

@@ -9,7 +9,7 @@ use raft_sim_engine::world::kv_store::ClientId;
 use raft_sim_scenario::text::Text;
 
 use super::clients;
-use super::clients::{Answer, MAX_WORK, Place, Proof, SLICE, Step};
+use super::clients::{Answer, MAX_WORK, Placement, Proof, SLICE, Step};
 use super::text as texts;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler::Job;
@@ -25,105 +25,128 @@ static CHECK: Job = Job::idle();
 #[derive(Default)]
 pub struct EffectTimes(pub RefCell<Vec<(ClientId, Time)>>);
 
-/// The progress of the check, or its result.
 #[derive(Clone, PartialEq)]
-enum State {
-    Asked(usize),
-    Found(Proof),
+enum CheckState {
+    Idle,
+    Running { work_done: usize },
+    Done(Proof),
+}
+
+impl CheckState {
+    fn status(&self) -> Text {
+        match self {
+            CheckState::Idle => Text::default(),
+            CheckState::Running { work_done } => texts::searching(*work_done),
+            CheckState::Done(proof) => texts::verdict(proof),
+        }
+    }
+
+    fn class(&self) -> &'static str {
+        let CheckState::Done(proof) = self else { return "verdict" };
+        match proof.answer {
+            Answer::Yes => "verdict yes",
+            Answer::No => "verdict no",
+            Answer::Unknown => "verdict open",
+        }
+    }
 }
 
 /// The button that checks the history of all clients, with the result.
 #[component]
 pub fn LinearizabilityCheck() -> impl IntoView {
     let page = use_page();
-    let state: RwSignal<Option<State>> = RwSignal::new(None);
-    let forget = move || {
-        CHECK.end();
-        page.state::<EffectTimes>().0.borrow_mut().clear();
+    let state = RwSignal::new(CheckState::Idle);
+    on_cleanup(move || discard_check(page));
+    reset_when_outdated(page, state);
+
+    let picture = move || match state.get() {
+        CheckState::Done(proof) => Some(view! { <ProofPicture proof /> }),
+        _ => None,
     };
-    on_cleanup(forget);
-    let ask = move |_| {
-        forget();
-        begin(page, state);
-    };
-    // The check belonged to a later moment or another run.
-    Effect::new(move |before: Option<u64>| {
-        let ((_, now), version) = (page.moment.get(), page.version.get());
-        let is_outdated =
-            |state: &State| before != Some(version) || matches!(state, State::Found(proof) if proof.until > now);
-        if state.with_untracked(|state| state.as_ref().is_some_and(is_outdated)) {
-            forget();
-            state.set(None);
-            page.refresh();
-        }
-        version
-    });
-    let said = move || {
-        state.with(|state| match state {
-            None => Text::default(),
-            Some(State::Asked(work)) => texts::searching(*work),
-            Some(State::Found(proof)) => texts::verdict(proof),
-        })
-    };
-    let answer = move || {
-        state.with(|state| match state {
-            Some(State::Found(proof)) => match proof.answer {
-                Answer::Yes => "verdict yes",
-                Answer::No => "verdict no",
-                Answer::Open => "verdict open",
-            },
-            _ => "verdict",
-        })
-    };
-    let picture = move || match state.get()? {
-        State::Found(proof) => Some(view! { <ProofPicture proof /> }),
-        State::Asked(_) => None,
-    };
+
     view! {
         <div class="question">
-            <button on:click=ask>{t(texts::QUESTION)}</button>
+            <button on:click=move |_| start_check(page, state)>{t(texts::QUESTION)}</button>
             <p class="why">{t(texts::MEANING)}</p>
-            <p role="status" class=answer>
-                {move || t(said())}
+            <p role="status" class=move || state.with(CheckState::class)>
+                {move || t(state.with(CheckState::status))}
             </p>
             <Anew view=picture />
         </div>
     }
 }
 
-/// Continues the check for a slice after every frame, so that the page always reacts.
-fn begin(page: Page, state: RwSignal<Option<State>>) {
+fn discard_check(page: Page) {
+    CHECK.end();
+    page.state::<EffectTimes>().0.borrow_mut().clear();
+}
+
+/// Discards a check of another run, and a proof about a later moment.
+fn reset_when_outdated(page: Page, state: RwSignal<CheckState>) {
+    Effect::new(move |previous_version: Option<u64>| {
+        let (_, now) = page.moment.get();
+        let version = page.version.get();
+        let is_other_run = previous_version != Some(version);
+
+        let is_outdated = state.with_untracked(|state| match state {
+            CheckState::Idle => false,
+            CheckState::Running { .. } => is_other_run,
+            CheckState::Done(proof) => is_other_run || proof.until > now,
+        });
+        if is_outdated {
+            discard_check(page);
+            state.set(CheckState::Idle);
+            page.refresh();
+        }
+        version
+    });
+}
+
+/// Runs the first slice of the check now, and one more after every frame, so that the page always reacts.
+fn start_check(page: Page, state: RwSignal<CheckState>) {
+    discard_check(page);
     let mut check = page.world(|world| Check::new(world.history(), MAX_WORK));
-    let (until, mut work) = (page.now(), 0);
-    let mut slice = move || {
-        let piece = || {
-            work += SLICE;
+    let until = page.now();
+    let mut work_done = 0;
+
+    let mut run_slice = move || {
+        let advance = || {
+            work_done += SLICE;
             check.go(SLICE)
         };
-        let Some(verdict) = scheduler::work(piece, Option::is_none) else {
-            state.set(Some(State::Asked(work)));
-            return false;
-        };
-        let proof = clients::prove(&check, &verdict, until);
-        page.state::<EffectTimes>().0.borrow_mut().clone_from(&proof.points);
-        state.set(Some(State::Found(proof)));
-        browser::reveal(".verdict");
-        page.refresh();
-        true
+        let verdict = scheduler::work(advance, Option::is_none);
+
+        match &verdict {
+            Some(verdict) => show_proof(page, state, clients::prove(&check, verdict, until)),
+            None => state.set(CheckState::Running { work_done }),
+        }
+        verdict.is_some()
     };
-    if !slice() {
-        CHECK.start(slice);
+
+    let is_done = run_slice();
+    if !is_done {
+        CHECK.start(run_slice);
     }
+}
+
+fn show_proof(page: Page, state: RwSignal<CheckState>, proof: Proof) {
+    page.state::<EffectTimes>().0.borrow_mut().clone_from(&proof.effect_times);
+    state.set(CheckState::Done(proof));
+    browser::reveal(".verdict");
+    page.refresh();
 }
 
 /// The picture of the proof: a row for each operation.
 #[component]
 fn ProofPicture(proof: Proof) -> impl IntoView {
+    // All rows share one time axis, whose length must not be 0.
     let from = proof.steps.iter().map(|step| step.from).min()?;
-    let to = proof.steps.iter().map(|step| step.told.as_ref().map_or(proof.until, |(at, _)| *at)).max()?;
+    let to = proof.steps.iter().map(|step| step.response.as_ref().map_or(proof.until, |(at, _)| *at)).max()?;
     let to = to.max(from + Time(1));
-    let left_out = proof.all.saturating_sub(proof.steps.len());
+
+    let left_out = proof.operation_count.saturating_sub(proof.steps.len());
     let row = |step| view! { <ProofRow step from to /> };
+
     Some(view! {
         <div>
             {(left_out > 0).then(|| view! { <p class="why">{t(texts::earlier(left_out))}</p> })}
@@ -137,30 +160,33 @@ fn ProofPicture(proof: Proof) -> impl IntoView {
 /// An operation, with a bar from request to answer and a mark for its effect. The track spans `from` to `to`.
 #[component]
 fn ProofRow(step: Step, from: Time, to: Time) -> impl IntoView {
-    let share = |at: Time| {
-        let (at, all) = (at.clamp(from, to).since(from).0, to.since(from).0);
-        format!("{}%", tenths(at as f64 * 100.0 / all as f64))
+    let percent = |at: Time| {
+        let elapsed = at.clamp(from, to).since(from);
+        format!("{}%", tenths(elapsed.0 as f64 * 100.0 / to.since(from).0 as f64))
     };
-    let (left, right) = (share(step.from), share(step.told.as_ref().map_or(to, |(at, _)| *at)));
-    let open = if step.told.is_none() { "span open" } else { "span" };
-    let moment = step.at().map(|at| {
+
+    let left = percent(step.from);
+    let right = percent(step.response.as_ref().map_or(to, |(at, _)| *at));
+    let bar_class = if step.response.is_none() { "span open" } else { "span" };
+    let effect_mark = step.at().map(|at| {
         view! {
-            <span class="moment" style=("left", share(at))>
+            <span class="moment" style=("left", percent(at))>
                 "◆"
             </span>
         }
     });
-    let class = match step.place {
-        Place::At(_) | Place::Among => "",
-        Place::Never => "never",
-        Place::Conflicts => "clashes",
+    let class = match step.placement {
+        Placement::At(_) | Placement::InConflict => "",
+        Placement::Never => "never",
+        Placement::Impossible => "clashes",
     };
+
     view! {
         <li class=class>
-            <b>{t(texts::who(step.client))} " " <code>{t(Text::verbatim(&step.asked))}</code></b>
+            <b>{t(texts::who(step.client))} " " <code>{t(Text::verbatim(&step.operation))}</code></b>
             <span class="track" aria-hidden="true">
-                <span class=open style=("left", left) style=("--to", right) />
-                {moment}
+                <span class=bar_class style=("left", left) style=("--to", right) />
+                {effect_mark}
             </span>
             <small>{t(texts::step(&step))}</small>
         </li>

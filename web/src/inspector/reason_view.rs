@@ -14,6 +14,7 @@ use crate::dom::events::on_enter;
 use crate::dom::flow::Anew;
 use crate::dom::scheduler;
 use crate::dom::signal::{SetIfNew as _, react};
+use crate::drawing::ServerState;
 use crate::state::app_state::{Selection, use_page};
 use crate::text::common;
 use crate::text::language::t;
@@ -24,15 +25,33 @@ const WAIT_PER_COST: u64 = 200;
 /// The longest such wait.
 const MAX_WAIT_MICROS: u64 = 1_000_000;
 
+/// The inputs of the last explanation. Explaining can be slow, so a playing run does not do it in every frame.
+struct Explained {
+    version: u64,
+    servers: Vec<ServerState>,
+    events: u64,
+    /// The real time until which further events do not replace it.
+    due_micros: u64,
+}
+
+impl Explained {
+    fn can_stay(&self, version: u64, servers: &[ServerState], events: u64, now_micros: u64) -> bool {
+        // An action, a new role and a step back show at once, so that the reason never contradicts the heading.
+        if version != self.version || servers != self.servers || events < self.events {
+            return false;
+        }
+        events == self.events || now_micros < self.due_micros
+    }
+}
+
 /// Returns the reason and the history of the present moment. Both are empty while they could give an answer away.
 pub fn explanation(subject: Subject) -> RwSignal<Explanation> {
     let page = use_page();
     let explanation = RwSignal::new(Explanation::default());
     let is_in_view = Memo::new(move |_| page.shows_subject(subject));
     let servers = Memo::new(move |_| page.cluster.with(|cluster| cluster.servers.clone()));
-    let mut explained_state = None;
-    let mut explained_events = 0;
-    let mut due_micros = 0;
+
+    let mut last: Option<Explained> = None;
     react(move || {
         if page.hides_reasons() {
             return explanation.set_if_new(Explanation::default());
@@ -40,18 +59,20 @@ pub fn explanation(subject: Subject) -> RwSignal<Explanation> {
         if page.playing.get() && !is_in_view.get() {
             return;
         }
-        // An action or a new role shows at once, so that the reason never contradicts the heading.
-        let state = Some((page.version.get(), servers.get()));
+
+        let version = page.version.get();
+        let servers = servers.get();
         let (events, _) = page.moment.get();
         let started = scheduler::clock();
-        let can_wait = events == explained_events || (events > explained_events && started < due_micros);
-        if page.playing.get() && state == explained_state && can_wait {
+        if page.playing.get() && last.as_ref().is_some_and(|last| last.can_stay(version, &servers, events, started)) {
             return;
         }
+
         explanation.set_if_new(page.read(|playback| content::of(subject, playback)));
-        explained_state = state;
-        explained_events = events;
-        due_micros = started + (scheduler::clock().saturating_sub(started) * WAIT_PER_COST).min(MAX_WAIT_MICROS);
+
+        let cost = scheduler::clock().saturating_sub(started);
+        let due_micros = started + (cost * WAIT_PER_COST).min(MAX_WAIT_MICROS);
+        last = Some(Explained { version, servers, events, due_micros });
     });
     explanation
 }
@@ -60,6 +81,7 @@ pub fn explanation(subject: Subject) -> RwSignal<Explanation> {
 #[component]
 pub fn ReasonBox(subject: Subject, explanation: RwSignal<Explanation>) -> impl IntoView {
     let reason = Memo::new(move |_| explanation.with(|explanation| explanation.reason.clone()));
+
     let content = move || {
         let reason = reason.get()?;
         Some(view! {
@@ -72,6 +94,7 @@ pub fn ReasonBox(subject: Subject, explanation: RwSignal<Explanation>) -> impl I
             </p>
         })
     };
+
     view! { <Anew view=content /> }
 }
 
@@ -84,15 +107,16 @@ pub enum NameStyle {
     Plain,
 }
 
-/// Returns a sentence on the card of `own`, in which each other name opens its card.
-pub fn with_names(sentence: Text, entries: &[Position], own: Subject, style: NameStyle) -> AnyView {
+/// Returns a sentence on the card of `card_subject`, in which each other name opens its card.
+pub fn with_names(sentence: Text, entries: &[Position], card_subject: Subject, style: NameStyle) -> AnyView {
     let piece = |(words, subject): (&str, Option<Subject>)| {
         let words = words.to_owned();
-        match subject.filter(|subject| *subject != own).and_then(Selection::of_subject) {
+        match subject.filter(|subject| *subject != card_subject).and_then(Selection::of_subject) {
             Some(selection) => view! { <NameLink words selection style /> }.into_any(),
             None => words.into_any(),
         }
     };
+
     let sentence = t(sentence);
     let pieces = names::split(&sentence, entries).into_iter().map(piece).collect_view();
     view! {
@@ -112,6 +136,7 @@ fn NameLink(words: String, selection: Selection, style: NameStyle) -> impl IntoV
         let server = page.cluster.with(|cluster| cluster.server(id).cloned())?;
         chip_class(Look::Server(id, server.term, server.role, server.condition))
     };
+
     let open = move || {
         page.point(None);
         page.inspect(selection);
@@ -120,8 +145,10 @@ fn NameLink(words: String, selection: Selection, style: NameStyle) -> impl IntoV
         event.stop_propagation();
         open();
     };
+
     // Servers and clients have keys, so a long history needs no Tab stop for each of their names.
     let is_tab_stop = style == NameStyle::Chip || matches!(selection, Selection::Entry(_));
+
     view! {
         <span
             class=move || class().unwrap_or_else(|| "name-link".into())

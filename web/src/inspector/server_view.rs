@@ -7,11 +7,11 @@ use raft_sim_explain::inspect::Subject;
 use raft_sim_explain::message::Field;
 use raft_sim_scenario::text::Text;
 
-use super::clients_view::StoreContents;
 use super::fields;
 use super::history_view::HistoryList;
 use super::program_view::ProgramVariables;
 use super::reason_view::{ReasonBox, explanation};
+use super::store_view::StoreContents;
 use crate::dom::flow::{Repeat, When};
 use crate::dom::signal::WithSome as _;
 use crate::dom::widgets::Expander;
@@ -31,6 +31,7 @@ pub fn ServerFacts(id: ServerId, questions: AnyView) -> impl IntoView {
     let subject = Subject::Server(id);
     let explanation = explanation(subject);
     let shows_other_state = page.state::<ShowsOtherState>().0;
+
     view! {
         <ReasonBox subject explanation />
         {questions}
@@ -53,13 +54,14 @@ fn MainVariables(id: ServerId) -> impl IntoView {
         variables.extend(page.world(|world| fields::applied_value(world.server(id)?)));
         variables
     });
-    let variable = move |n: usize| variables.with(|all| all.get(n).cloned().unwrap_or_default());
+    let variable = move |index: usize| variables.with(|variables| variables.get(index).cloned().unwrap_or_default());
+
     view! {
         <dl class="main-variables">
-            <Repeat count=move || variables.with(Vec::len) let:n>
+            <Repeat count=move || variables.with(Vec::len) let:index>
                 <div>
-                    <dt>{move || t(variable(n).0)}</dt>
-                    <dd>{move || t(variable(n).1)}</dd>
+                    <dt>{move || t(variable(index).0)}</dt>
+                    <dd>{move || t(variable(index).1)}</dd>
                 </div>
             </Repeat>
         </dl>
@@ -68,17 +70,21 @@ fn MainVariables(id: ServerId) -> impl IntoView {
 
 /// A list of names and values. The elements stay while the values change, so that selected text stays selected.
 #[component]
-fn FieldList(facts: Memo<Vec<Field>>) -> impl IntoView {
-    let part = move |n: usize, of: fn(&Field) -> Text| facts.with(|facts| facts.get(n).map(of).unwrap_or_default());
-    let has_why = move |n: usize| facts.with(|facts| facts.get(n).is_some_and(|field| !field.meaning.is_empty()));
+fn FieldList(fields: Memo<Vec<Field>>) -> impl IntoView {
+    let text_of = move |index: usize, read: fn(&Field) -> Text| {
+        fields.with(|fields| fields.get(index).map(read).unwrap_or_default())
+    };
+    let has_meaning =
+        move |index: usize| fields.with(|fields| fields.get(index).is_some_and(|field| !field.meaning.is_empty()));
+
     view! {
         <dl class="facts">
-            <Repeat count=move || facts.with(Vec::len) let:n>
-                <dt>{move || t(part(n, |field| field.name.into()))}</dt>
+            <Repeat count=move || fields.with(Vec::len) let:index>
+                <dt>{move || t(text_of(index, |field| field.name.into()))}</dt>
                 <dd>
-                    {move || t(part(n, |field| field.value.clone()))} <When holds=move || has_why(n)>
+                    {move || t(text_of(index, |field| field.value.clone()))} <When holds=move || has_meaning(index)>
                         <span class="unseen">", "</span>
-                        <span class="why">{move || t(part(n, |field| field.meaning.clone()))}</span>
+                        <span class="why">{move || t(text_of(index, |field| field.meaning.clone()))}</span>
                     </When>
                 </dd>
             </Repeat>
@@ -90,34 +96,40 @@ fn FieldList(facts: Memo<Vec<Field>>) -> impl IntoView {
 #[component]
 fn OtherState(id: ServerId) -> impl IntoView {
     let page = use_page();
-    let facts = Memo::new(move |_| {
-        page.watch(|it| Some(fields::of_server(it.world(), it.world().server(id)?, it.now()))).unwrap_or_default()
+    let fields = Memo::new(move |_| {
+        page.watch(|playback| match playback.world().server(id) {
+            Some(server) => fields::of_server(playback.world(), server, playback.now()),
+            None => Vec::new(),
+        })
     });
-    let followers = of_server(page, id, fields::followers);
-    let pipelining = of_server(page, id, fields::pipelining);
-    let store =
-        of_server(page, id, |server| Some(server.store()?.sessions().map(common::session).collect::<Vec<Text>>()));
-    let sessions = move || store.with_some(|sessions| common::with_commas(&mut sessions.iter().cloned()));
+    let followers = watch_server(page, id, fields::followers);
+    let pipelining = watch_server(page, id, fields::pipelining);
+
+    // A server without a state machine has `None`.
+    let sessions =
+        watch_server(page, id, |server| Some(server.store()?.sessions().map(common::session).collect::<Vec<Text>>()));
+    let session_list = move || sessions.with_some(|sessions| common::with_commas(&mut sessions.iter().cloned()));
+
     view! {
-        <FieldList facts />
+        <FieldList fields />
         <When holds=move || !followers.with(Vec::is_empty)>
             <h4>{t("Replication to its followers")}</h4>
             <FollowerTable followers />
             <p class="empty">{move || t(pipelining.get())}</p>
         </When>
-        <When holds=move || store.with(Option::is_some)>
+        <When holds=move || sessions.with(Option::is_some)>
             <h4>{t("State machine")}</h4>
             <StoreContents id />
         </When>
-        <When holds=move || store.with_some(|sessions| !sessions.is_empty())>
+        <When holds=move || sessions.with_some(|sessions| !sessions.is_empty())>
             <h4>{t("Client sessions")}</h4>
-            <p class="mono">{move || t(sessions())}</p>
+            <p class="mono">{move || t(session_list())}</p>
         </When>
     }
 }
 
 /// Returns a fact about a server at the present moment.
-pub(super) fn of_server<T: Default + PartialEq + Send + Sync + 'static>(
+pub(super) fn watch_server<T: Default + PartialEq + Send + Sync + 'static>(
     page: Page,
     id: ServerId,
     read: fn(&Server) -> T,
@@ -133,6 +145,7 @@ fn FollowerTable(followers: Memo<Vec<[Text; 4]>>) -> impl IntoView {
         let value = move || followers.with(|rows| rows.get(row).map(|row| row[column].clone()).unwrap_or_default());
         view! { <td>{move || t(value())}</td> }
     };
+
     view! {
         <table class="grid-table">
             <thead>
@@ -140,7 +153,7 @@ fn FollowerTable(followers: Memo<Vec<[Text; 4]>>) -> impl IntoView {
             </thead>
             <tbody>
                 <Repeat count=move || followers.with(Vec::len) let:row>
-                    <tr>{(0..4).map(|column| cell(row, column)).collect_view()}</tr>
+                    <tr>{(0..names.len()).map(|column| cell(row, column)).collect_view()}</tr>
                 </Repeat>
             </tbody>
         </table>

@@ -2,14 +2,14 @@
 
 use raft_core::Time;
 use raft_sim_engine::world::kv_store::{ClientId, Outcome};
+use raft_sim_explain::intervals::End;
 use raft_sim_explain::message::outcome;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::clients::{Answer, Lock, PastRequest, Pending, Place, Proof, Stage, Step};
+use super::clients::{Answer, Lock, PastRequest, Pending, Placement, Proof, Stage, Step};
 use crate::drawing::spacetime::SIGNS;
 use crate::text::common::moment;
-use raft_sim_explain::intervals::End;
 
 /// The heading of a client's history.
 pub const ASKED: &str = "Requests";
@@ -39,7 +39,8 @@ pub const WRITE_WITH_TOKEN: &str = "Write with its fencing token";
 
 /// Returns the sentence about a lock that a client believes to have.
 pub fn lock(lock: &Lock) -> Text {
-    let (key, token) = (Text::verbatim(&lock.key), lock.token);
+    let key = Text::verbatim(&lock.key);
+    let token = lock.token;
     if lock.lost {
         text!("The client believes that it holds {key} (fencing token {token}), but it has lost this lock.", key, token)
     } else {
@@ -54,10 +55,10 @@ pub fn sign(request: &PastRequest) -> &'static str {
 
 /// Returns the result of an operation: `OK: done`.
 pub fn result(request: &PastRequest) -> Text {
-    match (request.end, &request.told) {
+    match (request.end, &request.response) {
         (End::Waits, _) => "waiting".into(),
-        (End::Ok, Some(told)) if request.is_stale => text!("STALE: {response}", response = answer(told)),
-        (End::Ok, Some(told)) => text!("OK: {response}", response = answer(told)),
+        (End::Ok, Some(response)) if request.is_stale => text!("STALE: {response}", response = answer(response)),
+        (End::Ok, Some(response)) => text!("OK: {response}", response = answer(response)),
         (End::Ok, None) => "OK".into(),
         (End::Failed, _) => "FAILED: it was not applied and never will be".into(),
         (End::Unknown, Some(_)) => "UNKNOWN: its session expired".into(),
@@ -65,8 +66,8 @@ pub fn result(request: &PastRequest) -> Text {
     }
 }
 
-fn answer(told: &Outcome) -> Text {
-    match told {
+fn answer(response: &Outcome) -> Text {
+    match response {
         Outcome::Mismatch(Some(value)) => text!("rejected, the value is {value}", value = Text::verbatim(value)),
         Outcome::Mismatch(None) => "rejected, there is no value".into(),
         other => outcome(other),
@@ -88,7 +89,7 @@ fn span(from: Time, to: Option<Time>) -> Text {
 
 /// Returns an operation in one line: `C1 x=1 ✓ OK: done · 100.0 ms – 143.2 ms`.
 pub fn line(client: ClientId, request: &PastRequest) -> Text {
-    let asked = Text::verbatim(format!("{client} {} {}", request.asked, sign(request)));
+    let asked = Text::verbatim(format!("{client} {} {}", request.operation, sign(request)));
     text!("{asked} {told} · {when}", asked, told = result(request), when = when(request))
 }
 
@@ -121,35 +122,35 @@ pub fn searching(work: usize) -> Text {
 pub fn verdict(proof: &Proof) -> Text {
     let until = moment(proof.until);
     match proof.answer {
-        Answer::Yes if proof.all == 0 => text!("Yes: there is no request before {until}.", until),
+        Answer::Yes if proof.operation_count == 0 => text!("Yes: there is no request before {until}.", until),
         Answer::Yes => text!(
             "Yes, until {until}: in one order of the operations, every response is correct. ◆ marks the time at which each operation takes effect.",
             until
         ),
-        Answer::Open => text!("Unknown: until {until} there are too many orders to try all of them.", until),
+        Answer::Unknown => text!("Unknown: until {until} there are too many orders to try all of them.", until),
         Answer::No => {
-            let conflict = proof.steps.iter().find(|step| step.place == Place::Conflicts);
+            let conflict = proof.steps.iter().find(|step| step.placement == Placement::Impossible);
             Text::sentences([
                 text!("No: until {until} every order of the operations has a wrong response.", until),
-                conflict.map(cannot_be).unwrap_or_default(),
-                instead(&proof.instead),
+                conflict.map(impossible_answer).unwrap_or_default(),
+                valid_answers(&proof.valid_answers),
             ])
         }
     }
 }
 
-fn cannot_be(step: &Step) -> Text {
-    let response = step.told.as_ref().map(|(_, told)| answer(told)).unwrap_or_default();
+fn impossible_answer(step: &Step) -> Text {
+    let response = step.response.as_ref().map(|(_, response)| answer(response)).unwrap_or_default();
     text!(
         "After all earlier responses, {client} cannot receive “{response}” for {operation}.",
         client = who(step.client),
         response,
-        operation = &step.asked
+        operation = &step.operation
     )
 }
 
-fn instead(instead: &[Outcome]) -> Text {
-    let quoted = instead.iter().map(|told| text!("“{told}”", told = answer(told)));
+fn valid_answers(outcomes: &[Outcome]) -> Text {
+    let quoted = outcomes.iter().map(|outcome| text!("“{told}”", told = answer(outcome)));
     match quoted.reduce(|told, more| text!("{told} or {more}", told, more)) {
         Some(response) => text!("The correct response is {response}.", response),
         None => Text::default(),
@@ -163,14 +164,15 @@ pub fn who(client: Option<ClientId>) -> Text {
 
 /// Returns the answer of an operation and the time at which it takes effect.
 pub fn step(step: &Step) -> Text {
-    let told = step.told.as_ref().map_or("UNKNOWN".into(), |(_, told)| answer(told));
-    let when = span(step.from, step.told.as_ref().map(|(at, _)| *at));
-    let asked = text!("{told} · {when}", told, when);
-    match step.place {
-        Place::At(at) => text!("{asked} · takes effect at {moment}", asked, moment = moment(at)),
-        Place::Never => text!("{asked} · may have had no effect", asked),
-        Place::Conflicts => text!("{asked} · ✕ no order is left", asked),
-        Place::Among => asked,
+    let response = step.response.as_ref().map_or("UNKNOWN".into(), |(_, outcome)| answer(outcome));
+    let when = span(step.from, step.response.as_ref().map(|(at, _)| *at));
+    let asked = text!("{told} · {when}", told = response, when);
+
+    match step.placement {
+        Placement::At(at) => text!("{asked} · takes effect at {moment}", asked, moment = moment(at)),
+        Placement::Never => text!("{asked} · may have had no effect", asked),
+        Placement::Impossible => text!("{asked} · ✕ no order is left", asked),
+        Placement::InConflict => asked,
     }
 }
 

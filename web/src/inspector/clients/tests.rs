@@ -1,9 +1,11 @@
 //! Tests with small runs whose answers to clients are known.
 
 use super::*;
+use crate::drawing::spacetime::Frame;
 use crate::inspector::text::line;
 use crate::state::playback::Playback;
 use raft_core::ServerId;
+use raft_sim_engine::checks::linearizability::{Check, Verdict};
 use raft_sim_engine::world::World;
 use raft_sim_explain::inspect::stale_reads;
 use raft_sim_scenario::parse;
@@ -32,7 +34,7 @@ fn a_history_has_operations_attempts_and_results() {
     let playback = at(SCENARIO, 800);
     let (requests, earlier) = history(&playback.world().clients()[0], &[]);
     let short: Vec<_> =
-        requests.iter().map(|request| (request.asked.as_str(), request.end, request.told.clone())).collect();
+        requests.iter().map(|request| (request.operation.as_str(), request.end, request.response.clone())).collect();
     assert_eq!(short[0], ("x=1", End::Ok, Some(Outcome::Done)));
     assert_eq!((short[1].0, short[1].2.clone(), earlier), ("x=2", None, 0));
     assert_eq!((requests[0].from, requests[0].tries, requests[1].serial), (Time::millis(100), 1, 2));
@@ -58,7 +60,7 @@ fn writes_are_pending_until_they_are_applied() {
         let playback = at(SCENARIO, ms);
         let server = playback.world().server(ServerId(id)).expect("there").clone();
         let all = contents(&server).expect("it runs");
-        (all.values, all.pending.into_iter().map(|one| (one.words, one.stage)).collect::<Vec<_>>())
+        (all.values, all.pending.into_iter().map(|one| (one.operation, one.stage)).collect::<Vec<_>>())
     };
     assert_eq!(stages(115, 1), (vec![], vec![("x=1".into(), Stage::Stored)]));
     assert_eq!(stages(190, 1), (vec!["x=1".into()], vec![]));
@@ -71,10 +73,10 @@ fn writes_are_pending_until_they_are_applied() {
 fn each_operation_takes_effect_between_request_and_answer() {
     let playback = at(SCENARIO, 800);
     let proof = proof(playback.world());
-    assert_eq!((proof.answer, proof.all), (Answer::Yes, 2));
-    assert_eq!(proof.steps[0].place, Place::At(Time::millis(100)));
-    assert_eq!(proof.steps[1].place, Place::Never, "x=2 was never told of");
-    assert_eq!(proof.points, [(ClientId(1), Time::millis(100))]);
+    assert_eq!((proof.answer, proof.operation_count), (Answer::Yes, 2));
+    assert_eq!(proof.steps[0].placement, Placement::At(Time::millis(100)));
+    assert_eq!(proof.steps[1].placement, Placement::Never, "x=2 was never told of");
+    assert_eq!(proof.effect_times, [(ClientId(1), Time::millis(100))]);
 }
 
 #[test]
@@ -88,8 +90,8 @@ fn the_moments_of_every_shipped_run_are_in_order() {
         let moments: Vec<Time> = proof.steps.iter().filter_map(Step::at).collect();
         assert!(moments.is_sorted(), "{}", shipped.name);
         for step in &proof.steps {
-            if let (Place::At(at), Some((told, _))) = (step.place, &step.told) {
-                assert!(step.from <= at && at <= *told, "{}: {step:?}", shipped.name);
+            if let (Placement::At(at), Some((response, _))) = (step.placement, &step.response) {
+                assert!(step.from <= at && at <= *response, "{}: {step:?}", shipped.name);
             }
         }
         assert!(proof.steps.len() <= history.len());
@@ -103,11 +105,11 @@ fn the_conflicting_operation_is_named_with_its_possible_answers() {
     let playback = at(stale.text, 10_000);
     let proof = proof(playback.world());
     assert_eq!(proof.answer, Answer::No);
-    let conflict: Vec<&Step> = proof.steps.iter().filter(|step| step.place == Place::Conflicts).collect();
+    let conflict: Vec<&Step> = proof.steps.iter().filter(|step| step.placement == Placement::Impossible).collect();
     assert_eq!(conflict.len(), 1);
-    assert!(conflict[0].asked.starts_with("read x"), "{conflict:?}");
-    assert_eq!(proof.instead.len(), 1, "{:?}", proof.instead);
-    assert!(proof.points.is_empty());
+    assert!(conflict[0].operation.starts_with("read x"), "{conflict:?}");
+    assert_eq!(proof.valid_answers.len(), 1, "{:?}", proof.valid_answers);
+    assert!(proof.effect_times.is_empty());
 }
 
 #[test]
