@@ -15,13 +15,13 @@ use raft_sim_suite::{refused, stages};
 
 /// The name of each stage, and the part of Raft that it tests. The scenarios of the stages stay out of the page.
 pub static STAGES: [(&str, &str); stages::STAGES.len()] = {
-    let mut all = [("", ""); _];
-    let mut place = 0;
-    while place < all.len() {
-        all[place] = (stages::STAGES[place].name, stages::STAGES[place].about);
-        place += 1;
+    let mut table = [("", ""); _];
+    let mut index = 0;
+    while index < table.len() {
+        table[index] = (stages::STAGES[index].name, stages::STAGES[index].about);
+        index += 1;
     }
-    all
+    table
 };
 
 /// The kind of servers in the open run, once the reader has started a program.
@@ -64,14 +64,21 @@ pub fn for_program(scenario: &Scenario, setting: Setting) -> Scenario {
 impl Servers {
     /// Returns the servers that a run must have.
     pub fn of(scenario: &Scenario, setting: Setting) -> Servers {
+        let refusal = refused(&for_program(scenario, setting));
         let has_programs = scenario.programs.are_needed();
         let is_exercise = !scenario.goals.is_empty() || !scenario.rules_to_write.is_empty();
-        match refused(&for_program(scenario, setting)) {
-            _ if has_programs && setting.is_recording => Servers::Recording,
-            _ if !has_programs && (setting.is_explained || is_exercise) => Servers::BuiltIn(text::EXPLAINED.into()),
-            Some(refusal) => Servers::BuiltIn(text::cannot_play(&refusal.reason)),
-            None if has_programs || setting.is_played => Servers::Program,
-            None => Servers::BuiltIn(text::NOT_STARTED.into()),
+        let is_written_for_built_in = setting.is_explained || is_exercise;
+
+        if has_programs && setting.is_recording {
+            Servers::Recording
+        } else if !has_programs && is_written_for_built_in {
+            Servers::BuiltIn(text::EXPLAINED.into())
+        } else if let Some(refusal) = refusal {
+            Servers::BuiltIn(text::cannot_play(&refusal.reason))
+        } else if has_programs || setting.is_played {
+            Servers::Program
+        } else {
+            Servers::BuiltIn(text::NOT_STARTED.into())
         }
     }
 }
@@ -88,15 +95,16 @@ pub struct Test {
     /// True if the program passed. A test without a result was not possible.
     pub passed: Option<bool>,
     /// The problem, or the reason why the test was not possible.
-    pub says: String,
+    pub message: String,
     /// The shortest run that shows the problem.
     pub recording: Option<String>,
 }
 
 /// Returns the result of a stage with these tests: one failure counts, and a test that was not possible does not.
-pub fn result(tests: &[Test]) -> &'static str {
+pub fn stage_result(tests: &[Test]) -> &'static str {
     let is_over = tests.iter().any(|test| test.is_last);
-    match tests.iter().filter_map(|test| test.passed).min() {
+    let all_passed = tests.iter().filter_map(|test| test.passed).reduce(|so_far, passed| so_far && passed);
+    match all_passed {
         Some(false) => "failed",
         Some(true) if is_over => "passed",
         Some(true) => "open",
@@ -137,10 +145,10 @@ mod tests {
     #[test]
     fn a_stage_passes_with_its_last_test_although_a_test_was_not_possible() {
         let test = |passed, is_last| Test { passed, is_last, ..Test::default() };
-        assert_eq!(result(&[]), "none");
-        assert_eq!(result(&[test(None, true)]), "none");
-        assert_eq!(result(&[test(Some(true), false)]), "open");
-        assert_eq!(result(&[test(None, false), test(Some(true), true)]), "passed");
-        assert_eq!(result(&[test(Some(true), false), test(Some(false), true)]), "failed");
+        assert_eq!(stage_result(&[]), "none");
+        assert_eq!(stage_result(&[test(None, true)]), "none");
+        assert_eq!(stage_result(&[test(Some(true), false)]), "open");
+        assert_eq!(stage_result(&[test(None, false), test(Some(true), true)]), "passed");
+        assert_eq!(stage_result(&[test(Some(true), false), test(Some(false), true)]), "failed");
     }
 }

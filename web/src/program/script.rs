@@ -1,6 +1,9 @@
 //! The connection to the editor and to the worker that runs the program. `program/program.js` has both; the page loads
 //! it when the panel opens.
 //!
+//! The script exports one function, whose first argument names the operation (see [`call`]). It answers through
+//! callbacks, with *messages*: plain objects, whose `type` tells those of the worker apart.
+//!
 //! The code comes only from this editor, from a file that the reader opens in it, and from the storage of the browser.
 
 use std::cell::{Cell, RefCell};
@@ -26,30 +29,28 @@ use crate::text::language::t;
 /// The script with the editor and the worker.
 const SCRIPT: &str = "program/program.js";
 
-/// The time without typing before the program plays again, in milliseconds.
-const REST: u64 = 400;
+/// The time without typing before the program plays again.
+const DEBOUNCE_MILLIS: u64 = 400;
 
-/// The largest file in bytes.
 const MAX_FILE_BYTES: f64 = 1_000_000.0;
 
-/// The function that receives the news of the tests.
-type News = Closure<dyn FnMut(JsValue)>;
+type JsCallback = Closure<dyn FnMut(JsValue)>;
 
 /// The state of the editor's files.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub(super) enum Editor {
     #[default]
-    Loads,
-    Here,
+    Loading,
+    Ready,
     /// This file did not load.
     NotLoaded(String),
     /// The page was built without Node.js. The value is the command that installs it, or empty.
     NeedsNode(String),
 }
 
-/// The last order for the worker.
+/// The work that the worker is asked to do.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Order {
+pub(super) enum Request {
     Play,
     Test,
 }
@@ -58,30 +59,32 @@ pub(super) enum Order {
 #[derive(Default)]
 pub(super) struct ProgramState {
     pub(super) editor: RwSignal<Editor>,
-    /// The file of the worker that did not load.
-    pub(super) missing: RwSignal<Option<(String, Order)>>,
+    /// The file of the worker that did not load, and the request that failed because of it.
+    pub(super) missing_file: RwSignal<Option<(String, Request)>>,
     /// The servers of the run; `None` until the reader has started a program.
     pub(super) servers: RwSignal<Option<Servers>>,
     pub(super) tests: RwSignal<Vec<Test>>,
-    pub(super) tests_run: RwSignal<bool>,
+    pub(super) is_testing: RwSignal<bool>,
     /// True if the code has changed since the tests started.
     pub(super) outdated: RwSignal<bool>,
     /// The message about the editor or the tests.
-    pub(super) said: RwSignal<Text>,
+    pub(super) status: RwSignal<Text>,
     /// The reason why the program cannot run.
-    pub(super) wrong: RwSignal<String>,
+    pub(super) error: RwSignal<String>,
     code: RefCell<String>,
-    /// The number of changes of the code.
-    turn: Cell<u64>,
-    /// The function that ends the tests, and the receiver of their news.
-    end: RefCell<Option<Function>>,
-    news: RefCell<Option<News>>,
-    typed: RefCell<Option<News>>,
+    /// Increases with each change of the code, so that an older timer has no effect.
+    edit_count: Cell<u64>,
+    /// The script's function that ends the tests.
+    stop_tests: RefCell<Option<Function>>,
+
+    // These are kept because JavaScript cannot call a dropped closure.
+    on_test_message: RefCell<Option<JsCallback>>,
+    on_code: RefCell<Option<JsCallback>>,
 }
 
 /// True if there is a message about the program.
 #[derive(Default)]
-struct HasSaid(Cell<bool>);
+struct HasStatus(Cell<bool>);
 
 pub(super) fn state(page: Page) -> &'static ProgramState {
     page.state()
@@ -93,47 +96,52 @@ pub fn explain(page: Page, why: &str) -> bool {
     if !why.is_empty() {
         forget(page);
     }
-    state(page).wrong.set_if_new(why.to_owned());
+    state(page).error.set_if_new(why.to_owned());
     browser::by_id("program-code").is_some()
 }
 
 /// Says what happens to the program.
 pub fn say(page: Page, text: impl Into<Text>) {
-    page.state::<HasSaid>().0.set(true);
-    state(page).said.set_if_new(text.into());
+    page.state::<HasStatus>().0.set(true);
+    state(page).status.set_if_new(text.into());
 }
 
 /// Removes the message about the program, because another run opens.
 pub fn forget(page: Page) {
-    if page.state::<HasSaid>().0.take() {
-        state(page).said.set(Text::default());
+    if page.state::<HasStatus>().0.take() {
+        state(page).status.set(Text::default());
     }
 }
 
 /// Names the servers of the run. Returns the previous ones.
 pub fn show_servers(page: Page, servers: Servers) -> Option<Servers> {
-    let before = state(page).servers.get_untracked();
+    let previous = state(page).servers.get_untracked();
     state(page).servers.set_if_new(Some(servers));
-    before
+    previous
 }
 
 /// Plays a scenario with the program and returns the recording, or the reason why there is none. Returns `None` if the
 /// worker does not load.
 pub async fn play(page: Page, text: &str, until: Time) -> Option<String> {
-    let order = js::object(&[("code", code(page)), ("text", text.into()), ("until", (until.0 as f64).into())]);
-    let mut begin = |done: Function, _| call(page, "run", vec![order.clone(), done.into()], |_| ());
-    let news = JsFuture::from(Promise::new(&mut begin)).await.ok()?;
-    note_missing(page, &news, Order::Play);
-    ["recording", "what"].into_iter().find_map(|name| js::get(&news, name).as_string())
+    let request = js::object(&[("code", code(page)), ("text", text.into()), ("until", (until.0 as f64).into())]);
+    let mut send = |resolve: Function, _reject| call(page, "run", vec![request.clone(), resolve.into()], |_| ());
+    let message = JsFuture::from(Promise::new(&mut send)).await.ok()?;
+
+    update_missing_file(page, &message, Request::Play);
+    string_field(&message, "recording").or_else(|| string_field(&message, "what"))
 }
 
-/// Shows the file that the worker lacks. Any other news of the worker removes this message.
-fn note_missing(page: Page, news: &JsValue, order: Order) {
-    let file = js::get(news, "file").as_string();
+fn string_field(message: &JsValue, name: &str) -> Option<String> {
+    js::get(message, name).as_string()
+}
+
+/// Shows the file that the worker lacks. Any other message of the worker removes this note.
+fn update_missing_file(page: Page, message: &JsValue, request: Request) {
+    let file = string_field(message, "file");
     if file.is_some() {
         forget(page);
     }
-    state(page).missing.set_if_new(file.map(|file| (file, order)));
+    state(page).missing_file.set_if_new(file.map(|file| (file, request)));
 }
 
 /// Returns the code of the editor, for the script.
@@ -141,12 +149,12 @@ fn code(page: Page) -> JsValue {
     state(page).code.borrow().as_str().into()
 }
 
-/// Calls a function of the script, which loads first.
-fn call(page: Page, what: &'static str, given: Vec<JsValue>, then: impl FnOnce(JsValue) + 'static) {
+/// Calls a function of the script, which loads first. `then` gets its return value.
+fn call(page: Page, operation: &'static str, arguments: Vec<JsValue>, then: impl FnOnce(JsValue) + 'static) {
     lazy_script::with(SCRIPT, "raftProgram", move |script| match script {
         Some(script) => {
-            let given: Array = [what.into()].into_iter().chain(given).collect();
-            then(script.apply(&JsValue::NULL, &given).unwrap_or_default());
+            let arguments: Array = [operation.into()].into_iter().chain(arguments).collect();
+            then(script.apply(&JsValue::NULL, &arguments).unwrap_or_default());
         }
         None => state(page).editor.set(Editor::NotLoaded(SCRIPT.into())),
     });
@@ -157,54 +165,66 @@ pub fn key() -> Option<String> {
     browser::find("script[data-play]")?.get_attribute("data-play")
 }
 
-/// Repeats the order for which the worker did not load.
-pub(super) fn try_again(page: Page, order: Order) {
-    state(page).missing.set(None);
-    match order {
-        Order::Test => test(page),
-        Order::Play if page.read(|playback| playback.has_live_program) => _ = page.dispatch(Task::ProgramChanged),
-        Order::Play => run(page),
+/// Repeats the request for which the worker did not load.
+pub(super) fn try_again(page: Page, request: Request) {
+    state(page).missing_file.set(None);
+    match request {
+        Request::Test => start_tests(page),
+        Request::Play if page.read(|playback| playback.has_live_program) => _ = page.dispatch(Task::ProgramChanged),
+        Request::Play => run(page),
     }
 }
 
 /// Shows a code in the editor; without one, the template.
-pub(super) fn show(page: Page, host: &Element, code: Option<String>) {
+pub(super) fn show_editor(page: Page, host: &Element, code: Option<String>) {
     say(page, texts::LOADS);
-    let mut is_first = true;
-    let typed = Closure::new(move |text: JsValue| {
-        let text = text.as_string().unwrap_or_default();
-        stored::report(page, &text, !is_first);
-        state(page).code.replace(text);
-        if core::mem::take(&mut is_first) {
-            state(page).editor.set_if_new(Editor::Here);
-            return forget(page);
+
+    // The editor reports its code once when it opens, and then after each change.
+    let mut is_open = false;
+    let on_code = Closure::new(move |code: JsValue| {
+        let code = code.as_string().unwrap_or_default();
+        if is_open {
+            stored::save(page, &code);
         }
-        changed(page);
+        stored::set_shown(page, &code);
+        state(page).code.replace(code);
+
+        if is_open {
+            code_changed(page);
+        } else {
+            is_open = true;
+            state(page).editor.set_if_new(Editor::Ready);
+            forget(page);
+        }
     });
-    let failed = Closure::once_into_js(move |news: JsValue| failed(page, &news));
-    let given: Vec<JsValue> = vec![host.into(), code.into(), t(texts::CODE).into(), typed.as_ref().clone(), failed];
-    state(page).typed.replace(Some(typed));
-    call(page, "edit", given, |_| ());
+    let on_error = Closure::once_into_js(move |message: JsValue| show_load_error(page, &message));
+
+    let label = t(texts::CODE);
+    let arguments: Vec<JsValue> = vec![host.into(), code.into(), label.into(), on_code.as_ref().clone(), on_error];
+    state(page).on_code.replace(Some(on_code));
+    call(page, "edit", arguments, |_| ());
 }
 
-/// Shows why the editor does not load.
-fn failed(page: Page, news: &JsValue) {
-    let text = |name: &str| js::get(news, name).as_string();
-    let file = || Editor::NotLoaded(text("file").unwrap_or_default());
-    state(page).editor.set(text("command").map_or_else(file, Editor::NeedsNode));
+fn show_load_error(page: Page, message: &JsValue) {
+    state(page).editor.set(match string_field(message, "command") {
+        Some(command) => Editor::NeedsNode(command),
+        None => Editor::NotLoaded(string_field(message, "file").unwrap_or_default()),
+    });
 }
 
 /// Ends the tests of the old code. Lets the program play again after a pause in typing, if the servers run it.
-fn changed(page: Page) {
+fn code_changed(page: Page) {
     let program = state(page);
-    let turn = program.turn.get() + 1;
-    program.turn.set(turn);
+    let this_edit = program.edit_count.get() + 1;
+    program.edit_count.set(this_edit);
+
     program.outdated.set_if_new(true);
-    if program.tests_run.get_untracked() {
-        stop(page);
+    if program.is_testing.get_untracked() {
+        stop_tests(page);
     }
-    scheduler::later(REST, move || {
-        if program.turn.get() == turn && page.read(|playback| playback.has_live_program) {
+
+    scheduler::later(DEBOUNCE_MILLIS, move || {
+        if program.edit_count.get() == this_edit && page.read(|playback| playback.has_live_program) {
             page.dispatch(Task::ProgramChanged);
         }
     });
@@ -212,8 +232,8 @@ fn changed(page: Page) {
 
 /// Starts a run with the code. The last change of the code then needs no run of its own.
 pub(super) fn run(page: Page) {
-    let turn = &state(page).turn;
-    turn.set(turn.get() + 1);
+    let edit_count = &state(page).edit_count;
+    edit_count.set(edit_count.get() + 1);
     page.dispatch(Task::RunProgram);
 }
 
@@ -234,63 +254,70 @@ pub(super) fn open(page: Page, file: File) {
     });
 }
 
-/// Replaces the code in the editor.
+/// Replaces the code in the editor; `None` stands for the template.
 pub(super) fn replace(page: Page, code: Option<String>) {
     call(page, "replace", vec![code.into()], |_| ());
 }
 
-/// Ends the tests.
-pub(super) fn stop(page: Page) {
-    if let Some(end) = state(page).end.take() {
-        let _ = end.call0(&JsValue::NULL);
+pub(super) fn stop_tests(page: Page) {
+    if let Some(stop) = state(page).stop_tests.take() {
+        let _ = stop.call0(&JsValue::NULL);
     }
-    state(page).tests_run.set(false);
+    state(page).is_testing.set(false);
     forget(page);
 }
 
-/// Starts the tests.
-pub(super) fn test(page: Page) {
+pub(super) fn start_tests(page: Page) {
     let program = state(page);
     program.tests.set(Vec::new());
-    program.tests_run.set(true);
+    program.is_testing.set(true);
     program.outdated.set(false);
     explain(page, "");
     say(page, texts::RUNS);
-    let news = Closure::new(move |news: JsValue| hear(page, &news));
-    let given: Vec<JsValue> = vec![js::object(&[("code", code(page)), ("tests", true.into())]), news.as_ref().clone()];
-    program.news.replace(Some(news));
-    call(page, "run", given, move |end| _ = program.end.replace(end.dyn_into().ok()));
+
+    let request = js::object(&[("code", code(page)), ("tests", true.into())]);
+    let on_message = Closure::new(move |message: JsValue| receive_test_message(page, &message));
+    let arguments: Vec<JsValue> = vec![request, on_message.as_ref().clone()];
+    program.on_test_message.replace(Some(on_message));
+    call(page, "run", arguments, move |stop| _ = program.stop_tests.replace(stop.dyn_into().ok()));
 }
 
-fn hear(page: Page, news: &JsValue) {
-    let ProgramState { tests, tests_run, .. } = state(page);
-    let text = |name: &str| js::get(news, name).as_string();
-    let end = |words: Text| {
-        tests_run.set(false);
-        say(page, words);
-    };
-    let has_failed = || tests.with_untracked(|tests| tests.iter().any(|test| test.passed == Some(false)));
-    note_missing(page, news, Order::Test);
-    match text("type").as_deref() {
-        Some("missing") => tests_run.set(false),
-        Some("test") => {
-            let of = |name: &str| text(name).unwrap_or_default();
-            let test = Test {
-                stage: of("stage"),
-                is_last: js::get(news, "last").is_truthy(),
-                title: of("title"),
-                passed: js::get(news, "passed").as_bool(),
-                says: of("says"),
-                recording: text("recording"),
-            };
-            if test.passed == Some(false) {
-                say(page, texts::failed(&test.stage));
-                scheduler::later(0, move || call(page, "showFailure", Vec::new(), |_| ()));
-            }
-            tests.update(|tests| tests.push(test));
-        }
-        Some("done") if has_failed() => tests_run.set(false),
-        Some("done") => end(texts::PASSED.into()),
-        _ => end(Text::verbatim(text("what").unwrap_or_default())),
+fn receive_test_message(page: Page, message: &JsValue) {
+    update_missing_file(page, message, Request::Test);
+
+    let kind = string_field(message, "type");
+    if kind.as_deref() == Some("test") {
+        return add_test_result(page, message);
     }
+
+    // Any other message ends the tests.
+    let program = state(page);
+    program.is_testing.set(false);
+
+    let has_failed = program.tests.with_untracked(|tests| tests.iter().any(|test| test.passed == Some(false)));
+    match kind.as_deref() {
+        // A missing file and a failed test are already shown.
+        Some("missing") => {}
+        Some("done") if has_failed => {}
+        Some("done") => say(page, texts::PASSED),
+        _ => say(page, Text::verbatim(string_field(message, "what").unwrap_or_default())),
+    }
+}
+
+fn add_test_result(page: Page, message: &JsValue) {
+    let test = Test {
+        stage: string_field(message, "stage").unwrap_or_default(),
+        is_last: js::get(message, "last").is_truthy(),
+        title: string_field(message, "title").unwrap_or_default(),
+        passed: js::get(message, "passed").as_bool(),
+        message: string_field(message, "says").unwrap_or_default(),
+        recording: string_field(message, "recording"),
+    };
+
+    if test.passed == Some(false) {
+        say(page, texts::failed(&test.stage));
+        // The script scrolls to the failure, which must be rendered first.
+        scheduler::later(0, move || call(page, "showFailure", Vec::new(), |_| ()));
+    }
+    state(page).tests.update(|tests| tests.push(test));
 }

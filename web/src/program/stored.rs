@@ -1,4 +1,7 @@
 //! The code in the storage of the browser. The editor follows the changes of another tab, and says so.
+//!
+//! The editor reports each new code in the same way, whether the user has typed it or the page has put it there.
+//! [`StoredCode::awaits_editor`] tells the code of another tab from the user's own changes.
 
 use leptos::prelude::*;
 
@@ -20,9 +23,9 @@ struct StoredCode {
     /// The code that the editor has reported last.
     shown: RwSignal<Option<String>>,
     /// True while the editor is closed, or has not reported a code that it was given.
-    waits: RwSignal<bool>,
+    awaits_editor: RwSignal<bool>,
     /// The code of this tab before it followed another tab.
-    earlier: RwSignal<Option<String>>,
+    own_code: RwSignal<Option<String>>,
 }
 
 impl Default for StoredCode {
@@ -30,73 +33,98 @@ impl Default for StoredCode {
         StoredCode {
             versions: Versions::new("program"),
             shown: RwSignal::new(None),
-            waits: RwSignal::new(true),
-            earlier: RwSignal::new(None),
+            awaits_editor: RwSignal::new(true),
+            own_code: RwSignal::new(None),
         }
     }
 }
 
 /// Returns the code with which the editor starts; `None` for the template.
-pub fn first(page: Page) -> Option<String> {
+pub fn initial_code(page: Page) -> Option<String> {
     let &StoredCode { versions, shown, .. } = page.state();
+
     // The editor keeps its code while the panel is closed.
-    shown.get_untracked().or_else(|| {
-        let code = versions.latest()?;
-        versions.edit(&code);
-        Some(code).filter(|code| !code.trim().is_empty())
-    })
+    if let Some(code) = shown.get_untracked() {
+        return Some(code);
+    }
+
+    let code = versions.latest()?;
+    versions.edit(&code);
+    if code.trim().is_empty() { None } else { Some(code) }
 }
 
-/// Takes the code that the editor reports: once when it opens, and after each change.
-pub fn report(page: Page, code: &str, is_change: bool) {
-    let &StoredCode { versions, shown, waits, earlier } = page.state();
-    if is_change {
-        versions.write(code);
-        if !waits.get_untracked() {
-            earlier.set_if_new(None);
-        }
+/// Stores a changed code. It must be called before [`set_shown`].
+pub fn save(page: Page, code: &str) {
+    let &StoredCode { versions, awaits_editor, own_code, .. } = page.state();
+    versions.write(code);
+
+    // A user who edits the other tab's code has accepted it.
+    if !awaits_editor.get_untracked() {
+        own_code.set_if_new(None);
     }
+}
+
+/// Records the code that the editor has reported.
+pub fn set_shown(page: Page, code: &str) {
+    let &StoredCode { shown, awaits_editor, .. } = page.state();
     shown.set(Some(code.to_owned()));
-    waits.set_if_new(false);
+    awaits_editor.set_if_new(false);
+}
+
+/// Puts the changes of other tabs into the editor while the current owner exists.
+fn follow_other_tabs(page: Page) {
+    let &StoredCode { versions, shown, awaits_editor, own_code } = page.state();
+    on_cleanup(move || awaits_editor.set(true));
+
+    // A hidden tab follows later: each change would end its tests, and play its run again.
+    let is_hidden_now = || js::get(&browser::document(), "hidden").is_truthy();
+    let is_tab_hidden = RwSignal::new(is_hidden_now());
+    storage::watch(move || is_tab_hidden.set_if_new(is_hidden_now()));
+
+    react(move || {
+        let newer_code = versions.successor();
+        let is_waiting = awaits_editor.get();
+        let is_hidden = is_tab_hidden.get();
+        if is_waiting || is_hidden {
+            return;
+        }
+        let Some(code) = newer_code else { return };
+
+        // Only the first of several changes replaces this tab's own code.
+        own_code.set_if_new(own_code.get_untracked().or(shown.get_untracked()));
+        versions.edit(&code);
+        awaits_editor.set(true);
+        untrack(|| script::replace(page, Some(code)));
+    });
 }
 
 /// The cards about the code of other tabs. While they exist, the editor follows these tabs.
 #[component]
 pub fn StoredCodeCards() -> impl IntoView {
     let page = use_page();
-    let &StoredCode { versions, shown, waits, earlier } = page.state();
+    let &StoredCode { versions, shown, own_code, .. } = page.state();
+    follow_other_tabs(page);
+
     let show = move |code: &str| script::replace(page, Some(code.to_owned()));
-    on_cleanup(move || waits.set(true));
-    // A hidden tab follows later: each change would end its tests, and play its run again.
-    let is_hidden = || js::get(&browser::document(), "hidden").is_truthy();
-    let hidden = RwSignal::new(is_hidden());
-    storage::watch(move || hidden.set_if_new(is_hidden()));
-    react(move || {
-        if let (Some(code), false, false) = (versions.successor(), waits.get(), hidden.get()) {
-            earlier.set_if_new(earlier.get_untracked().or(shown.get_untracked()));
-            versions.edit(&code);
-            waits.set(true);
-            untrack(|| show(&code));
-        }
-    });
     let close = move || {
-        earlier.set(None);
+        own_code.set(None);
         browser::focus(FIELD);
     };
-    let back = move |_| {
-        if let Some(code) = earlier.get_untracked() {
+    let restore_own_code = move |_| {
+        if let Some(code) = own_code.get_untracked() {
             versions.add(&code);
             show(&code);
         }
         close();
     };
+
     view! {
         <div class="versions">
             <VersionCards versions about=texts::STORED field=FIELD shown=move || shown.get().unwrap_or_default() show />
-            <When holds=move || earlier.with(Option::is_some)>
+            <When holds=move || own_code.with(Option::is_some)>
                 <div class="editor-card" role="status">
                     <p>{t(texts::FOLLOWS)}</p>
-                    <button on:click=back>{t(texts::EARLIER)}</button>
+                    <button on:click=restore_own_code>{t(texts::EARLIER)}</button>
                     <CloseButton name="Dismiss" close />
                 </div>
             </When>

@@ -20,7 +20,7 @@ pub const SAVE: &str = "Save as a file";
 /// The button that opens a file.
 pub const OPEN: &str = "Open a file";
 /// The button that replaces the code by the template.
-pub const ANEW: &str = "Use the template";
+pub const USE_TEMPLATE: &str = "Use the template";
 /// The state while the editor loads.
 pub const LOADS: &str = "Loading the editor …";
 /// The panel of the page in one file.
@@ -66,7 +66,7 @@ pub const NOT_YET: &str = "The servers in the picture do not run your code yet."
 pub const SAME_RUN: &str = "Your program has changed, and makes the same run as before.";
 /// The notice if a run does not have the reader's program.
 pub const BUILT_IN: &str = "The servers now run the built-in Raft.";
-/// Its reason for a recording.
+/// The reason for [`BUILT_IN`] after a recording.
 pub const ONLY_RECORDED: &str = "A recording has only the answers to its own run.";
 
 /// The note about a stored code that this tab does not edit.
@@ -75,9 +75,9 @@ pub const STORED: &str = "This browser has another version of your code:";
 pub const FOLLOWS: &str = "Another tab has changed the code. This tab now shows it.";
 /// The button that takes the code before this change.
 pub const EARLIER: &str = "Restore the earlier code";
-/// Its reason for a lesson, an answer or an exercise.
+/// The reason for [`BUILT_IN`] in a lesson, an answer or an exercise.
 pub const EXPLAINED: &str = "Chapters, answers and exercises are written for the built-in Raft.";
-/// Its reason for a run that the program of the editor has not started.
+/// The reason for [`BUILT_IN`] in a run that the program of the editor has not started.
 pub const NOT_STARTED: &str = "Your program plays this run after “Run on the servers” in the Code tab.";
 /// The notice if a link leads to the run of a program.
 pub const MISSING: &str = "The program is missing.";

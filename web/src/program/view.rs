@@ -6,7 +6,7 @@ use raft_sim_scenario::text::Text;
 
 use super::script::{self, Editor, ProgramState, state};
 use super::stored::{self, StoredCodeCards};
-use super::{STAGES, Servers, Test, result, text as texts};
+use super::{STAGES, Servers, Test, stage_result, text as texts};
 use crate::dom::browser;
 use crate::dom::fields::on_file;
 use crate::dom::flow::{Anew, When};
@@ -49,7 +49,8 @@ fn ProgramPanel() -> impl IntoView {
 #[component]
 fn PlayedProgram() -> impl IntoView {
     let page = use_page();
-    let &ProgramState { said, servers, .. } = state(page);
+    let &ProgramState { status, servers, .. } = state(page);
+
     let note = move || match servers.get().and_then(other_servers) {
         None => view! {
             <p>{t(texts::OUTSIDE)}</p>
@@ -66,9 +67,10 @@ fn PlayedProgram() -> impl IntoView {
         }
         .into_any(),
     };
+
     view! {
         <div class="program-note">
-            <When holds=move || said.with(|said| said.as_str() == texts::STARTS)>
+            <When holds=move || status.with(|status| status.as_str() == texts::STARTS)>
                 <p role="status" class="program-says">
                     {t(texts::STARTS)}
                 </p>
@@ -84,23 +86,27 @@ fn PlayedProgram() -> impl IntoView {
 #[component]
 fn EditedProgram() -> impl IntoView {
     let editor = state(use_page()).editor;
+
+    // After a failure, `Loading` builds the `CodeEditor` again, which tries once more.
     let load = move || {
-        if editor.get_untracked() != Editor::Here {
-            editor.set_if_new(Editor::Loads);
+        if editor.get_untracked() != Editor::Ready {
+            editor.set_if_new(Editor::Loading);
         }
     };
     load();
-    let why_not = move || match editor.get() {
-        Editor::Loads | Editor::Here => None,
+
+    let load_error = move || match editor.get() {
+        Editor::Loading | Editor::Ready => None,
         Editor::NotLoaded(file) => Some(view! { <NotLoaded file again=load /> }.into_any()),
         Editor::NeedsNode(command) => Some(view! { <NodeJsMissing command /> }.into_any()),
     };
+
     view! {
         <div class="program">
-            <Anew view=why_not />
-            <When holds=move || matches!(editor.get(), Editor::Loads | Editor::Here)>
+            <Anew view=load_error />
+            <When holds=move || matches!(editor.get(), Editor::Loading | Editor::Ready)>
                 <ProgramBar />
-                <When holds=move || editor.get() == Editor::Here>
+                <When holds=move || editor.get() == Editor::Ready>
                     <StoredCodeCards />
                 </When>
                 <div class="program-both">
@@ -137,21 +143,21 @@ fn OtherServers(reason: (&'static str, Text), #[prop(optional)] class: Option<&'
 /// The note of a page that was built without Node.js.
 #[component]
 fn NodeJsMissing(command: String) -> impl IntoView {
-    let (words, way) = match command.is_empty() {
-        true => (
-            texts::DOWNLOAD,
-            view! { <OuterLink href="https://nodejs.org">{verbatim("nodejs.org")}</OuterLink> }.into_any(),
-        ),
-        false => (texts::INSTALL, view! { <code>{command}</code> }.into_any()),
+    let (instruction, link_or_command) = if command.is_empty() {
+        let link = view! { <OuterLink href="https://nodejs.org">{verbatim("nodejs.org")}</OuterLink> };
+        (texts::DOWNLOAD, link.into_any())
+    } else {
+        (texts::INSTALL, view! { <code>{command}</code> }.into_any())
     };
+
     view! {
         <div class="program-note" role="alert">
             <p>
                 <b>{t(texts::NEEDS_NODE)}</b>
                 " "
-                {t(words)}
+                {t(instruction)}
             </p>
-            <p>{way}</p>
+            <p>{link_or_command}</p>
             <p>
                 <Prose words=texts::SERVE_AGAIN />
             </p>
@@ -163,19 +169,22 @@ fn NodeJsMissing(command: String) -> impl IntoView {
 #[component]
 fn ProgramBar() -> impl IntoView {
     let page = use_page();
-    let &ProgramState { editor, tests_run, .. } = state(page);
-    let begin_or_end = move |_| if tests_run.get_untracked() { script::stop(page) } else { script::test(page) };
+    let &ProgramState { editor, is_testing, .. } = state(page);
+
+    let toggle_tests =
+        move |_| if is_testing.get_untracked() { script::stop_tests(page) } else { script::start_tests(page) };
+
     view! {
-        <fieldset class="actions editor-bar" disabled=move || editor.get() != Editor::Here>
+        <fieldset class="actions editor-bar" disabled=move || editor.get() != Editor::Ready>
             <RunButton />
-            <button on:click=begin_or_end>{move || t(if tests_run.get() { texts::STOP } else { texts::TEST })}</button>
+            <button on:click=toggle_tests>{move || t(if is_testing.get() { texts::STOP } else { texts::TEST })}</button>
             <CompareButton />
             <button on:click=move |_| script::save(page)>{t(texts::SAVE)}</button>
             <label class="button">
                 <input type="file" on:change=on_file(move |file| script::open(page, file)) />
                 {t(texts::OPEN)}
             </label>
-            <button on:click=move |_| script::replace(page, None)>{t(texts::ANEW)}</button>
+            <button on:click=move |_| script::replace(page, None)>{t(texts::USE_TEMPLATE)}</button>
         </fieldset>
     }
 }
@@ -201,9 +210,11 @@ fn CompareButton() -> impl IntoView {
 /// The element that the script fills with the editor.
 #[component]
 fn CodeEditor() -> impl IntoView {
-    let (page, host) = (use_page(), NodeRef::<html::Div>::new());
-    let code = stored::first(page);
-    host.on_load(move |host| script::show(page, &host, code));
+    let page = use_page();
+    let host = NodeRef::<html::Div>::new();
+    let code = stored::initial_code(page);
+    host.on_load(move |host| script::show_editor(page, &host, code));
+
     view! { <div class="program-code" id="program-code" node_ref=host /> }
 }
 
@@ -211,35 +222,26 @@ fn CodeEditor() -> impl IntoView {
 #[component]
 fn ProgramResults() -> impl IntoView {
     let page = use_page();
-    let &ProgramState { missing, servers, tests, outdated, said, wrong, .. } = state(page);
+    let &ProgramState { missing_file, servers, tests, outdated, status, error, .. } = state(page);
     let is_tested = move || tests.with(|tests| !tests.is_empty());
-    let missing = move || {
-        let (file, order) = missing.get()?;
-        Some(view! { <NotLoaded file again=move || script::try_again(page, order) /> })
+
+    let load_error = move || {
+        let (file, request) = missing_file.get()?;
+        Some(view! { <NotLoaded file again=move || script::try_again(page, request) /> })
     };
-    let others = move || {
+    let servers_note = move || {
         let reason = other_servers(servers.get()?)?;
         Some(view! { <OtherServers reason class="program-about" /> })
     };
-    // A stage is built again only with a new test of its own, so its button keeps the focus.
-    let stage = move |&(name, words): &(&'static str, &'static str)| {
-        let own =
-            move || tests.with(|tests| tests.iter().filter(|test| test.stage == name).cloned().collect::<Vec<_>>());
-        let count = Memo::new(move |_| own().len());
-        let stage = move || {
-            count.get();
-            view! { <StageResult name words tests=untrack(own) /> }
-        };
-        view! { <Anew view=stage /> }
-    };
+
     view! {
         <div class="program-results" tabindex="0">
-            <Anew view=missing />
+            <Anew view=load_error />
             <p role="alert" class="program-wrong">
-                {move || verbatim(wrong.get())}
+                {move || verbatim(error.get())}
             </p>
             <p role="status" class="program-says">
-                {move || t(said.get())}
+                {move || t(status.get())}
             </p>
             <When holds=move || !is_tested()>
                 <p class="program-about">{t(texts::ABOUT)}</p>
@@ -247,16 +249,29 @@ fn ProgramResults() -> impl IntoView {
             <When holds=move || servers.with(Option::is_none)>
                 <p class="program-about">{t(texts::NOT_YET)}</p>
             </When>
-            <Anew view=others />
+            <Anew view=servers_note />
             <GuideLinks />
             <When holds=move || is_tested() && outdated.get()>
                 <p class="program-about">{t(texts::OUTDATED)}</p>
             </When>
             <ol class="program-stages" aria-label=t(texts::RESULTS)>
-                {STAGES.iter().map(stage).collect_view()}
+                {STAGES.iter().map(|&(name, about)| live_stage(name, about, tests)).collect_view()}
             </ol>
         </div>
     }
+}
+
+/// Returns a [`StageResult`] that is built again only with a new test of its own, so its button keeps the focus.
+fn live_stage(name: &'static str, about: &'static str, all_tests: RwSignal<Vec<Test>>) -> impl IntoView {
+    let own_tests =
+        move || all_tests.with(|tests| tests.iter().filter(|test| test.stage == name).cloned().collect::<Vec<_>>());
+    let count = Memo::new(move |_| own_tests().len());
+
+    let stage = move || {
+        count.get(); // This is the only subscription.
+        view! { <StageResult name about tests=untrack(own_tests) /> }
+    };
+    view! { <Anew view=stage /> }
 }
 
 /// The links to the docs if they exist: a release has them, a development build does not.
@@ -265,6 +280,7 @@ fn GuideLinks() -> impl IntoView {
     let docs = browser::root().get_attribute("data-docs")?;
     let [guide, reference] =
         ["write-your-own-raft.html", "test-protocol.html#inputs"].map(|file| [&docs, file].concat());
+
     Some(view! {
         <p class="program-links">
             <OuterLink href=guide>{t(texts::GUIDE)}</OuterLink>
@@ -275,16 +291,18 @@ fn GuideLinks() -> impl IntoView {
 
 /// A stage with its result, and with the tests that did not pass.
 #[component]
-fn StageResult(name: &'static str, words: &'static str, tests: Vec<Test>) -> impl IntoView {
-    let (result, count) = (result(&tests), tests.iter().filter(|test| test.passed == Some(true)).count());
-    let shown = tests.into_iter().filter(|test| test.passed != Some(true));
+fn StageResult(name: &'static str, about: &'static str, tests: Vec<Test>) -> impl IntoView {
+    let result = stage_result(&tests);
+    let passed_count = tests.iter().filter(|test| test.passed == Some(true)).count();
+    let problems = tests.into_iter().filter(|test| test.passed != Some(true));
+
     view! {
         <li data-result=result>
             <b>{verbatim(name)}</b>
             " "
-            <span>{t(words)}</span>
-            {(count > 0).then(|| view! { <small>{t(texts::passed(count))}</small> })}
-            {shown.map(|test| view! { <TestProblem test /> }).collect_view()}
+            <span>{t(about)}</span>
+            {(passed_count > 0).then(|| view! { <small>{t(texts::passed(passed_count))}</small> })}
+            {problems.map(|test| view! { <TestProblem test /> }).collect_view()}
         </li>
     }
 }
@@ -293,7 +311,15 @@ fn StageResult(name: &'static str, words: &'static str, tests: Vec<Test>) -> imp
 #[component]
 fn TestProblem(test: Test) -> impl IntoView {
     let page = use_page();
-    let show = test.recording.map(|recording| {
+
+    let title = (!test.title.is_empty()).then(|| {
+        view! {
+            <p>
+                <b>{t(Text::from(test.title))}</b>
+            </p>
+        }
+    });
+    let show_button = test.recording.map(|recording| {
         let show = move |_| _ = page.dispatch(Task::ShowRecording(recording.clone()));
         view! {
             <button class="primary" on:click=show>
@@ -301,16 +327,6 @@ fn TestProblem(test: Test) -> impl IntoView {
             </button>
         }
     });
-    view! {
-        <div class="program-test">
-            {(!test.title.is_empty())
-                .then(|| {
-                    view! {
-                        <p>
-                            <b>{t(Text::from(test.title))}</b>
-                        </p>
-                    }
-                })} <p>{t(Text::from(test.says))}</p> {show}
-        </div>
-    }
+
+    view! { <div class="program-test">{title} <p>{t(Text::from(test.message))}</p> {show_button}</div> }
 }
