@@ -9,19 +9,21 @@ use raft_sim_scenario::text::Text;
 /// The most words that are offered at once.
 const MAX_OFFERS: usize = 8;
 
-/// The expression of a rule in a run: an edited one, or the paper's.
+/// Returns the expression of a rule in a run: an edited one, or the paper's.
 pub fn in_force(edited: &[EditedRule], rule: Rule) -> String {
-    let own = edited.iter().find(|edited| edited.rule == rule);
-    own.map_or_else(|| rule.row().paper.to_owned(), |own| own.expression.shown(rule).to_string())
+    match edited.iter().find(|edit| edit.rule == rule) {
+        Some(edit) => edit.expression.shown(rule).to_string(),
+        None => rule.row().paper.to_owned(),
+    }
 }
 
-/// Reads what the reader has typed for a rule.
-pub fn read(rule: Rule, text: &str) -> Result<EditedRule, Text> {
+/// Parses what the reader has typed for a rule.
+pub fn parse(rule: Rule, text: &str) -> Result<EditedRule, Text> {
     EditedRule::typed(rule, text).map_err(|error| error.text())
 }
 
-/// The edited rules with this one. The paper's rule needs no line.
-pub fn with(edited: &[EditedRule], new: EditedRule) -> Vec<EditedRule> {
+/// Returns the edited rules after one more edit. A rule that is the paper's again leaves the list.
+pub fn with_edit(edited: &[EditedRule], new: EditedRule) -> Vec<EditedRule> {
     let mut all: Vec<EditedRule> = edited.iter().filter(|old| old.rule != new.rule).cloned().collect();
     if new != new.rule.paper() {
         all.push(new);
@@ -29,10 +31,10 @@ pub fn with(edited: &[EditedRule], new: EditedRule) -> Vec<EditedRule> {
     all
 }
 
-/// The result for the reader: a mistake, or the comparison with the paper's rule.
+/// Returns the feedback on a typed rule: an error, or the comparison with the paper's rule.
 pub fn verdict(rule: Rule, text: &str) -> Text {
-    match read(rule, text) {
-        Err(mistake) => mistake.capital(),
+    match parse(rule, text) {
+        Err(error) => error.capital(),
         Ok(new) => match new.compare() {
             Comparison::Same if new == rule.paper() => Text::default(),
             comparison => comparison.text(rule),
@@ -40,22 +42,26 @@ pub fn verdict(rule: Rule, text: &str) -> Text {
     }
 }
 
-/// The words that fit at the cursor, and the typed word that they replace. Both places are bytes of the text.
-pub fn offers(rule: Rule, text: &str, at: usize) -> (Vec<String>, Range<usize>) {
-    let before = format!("raft 1\nrule {} = ", rule.name());
-    let help = complete(&[&before, text].concat(), before.len() + at);
-    let place = |at: usize| at.saturating_sub(before.len()).min(text.len());
-    let word = place(help.word.start)..place(help.word.end);
-    let typed = text.get(word.clone()).unwrap_or_default();
+/// Returns the words that fit at the cursor, and the range of the typed word that they replace. Positions are in bytes.
+pub fn offers(rule: Rule, text: &str, cursor: usize) -> (Vec<String>, Range<usize>) {
+    // Completion works on scenarios, so the expression is wrapped in one.
+    let prefix = format!("raft 1\nrule {} = ", rule.name());
+    let help = complete(&[&prefix, text].concat(), prefix.len() + cursor);
+
+    let without_prefix = |offset: usize| offset.saturating_sub(prefix.len()).min(text.len());
+    let range = without_prefix(help.word.start)..without_prefix(help.word.end);
+
+    let typed = text.get(range.clone()).unwrap_or_default();
     let words = help.offers.into_iter().map(|offer| offer.word).filter(|word| word != typed);
-    (words.take(MAX_OFFERS).collect(), word)
+    (words.take(MAX_OFFERS).collect(), range)
 }
 
 /// Returns true if a rule matches the search: all words occur in its texts, in English or in the reader's language.
-pub fn is_found(rule: Rule, search: &str, said: impl Fn(&Text) -> String) -> bool {
+pub fn is_found(rule: Rule, search: &str, translate: impl Fn(&Text) -> String) -> bool {
     let row = rule.row();
     let shown = [row.means, row.why].map(Text::from);
-    let translated = shown.iter().map(said).collect::<Vec<_>>().join(" ");
-    let there = [row.name, row.paper, row.section, row.means, row.why, &translated].join(" ").to_lowercase();
-    search.to_lowercase().split_whitespace().all(|word| there.contains(word))
+    let translated = shown.iter().map(translate).collect::<Vec<_>>().join(" ");
+    let haystack = [row.name, row.paper, row.section, row.means, row.why, &translated].join(" ").to_lowercase();
+
+    search.to_lowercase().split_whitespace().all(|word| haystack.contains(word))
 }

@@ -1,5 +1,7 @@
 //! The list of rules as expressions. Enter starts the run again with the new rule, from the same seed.
 
+use std::ops::Range;
+
 use leptos::prelude::*;
 use leptos::web_sys::Event;
 use raft_sim_engine::share_link::View;
@@ -7,7 +9,7 @@ use raft_sim_scenario as scenario;
 use raft_sim_scenario::rule::{EditedRule, Rule};
 use raft_sim_scenario::text::Text;
 
-use super::expressions::{in_force, is_found, offers, read, verdict, with};
+use super::expressions::{in_force, is_found, offers, parse, verdict, with_edit};
 use super::text as texts;
 use crate::dom::events::on_enter;
 use crate::dom::fields::for_code;
@@ -21,7 +23,7 @@ use crate::text::common;
 use crate::text::language::{t, verbatim};
 
 /// True if the search finds a rule by its expression or its reason.
-pub fn found(search: RwSignal<String>) -> Memo<bool> {
+pub fn has_match(search: RwSignal<String>) -> Memo<bool> {
     Memo::new(move |_| search.with(|search| Rule::all().any(|rule| is_found(rule, search, |text| t(text)))))
 }
 
@@ -31,9 +33,11 @@ pub fn found(search: RwSignal<String>) -> Memo<bool> {
 pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();
     let edited = Memo::new(move |_| page.cluster.with(|cluster| cluster.rules.clone()));
-    let opened =
-        RwSignal::new(page.library_scenario.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty));
+
+    let starts_open = page.library_scenario.get_untracked().is_none() && !edited.with_untracked(Vec::is_empty);
+    let opened = RwSignal::new(starts_open);
     let is_open = move || opened.get() || !search.with(String::is_empty);
+
     view! {
         <section aria-label=t(texts::EXPRESSIONS) hidden=is_hidden>
             <button
@@ -51,84 +55,123 @@ pub fn ExpressionList(search: RwSignal<String>, is_hidden: impl Fn() -> bool + S
     }
 }
 
+/// The state of the field for one rule.
+#[derive(Clone, Copy)]
+struct RuleField {
+    page: Page,
+    rule: Rule,
+    /// All edited rules of the run.
+    edited: Memo<Vec<EditedRule>>,
+    /// The expression that the run uses.
+    in_force: Memo<String>,
+    /// The typed text that has not been run yet.
+    draft: RwSignal<Option<String>>,
+    /// The words that fit at the cursor, and the bytes that they replace.
+    completions: RwSignal<(Vec<String>, Range<usize>)>,
+}
+
+impl RuleField {
+    fn new(page: Page, rule: Rule, edited: Memo<Vec<EditedRule>>) -> RuleField {
+        let in_force = Memo::new(move |_| edited.with(|edited| in_force(edited, rule)));
+        RuleField { page, rule, edited, in_force, draft: RwSignal::new(None), completions: RwSignal::default() }
+    }
+
+    fn id(self) -> String {
+        format!("rule-{}", self.rule.row().name)
+    }
+
+    fn text(self) -> String {
+        self.draft.get().unwrap_or_else(|| self.in_force.get())
+    }
+
+    fn has_error(self) -> bool {
+        parse(self.rule, &self.text()).is_err()
+    }
+
+    fn on_input(self, event: &Event) {
+        let text = event_target_value(event);
+        // Expressions have ASCII characters only, so the units of the cursor are bytes.
+        let cursor = js::number(&event.target().into(), "selectionStart") as usize;
+
+        self.completions.set(offers(self.rule, &text, cursor));
+        self.draft.set(Some(text));
+    }
+
+    fn accept_completion(self, word: &str) {
+        let mut text = untrack(|| self.text());
+        let (_, range) = self.completions.get_untracked();
+        if text.get(range.clone()).is_some() {
+            text.replace_range(range, word);
+            self.draft.set(Some(text));
+        }
+
+        self.completions.set(Default::default());
+        scheduler::soon(move || browser::focus(&self.id()));
+    }
+
+    /// Starts the run again with the text of the field, unless it has an error.
+    fn submit(self) {
+        if let Ok(edit) = untrack(|| parse(self.rule, &self.text())) {
+            self.run_with(edit);
+        }
+    }
+
+    fn run_with(self, edit: EditedRule) {
+        self.draft.set(None);
+        self.completions.set(Default::default());
+
+        let rules = self.edited.with_untracked(|edited| with_edit(edited, edit));
+        self.page.edit_rules(rules);
+    }
+}
+
 /// A rule with the field for its expression.
 #[component]
 fn RuleExpression(rule: Rule, edited: Memo<Vec<EditedRule>>, search: RwSignal<String>) -> impl IntoView {
-    let (page, row) = (use_page(), rule.row());
-    let id = move || format!("rule-{}", rule.row().name);
-    let state = move || format!("{}-state", id());
-    let found = Memo::new(move |_| search.with(|search| is_found(rule, search, |text| t(text))));
-    let now = Memo::new(move |_| edited.with(|edited| in_force(edited, rule)));
-    // Nothing is typed yet: the field shows the rule of the run.
-    let draft = RwSignal::new(None::<String>);
-    let text = move || draft.get().unwrap_or_else(|| now.get());
-    let fits = RwSignal::new((Vec::<String>::new(), 0..0));
-    let says = Memo::new(move |_| verdict(rule, &text()));
-    let is_wrong = move || read(rule, &text()).is_err();
-    let is_edited = Memo::new(move |_| edited.with(|edited| edited.iter().any(|edited| edited.rule == rule)));
-    let run_with = move |new: EditedRule| {
-        draft.set(None);
-        fits.set((Vec::new(), 0..0));
-        let all = edited.with_untracked(|edited| with(edited, new));
-        page.edit_rules(all);
+    let page = use_page();
+    let row = rule.row();
+    let field = RuleField::new(page, rule, edited);
+    let feedback_id = move || format!("{}-state", field.id());
+
+    let matches_search = Memo::new(move |_| search.with(|search| is_found(rule, search, |text| t(text))));
+    let feedback = Memo::new(move |_| verdict(rule, &field.text()));
+    let is_edited = Memo::new(move |_| edited.with(|edited| edited.iter().any(|edit| edit.rule == rule)));
+    let failure_status = RwSignal::new(Text::default());
+
+    let find_failure = move |_| show_failure(page, edited.get_untracked(), failure_status);
+    let completions = move || {
+        let (words, _) = field.completions.get();
+        (!words.is_empty()).then(|| view! { <CompletionButtons words field /> })
     };
-    let run = move || {
-        if let Ok(new) = untrack(|| read(rule, &text())) {
-            run_with(new);
-        }
-    };
-    let typed = move |event: Event| {
-        let text = event_target_value(&event);
-        // Expressions have ASCII characters only, so the units of the cursor are bytes.
-        fits.set(offers(rule, &text, js::number(&event.target().into(), "selectionStart") as usize));
-        draft.set(Some(text));
-    };
-    let take = move |word: &str| {
-        let (mut text, (_, place)) = (untrack(text), fits.get_untracked());
-        if text.get(place.clone()).is_some() {
-            text.replace_range(place, word);
-            draft.set(Some(text));
-        }
-        fits.set((Vec::new(), 0..0));
-        scheduler::soon(move || browser::focus(&id()));
-    };
-    let words_that_fit = move || {
-        let (all, _) = fits.get();
-        (!all.is_empty()).then(|| view! { <FittingWords all take /> })
-    };
-    let failure = RwSignal::new(Text::default());
+
     view! {
-        <li data-off=move || is_edited.get().to_string() hidden=move || !found.get()>
+        <li data-off=move || is_edited.get().to_string() hidden=move || !matches_search.get()>
             <label class="rule">
                 <code>{verbatim(row.name)}</code>
                 <input
                     use:for_code
-                    id=id()
-                    aria-describedby=state()
-                    aria-invalid=move || is_wrong().to_string()
-                    prop:value=text
-                    on:input=typed
-                    on:keydown=on_enter(run)
+                    id=field.id()
+                    aria-describedby=feedback_id()
+                    aria-invalid=move || field.has_error().to_string()
+                    prop:value=move || field.text()
+                    on:input=move |event| field.on_input(&event)
+                    on:keydown=on_enter(move || field.submit())
                 />
             </label>
-            <Anew view=words_that_fit />
-            <p id=state() role="status">
-                {move || t(says.get())}
+            <Anew view=completions />
+            <p id=feedback_id() role="status">
+                {move || t(feedback.get())}
             </p>
-            <When holds=move || draft.with(Option::is_some) && !is_wrong()>
-                <button class="primary" on:click=move |_| run()>
+            <When holds=move || field.draft.with(Option::is_some) && !field.has_error()>
+                <button class="primary" on:click=move |_| field.submit()>
                     {t(texts::RUN)}
                 </button>
             </When>
             <When holds=move || is_edited.get()>
                 <div class="why-row">
-                    <button on:click=move |_| show_failure(
-                        page,
-                        edited.get_untracked(),
-                        failure,
-                    )>{t(texts::SHOW_FAILURE)}</button>
-                    <button on:click=move |_| run_with(rule.paper())>{t(texts::USE_PAPER)}</button>
-                    <p role="status">{move || t(failure.get())}</p>
+                    <button on:click=find_failure>{t(texts::SHOW_FAILURE)}</button>
+                    <button on:click=move |_| field.run_with(rule.paper())>{t(texts::USE_PAPER)}</button>
+                    <p role="status">{move || t(failure_status.get())}</p>
                 </div>
             </When>
             <small>
@@ -143,28 +186,29 @@ fn RuleExpression(rule: Rule, edited: Memo<Vec<EditedRule>>, search: RwSignal<St
     }
 }
 
-/// The words that fit at the cursor, as buttons.
 #[component]
-fn FittingWords(all: Vec<String>, take: impl Fn(&str) + Copy + 'static) -> impl IntoView {
+fn CompletionButtons(words: Vec<String>, field: RuleField) -> impl IntoView {
     let button = |word: String| {
-        let shown = word.clone();
+        let label = word.clone();
         view! {
-            <button class="quiet" on:click=move |_| take(&word)>
-                {shown}
+            <button class="quiet" on:click=move |_| field.accept_completion(&word)>
+                {label}
             </button>
         }
     };
+
     view! {
         <div class="why-row" role="group" aria-label=t(texts::WORDS)>
-            {all.into_iter().map(button).collect_view()}
+            {words.into_iter().map(button).collect_view()}
         </div>
     }
 }
 
 /// Opens a run in which these rules fail, if one of the known runs or of the simple runs is such a run.
-fn show_failure(page: Page, rules: Vec<EditedRule>, says: RwSignal<Text>) {
-    says.set(texts::LOOKS_FOR_FAILURE.into());
+fn show_failure(page: Page, rules: Vec<EditedRule>, status: RwSignal<Text>) {
+    status.set(texts::LOOKS_FOR_FAILURE.into());
     let is_safe = rules.iter().all(|edited| edited.compare().is_safe());
+
     rule_failure::find(page, rules, move |failure| {
         let (text, run) = match failure {
             Failure::Violates(run) => (texts::VIOLATES_HERE, Some((run, View::default()))),
@@ -172,7 +216,8 @@ fn show_failure(page: Page, rules: Vec<EditedRule>, says: RwSignal<Text>) {
             Failure::None if is_safe => (texts::NO_STALL, None),
             Failure::None => (texts::NO_KNOWN_RUN, None),
         };
-        says.try_set(text.into());
+
+        status.try_set(text.into());
         page.announcement.set(text.into());
         if let Some((run, view)) = run {
             page.dispatch(Task::OpenText(scenario::format(&run), view));

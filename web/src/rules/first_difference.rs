@@ -5,6 +5,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use raft_core::Time;
 use raft_sim_engine::timeline::compare::Pair;
+use raft_sim_engine::world::event_log::Record;
 use raft_sim_explain::narration::line;
 use raft_sim_scenario::Scenario;
 use raft_sim_scenario::text::Text;
@@ -20,21 +21,29 @@ use crate::state::tasks::Task;
 use crate::text::common::moment;
 use crate::text::language::t;
 
-/// The events of one piece of work.
-const EVENTS: usize = 200;
+/// The number of events between two looks at the clock.
+const EVENTS_PER_PIECE: usize = 200;
 /// The shortest part of the runs that is compared.
 const MIN_COMPARED: Time = Time::seconds(5);
 
 /// The result of the comparison.
 #[derive(Clone, PartialEq, Debug)]
 struct Change {
-    says: Text,
-    /// The first event that differs in the new run, or its time.
-    first: Option<Result<u64, Time>>,
+    description: Text,
+    /// `None` if the runs are equal, or differ in a hidden setup.
+    first_difference: Option<SeekTarget>,
     /// The run before the change.
     before: Arc<Scenario>,
     /// The run after the change.
     after: Arc<Scenario>,
+}
+
+/// The position of a difference in the new run.
+#[derive(Clone, Copy, PartialEq, Debug)]
+enum SeekTarget {
+    Event(u64),
+    /// The new run has no record of its own there.
+    Time(Time),
 }
 
 /// The result for the last change of the rules.
@@ -42,7 +51,7 @@ struct Change {
 struct LastChange(RwSignal<Option<Change>>);
 
 /// The comparison in progress.
-static PAIR: Job = Job::idle();
+static COMPARISON: Job = Job::idle();
 
 /// Compares the current run with the run before a change.
 pub fn compare(page: Page, before: Arc<Scenario>) {
@@ -51,17 +60,24 @@ pub fn compare(page: Page, before: Arc<Scenario>) {
     if before.rules == after.rules {
         return;
     }
+
     let end = page.now().max(MIN_COMPARED);
     let mut pair = Pair::new([before.clone(), after.clone()]);
-    let mut slice = move || {
-        let there = scheduler::work(|| pair.divergence().is_some() || pair.approach(end, EVENTS), |there| !there);
-        if there {
-            page.state::<LastChange>().0.set(Some(change(page, &pair, before.clone(), after.clone(), end)));
+    let mut run_slice = move || {
+        let advance = || pair.divergence().is_some() || pair.approach(end, EVENTS_PER_PIECE);
+        let is_done = scheduler::work(advance, |is_done| !is_done);
+        if is_done {
+            let (description, first_difference) = describe(page, &pair, end);
+            let change = Change { description, first_difference, before: before.clone(), after: after.clone() };
+            page.state::<LastChange>().0.set(Some(change));
         }
-        there
+        is_done
     };
-    if !slice() {
-        PAIR.start(slice);
+
+    // The first slice runs now, and the others after the next frames.
+    let is_done = run_slice();
+    if !is_done {
+        COMPARISON.start(run_slice);
     }
 }
 
@@ -72,26 +88,33 @@ pub fn is_known(page: Page) -> bool {
 
 /// Forgets the comparison, because another run opens.
 pub fn forget(page: Page) {
-    PAIR.end();
+    COMPARISON.end();
     page.state::<LastChange>().0.set_if_new(None);
 }
 
-fn change(page: Page, pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, end: Time) -> Change {
-    let Some(divergence) = pair.divergence() else {
-        return Change { says: texts::no_difference(moment(end)), first: None, before, after };
-    };
+fn describe(page: Page, pair: &Pair, end: Time) -> (Text, Option<SeekTarget>) {
+    let Some(divergence) = pair.divergence() else { return (texts::no_difference(moment(end)), None) };
     if is_in_setup(divergence, &page.labelled()) {
-        return Change { says: IN_SETUP.into(), first: None, before, after };
+        return (IN_SETUP.into(), None);
     }
+
     let [old, new] = &divergence.first;
-    let said =
-        |record: &Option<_>| record.as_ref().map_or_else(|| texts::NOTHING_HAPPENS.into(), |record| line(record).text);
-    let first = new.as_ref().map(|record| record.event).ok_or(divergence.at);
-    Change {
-        says: texts::first_difference(moment(divergence.at), said(old), said(new)),
-        first: Some(first),
-        before,
-        after,
+    let sentence = |record: &Option<Record>| match record {
+        Some(record) => line(record).text,
+        None => texts::NOTHING_HAPPENS.into(),
+    };
+    let target = match new {
+        Some(record) => SeekTarget::Event(record.event),
+        None => SeekTarget::Time(divergence.at),
+    };
+    (texts::first_difference(moment(divergence.at), sentence(old), sentence(new)), Some(target))
+}
+
+fn seek(page: Page, target: SeekTarget) {
+    page.pause();
+    match target {
+        SeekTarget::Event(event) => page.seek_event(event),
+        SeekTarget::Time(time) => page.seek(time),
     }
 }
 
@@ -100,16 +123,18 @@ fn change(page: Page, pair: &Pair, before: Arc<Scenario>, after: Arc<Scenario>, 
 pub fn FirstDifferenceCard() -> impl IntoView {
     let page = use_page();
     let LastChange(change) = page.state();
-    let go = move |first: Result<u64, Time>| {
-        page.pause();
-        match first {
-            Ok(event) => page.seek_event(event),
-            Err(time) => page.seek(time),
-        }
+
+    let seek_button = move |target: SeekTarget| {
+        view! { <button on:click=move |_| seek(page, target)>{t(texts::GO_TO_DIFFERENCE)}</button> }
     };
-    let compare = move |place| _ = page.dispatch(Task::CompareBranch(place));
+    let compare_button = move |branch: usize| {
+        let compare = move |_| _ = page.dispatch(Task::CompareBranch(branch));
+        view! { <button on:click=compare>{t(texts::COMPARE_RUNS)}</button> }
+    };
+
     let card = move || {
-        let Change { says, first, before, after } = change.get()?;
+        let Change { description, first_difference, before, after } = change.get()?;
+
         // The numbers of the event and of the branch hold only for this run and for this list of branches.
         page.version.track();
         page.branches.track();
@@ -117,21 +142,14 @@ pub fn FirstDifferenceCard() -> impl IntoView {
             return None;
         }
         let branch = page.read(|playback| playback.branches().iter().position(|branch| branch.scenario == before));
+
         Some(view! {
             <div class="run-warning" role="note">
-                <span>{t(says)}</span>
-                <div class="why-row">
-                    {first
-                        .map(|first| {
-                            view! { <button on:click=move |_| go(first)>{t(texts::GO_TO_DIFFERENCE)}</button> }
-                        })}
-                    {branch
-                        .map(|place| {
-                            view! { <button on:click=move |_| compare(place)>{t(texts::COMPARE_RUNS)}</button> }
-                        })}
-                </div>
+                <span>{t(description)}</span>
+                <div class="why-row">{first_difference.map(seek_button)} {branch.map(compare_button)}</div>
             </div>
         })
     };
+
     view! { <Anew view=card /> }
 }

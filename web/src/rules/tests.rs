@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use raft_core::Time;
+use raft_sim_engine::checks::safety::Violation;
 use raft_sim_scenario as scenario;
 use raft_sim_scenario::rule::Rule;
 use raft_sim_scenario::text::Text;
@@ -62,10 +64,10 @@ fn a_typed_rule_is_read_compared_and_used() {
     let mistake = "Expected \"voters\", found \"voter\"; did you mean \"voters\"?";
     assert_eq!(expressions::verdict(rule, "voter / 2"), mistake);
 
-    let half = expressions::read(rule, " voters/2 ").expect("a rule");
-    let edited = expressions::with(&[], half);
+    let half = expressions::parse(rule, " voters/2 ").expect("a rule");
+    let edited = expressions::with_edit(&[], half);
     assert_eq!(expressions::in_force(&edited, rule), "voters / 2");
-    assert_eq!(expressions::with(&edited, rule.paper()), []);
+    assert_eq!(expressions::with_edit(&edited, rule.paper()), []);
 
     assert_eq!(expressions::offers(rule, "1 + vo", 6), (vec!["voters".into()], 4..6));
     assert_eq!(expressions::offers(rule, "min(vo, 3)", 6), (vec!["voters".into()], 4..6));
@@ -80,7 +82,7 @@ fn an_edited_rule_starts_the_run_again_and_stops_it_at_the_violation() {
     let mut playback = Playback::plain(raft_sim_scenario::Scenario { bugs: Vec::new(), ..scenario });
     playback.seek(Time::seconds(1));
     let rule = Rule::find("may-vote-for").expect("a rule");
-    let edited = expressions::with(&[], expressions::read(rule, "true").expect("a rule"));
+    let edited = expressions::with_edit(&[], expressions::parse(rule, "true").expect("a rule"));
     assert!(playback.edit_rules(edited.clone()));
     assert_eq!(playback.world().edited_rules(), edited);
     let violations = playback.world().checker().violations();
@@ -143,8 +145,8 @@ fn lemmas_that_were_broken_before_a_violation_are_listed_with_their_events() {
         let playback = played_to_violation(name);
         let checker = playback.world().checker();
         let facts = ViolationFacts::of(&checker.violations()[0], checker.broken_lemmas(), playback.all_records());
-        assert_eq!(facts.before.iter().map(|side| &side.text).collect::<Vec<_>>(), texts, "{name}");
-        assert!(facts.before.iter().all(|side| side.since.is_some()), "{name}: {facts:?}");
+        assert_eq!(facts.lemmas.iter().map(|side| &side.text).collect::<Vec<_>>(), texts, "{name}");
+        assert!(facts.lemmas.iter().all(|side| side.since.is_some()), "{name}: {facts:?}");
     }
     check("double-vote", &["S2 voted for both S1 and S3 in term 1."]);
     check("commit-old-term", &[]);

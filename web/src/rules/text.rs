@@ -84,6 +84,7 @@ pub fn status(off: usize, edited: usize, violated: Option<&'static str>) -> Text
         1 => sentences.push("One rule is edited.".into()),
         n => sentences.push(text!("{n} rules are edited.", n)),
     }
+
     sentences.push(match violated {
         Some(property) => text!("This run violates {property}.", property),
         None if off + edited == 0 => "Switch one off to test it.".into(),

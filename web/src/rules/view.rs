@@ -1,5 +1,7 @@
 //! The rules of Raft, each with its switch. A change restarts the run with the new rules. The run continues to the
 //! present moment, or stops at the first violation.
+//!
+//! A rule is represented by the [`Bug`] that switches it off, so `off` is the list of the run's bugs.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Frame, Place, Route};
@@ -16,6 +18,7 @@ use crate::dom::flow::When;
 use crate::dom::icons::DownIcon;
 use crate::dom::signal::react;
 use crate::dom::widgets::Expander;
+use crate::drawing::ClusterState;
 use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::rule_topics::TOPICS;
@@ -31,6 +34,7 @@ pub fn toggle(page: Page) {
     if page.shows_panel(ID) {
         return page.show_first_tab();
     }
+
     open(page);
 }
 
@@ -60,27 +64,23 @@ pub fn RulesPanel(
     let page = use_page();
     let off = Memo::new(move |_| page.cluster.with(|cluster| cluster.bugs.clone()));
     let is_paxos = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::MultiPaxos));
-    let status = Memo::new(move |_| {
-        page.cluster
-            .with(|cluster| texts::status(cluster.bugs.len(), cluster.rules.len(), cluster.broken.first().copied()))
-    });
-    let is_about_progress = move || {
-        let has_edits = page.cluster.with(|cluster| !cluster.rules.is_empty());
-        !has_edits && off.with(|off| !off.is_empty() && off.iter().all(|bug| bug.row().breaks.is_none()))
-    };
-    let all_on = view! { <AllRulesOnButton /> }.into_any();
+    let status = Memo::new(move |_| page.cluster.with(status_of));
+
+    let all_on_button = view! { <AllRulesOnButton /> }.into_any();
     let tools = match search {
-        None => all_on,
+        None => all_on_button,
         Some(search) => view! {
-            {search(all_on)}
-            <p hidden=move || !is_about_progress()>{t(texts::ONLY_PROGRESS)}</p>
+            {search(all_on_button)}
+            <p hidden=move || !page.cluster.with(risks_only_progress)>{t(texts::ONLY_PROGRESS)}</p>
         }
         .into_any(),
     };
-    let of_paxos = move || {
+
+    let paxos_switches = move || {
         let rules = Bug::of_both_protocols().filter(|bug| bug.is_of_paxos());
         rules.map(|bug| view! { <RuleSwitch bug off is_listed=|| true /> }).collect_view()
     };
+
     view! {
         <div class="rules">
             <p class="rules-status" role="status">
@@ -88,20 +88,31 @@ pub fn RulesPanel(
             </p>
             {tools}
             <When holds=move || is_paxos.get() fallback=move || view! { <RaftRules off /> }>
-                <ul>{of_paxos()}</ul>
+                <ul>{paxos_switches()}</ul>
             </When>
         </div>
     }
 }
 
+fn status_of(cluster: &ClusterState) -> Text {
+    texts::status(cluster.bugs.len(), cluster.rules.len(), cluster.broken.first().copied())
+}
+
+/// Returns true if rules are off, but no safety property needs them, and no rule is edited.
+fn risks_only_progress(cluster: &ClusterState) -> bool {
+    cluster.rules.is_empty() && !cluster.bugs.is_empty() && cluster.bugs.iter().all(|bug| bug.row().breaks.is_none())
+}
+
 #[component]
 fn AllRulesOnButton() -> impl IntoView {
     let page = use_page();
+
     let all_on = move |_| {
         page.edit_rules(Vec::new());
-        switch(page, Vec::new());
+        set_rules_off(page, Vec::new());
     };
     let has_all = move || page.cluster.with(|cluster| cluster.bugs.is_empty() && cluster.rules.is_empty());
+
     view! {
         <button disabled=has_all on:click=all_on>
             {t(texts::KEEP_ALL)}
@@ -113,14 +124,10 @@ fn AllRulesOnButton() -> impl IntoView {
 #[component]
 fn RaftRules(off: Memo<Vec<Bug>>) -> impl IntoView {
     let search = RwSignal::new(String::new());
-    // The rules that the search finds; `None` without a search.
-    let found = Memo::new(move |_| {
-        let search = Some(search.get()).filter(|search| !search.trim().is_empty())?;
-        let all = (0..TOPICS.len()).flat_map(|topic| rules_of(topic).map(move |bug| (bug, TOPICS[topic].0)));
-        let found = all.filter(|(bug, topic)| is_found(*bug, topic, &search, |text| t(text)));
-        Some(found.map(|(bug, _)| bug).collect::<Vec<Bug>>())
-    });
-    let has_expression = expressions_view::found(search);
+    let found = Memo::new(move |_| find_rules(&search.get()));
+    let has_expression = expressions_view::has_match(search);
+    let finds_nothing = move || found.with(|found| found.as_ref().is_some_and(Vec::is_empty)) && !has_expression.get();
+
     view! {
         <input
             type="search"
@@ -130,7 +137,7 @@ fn RaftRules(off: Memo<Vec<Bug>>) -> impl IntoView {
             prop:value=move || search.get()
             on:input=move |event| search.set(event_target_value(&event))
         />
-        <When holds=move || found.with(|found| found.as_ref().is_some_and(Vec::is_empty)) && !has_expression.get()>
+        <When holds=finds_nothing>
             <p role="status">{t(texts::NOTHING)}</p>
         </When>
         <div>
@@ -140,20 +147,40 @@ fn RaftRules(off: Memo<Vec<Bug>>) -> impl IntoView {
     }
 }
 
+/// Returns the rules that match a search; `None` for a blank one.
+fn find_rules(search: &str) -> Option<Vec<Bug>> {
+    if search.trim().is_empty() {
+        return None;
+    }
+
+    let mut found = Vec::new();
+    for (topic, (name, _)) in TOPICS.iter().enumerate() {
+        found.extend(rules_of(topic).filter(|bug| is_found(*bug, name, search, |text| t(text))));
+    }
+    Some(found)
+}
+
 /// The rules of a topic, which fold away. A search unfolds what it finds.
 #[component]
 fn RuleTopic(topic: usize, off: Memo<Vec<Bug>>, found: Memo<Option<Vec<Bug>>>) -> impl IntoView {
-    let name = TOPICS[topic].0;
+    let (name, _) = TOPICS[topic];
     let remark = use_page().setting(move |settings| match name {
         "Clients and reads" if settings.all().reads == Reads::Log => Some(texts::READS_USE_LOG),
         "Commitment" if !settings.no_op() => Some(texts::NO_OP_IS_OFF),
         _ => None,
     });
+
+    // Without a search, all rules match, and only the first topic starts unfolded.
     let matches = move |bug| found.with(|found| found.as_ref().is_none_or(|found| found.contains(&bug)));
     let open = RwSignal::new(false);
-    react(move || open.set(if found.with(Option::is_some) { rules_of(topic).any(matches) } else { topic == 0 }));
+    react(move || {
+        let is_searching = found.with(Option::is_some);
+        open.set(if is_searching { rules_of(topic).any(matches) } else { topic == 0 });
+    });
+
     let is_hidden = move || !rules_of(topic).any(|bug| matches(bug) || off.read().contains(&bug));
     let item = |bug| view! { <RuleSwitch bug off is_listed=move || open.get() && matches(bug) /> };
+
     view! {
         <section aria-label=t(name) hidden=is_hidden>
             <Expander name open class="fold-button" />
@@ -168,9 +195,11 @@ fn RuleTopic(topic: usize, off: Memo<Vec<Bug>>, found: Memo<Option<Vec<Bug>>>) -
 fn RuleSwitch(bug: Bug, off: Memo<Vec<Bug>>, is_listed: impl Fn() -> bool + Send + 'static) -> impl IntoView {
     let page = use_page();
     let is_off = Memo::new(move |_| off.with(|off| off.contains(&bug)));
-    let change = move |_| switch(page, off.with_untracked(|off| switched(off, bug)));
+    let change = move |_| set_rules_off(page, off.with_untracked(|off| switched(off, bug)));
+
     let is_explained = RwSignal::new(false);
     react(move || is_explained.set(is_off.get()));
+
     view! {
         <li class="rule-line" data-off=move || is_off.get().to_string() hidden=move || !is_off.get() && !is_listed()>
             <label title=t(bug.row().rule)>
@@ -195,18 +224,23 @@ fn RuleSwitch(bug: Bug, off: Memo<Vec<Bug>>, is_listed: impl Fn() -> bool + Send
 /// The whole rule and the effect of its absence, with the button that shows such a run.
 #[component]
 fn RuleDetails(bug: Bug) -> impl IntoView {
-    let (page, row) = (use_page(), bug.row());
+    let page = use_page();
+    let row = bug.row();
+
     let failure = scenarios::BROKEN.iter().find(|shipped| shipped.name == bug.name());
     let watch_button = failure.map(|shipped| {
         // The list of rules stays open beside the run.
-        let watch =
-            move |_| _ = page.go(Route { frame: Some(Frame::Tools), ..Place::Text(shipped.text.into()).into() });
+        let watch = move |_| {
+            let route = Route::from(Place::Text(shipped.text.into()));
+            _ = page.go(Route { frame: Some(Frame::Tools), ..route });
+        };
         view! {
             <button class="small" on:click=watch>
                 {t(texts::WATCH)}
             </button>
         }
     });
+
     view! {
         <div class="rule-details">
             <p>
@@ -229,7 +263,7 @@ fn RuleDetails(bug: Bug) -> impl IntoView {
     }
 }
 
-fn switch(page: Page, off: Vec<Bug>) {
+fn set_rules_off(page: Page, off: Vec<Bug>) {
     page.announcement.set(texts::off(off.len()));
     page.switch_rules(off);
 }

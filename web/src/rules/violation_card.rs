@@ -29,15 +29,22 @@ use crate::text::language::{t, verbatim};
 #[component]
 pub fn RulesOffBanner() -> impl IntoView {
     let page = use_page();
-    let off = Memo::new(move |_| page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone())));
-    // The text has the paper's rule. A reader who must write this rule does not see it.
-    let is_task = Memo::new(move |_| page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
+    let changes = Memo::new(move |_| page.cluster.with(|cluster| (cluster.bugs.clone(), cluster.rules.clone())));
+    let is_exercise = Memo::new(move |_| page.watch(|playback| !playback.scenario().rules_to_write.is_empty()));
+
     let banner = move || {
-        if page.embed_options.exam || off.with(|(bugs, _)| bugs.is_empty()) && is_task.get() {
+        if page.embed_options.exam {
             return None;
         }
-        let text = off.with(|(bugs, edited)| common::rules_off(bugs).or_else(|| common::rules_edited(edited)))?;
-        let brief = off.with(|(bugs, edited)| common::rules_in_brief(bugs, edited));
+
+        // The text about an edited rule has the paper's rule, which a reader who must write it does not see.
+        let (bugs, edited) = changes.get();
+        if bugs.is_empty() && is_exercise.get() {
+            return None;
+        }
+
+        let text = common::rules_off(&bugs).or_else(|| common::rules_edited(&edited))?;
+        let brief = common::rules_in_brief(&bugs, &edited);
         let open = move |_| super::view::open(page);
         Some(view! {
             <div class="rules-off" role="note">
@@ -48,11 +55,15 @@ pub fn RulesOffBanner() -> impl IntoView {
             </div>
         })
     };
+
     view! { <Anew view=banner /> }
 }
 
 /// Returns a finding about the present moment. An exam has none, because it would explain the run.
-fn found<T: PartialEq + Send + Sync + 'static>(page: Page, find: fn(&Playback) -> Option<T>) -> Memo<Option<T>> {
+fn watch_finding<T: PartialEq + Send + Sync + 'static>(
+    page: Page,
+    find: fn(&Playback) -> Option<T>,
+) -> Memo<Option<T>> {
     Memo::new(move |_| if page.embed_options.exam { None } else { page.watch(find) })
 }
 
@@ -60,20 +71,24 @@ fn found<T: PartialEq + Send + Sync + 'static>(page: Page, find: fn(&Playback) -
 #[component]
 pub fn StallCard() -> impl IntoView {
     let page = use_page();
-    let stall = found(page, |playback| playback.world().stall());
-    let says = move || {
+    let stall = watch_finding(page, |playback| playback.world().stall());
+
+    let warning_text = move || {
         let now = page.watch(Playback::now);
         stall.with_some(|warning| stalls::warning(warning, now))
     };
-    let ask = move |_| _ = stall.get_untracked().map(|warning| why(page, warning.what));
+    let can_ask = page.embed_options.allows(Command::Why);
+    let ask = move |_| {
+        if let Some(warning) = stall.get_untracked() {
+            ask_why(page, warning.what);
+        }
+    };
+
     view! {
         <When holds=move || stall.with(Option::is_some)>
             <div class="run-warning" role="note">
-                <span>{move || t(says())}</span>
-                {page
-                    .embed_options
-                    .allows(Command::Why)
-                    .then(|| view! { <button on:click=ask>{t(common::WHY)}</button> })}
+                <span>{move || t(warning_text())}</span>
+                {can_ask.then(|| view! { <button on:click=ask>{t(common::WHY)}</button> })}
             </div>
         </When>
     }
@@ -82,7 +97,8 @@ pub fn StallCard() -> impl IntoView {
 /// The card that explains why no leader lasts with the current settings, with a better setting.
 #[component]
 pub fn UnstableCard() -> impl IntoView {
-    let cause = found(use_page(), |playback| playback.world().unstable());
+    let cause = watch_finding(use_page(), |playback| playback.world().unstable());
+
     let card = |cause: &Unstable| {
         view! {
             <div class="run-warning" role="note">
@@ -90,6 +106,7 @@ pub fn UnstableCard() -> impl IntoView {
             </div>
         }
     };
+
     view! { <Anew view=move || cause.with(|cause| cause.as_ref().map(card)) /> }
 }
 
@@ -97,7 +114,8 @@ pub fn UnstableCard() -> impl IntoView {
 #[component]
 pub fn ImpossibleStartCard() -> impl IntoView {
     let page = use_page();
-    let logs = found(page, |playback| Logs::of_start(playback.scenario()));
+    let logs = watch_finding(page, |playback| Logs::of_start(playback.scenario()));
+
     let card = move || {
         let logs = logs.get()?;
         let reason = logs.objection()?;
@@ -109,12 +127,13 @@ pub fn ImpossibleStartCard() -> impl IntoView {
             </div>
         })
     };
+
     view! { <Anew view=card /> }
 }
 
-fn why(page: Page, what: Stall) {
+fn ask_why(page: Page, stall: Stall) {
     let commit = |id| page.world(|world| world.server(id).map(Server::commit));
-    let question = match what {
+    let question = match stall {
         Stall::NoLeader => Question::NoLeader,
         Stall::NoCommit { first, .. } => Question::NotCommitted(first),
         Stall::LeftBehind { server, leader } => Question::NotKnown(server, commit(leader).unwrap_or_default()),
@@ -127,8 +146,12 @@ fn why(page: Page, what: Stall) {
 pub fn ViolationCard() -> impl IntoView {
     let page = use_page();
     let facts = watch_violation(page);
-    let card =
-        move || facts.get().filter(|_| !page.embed_options.exam).map(|facts| view! { <ConflictingFacts facts /> });
+
+    let card = move || {
+        let facts = facts.get()?;
+        (!page.embed_options.exam).then(|| view! { <ConflictingFacts facts /> })
+    };
+
     view! { <Anew view=card /> }
 }
 
@@ -137,14 +160,12 @@ pub fn ViolationCard() -> impl IntoView {
 pub fn ViolationLine() -> impl IntoView {
     let page = use_page();
     let facts = watch_violation(page);
+    let headline = move || facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.property)));
     let has_card = move || page.workspace.get().card == Some(Card::Violation);
+
     view! {
         <div class="violation-line">
-            <b>
-                {move || t(
-                    facts.with_some(|facts| text!("✕ {property} is violated", property = title(facts.promise))),
-                )}
-            </b>
+            <b>{move || t(headline())}</b>
             <button hidden=has_card on:click=move |_| page.show_violation()>
                 {t(common::WHY)}
             </button>
@@ -161,10 +182,11 @@ pub fn ViolationLine() -> impl IntoView {
 pub fn ViolationPanel() -> impl IntoView {
     let page = use_page();
     let facts = watch_violation(page);
+
     view! {
         <section id="violation-card" class="card-place violation" aria-label=t(texts::VIOLATED) tabindex="-1">
             <div class="violation-head">
-                <h3>{move || t(facts.with_some(|facts| texts::violated(title(facts.promise))))}</h3>
+                <h3>{move || t(facts.with_some(|facts| texts::violated(title(facts.property))))}</h3>
                 <CloseButton name="Close" close=move || page.close_violation() />
             </div>
             <Anew view=move || facts.get().map(|facts| view! { <FactLists facts /> }) />
@@ -175,7 +197,8 @@ pub fn ViolationPanel() -> impl IntoView {
 fn watch_violation(page: Page) -> Memo<Option<ViolationFacts>> {
     Memo::new(move |_| {
         page.version.track();
-        page.cluster.with(|cluster| cluster.broken.first().and_then(|_| first_violation(page)))
+        let has_violation = page.cluster.with(|cluster| !cluster.broken.is_empty());
+        if has_violation { first_violation(page) } else { None }
     })
 }
 
@@ -191,16 +214,17 @@ fn first_violation(page: Page) -> Option<ViolationFacts> {
 #[component]
 fn ConflictingFacts(facts: ViolationFacts) -> impl IntoView {
     let page = use_page();
+
     // The facts close when the scenario shows a text or asks a question. A click opens them again.
-    let open =
-        move || page.is_embed || page.halt.with(|waits| waits.as_ref().is_none_or(|halt| *halt == Halt::Violated));
+    let open = move || page.is_embed || page.halt.with(|halt| matches!(halt, None | Some(Halt::Violated)));
+
     view! {
         <section class="violation" aria-label=t(texts::VIOLATED)>
             <details open=open>
-                <summary>{t(texts::violated(title(facts.promise)))}</summary>
+                <summary>{t(texts::violated(title(facts.property)))}</summary>
                 <FactLists facts />
             </details>
-            <When holds=move || page.halt.with(|waits| *waits == Some(Halt::Violated))>
+            <When holds=move || page.halt.with(|halt| *halt == Some(Halt::Violated))>
                 <ContinueButton />
             </When>
         </section>
@@ -220,19 +244,20 @@ fn ContinueButton() -> impl IntoView {
 /// The two facts of a violation, and the lemmas that were broken before.
 #[component]
 fn FactLists(facts: ViolationFacts) -> impl IntoView {
-    let ViolationFacts { sides: [first, second], before, .. } = facts;
-    let lemmas = (!before.is_empty()).then(|| {
+    let ViolationFacts { sides: [first, second], lemmas, .. } = facts;
+    let lemma_list = (!lemmas.is_empty()).then(|| {
         view! {
             <p class="broken-lemmas">{t(texts::BROKEN_LEMMAS)}</p>
-            <ul class="facts-of">{before.into_iter().map(|side| view! { <FactItem side /> }).collect_view()}</ul>
+            <ul class="facts-of">{lemmas.into_iter().map(|side| view! { <FactItem side /> }).collect_view()}</ul>
         }
     });
+
     view! {
         <ul class="facts-of">
             <FactItem side=first />
             <FactItem side=second words=texts::AND_YET />
         </ul>
-        {lemmas}
+        {lemma_list}
     }
 }
 
@@ -244,7 +269,9 @@ fn FactItem(
     #[prop(optional)]
     words: &'static str,
 ) -> impl IntoView {
-    let (page, Side { text, fact, since }) = (use_page(), side);
+    let page = use_page();
+    let Side { text, fact, since } = side;
+
     let sentence = view! {
         <span class=since.is_none().then_some("plain")>
             <span class="yet">{t(words)} " "</span>
@@ -252,16 +279,18 @@ fn FactItem(
         </span>
     };
     let Some((at, event)) = since else { return view! { <li>{sentence}</li> }.into_any() };
-    let go = move |_| {
+
+    let go_to_cause = move |_| {
         page.pause();
         page.seek_event(event);
         if page.focus.get_untracked().pinned != fact {
             page.pin(fact);
         }
     };
+
     view! {
         <li>
-            <button data-fact=Fact::Event(event).to_string() on:click=go>
+            <button data-fact=Fact::Event(event).to_string() on:click=go_to_cause>
                 {sentence}
                 <time>{verbatim(common::moment(at))}</time>
             </button>
