@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 
-use super::{inquiry, slow_writes_view};
+use super::{slow_writes_view, solution};
 use crate::dom::loading::split_points;
 use crate::state::app_state::Page;
 
 split_points! {
     /// The search for steps, and the experiments that find a bottleneck.
     pub(super) static TOOLS: WhyTools in Tools {
-        search: fn(Page) = inquiry::look;
+        search: fn(Page) = solution::start_search;
         slow_writes: fn() -> AnyView = || slow_writes_view::SlowWrites().into_any();
     }
 }

@@ -1,8 +1,12 @@
-//! The questions under the reason of a card, and their answers. Plain data;
-//! `raft_sim_explain::why` searches for the steps.
+//! The questions under the reason of a card, and their answers. Plain data.
+//!
+//! Each question has a *premise*: "Why is S2 not the leader?" assumes that it is not. The question's [`Goal`] is the
+//! opposite, so the premise holds until the goal is reached.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod inquiry;
+#[cfg(target_arch = "wasm32")]
+mod solution;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
@@ -23,7 +27,7 @@ use self::text as texts;
 use crate::state::playback::Playback;
 
 /// The maximum number of entries with a question.
-const ENTRIES: u64 = 6;
+const MAX_ENTRIES: u64 = 6;
 
 /// An answer, and the moment that it is about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,8 +40,8 @@ pub struct Reply {
     pub events: u64,
     /// The version of the run. Every action changes it.
     pub version: u64,
-    /// True if the statement in the question holds.
-    pub so: bool,
+    /// False if the question's goal is already reached.
+    pub premise_holds: bool,
     /// The answer, and then the other facts.
     pub lines: Vec<AnswerLine>,
     /// The card's other questions about this moment.
@@ -50,7 +54,8 @@ impl Reply {
         let world = playback.world();
         let answer = Answer::to(question, world, playback.records());
         let mut lines = answer::lines(&answer);
-        // The card has its own reason above this answer.
+
+        // The answer opens with the main reason, unless the card already shows that above it.
         if let Some(reason) = inspect::answer(question, playback.timeline())
             && inspect::explain(subject, playback.timeline()).reason.is_none_or(|own| own.first != reason.first)
         {
@@ -61,24 +66,33 @@ impl Reply {
         {
             lines.insert(0, AnswerLine { text, section, since: None });
         }
+
         let mut others = questions(world);
         others.retain(|other| is_about(*other, subject));
         if !others.contains(&question) {
             others.insert(0, question);
         }
-        let (at, events) = (world.now(), world.events());
-        Reply { question, at, events, version: playback.version(), so: answer.so, lines, others }
+
+        Reply {
+            question,
+            at: world.now(),
+            events: world.events(),
+            version: playback.version(),
+            premise_holds: answer.so,
+            lines,
+            others,
+        }
     }
 
     /// Returns true if the answer is about the present moment.
-    pub fn is_of(&self, playback: &Playback) -> bool {
+    pub fn is_about_present(&self, playback: &Playback) -> bool {
         let world = playback.world();
         (self.version, self.at, self.events) == (playback.version(), world.now(), world.events())
     }
 }
 
 /// Returns the first question on a card.
-pub fn about(subject: Subject, world: &World) -> Question {
+pub fn first_question(subject: Subject, world: &World) -> Question {
     match subject {
         Subject::Entry(at) => about_entry(at, world),
         Subject::Client(id) => Question::Waits(id, None),
@@ -107,33 +121,40 @@ fn is_about(question: Question, subject: Subject) -> bool {
 }
 
 /// Returns the question why an entry is not committed, or, if it is, why some servers do not know this.
-fn about_entry(at: Position, world: &World) -> Question {
-    let question = Question::NotCommitted(at.index);
-    let unaware = || {
-        let known = world.servers().iter().any(|server| server.commit() >= at.index && server.log().holds(at));
-        let unaware = world.servers().iter().find(|server| is_up(world, server.id) && server.commit() < at.index);
-        unaware.filter(|_| known).map(|server| Question::NotKnown(server.id, at.index))
-    };
-    if is_so(question, world) { question } else { unaware().unwrap_or(question) }
+fn about_entry(entry: Position, world: &World) -> Question {
+    let not_committed = Question::NotCommitted(entry.index);
+    if premise_holds(not_committed, world) {
+        return not_committed;
+    }
+
+    let servers = world.servers();
+    let is_known_to_any = servers.iter().any(|server| server.commit() >= entry.index && server.log().holds(entry));
+    let unaware = servers.iter().find(|server| is_up(world, server.id) && server.commit() < entry.index);
+    match unaware {
+        Some(server) if is_known_to_any => Question::NotKnown(server.id, entry.index),
+        _ => not_committed,
+    }
 }
 
 /// Returns the questions of this moment, the most important first.
 pub fn questions(world: &World) -> Vec<Question> {
-    let mut all = vec![Question::NoLeader];
-    let clients = world.clients().iter().map(|client| Question::Waits(client.id, None));
     let servers = world.servers();
     let commit = servers.iter().map(|server| server.commit()).max().unwrap_or_default();
     let last = servers.iter().map(|server| server.log().last().index).max().unwrap_or_default();
-    let open = Index(commit.0 + 1)..=last.min(Index(commit.0 + ENTRIES));
-    all.extend(clients);
-    all.extend(Index::all(open).map(Question::NotCommitted));
-    all.extend(servers.iter().filter(|server| is_up(world, server.id)).map(|s| Question::NotKnown(s.id, commit)));
-    all.extend(servers.iter().map(|server| Question::NotLeader(server.id)));
-    all.retain(|question| is_so(*question, world));
-    all
+    let uncommitted = Index(commit.0 + 1)..=last.min(Index(commit.0 + MAX_ENTRIES));
+    let running_servers = servers.iter().filter(|server| is_up(world, server.id));
+
+    let mut questions = vec![Question::NoLeader];
+    questions.extend(world.clients().iter().map(|client| Question::Waits(client.id, None)));
+    questions.extend(Index::all(uncommitted).map(Question::NotCommitted));
+    questions.extend(running_servers.map(|server| Question::NotKnown(server.id, commit)));
+    questions.extend(servers.iter().map(|server| Question::NotLeader(server.id)));
+
+    questions.retain(|question| premise_holds(*question, world));
+    questions
 }
 
-fn is_so(question: Question, world: &World) -> bool {
+fn premise_holds(question: Question, world: &World) -> bool {
     !Goal::of(question, world).is_reached(world)
 }
 
@@ -141,9 +162,10 @@ fn is_up(world: &World, id: ServerId) -> bool {
     world.server(id).is_some_and(|server| server.condition() == Condition::Up)
 }
 
-/// Returns a note about the meant entry if the logs differ at its index.
+/// Returns a note if the question, which names only an index, is about another entry than that of the card.
 fn other_entry(question: Question, entry: Position, world: &World) -> Option<Said> {
     let goal = Goal::of(question, world);
+
     // In Multi-Paxos, an entry gets new terms, so its goal has none.
     let is_other = |meant: Position| meant.index == entry.index && meant.term != entry.term && meant.term.0 > 0;
     match goal {

@@ -1,5 +1,8 @@
 //! The answer to "Why are writes slow?": the cause, and the changes that help, each with *Apply* and *Compare*.
 //! `raft_library::bottleneck` runs the experiments and has the sentences.
+//!
+//! The answer arrives in two parts: first the [`Diagnosis`] from a replay of the run, and then the [`Report`] from
+//! trying changes on copies of the cluster.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -11,7 +14,7 @@ use super::inquiry::ask_about_speed;
 use super::text as texts;
 use crate::dom::flow::{Anew, When};
 use crate::dom::scheduler::{self, Job};
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::comparison::GivenRuns;
 use crate::state::playback::Playback;
 use crate::state::tasks::Task;
@@ -20,7 +23,7 @@ use crate::text::language::t;
 use crate::text::setting_text;
 
 /// The microseconds of each frame for the experiments. The user waits for them, so they get as much as the run.
-const SLICE: u64 = 16_000;
+const SLICE_MICROS: u64 = 16_000;
 
 /// The number of events between two looks at the clock.
 const EVENTS_PER_LOOK: usize = 200;
@@ -29,6 +32,14 @@ const EVENTS_PER_LOOK: usize = 200;
 const OFFERED_LOAD: u32 = 3_000;
 
 static EXPERIMENTS: Job = Job::idle();
+
+/// The results of the experiments so far.
+#[derive(Clone, Copy, Default)]
+struct Results {
+    diagnosis: RwSignal<Option<Diagnosis>>,
+    report: RwSignal<Option<Report>>,
+    percent_done: RwSignal<usize>,
+}
 
 /// The answer for the moment at which this view is built. The run goes on meanwhile.
 #[component]
@@ -39,69 +50,83 @@ pub fn SlowWrites() -> impl IntoView {
         Err(Obstacle::NoLoad) => return view! { <NoLoad /> }.into_any(),
         Err(Obstacle::Programs) => return ().into_any(),
     };
-    let diagnosis = RwSignal::new(None::<Diagnosis>);
-    let report = RwSignal::new(None::<Report>);
-    let percent = RwSignal::new(0);
-    EXPERIMENTS.start(move || {
-        if report.is_disposed() {
-            return true;
-        }
-        let mut has_time = scheduler::time(SLICE);
-        while has_time() {
-            if let Some(done) = analysis.advance(EVENTS_PER_LOOK) {
-                report.set(Some(done));
-                return true;
-            }
-            if let Some(found) = analysis.diagnosis()
-                && diagnosis.with_untracked(Option::is_none)
-            {
-                page.announcement.set(found.headline.clone());
-                diagnosis.set(Some(found.clone()));
-            }
-        }
-        percent.set(analysis.percent_done());
-        false
-    });
+
+    let results = Results::default();
+    EXPERIMENTS.start(move || run_slice(page, &mut analysis, results));
+
+    // Passing time does not outdate the answer, but an action or a step of the scenario does.
+    let version_and_steps = |playback: &Playback| (playback.version(), playback.run().steps_done());
+    let when_asked = page.read(version_and_steps);
+    let is_outdated = move || page.watch(version_and_steps) != when_asked;
+
     let asked_at = page.now();
-    let steps = |playback: &Playback| (playback.version(), playback.run().steps_done());
-    let asked = page.read(steps);
     let settings = page.world(|world| world.settings().all().clone());
-    let cause = move || diagnosis.get().map(|diagnosis| view! { <Explanation diagnosis asked_at /> });
-    let activity = move || {
-        if diagnosis.with(Option::is_none) {
-            t("Replaying the run to find the cause …")
-        } else {
-            t("Trying one change at a time on copies of the cluster …")
-        }
+    let cause = move || results.diagnosis.get().map(|diagnosis| view! { <Explanation diagnosis asked_at /> });
+    let suggestions = move || match results.report.get() {
+        Some(report) => view! { <Suggestions report settings=settings.clone() /> }.into_any(),
+        None => progress_bar(results).into_any(),
     };
-    let cures = move || match report.get() {
-        Some(report) => view! { <Cures report settings=settings.clone() /> }.into_any(),
-        None => view! {
-            <label class="slow-note slow-progress">
-                {activity} <progress max="100" value=move || percent.get().to_string() />
-            </label>
-        }
-        .into_any(),
-    };
+
     view! {
         <div class="slow-writes">
-            <When holds=move || page.watch(steps) != asked>
+            <When holds=is_outdated>
                 <div class="why-row">
                     <p>{t(texts::CHANGED)}</p>
                     <button on:click=move |_| ask_about_speed(page)>{t(texts::AGAIN)}</button>
                 </div>
             </When>
             <Anew view=cause />
-            <Anew view=cures />
+            <Anew view=suggestions />
         </div>
     }
     .into_any()
+}
+
+/// Continues the experiments for one frame. Returns true if they are done, or if their view is gone.
+fn run_slice(page: Page, analysis: &mut Analysis, results: Results) -> bool {
+    if results.report.is_disposed() {
+        return true;
+    }
+
+    let mut has_time = scheduler::time(SLICE_MICROS);
+    while has_time() {
+        if let Some(report) = analysis.advance(EVENTS_PER_LOOK) {
+            results.report.set(Some(report));
+            return true;
+        }
+        if let Some(diagnosis) = analysis.diagnosis()
+            && results.diagnosis.with_untracked(Option::is_none)
+        {
+            page.announcement.set(diagnosis.headline.clone());
+            results.diagnosis.set(Some(diagnosis.clone()));
+        }
+    }
+
+    results.percent_done.set(analysis.percent_done());
+    false
+}
+
+fn progress_bar(results: Results) -> impl IntoView {
+    let activity = move || {
+        if results.diagnosis.with(Option::is_none) {
+            t("Replaying the run to find the cause …")
+        } else {
+            t("Trying one change at a time on copies of the cluster …")
+        }
+    };
+
+    view! {
+        <label class="slow-note slow-progress">
+            {activity} <progress max="100" value=move || results.percent_done.get().to_string() />
+        </label>
+    }
 }
 
 /// The offer to add load, without which there is nothing to measure.
 #[component]
 fn NoLoad() -> impl IntoView {
     let page = use_page();
+
     let add = move |_| {
         let mut sets = vec![raft_sim_scenario::Set { change: Change::Load(OFFERED_LOAD), on: Scope::All }];
         sets.extend(page.read(|playback| load::companions(playback.run())));
@@ -109,18 +134,20 @@ fn NoLoad() -> impl IntoView {
             ask_about_speed(page);
         }
     };
+
     let label = text!("Add {rate} writes/s", rate = raft_sim_picture::text::grouped(OFFERED_LOAD.into()));
+    let add_button = (!page.embed_options.readonly).then(|| {
+        view! {
+            <button class="primary" on:click=add>
+                {t(label)}
+            </button>
+        }
+    });
+
     view! {
         <div class="slow-writes">
             <p class="slow-answer">{t("The cluster has no load, so there is nothing to measure.")}</p>
-            {(!page.embed_options.readonly)
-                .then(|| {
-                    view! {
-                        <button class="primary" on:click=add>
-                            {t(label)}
-                        </button>
-                    }
-                })}
+            {add_button}
         </div>
     }
 }
@@ -130,6 +157,7 @@ fn NoLoad() -> impl IntoView {
 fn Explanation(diagnosis: Diagnosis, asked_at: Time) -> impl IntoView {
     let period = diagnosis.period_text(asked_at);
     let evidence = Text::sentences(diagnosis.evidence.into_iter().chain(diagnosis.recovering));
+
     view! {
         <p class="slow-answer">{t(diagnosis.headline)}</p>
         <p>{t(evidence)} " " <span class="slow-note">{t(period)}</span></p>
@@ -138,10 +166,11 @@ fn Explanation(diagnosis: Diagnosis, asked_at: Time) -> impl IntoView {
 
 /// The changes that help a cluster with these settings.
 #[component]
-fn Cures(report: Report, settings: Settings) -> impl IntoView {
+fn Suggestions(report: Report, settings: Settings) -> impl IntoView {
     let chosen = RwSignal::new(0);
     let load = report.diagnosis.load;
-    let row = |(place, suggestion): (usize, &Suggestion)| {
+
+    let row = |(index, suggestion): (usize, &Suggestion)| {
         let runs = GivenRuns {
             names: [Report::no_change(), suggestion.name.clone()],
             scenarios: [report.scenario.clone(), suggestion.scenario.clone()],
@@ -149,8 +178,10 @@ fn Cures(report: Report, settings: Settings) -> impl IntoView {
             end: suggestion.period.end,
         };
         let replaced = replaced_setting(&suggestion.actions, &settings);
-        view! { <SuggestionRow suggestion=suggestion.clone() replaced load runs place chosen /> }
+        view! { <SuggestionRow suggestion=suggestion.clone() replaced load runs index chosen /> }
     };
+
+    // The table compares the suggestions with the unchanged cluster, so it needs both.
     let unchanged = if report.suggestions.is_empty() { None } else { report.unchanged };
     let table = unchanged.map(|figures| {
         view! {
@@ -165,6 +196,7 @@ fn Cures(report: Report, settings: Settings) -> impl IntoView {
             </ul>
         }
     });
+
     view! {
         <p class="slow-note slow-introduction">{t(report.introduction())}</p>
         {table}
@@ -186,23 +218,25 @@ fn SuggestionRow(
     replaced: Option<Text>,
     load: u64,
     runs: GivenRuns,
-    place: usize,
+    index: usize,
     chosen: RwSignal<usize>,
 ) -> impl IntoView {
     let page = use_page();
     let Suggestion { name, actions, figures, warning, .. } = suggestion;
+
     let apply = move |_| {
         if page.act_all(actions.clone()) {
             ask_about_speed(page);
         }
     };
     let compare = move |_| _ = page.dispatch(Task::CompareRuns(Box::new(runs.clone())));
+
     view! {
-        <li class:chosen=move || chosen.get() == place>
-            <button aria-expanded=move || (chosen.get() == place).to_string() on:click=move |_| chosen.set(place)>
+        <li class:chosen=move || chosen.get() == index>
+            <button aria-expanded=move || (chosen.get() == index).to_string() on:click=move |_| chosen.set(index)>
                 <Cells name figures load />
             </button>
-            <div class="why-row" hidden=move || chosen.get() != place>
+            <div class="why-row" hidden=move || chosen.get() != index>
                 {replaced.map(|replaced| view! { <p class="slow-replaced">{t(replaced)}</p> })}
                 {warning.map(|warning| view! { <p class="slow-warning">{t(warning)}</p> })}
                 <button class="primary" hidden=page.embed_options.readonly on:click=apply>
@@ -220,7 +254,9 @@ fn SuggestionRow(
 #[component]
 fn Cells(name: Text, figures: Figures, load: u64) -> impl IntoView {
     let [_, rate_unit, latency_unit] = Report::columns();
+    // The load is in writes per second, so 100 % × (tenths / 10) / load.
     let percent = figures.tenths_per_second * 10 / load;
+
     view! {
         <span class="slow-cells">
             <span>{t(name)}</span>

@@ -27,16 +27,16 @@ const SCENARIO: &str = "raft 1\nservers 3\nclients 1\nset latency 10ms\nat 0ms t
 fn each_card_has_the_questions_about_its_subject() {
     let (s2, c1) = (ServerId(2), ClientId(1));
     let playback = at_time(SCENARIO, 5);
-    assert_eq!(about(Subject::Cluster, playback.world()), Question::NoLeader);
+    assert_eq!(first_question(Subject::Cluster, playback.world()), Question::NoLeader);
     let playback = at_time(SCENARIO, 115);
-    assert_eq!(about(Subject::Cluster, playback.world()), Question::Waits(c1, None));
+    assert_eq!(first_question(Subject::Cluster, playback.world()), Question::Waits(c1, None));
     for (subject, question) in [
         (Subject::Server(ServerId(1)), Question::NotLeader(ServerId(1))),
         (Subject::Server(s2), Question::NotLeader(s2)),
         (Subject::Client(c1), Question::Waits(c1, None)),
         (Subject::Entry(entry(2, 1)), Question::NotCommitted(Index(2))),
     ] {
-        assert_eq!(about(subject, playback.world()), question);
+        assert_eq!(first_question(subject, playback.world()), question);
         let others = Reply::to(question, subject, &playback).others;
         assert!(others.iter().all(|other| Subject::of(*other, playback.world()) == subject), "{others:?}");
     }
@@ -53,7 +53,7 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
     let later = at_time(SCENARIO, 400);
     assert_eq!(about_entry(entry(2, 1), later.world()), Question::NotCommitted(Index(2)));
     let reply = Reply::to(Question::NotCommitted(Index(2)), Subject::Entry(entry(2, 1)), &later);
-    assert!(!reply.so);
+    assert!(!reply.premise_holds);
     assert_eq!(reply.lines[0].text, "Entry 2 is committed.");
     assert_eq!(reply.others[0], Question::NotCommitted(Index(2)), "what was asked can be chosen, too");
 }
@@ -61,7 +61,7 @@ fn a_question_about_a_committed_entry_asks_which_servers_do_not_know_it() {
 #[test]
 fn the_first_reason_why_a_server_is_the_leader_is_its_election() {
     let reply = Reply::to(Question::NotLeader(ServerId(1)), Subject::Server(ServerId(1)), &at_time(SCENARIO, 400));
-    assert!(!reply.so && reply.lines[0].text.starts_with("S1 becomes the leader"), "{:?}", reply.lines);
+    assert!(!reply.premise_holds && reply.lines[0].text.starts_with("S1 becomes the leader"), "{:?}", reply.lines);
 }
 
 #[test]
@@ -69,13 +69,13 @@ fn an_answer_has_its_moment_and_the_events_of_its_facts() {
     let mut playback = shelf("leader-crash", 585);
     let s3 = ServerId(3);
     let reply = Reply::to(Question::NotLeader(s3), Subject::Server(s3), &playback);
-    assert!(reply.so && reply.is_of(&playback));
+    assert!(reply.premise_holds && reply.is_about_present(&playback));
     assert!(reply.lines.iter().any(|line| line.since.is_some()), "{:?}", reply.lines);
     playback.step(1);
-    assert!(!reply.is_of(&playback));
+    assert!(!reply.is_about_present(&playback));
     playback.seek_event(reply.events);
     playback.seek(reply.at);
-    assert!(reply.is_of(&playback));
+    assert!(reply.is_about_present(&playback));
 }
 
 #[test]

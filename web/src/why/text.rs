@@ -32,29 +32,29 @@ pub fn back(at: Time) -> Text {
     text!("Back to {time}", time = moment(at))
 }
 
-/// Returns the note about the meant entry of two with the same index.
-pub fn other_entry(meant: Position, entry: Position, committed: bool) -> Said {
-    let (index, meant, entry) = (meant.index, meant.term, entry.term);
-    let text = if committed {
+/// Returns the note that an answer is about `meant`, although `selected` is another entry at the same index.
+pub fn other_entry(meant: Position, selected: Position, is_committed: bool) -> Said {
+    let index = meant.index;
+    let text = if is_committed {
         text!(
             "Entry {index} of term {meant} is committed. It replaces entry {index2} of term {entry}.",
             index,
-            meant,
+            meant = meant.term,
             index2 = index,
-            entry
+            entry = selected.term
         )
     } else {
         text!(
             "Logs differ at entry {index}. This answer is about the entry of term {meant}, not of term {entry}.",
             index,
-            meant,
-            entry
+            meant = meant.term,
+            entry = selected.term
         )
     };
     (text, Some("§5.3"))
 }
 
 /// Returns the text of an executed step.
-pub fn done(step: usize, of: usize, order: Text) -> Text {
-    text!("Step {n} of {all}: {order}", n = step, all = of, order)
+pub fn done(step: usize, total: usize, instruction: Text) -> Text {
+    text!("Step {n} of {all}: {order}", n = step, all = total, order = instruction)
 }

@@ -1,0 +1,150 @@
+//! Answers "What would it take?": searches for steps after which the open question no longer applies, and runs them.
+//!
+//! Both take many frames, in which the user can close the question or change the run. So each slice of the search and
+//! each step first checks that the [`Solution`] is still in the state in which it was left.
+
+use leptos::prelude::*;
+use raft_sim_explain::narration;
+use raft_sim_explain::why::{Found, Goal, Search, Step};
+use raft_sim_scenario::Action;
+use raft_sim_scenario::text::Text;
+
+use super::Reply;
+use super::inquiry::{self, SEARCH, Solution, Why, asked, found_steps};
+use super::text as texts;
+use crate::dom::{browser, scheduler};
+use crate::state::app_state::Page;
+use crate::state::playback::Playback;
+use crate::text::common;
+
+/// The real time between two steps.
+const STEP_INTERVAL_MILLIS: u64 = 450;
+
+/// Searches from the moment of the answer, in slices after each frame.
+pub fn start_search(page: Page) {
+    inquiry::go_back(page);
+    let Some(reply) = inquiry::reply(page) else { return };
+    let mut search = page.world(|world| Search::new(Goal::of(reply.question, world), world));
+
+    set_solution(page, Solution::Searching);
+    page.announcement.set(common::LOOKS.into());
+    browser::focus_soon("why-stop");
+
+    SEARCH.start(move || search_slice(page, &reply, &mut search));
+}
+
+pub fn cancel_search(page: Page) {
+    SEARCH.end();
+    set_solution(page, Solution::Unasked);
+    browser::focus_soon("why-take");
+}
+
+/// Continues the search, and returns true at its end.
+fn search_slice(page: Page, reply: &Reply, search: &mut Search) -> bool {
+    let is_wanted = |why: &Why| why.solution == Solution::Searching && why.reply == *reply;
+    if !asked(page).with_untracked(|why| why.as_ref().is_some_and(is_wanted)) {
+        return true;
+    }
+
+    let found = scheduler::work(|| search.advance(1).clone(), |found| *found == Found::NotYet);
+    let summary = narration::why::found(&found);
+    match found {
+        Found::NotYet => return false,
+        Found::Way(steps) if !steps.is_empty() => offer_steps(page, summary, steps),
+        _ => {
+            page.announcement.set(summary.clone());
+            set_solution(page, Solution::NotFound(summary));
+        }
+    }
+    true
+}
+
+fn offer_steps(page: Page, summary: Text, steps: Vec<Step>) {
+    let instructions = page.world(|world| common::steps(&steps, world));
+    page.announcement.set(Text::sentences([summary.clone()].into_iter().chain(instructions.iter().cloned())));
+
+    found_steps(page).replace(steps);
+    set_solution(page, Solution::Steps { summary, instructions, done: 0, is_running: false });
+    browser::focus_soon("why-do");
+}
+
+/// Executes the found steps one after another, from the moment of the answer.
+pub fn run_steps(page: Page) {
+    inquiry::go_back(page);
+
+    // Waiting alone would replay the later actions of the known history. A note starts a separate branch.
+    let starts_with_wait = found_steps(page).borrow().first().is_some_and(Step::is_wait);
+    if starts_with_wait && let Some(reply) = inquiry::reply(page) {
+        page.act(Action::Note(reply.question.to_string()));
+    }
+
+    run_step(page, 0);
+}
+
+/// Executes one step, and schedules the next one.
+fn run_step(page: Page, index: usize) {
+    let Some(step) = found_steps(page).borrow().get(index).cloned() else { return };
+    let has_succeeded = page.take(&step);
+
+    let steps_done = index + 1;
+    let total = found_steps(page).borrow().len();
+    if !has_succeeded || steps_done == total {
+        return scheduler::soon(move || finish(page, has_succeeded));
+    }
+
+    let version = page.read(Playback::version);
+    asked(page).update(|why| {
+        if let Some(Why { solution: Solution::Steps { instructions, done, is_running, .. }, .. }) = why {
+            *done = steps_done;
+            *is_running = true;
+            page.announcement.set(texts::done(steps_done, total, instructions[index].clone()));
+        }
+    });
+    scheduler::later(STEP_INTERVAL_MILLIS, move || resume_steps(page, steps_done, version));
+}
+
+/// Executes the next step, unless the user has closed the question or changed the run since `version`.
+fn resume_steps(page: Page, steps_done: usize, version: u64) {
+    let is_still_running = asked(page).with_untracked(|why| match why {
+        Some(Why { solution: Solution::Steps { done, is_running: true, .. }, .. }) => *done == steps_done,
+        _ => false,
+    });
+    if !is_still_running {
+        return;
+    }
+
+    if page.read(Playback::version) == version {
+        run_step(page, steps_done);
+    } else {
+        set_solution(page, Solution::Missed);
+    }
+}
+
+/// Asks the same question again, to see if the steps have changed its answer.
+fn finish(page: Page, has_run_all_steps: bool) {
+    let Some(old_reply) = inquiry::reply(page) else { return };
+    if has_run_all_steps {
+        // This processes the remaining events of the instant.
+        page.seek(page.now());
+    }
+
+    let reply = page.read(|playback| Reply::to(old_reply.question, inquiry::subject(page), playback));
+    let (solution, announcement) = if reply.premise_holds {
+        (Solution::Missed, texts::MISSED.into())
+    } else {
+        (Solution::Unasked, inquiry::first_line(&reply))
+    };
+
+    inquiry::forget(page);
+    asked(page).set(Some(Why { reply, solution }));
+    page.announcement.set(announcement);
+    inquiry::reveal();
+}
+
+fn set_solution(page: Page, solution: Solution) {
+    asked(page).update(|why| {
+        if let Some(why) = why {
+            why.solution = solution;
+        }
+    });
+}
