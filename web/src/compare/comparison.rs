@@ -1,5 +1,10 @@
-//! The compared runs. They first go to their end, which gives the result, and then follow one clock.
+//! The compared runs, each of which is a *side*.
+//!
+//! The sides first go to their end, where a copy of each world is kept. This *measurement* gives the result and the
+//! charts. Then they follow the *common clock*, which the pictures show. Meanwhile, separate copies of the first two
+//! runs search for their first difference. [`Comparison::advance`] does all this in small pieces.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use raft_core::Time;
@@ -15,19 +20,19 @@ use raft_sim_scenario::{Action, Change, Scenario, Set, Trigger, text};
 
 use super::modes::Setup;
 use super::text::{self as texts, Name};
-use super::with_raft::{States, for_raft};
+use super::with_raft::{ServerSearch, for_raft};
 use crate::state::branch_name::all_differences;
 use crate::state::comparison::GivenRuns;
 use crate::state::playback::Playback;
 
 /// The number of events of each run in one piece of work.
-const EVENTS: usize = 200;
+const EVENTS_PER_CALL: usize = 200;
 
 /// The shortest time for which the runs are measured.
 const MIN_MEASURED: Time = Time::seconds(5);
 
 /// The time after which runs that play beyond their end are measured again.
-const REMEASURED: Time = Time::millis(200);
+const REMEASURE_INTERVAL: Time = Time::millis(200);
 
 /// The choice of runs.
 #[derive(Clone, PartialEq)]
@@ -89,8 +94,11 @@ impl Side {
     /// Returns its commits per second in the time of its measured writes.
     pub fn throughput(&self, measured: &WriteFigures) -> u64 {
         let Some(writes) = self.last_world().metrics().writes() else { return 0 };
-        let load = measured.per_second(measured.offered * 10);
-        (tenths_per_second(writes, &(measured.from..measured.to), load) + 5) / 10
+
+        let offered_tenths = measured.per_second(measured.offered * 10);
+        let committed_tenths = tenths_per_second(writes, &(measured.from..measured.to), offered_tenths);
+        // Rounded to the nearest whole number.
+        (committed_tenths + 5) / 10
     }
 }
 
@@ -113,7 +121,7 @@ pub struct Comparison {
     /// The search for the first event that differs.
     pub pair: Pair,
     /// The search for servers that differ. Two implementations never have the same events, so only they have it.
-    pub states: Option<States>,
+    pub server_search: Option<ServerSearch>,
     /// The earliest time at which writes count.
     start: Time,
     /// True if all runs are at the common clock.
@@ -123,74 +131,64 @@ pub struct Comparison {
 impl Comparison {
     /// Prepares the runs of a choice, or returns the reason why that is impossible. The open run is at the time `at`,
     /// and has been played up to `played`.
-    pub fn new(playback: &Playback, pairing: Pairing, mut at: Time, played: Time) -> Result<Comparison, Text> {
+    pub fn new(playback: &Playback, pairing: Pairing, at: Time, played: Time) -> Result<Comparison, Text> {
         let sides = sides(playback, &pairing)?;
-        let load_change = sides.iter().map(|side| last_load_change(side.timeline.scenario())).max().unwrap_or_default();
-        let mut labels = playback.labelled().labels;
-        let (start, end) = match &pairing {
-            Pairing::Branch(index) => {
-                let other = &playback.branches()[*index];
-                (other.from.max(load_change), other.end.max(played))
-            }
-            Pairing::Contrast(_) | Pairing::Raft => (load_change, played),
-            Pairing::Modes(workload) => {
-                // The modes have clusters of their own.
-                (at, labels) = (Setup::of(*workload).start, Arc::default());
-                (at, at)
-            }
-            Pairing::Given(given) => {
-                at = given.end;
-                (given.start, given.end)
-            }
+        let Range { start, end } = measured_period(playback, &pairing, &sides, played);
+
+        let at = match pairing {
+            Pairing::Modes(_) => start,
+            Pairing::Given(_) => end,
+            _ => at,
         };
-        // The script of a library story's fix differs all over, on purpose.
-        let further_changes = match &pairing {
-            Pairing::Branch(index) if !is_fix(playback.scenario(), &playback.branches()[*index]) => {
-                all_differences(playback.scenario(), &playback.branches()[*index].scenario)
-            }
-            _ => None,
+        let labels = match pairing {
+            // The modes have clusters of their own.
+            Pairing::Modes(_) => Arc::default(),
+            _ => playback.labelled().labels,
         };
-        // A program has answered only up to the end of its run.
-        let has_fixed_end = matches!(pairing, Pairing::Given(_))
-            || sides.iter().any(|side| side.timeline.scenario().programs.are_needed());
+
         Ok(Comparison {
-            end: if has_fixed_end { end } else { end.max(start + MIN_MEASURED) },
+            further_changes: further_changes(playback, &pairing),
             pair: Pair::new([0, 1].map(|side| sides[side].timeline.scenario().clone())),
-            states: (pairing == Pairing::Raft).then(States::default),
+            server_search: (pairing == Pairing::Raft).then(ServerSearch::default),
             measured: None,
             has_arrived: false,
             pairing,
-            further_changes,
             sides,
             labels,
             at,
             start,
+            end,
         })
     }
 
     /// Continues for a short time. Returns true if nothing is left to do.
-    pub fn go_on(&mut self) -> bool {
+    pub fn advance(&mut self) -> bool {
         self.has_arrived = false;
-        if self.measured.is_none_or(|measured| self.end.since(measured) >= REMEASURED) {
+
+        let needs_measurement = self.measured.is_none_or(|measured| self.end.since(measured) >= REMEASURE_INTERVAL);
+        if needs_measurement {
             if !self.approach(self.end) {
                 return false;
             }
-            self.sides.iter_mut().for_each(|side| side.measured = Some(side.world().clone()));
+            for side in &mut self.sides {
+                side.measured = Some(side.world().clone());
+            }
             self.measured = Some(self.end);
         }
+
         self.has_arrived = self.approach(self.at);
-        let has_searched = match &mut self.states {
-            Some(states) => states.go_on(&mut self.pair, self.end, EVENTS),
-            None => self.pair.divergence().is_some() || self.pair.approach(self.end, EVENTS),
+        let is_search_over = match &mut self.server_search {
+            Some(search) => search.advance(&mut self.pair, self.end, EVENTS_PER_CALL),
+            None => self.pair.divergence().is_some() || self.pair.approach(self.end, EVENTS_PER_CALL),
         };
-        self.has_arrived && has_searched
+        self.has_arrived && is_search_over
     }
 
     /// Moves each run towards a time. Returns true if all have reached it.
     fn approach(&mut self, time: Time) -> bool {
         let mut have_arrived = true;
         for side in &mut self.sides {
-            have_arrived &= side.timeline.approach(time, EVENTS);
+            have_arrived &= side.timeline.approach(time, EVENTS_PER_CALL);
         }
         have_arrived
     }
@@ -205,8 +203,8 @@ impl Comparison {
 
     /// Returns the time of the first difference, as far as it is known.
     pub fn first_difference(&self) -> Option<Time> {
-        match &self.states {
-            Some(states) => (!states.found.is_empty()).then_some(states.until),
+        match &self.server_search {
+            Some(search) => (!search.found.is_empty()).then_some(search.same_until),
             None => self.pair.divergence().map(|divergence| divergence.at),
         }
     }
@@ -228,8 +226,8 @@ impl Comparison {
     /// Returns the measured writes of each run.
     pub fn writes(&self) -> Vec<WriteFigures> {
         let from = self.writes_from();
-        let of = |side: &Side| Some(side.last_world().metrics().writes()?.between(from, self.measured?));
-        self.sides.iter().map(|side| of(side).unwrap_or_default()).collect()
+        let measured_writes = |side: &Side| Some(side.last_world().metrics().writes()?.between(from, self.measured?));
+        self.sides.iter().map(|side| measured_writes(side).unwrap_or_default()).collect()
     }
 }
 
@@ -238,27 +236,29 @@ pub fn is_fix(here: &Scenario, other: &Branch) -> bool {
     other.from == Time::ZERO && other.scenario.title != here.title
 }
 
+/// Creates the runs of a choice, or returns the reason why that is impossible.
 fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {
     let here = playback.scenario();
-    let own = |name| Side::new(name, Scenario::clone(here));
+    let open_run_as = |name| Side::new(name, Scenario::clone(here));
+
     Ok(match pairing {
         Pairing::Branch(index) => {
             let other = playback.branches().get(*index).ok_or(texts::GONE)?;
             let this = Name::of(text!("this run"));
-            vec![own(this), Side::new(texts::branch(here, other), Scenario::clone(&other.scenario))]
+            vec![open_run_as(this), Side::new(texts::branch(here, other), Scenario::clone(&other.scenario))]
         }
         Pairing::Contrast(contrast) => {
-            let both = contrast.adapted(here).map_err(|error| texts::no_sense(error.text()))?;
-            let side = |((scenario, impossible), value)| Side {
-                impossible,
-                ..Side::new(texts::cluster(contrast.knob, value), scenario)
-            };
-            both.into_iter().zip(contrast.sides).map(side).collect()
+            let adapted = contrast.adapted(here).map_err(|error| texts::cannot_repeat(error.text()))?;
+            let mut sides = Vec::new();
+            for ((scenario, impossible), value) in adapted.into_iter().zip(contrast.sides) {
+                sides.push(Side { impossible, ..Side::new(texts::cluster(contrast.knob, value), scenario) });
+            }
+            sides
         }
         Pairing::Raft if !here.programs.are_needed() => return Err(texts::NO_PROGRAM.into()),
         Pairing::Raft => {
             let [program, raft] = texts::PROGRAM.map(|name| Name::of(name.into()));
-            vec![own(program), Side::new(raft, for_raft(here, playback.end()))]
+            vec![open_run_as(program), Side::new(raft, for_raft(here, playback.end()))]
         }
         Pairing::Modes(workload) => {
             let side = |(mode, scenario)| Side::new(texts::cluster(Knob::REPLICATION, mode), scenario);
@@ -269,6 +269,38 @@ fn sides(playback: &Playback, pairing: &Pairing) -> Result<Vec<Side>, Text> {
             vec![side(0), side(1)]
         }
     })
+}
+
+/// Returns the period from the earliest write that counts to the end of the runs.
+fn measured_period(playback: &Playback, pairing: &Pairing, sides: &[Side], played: Time) -> Range<Time> {
+    let load_change = sides.iter().map(|side| last_load_change(side.timeline.scenario())).max().unwrap_or_default();
+    let (start, end) = match pairing {
+        Pairing::Given(given) => return given.start..given.end,
+        Pairing::Branch(index) => {
+            let other = &playback.branches()[*index];
+            (other.from.max(load_change), other.end.max(played))
+        }
+        Pairing::Contrast(_) | Pairing::Raft => (load_change, played),
+        Pairing::Modes(workload) => {
+            let start = Setup::of(*workload).start;
+            (start, start)
+        }
+    };
+
+    // A program has answered only up to the end of its run, so that run cannot be made longer.
+    let has_program = sides.iter().any(|side| side.timeline.scenario().programs.are_needed());
+    if has_program { start..end } else { start..end.max(start + MIN_MEASURED) }
+}
+
+fn further_changes(playback: &Playback, pairing: &Pairing) -> Option<Text> {
+    let Pairing::Branch(index) = pairing else { return None };
+    let other = &playback.branches()[*index];
+
+    // The scenario of a library story's fix differs all over, on purpose.
+    if is_fix(playback.scenario(), other) {
+        return None;
+    }
+    all_differences(playback.scenario(), &other.scenario)
 }
 
 /// Returns the time of the last step that starts or changes a load. An average over two loads would describe neither.

@@ -1,4 +1,4 @@
-//! The first difference of two runs, and the folded part: their metrics and their servers.
+//! The first difference of two runs, and the tables under *More figures*: their metrics and their servers.
 
 use leptos::prelude::*;
 use raft_sim_engine::metrics::seeds::{NEXT_COMMIT, OF_PROTOCOLS, Sample, WRITE_LATENCIES};
@@ -9,7 +9,7 @@ use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
 
 use super::comparison::Comparison;
-use super::desk::Desk;
+use super::player::Player;
 use super::run_difference::{self, row, unit_of};
 use super::seeds_view::ManySeeds;
 use super::text as texts;
@@ -18,29 +18,32 @@ use crate::drawing::hidden_setup::{IN_SETUP, is_in_setup};
 use crate::text::common::moment;
 use crate::text::language::t;
 
-/// The most differences between two implementations in a list.
-const MAX_FOUND: usize = 3;
+/// The maximum number of listed differences between the servers of two implementations.
+const MAX_LISTED: usize = 3;
 
-/// The first difference. Under load and between protocols it says little, so there it waits for its button.
+/// The first difference. Under load and between protocols it says little, so there it appears only while the clock is
+/// at its time.
 #[component]
-pub fn FirstDifference(desk: Desk) -> impl IntoView {
-    let said = Memo::new(move |_| {
-        desk.read(|comparison| {
+pub fn FirstDifference(player: Player) -> impl IntoView {
+    let description = Memo::new(move |_| {
+        player.read(|comparison| {
             let says_little = comparison.has_load() || comparison.pairing.varies(Knob::PROTOCOL);
-            let at = comparison.first_difference()?;
-            (comparison.at == at || !says_little).then(|| first_difference(comparison))
+            let is_now = comparison.at == comparison.first_difference()?;
+            (is_now || !says_little).then(|| describe_first_difference(comparison))
         })
     });
+
     let list = move || {
-        let (head, items) = said.get()?;
+        let (heading, items) = description.get()?;
         let items = items.into_iter().map(|item| view! { <li>{t(item)}</li> });
         Some(view! {
             <div>
-                <p>{t(head)}</p>
+                <p>{t(heading)}</p>
                 <ul>{items.collect_view()}</ul>
             </div>
         })
     };
+
     view! {
         <div class="compare-difference" role="status">
             <Anew view=list />
@@ -49,57 +52,76 @@ pub fn FirstDifference(desk: Desk) -> impl IntoView {
 }
 
 /// Returns a heading, and what happens in each run or to each server.
-fn first_difference(Comparison { sides, pair, states, labels, .. }: &Comparison) -> (Text, Vec<Text>) {
-    if let Some(states) = states {
-        return (Text::default(), states.found.iter().take(MAX_FOUND).map(|found| texts::both(sides, found)).collect());
+fn describe_first_difference(comparison: &Comparison) -> (Text, Vec<Text>) {
+    let Comparison { sides, pair, server_search, labels, .. } = comparison;
+    if let Some(search) = server_search {
+        let listed = search.found.iter().take(MAX_LISTED);
+        return (Text::default(), listed.map(|difference| texts::both_values(sides, difference)).collect());
     }
+
     let story = Labelled::new(pair.runs()[0].scenario().clone(), labels.clone());
     let Some(divergence) = pair.divergence().filter(|divergence| !is_in_setup(divergence, &story)) else {
         return (IN_SETUP.into(), Vec::new());
     };
-    let events = sides.iter().zip(&divergence.first);
-    let events = events.map(|(side, record)| texts::event(side, record.as_ref().map(|record| line(record).text)));
-    (texts::parts(divergence.same, moment(divergence.at)), events.collect())
+
+    let mut events = Vec::new();
+    for (side, record) in sides.iter().zip(&divergence.first) {
+        events.push(texts::event(side, record.as_ref().map(|record| line(record).text)));
+    }
+    (texts::identical_until(divergence.same, moment(divergence.at)), events)
 }
 
-/// The folded part.
+/// The metrics at the end of the runs, and the differences between their servers at the common clock.
 #[component]
-pub fn MoreFigures(desk: Desk) -> impl IntoView {
-    let is_of_protocols = desk.peek(|comparison| comparison.pairing.varies(Knob::PROTOCOL));
-    let metrics = Memo::new(move |_| desk.read(metrics));
-    let differences = Memo::new(move |_| Some(desk.read(run_difference::of_servers)?.into_iter().map(cells).collect()));
+pub fn MoreFigures(player: Player) -> impl IntoView {
+    let is_of_protocols = player.peek(|comparison| comparison.pairing.varies(Knob::PROTOCOL));
+    let metric_rows = if is_of_protocols { protocol_metrics } else { general_metrics };
+    let metrics = Memo::new(move |_| player.read(metric_rows));
+    let differences = Memo::new(move |_| {
+        let differences = player.read(run_difference::of_servers)?;
+        Some(differences.into_iter().map(difference_row).collect())
+    });
+
+    let metrics_table = move || view! { <FigureTable player title=texts::METRICS rows=metrics.get() /> };
+    let differences_table =
+        move || differences.get().map(|rows| view! { <FigureTable player title=texts::DIFFERENCES rows /> });
+
     view! {
         <div class="compare-both">
-            <Anew view=move || view! { <FigureTable desk title=texts::NUMBERS rows=metrics.get() /> } />
-            {is_of_protocols.then(|| view! { <ManySeeds desk /> })}
-            <Anew view=move || {
-                differences.get().map(|rows| view! { <FigureTable desk title=texts::DIFFERENCES rows /> })
-            } />
+            <Anew view=metrics_table />
+            {is_of_protocols.then(|| view! { <ManySeeds player /> })}
+            <Anew view=differences_table />
         </div>
     }
 }
 
-/// Returns the rows of the metrics at the end of the runs.
-fn metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
-    let worlds: Vec<&World> = comparison.sides.iter().map(|side| side.last_world()).collect();
-    let each = |of: &dyn Fn(&World) -> Option<u64>| worlds.iter().map(|world| of(world)).collect::<Vec<_>>();
-    if !comparison.pairing.varies(Knob::PROTOCOL) {
-        let of = |measure: Measure| row(texts::measure(measure), measure.unit(), &each(&|world| measure.of(world)));
-        let mut rows = write_latencies(comparison, texts::WRITE_LATENCIES);
-        rows.extend(Measure::ALL.map(of));
-        return rows;
+/// Returns the rows of the metrics for any comparison but that of the two protocols.
+fn general_metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
+    let mut rows = write_latencies(comparison, texts::WRITE_LATENCIES);
+    for measure in Measure::ALL {
+        let values = measure_each_run(comparison, &|world| measure.of(world));
+        rows.push(row(texts::measure(measure), measure.unit(), &values));
     }
-    let samples: Vec<Sample> = worlds.iter().map(|world| Sample::of(world)).collect();
-    let mut rows = write_latencies(comparison, WRITE_LATENCIES.map(|measure| measure.title));
-    for measure in OF_PROTOCOLS.iter() {
-        rows.push(row(measure.title, unit_of(measure.unit), &samples.iter().map(measure.of).collect::<Vec<_>>()));
-    }
-    rows.push(row(
-        NEXT_COMMIT.title,
-        Unit::Time,
-        &each(&|world| Some(world.metrics().longest_until_commit(world.now()).0)),
-    ));
     rows
+}
+
+/// Returns the rows of the metrics that compare Raft with Multi-Paxos.
+fn protocol_metrics(comparison: &Comparison) -> Vec<Vec<Text>> {
+    let mut rows = write_latencies(comparison, WRITE_LATENCIES.map(|measure| measure.title));
+
+    let samples: Vec<Sample> = comparison.sides.iter().map(|side| Sample::of(side.last_world())).collect();
+    for measure in OF_PROTOCOLS.iter() {
+        let values: Vec<_> = samples.iter().map(measure.of).collect();
+        rows.push(row(measure.title, unit_of(measure.unit), &values));
+    }
+
+    let waits = measure_each_run(comparison, &|world| Some(world.metrics().longest_until_commit(world.now()).0));
+    rows.push(row(NEXT_COMMIT.title, Unit::Time, &waits));
+    rows
+}
+
+fn measure_each_run(comparison: &Comparison, measure: &dyn Fn(&World) -> Option<u64>) -> Vec<Option<u64>> {
+    comparison.sides.iter().map(|side| measure(side.last_world())).collect()
 }
 
 /// Returns the rows of a load's median and p99. They cover the same time as the result and the charts.
@@ -107,13 +129,14 @@ fn write_latencies(comparison: &Comparison, [p50_title, p99_title]: [&'static st
     if !comparison.has_load() {
         return Vec::new();
     }
+
     let writes = comparison.writes();
     let medians = Vec::from_iter(writes.iter().map(|writes| writes.median.map(|time| time.0)));
     let p99s = Vec::from_iter(writes.iter().map(|writes| writes.p99.map(|time| time.0)));
     vec![row(p50_title, Unit::Time, &medians), row(p99_title, Unit::Time, &p99s)]
 }
 
-fn cells(Difference { of, aspect, values }: Difference) -> Vec<Text> {
+fn difference_row(Difference { of, aspect, values }: Difference) -> Vec<Text> {
     // Only a verbatim `S1` gets the name of its server.
     let is_server = matches!(aspect, Aspect::Leader | Aspect::Vote);
     let values = values.map(|value| if is_server { Text::verbatim(value) } else { Text::from(value) });
@@ -122,12 +145,15 @@ fn cells(Difference { of, aspect, values }: Difference) -> Vec<Text> {
 
 /// A table with a column for each run. A row starts with its title, and can end with the difference of its values.
 #[component]
-pub fn FigureTable(desk: Desk, title: &'static str, rows: Vec<Vec<Text>>) -> impl IntoView {
-    let mut heads: Vec<Text> = desk.peek(|all| all.sides.iter().map(|side| side.name.title.clone()).collect());
+pub fn FigureTable(player: Player, title: &'static str, rows: Vec<Vec<Text>>) -> impl IntoView {
     let is_empty = rows.is_empty();
-    if rows.first().is_some_and(|row| row.len() > 1 + heads.len()) {
+    let mut heads: Vec<Text> =
+        player.peek(|comparison| comparison.sides.iter().map(|side| side.name.title.clone()).collect());
+    let has_difference_column = rows.first().is_some_and(|row| row.len() > 1 + heads.len());
+    if has_difference_column {
         heads.push(texts::DIFFERENCE.into());
     }
+
     let row = |cells: Vec<Text>| {
         view! {
             <tr>
@@ -136,6 +162,7 @@ pub fn FigureTable(desk: Desk, title: &'static str, rows: Vec<Vec<Text>>) -> imp
             </tr>
         }
     };
+
     view! {
         <section aria-label=t(title)>
             <h4>{t(title)}</h4>

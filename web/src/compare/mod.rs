@@ -9,7 +9,7 @@ pub mod with_raft;
 pub mod text;
 
 #[cfg(target_arch = "wasm32")]
-mod desk;
+mod player;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]

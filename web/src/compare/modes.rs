@@ -29,7 +29,9 @@ pub const WORKLOADS: [Workload; 4] =
 impl Setup {
     /// Returns the setup of a workload.
     pub fn of(workload: Workload) -> Setup {
-        let (start, pace) = (Time::millis(100), Pace::slow(50));
+        let start = Time::millis(100);
+        let pace = Pace::slow(50);
+
         match workload {
             Workload::SingleWrites => Setup {
                 name: "Single writes",
@@ -74,8 +76,18 @@ impl Setup {
     }
 }
 
-/// Returns the leader's first follower, the unacknowledged messages with entries to it, and the most that the mode allows.
-pub fn window(world: &World) -> Option<(ServerId, usize, usize)> {
+/// The messages with entries that a leader has in flight to one follower.
+pub struct WindowUsage {
+    /// The receiver of the messages.
+    pub follower: ServerId,
+    /// The number of unacknowledged messages.
+    pub used: usize,
+    /// The maximum that the mode allows.
+    pub size: usize,
+}
+
+/// Returns the window of the leader's first follower; `None` without one, or while it gets a snapshot.
+pub fn window(world: &World) -> Option<WindowUsage> {
     let progress = world.leading()?.view()?.followers.first()?;
     let (used, size) = match &progress.state {
         State::Probe { in_flight } => (usize::from(in_flight.is_some()), 1),
@@ -84,7 +96,7 @@ pub fn window(world: &World) -> Option<(ServerId, usize, usize)> {
         }
         State::Snapshot { .. } => return None,
     };
-    Some((progress.server, used, size))
+    Some(WindowUsage { follower: progress.server, used, size })
 }
 
 #[cfg(test)]
@@ -110,7 +122,7 @@ mod tests {
     fn stop_and_wait_commits_one_message_per_round_trip_and_batches_make_up_for_that() {
         let rate = |world: &World| world.metrics().writes().expect("a load").recent().committed_per_second();
         assert_eq!(measured(Workload::SingleWrites, rate), [25, 90, 90]);
-        assert_eq!(measured(Workload::SingleWrites, |world| window(world).expect("a window").2), [1, 4, 4]);
+        assert_eq!(measured(Workload::SingleWrites, |world| window(world).expect("a window").size), [1, 4, 4]);
         assert!(measured(Workload::Batches, rate).iter().all(|rate| (145..=155).contains(rate)));
     }
 

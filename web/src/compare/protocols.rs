@@ -14,54 +14,64 @@ const SEEDS: u64 = 1_000;
 
 /// The runs of both sides so far.
 #[derive(Debug)]
-pub struct Many([Samples; 2]);
+pub struct SeedRuns {
+    sides: [Samples; 2],
+}
 
-impl Many {
+impl SeedRuns {
     /// Prepares the runs of two scenarios until a time.
-    pub fn new(scenarios: [&Scenario; 2], until: Time) -> Option<Many> {
+    pub fn new(scenarios: [&Scenario; 2], until: Time) -> Option<SeedRuns> {
         let [first, second] = scenarios.map(|scenario| {
             let plan = Plan::new(parse(&format(scenario)).ok()?, Time::ZERO, Some(until));
             Some(Samples::new(plan.with_protocol(scenario.protocol).ok()?, 0..SEEDS))
         });
-        Some(Many([first?, second?]))
+        Some(SeedRuns { sides: [first?, second?] })
     }
 
     /// Continues the side that is behind for about this many events. Returns true after the last run.
-    pub fn go(&mut self, events: usize) -> bool {
-        let side = usize::from(self.0[1].found().len() < self.0[0].found().len());
-        self.0[side].go(events);
-        self.done() as u64 == SEEDS
+    pub fn advance(&mut self, events: usize) -> bool {
+        let [first, second] = &mut self.sides;
+        let behind = if second.found().len() < first.found().len() { second } else { first };
+        behind.go(events);
+
+        self.seeds_done() as u64 == SEEDS
     }
 
-    /// Returns the number of seeds that both sides have run.
-    pub fn done(&self) -> usize {
-        self.0[1].found().len()
+    /// Returns the number of seeds that both sides have run. The second side is never ahead.
+    pub fn seeds_done(&self) -> usize {
+        self.sides[1].found().len()
     }
 
     /// Returns two rows for each metric: its median and its p99 on each side.
     pub fn rows(&self) -> Vec<Vec<Text>> {
+        let sides = self.sides.each_ref();
+        let extra_spreads = |measure: &ExtraMeasure| sides.map(|side| measure.spread(side.extras()));
+
         let mut rows = Vec::new();
-        let mut add = |title, unit, spreads: [Option<Spread>; 2]| {
-            rows.push(row(texts::median(title), unit, &spreads.each_ref().map(|it| Some(it.as_ref()?.p50.value))));
-            rows.push(row("p99", unit, &spreads.each_ref().map(|it| Some(it.as_ref()?.p99.value))));
-        };
-        let spreads = |measure: &ExtraMeasure| self.0.each_ref().map(|side| measure.spread(side.extras()));
-        for measure in ExtraMeasure::of_load(self.0[0].extras()) {
-            add(measure.title, Unit::Time, spreads(measure));
+        for measure in ExtraMeasure::of_load(sides[0].extras()) {
+            push_percentile_rows(&mut rows, measure.title, Unit::Time, extra_spreads(measure));
         }
         for measure in OF_PROTOCOLS.iter() {
-            add(measure.title, unit_of(measure.unit), self.0.each_ref().map(|side| Spread::of(measure, side.found())));
+            let spreads = sides.map(|side| Spread::of(measure, side.found()));
+            push_percentile_rows(&mut rows, measure.title, unit_of(measure.unit), spreads);
         }
-        add(NEXT_COMMIT.title, Unit::Time, spreads(&NEXT_COMMIT));
+        push_percentile_rows(&mut rows, NEXT_COMMIT.title, Unit::Time, extra_spreads(&NEXT_COMMIT));
         rows
     }
 
     /// Returns the number of runs on each side with a step that was impossible or late, or with a violation.
-    pub fn troubled(&self) -> [usize; 2] {
-        self.0.each_ref().map(|side| {
+    pub fn runs_with_problems(&self) -> [usize; 2] {
+        self.sides.each_ref().map(|side| {
             side.found().iter().filter(|run| !run.problems.is_empty() || !run.violations.is_empty()).count()
         })
     }
+}
+
+fn push_percentile_rows(rows: &mut Vec<Vec<Text>>, title: &'static str, unit: Unit, spreads: [Option<Spread>; 2]) {
+    let medians = spreads.each_ref().map(|spread| Some(spread.as_ref()?.p50.value));
+    let p99s = spreads.each_ref().map(|spread| Some(spread.as_ref()?.p99.value));
+    rows.push(row(texts::median(title), unit, &medians));
+    rows.push(row("p99", unit, &p99s));
 }
 
 #[cfg(test)]
@@ -74,9 +84,9 @@ mod tests {
     fn raft_beside_raft_shows_no_difference_and_beside_paxos_it_does() {
         let raft = parse("raft 1\nservers 2\nat 0ms timeout S1\ntimeout S2").expect("a scenario").scenario;
         let differs = |protocol| {
-            let mut many = Many::new([&raft, &raft.with_protocol(protocol)], Time::millis(100)).expect("two plans");
-            while !many.go(100) {}
-            many.rows().iter().any(|row| row[1] != row[2])
+            let mut runs = SeedRuns::new([&raft, &raft.with_protocol(protocol)], Time::millis(100)).expect("two plans");
+            while !runs.advance(100) {}
+            runs.rows().iter().any(|row| row[1] != row[2])
         };
         assert_eq!(Protocol::ALL.map(differs), [false, true]);
     }

@@ -6,14 +6,17 @@ use raft_sim_engine::timeline::compare::{Aspect, Difference, Unit, differences};
 use raft_sim_engine::world::kv_store::Operation;
 use raft_sim_scenario::text::Text;
 
-use super::comparison::Comparison;
+use super::comparison::{Comparison, Pairing};
 use super::with_raft::is_reported;
 use crate::text::common;
+
+/// The ratio from which a difference is a factor, and not a percentage.
+const MIN_FACTOR: u128 = 10;
 
 /// Returns the cells of a metric: its title, its value in each run, and for two runs their difference.
 pub fn row(title: impl Into<Text>, unit: Unit, values: &[Option<u64>]) -> Vec<Text> {
     let mut cells = vec![title.into()];
-    cells.extend(values.iter().map(|value| Text::verbatim(shown(unit, *value))));
+    cells.extend(values.iter().map(|value| Text::verbatim(with_unit(unit, *value))));
     if let [first, second] = values {
         cells.push(Text::verbatim(difference(unit, [*first, *second])));
     }
@@ -26,7 +29,7 @@ pub fn unit_of(unit: seeds::Unit) -> Unit {
 }
 
 /// Returns a value with its unit.
-pub fn shown(unit: Unit, value: Option<u64>) -> String {
+pub fn with_unit(unit: Unit, value: Option<u64>) -> String {
     let Some(value) = value else { return "–".into() };
     match unit {
         Unit::Count | Unit::Rate => common::short_number(value),
@@ -38,19 +41,24 @@ pub fn shown(unit: Unit, value: Option<u64>) -> String {
 /// Returns the difference between the two values: `+50 %`, `−3 %`, `×12`.
 fn difference(unit: Unit, values: [Option<u64>; 2]) -> String {
     let [Some(first), Some(second)] = values else { return "–".into() };
-    match (u128::from(first), u128::from(second)) {
-        (first, second) if first == second => "=".into(),
-        (0, _) => format!("+{}", shown(unit, Some(second))),
-        (first, second) if second >= 10 * first => format!("×{}", second / first),
-        (first, second) => {
-            let (sign, more) = if second > first { ('+', second - first) } else { ('−', first - second) };
-            match (more * 200 / first).div_ceil(2) {
-                // The values differ by less than 1 %, and not by 0.
-                0 => format!("{sign}1 %"),
-                percent => format!("{sign}{percent} %"),
-            }
-        }
+    if first == second {
+        return "=".into();
     }
+    if first == 0 {
+        return format!("+{}", with_unit(unit, Some(second)));
+    }
+
+    // The products below could overflow 64 bits.
+    let (first, second) = (u128::from(first), u128::from(second));
+    if second >= MIN_FACTOR * first {
+        return format!("×{}", second / first);
+    }
+
+    // Round to the nearest percent, but not to 0, because the values differ.
+    let half_percents = first.abs_diff(second) * 200 / first;
+    let percent = half_percents.div_ceil(2).max(1);
+    let sign = if second > first { '+' } else { '−' };
+    format!("{sign}{percent} %")
 }
 
 /// Returns the present differences between the servers of two runs. Two protocols have none worth a list, because they
@@ -58,8 +66,16 @@ fn difference(unit: Unit, values: [Option<u64>; 2]) -> String {
 pub fn of_servers(comparison: &Comparison) -> Option<Vec<Difference>> {
     let [first, second] = &comparison.sides[..] else { return None };
     let (first, second) = (first.world(), second.world());
-    let mut found = (first.protocol() == second.protocol()).then(|| differences(first, second))?;
-    found.retain(|found| comparison.states.is_none() || is_reported(found));
+    if first.protocol() != second.protocol() {
+        return None;
+    }
+
+    let mut found = differences(first, second);
+    if comparison.pairing == Pairing::Raft {
+        found.retain(is_reported);
+    }
+
+    // Values that differ only in their fillers count as equal, except in a log.
     for Difference { aspect, values, .. } in &mut found {
         *values = values.each_ref().map(|value| without_fillers(*aspect, value));
     }
@@ -67,7 +83,7 @@ pub fn of_servers(comparison: &Comparison) -> Option<Vec<Difference>> {
     Some(found)
 }
 
-/// Returns a value without the writes that stand for drawn entries, of which the author has given only the term.
+/// Returns a value without its fillers: the writes in drawn entries, of which the author has given only the term.
 fn without_fillers(aspect: Aspect, value: &str) -> String {
     let filler = Operation::filler().to_string();
     let shown = match aspect {
@@ -76,6 +92,7 @@ fn without_fillers(aspect: Aspect, value: &str) -> String {
         Aspect::Answer if value.starts_with(&format!("{filler}:")) => String::new(),
         _ => value.into(),
     };
+
     if shown.is_empty() && !value.is_empty() { "–".into() } else { shown }
 }
 

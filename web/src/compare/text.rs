@@ -1,6 +1,6 @@
 //! The texts of the comparison.
 
-use raft_core::{ServerId, Time};
+use raft_core::Time;
 use raft_sim_engine::timeline::Branch;
 use raft_sim_engine::timeline::compare::{Aspect, Difference, Knob, Measure, Owner};
 use raft_sim_picture::text::grouped;
@@ -9,7 +9,7 @@ use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Protocol, Scenario, text};
 
 use super::comparison::{Comparison, Pairing, Side};
-use super::modes::Setup;
+use super::modes::{Setup, WindowUsage};
 use crate::state::branch_name::first_difference;
 
 /// The title of the dialog.
@@ -59,7 +59,7 @@ pub const DIFFERENCES: &str = "Differences at this time";
 /// The message if the runs are equal at this moment.
 pub const NONE: &str = "Nothing differs at this moment.";
 /// The heading of the metrics.
-pub const NUMBERS: &str = "Metrics of the whole runs";
+pub const METRICS: &str = "Metrics of the whole runs";
 /// The explanation of the numbers of both protocols.
 pub const PROTOCOLS_DIFFER: &str = "Clients wait from the loss of a leader until the next commit, and a new leader of Multi-Paxos first sends the old entries again. An entry counts each time that it arrives, also if a heartbeat repeats it.";
 /// The button that runs both protocols with many seeds.
@@ -87,7 +87,7 @@ impl Name {
     }
 }
 
-/// Returns the progress of these runs.
+/// Returns the progress of the runs with many seeds.
 pub fn running(done: u64) -> Text {
     text!("{done} of 1,000 seeds …", done)
 }
@@ -98,12 +98,13 @@ pub fn median(metric: &'static str) -> Text {
 }
 
 /// Returns what the runs have in common, and the number of those that did not follow the scenario.
-pub fn counted(until: Time, [first, second]: [usize; 2]) -> Text {
+pub fn seeds_remark(until: Time, [first, second]: [usize; 2]) -> Text {
     let until = Text::verbatim(crate::text::common::length(until));
     let same = text!("Each run lasts {until}. Settings that only Raft has are off on both sides.", until);
     if first + second == 0 {
         return same;
     }
+
     Text::sentences([
         same,
         text!(
@@ -123,8 +124,12 @@ pub fn about(comparison: &Comparison) -> Text {
 /// Returns the further changes between two branches, or the steps that a protocol cannot follow as they are written.
 pub fn caveats(comparison: &Comparison) -> Text {
     let mut sentences = Vec::from_iter(comparison.further_changes.clone());
-    for side in comparison.sides.iter().filter(|_| comparison.pairing.varies(Knob::PROTOCOL)) {
-        let (name, run) = (&side.name.subject, side.timeline.furthest());
+    if !comparison.pairing.varies(Knob::PROTOCOL) {
+        return Text::sentences(sentences);
+    }
+
+    for side in &comparison.sides {
+        let name = &side.name.subject;
         if !side.impossible.is_empty() {
             sentences.push(text!(
                 "With {name}, some steps cannot happen as they are written: {steps}. Such a step waits as long as in the original run, and an impossible timeout is left out.",
@@ -132,7 +137,11 @@ pub fn caveats(comparison: &Comparison) -> Text {
                 steps = Text::list(side.impossible.iter().map(|step| Text::verbatim(format!("\"{step}\""))))
             ));
         }
-        if let Some(failure) = run.failures().last().filter(|_| run.is_halted()) {
+
+        let run = side.timeline.furthest();
+        if let Some(failure) = run.failures().last()
+            && run.is_halted()
+        {
             sentences.push(text!("With {name}, the later steps do not happen: {why}.", name, why = &failure.text));
         }
     }
@@ -140,9 +149,11 @@ pub fn caveats(comparison: &Comparison) -> Text {
 }
 
 /// Returns the used part of a follower's window. A small one has a square for each message.
-pub fn window((follower, used, size): (ServerId, usize, usize)) -> Text {
-    let squares =
-        if size <= 8 { "■".repeat(used) + &"□".repeat(size.saturating_sub(used)) + " " } else { String::new() };
+pub fn window(WindowUsage { follower, used, size }: WindowUsage) -> Text {
+    const MAX_SQUARES: usize = 8;
+
+    let free = size.saturating_sub(used);
+    let squares = if size <= MAX_SQUARES { "■".repeat(used) + &"□".repeat(free) + " " } else { String::new() };
     text!("Window to {follower}: {used}", follower, used = Text::verbatim(format!("{squares}{used}/{size}")))
 }
 
@@ -176,7 +187,7 @@ pub fn knob(knob: Knob) -> &'static str {
     knob.setting().map_or(other, |setting| setting.title)
 }
 
-/// Returns the name of one of its values.
+/// Returns the name of the value with this index in [`Knob::values`]. A switch is off at 0, and on at 1.
 pub fn value(knob: Knob, value: usize) -> Text {
     match knob.setting() {
         None if knob == Knob::PROTOCOL => Protocol::ALL[value].title().into(),
@@ -189,7 +200,7 @@ pub fn value(knob: Knob, value: usize) -> Text {
     }
 }
 
-/// Returns the name of the cluster with a value.
+/// Returns the name of the cluster that has the value with this index.
 pub fn cluster(knob: Knob, index: usize) -> Name {
     let value = value(knob, index);
     match knob.setting() {
@@ -208,7 +219,7 @@ pub fn load(rate: Option<u32>) -> Text {
 }
 
 /// Returns the error if one of the two clusters cannot repeat the run.
-pub fn no_sense(why: Text) -> Text {
+pub fn cannot_repeat(why: Text) -> Text {
     text!("One of the two clusters cannot repeat this run: {why}.", why)
 }
 
@@ -217,12 +228,13 @@ pub fn branch(here: &Scenario, other: &Branch) -> Name {
     if !other.name.is_empty() {
         return Name::quoted(Text::verbatim(&other.name));
     }
+
     let title = text!("Other branch: {name}", name = first_difference(here, &other.scenario));
     Name { title, subject: text!("the other branch") }
 }
 
 /// Returns the position of the first difference.
-pub fn parts(events: u64, at: String) -> Text {
+pub fn identical_until(events: u64, at: String) -> Text {
     match events {
         1 => text!("Identical for one event, until {at}. Then:", at),
         _ => text!("Identical for {events} events, until {at}. Then:", events, at),
@@ -240,14 +252,14 @@ pub fn event(side: &Side, event: Option<Text>) -> Text {
 }
 
 /// Returns a property of a server with its values in both runs.
-pub fn both(sides: &[Side], Difference { of, aspect, values }: &Difference) -> Text {
-    let [first, second] = values.each_ref().map(|value| shown(value));
+pub fn both_values(sides: &[Side], Difference { of, aspect, values }: &Difference) -> Text {
+    let [first, second] = values.each_ref().map(|value| value_or_dash(value));
     let [one, other] = [0, 1].map(|side| &sides[side].name.subject);
     let values = text!("{first} ({one}), {second} ({other})", first, one, second, other);
     text!("{side}: {name}", side = property(*of, *aspect), name = values)
 }
 
-fn shown(value: &str) -> Text {
+fn value_or_dash(value: &str) -> Text {
     Text::verbatim(if value.is_empty() { "–" } else { value })
 }
 
@@ -258,10 +270,10 @@ pub fn property(of: Option<Owner>, aspect: Aspect) -> Text {
         Some(Owner::Server(id)) => id.into(),
         Some(Owner::Client(id)) => id.into(),
     };
-    text!("{owner} {property}", owner, property = name_of(aspect))
+    text!("{owner} {property}", owner, property = aspect_name(aspect))
 }
 
-fn name_of(aspect: Aspect) -> &'static str {
+fn aspect_name(aspect: Aspect) -> &'static str {
     match aspect {
         Aspect::Leader => "leader",
         Aspect::Promises => "violations",

@@ -1,6 +1,6 @@
 //! The result of a comparison in one sentence: a violation, or else the first figure in which the runs clearly differ.
 
-use raft_core::Time;
+use raft_core::{Time, compact};
 use raft_library::throughput::exceeds;
 use raft_sim_engine::metrics::WriteFigures;
 use raft_sim_engine::timeline::compare::Measure;
@@ -23,26 +23,29 @@ enum Figure {
     Messages,
 }
 
-/// Returns the result.
+/// The name of a run, and its value of a figure.
+struct Score<'a> {
+    run: &'a Text,
+    value: u64,
+}
+
+/// Returns the result. A violation that both runs have decides nothing, and only precedes it.
 pub fn sentence(comparison: &Comparison) -> Text {
     let Some(end) = comparison.measured else { return text!("The runs are being measured …") };
+
     let [first, second] = [0, 1].map(|side| &comparison.sides[side]);
-    for (side, other) in [(first, second), (second, first)] {
-        if let Some(property) = violated(side).find(|own| violated(other).all(|theirs| theirs != *own)) {
-            let (run, other) = (&side.name.subject, &other.name.subject);
-            return text!("{run} violates {property}, and {other} does not.", run, property, other).capital();
-        }
+    if let Some(sentence) = violation_only_in(first, second).or_else(|| violation_only_in(second, first)) {
+        return sentence;
     }
-    let shared_violation = violated(first).next().map(|property| text!("Both runs violate {property}.", property));
-    let result = match &comparison.states {
-        Some(states) if states.found.is_empty() => texts::same_servers(moment(states.until)),
-        Some(states) => text!("The servers first differ at {at}.", at = moment(states.until)),
-        None if comparison.sides.len() == 2
-            && comparison.pair.divergence().is_none()
-            && comparison.pair.now() >= end =>
-        {
-            text!("The runs are identical.")
-        }
+
+    let shared_violation =
+        violated_properties(first).next().map(|property| text!("Both runs violate {property}.", property));
+    let pair = &comparison.pair;
+    let are_identical = comparison.sides.len() == 2 && pair.divergence().is_none() && pair.now() >= end;
+    let result = match &comparison.server_search {
+        Some(search) if search.found.is_empty() => texts::same_servers(moment(search.same_until)),
+        Some(search) => text!("The servers first differ at {at}.", at = moment(search.same_until)),
+        None if are_identical => text!("The runs are identical."),
         None => performance(comparison),
     };
     Text::sentences(shared_violation.into_iter().chain([result]))
@@ -52,19 +55,30 @@ pub fn sentence(comparison: &Comparison) -> Text {
 pub fn scope(comparison: &Comparison) -> Text {
     let time = length(comparison.measured.unwrap_or(comparison.end));
     let duration = text!("This holds for one scenario. Each run lasts {time}.", time);
+
     let from = comparison.writes().first().map(|writes| writes.from).filter(|from| *from > Time::ZERO);
     let warm_up = from.map(|from| text!("Writes count from {time} on.", time = length(from)));
     Text::sentences([duration].into_iter().chain(warm_up))
 }
 
-fn violated(side: &Side) -> impl Iterator<Item = &'static str> {
+/// Returns the sentence about the first property that `side` violates and `other` does not.
+fn violation_only_in(side: &Side, other: &Side) -> Option<Text> {
+    let property = violated_properties(side).find(|own| violated_properties(other).all(|theirs| theirs != *own))?;
+    let (run, other) = (&side.name.subject, &other.name.subject);
+    Some(text!("{run} violates {property}, and {other} does not.", run, property, other).capital())
+}
+
+fn violated_properties(side: &Side) -> impl Iterator<Item = &'static str> {
     side.last_world().checker().violations().iter().map(|violation| violation.property().title())
 }
 
+/// Ranks the runs by the most important figure in which they do not tie.
 fn performance(comparison: &Comparison) -> Text {
     use Figure::{Elections, Entries, Latency, Leaderless, Messages, Throughput};
+
     let writes = comparison.writes();
     let has_writes = writes.iter().any(|writes| writes.offered > 0);
+
     // Each election adds an entry, so without load the elections come before the entries.
     let figures: &[Figure] = if has_writes {
         &[Throughput, Latency, Leaderless, Elections, Messages]
@@ -72,11 +86,12 @@ fn performance(comparison: &Comparison) -> Text {
         &[Leaderless, Elections, Entries, Messages]
     };
     for figure in figures {
-        let values = comparison.sides.iter().zip(&writes).map(|(side, writes)| Some((side, figure.of(side, writes)?)));
-        if let Some(sentence) = values.collect::<Option<_>>().and_then(|values| figure.ranking(values)) {
+        if let Some(sentence) = figure.ranking(&comparison.sides, &writes) {
             return sentence;
         }
     }
+
+    // No figure decides, so the first run stands for all.
     let first = &comparison.sides[0];
     match writes[0].median {
         Some(median) => text!(
@@ -101,30 +116,32 @@ impl Figure {
         measure.of(side.last_world())
     }
 
-    /// Returns the sentence with the value of each run, the best one first; `None` for a tie.
-    fn ranking(self, mut values: Vec<(&Side, u64)>) -> Option<Text> {
+    /// Returns the sentence with the value of each run, the best one first; `None` for a tie or a missing value.
+    fn ranking(self, sides: &[Side], writes: &[WriteFigures]) -> Option<Text> {
+        let mut ranked = Vec::new();
+        for (side, writes) in sides.iter().zip(writes) {
+            ranked.push(Score { run: &side.name.subject, value: self.of(side, writes)? });
+        }
         let more_is_better = matches!(self, Figure::Throughput | Figure::Entries);
-        raft_core::compact::sort_by_key(
-            &mut values,
-            |(_, value)| if more_is_better { u64::MAX - value } else { *value },
-        );
-        let ((best, best_value), others) = values.split_first()?;
-        let worst_value = others.last()?.1;
-        if !exceeds(*best_value, worst_value) && !exceeds(worst_value, *best_value) {
+        compact::sort_by_key(&mut ranked, |score| if more_is_better { u64::MAX - score.value } else { score.value });
+
+        let [best, middle @ .., worst] = &ranked[..] else { return None };
+        let is_tie = !exceeds(best.value, worst.value) && !exceeds(worst.value, best.value);
+        if is_tie {
             return None;
         }
-        let mut clauses = self.clause(&best.name.subject, *best_value);
-        let short =
-            |(side, value): &(&Side, u64)| text!("{run} {value}", run = &side.name.subject, value = self.shown(*value));
-        let (last, middle) = others.split_last()?;
-        for side in middle {
-            clauses = text!("{list}, {s}", list = clauses, s = short(side));
+
+        // Only the best run gets a whole clause: "Streaming commits 2 writes/s, stop-and-wait 0, and pipelined 0."
+        let short_clause = |score: &Score<'_>| text!("{run} {value}", run = score.run, value = self.format(score.value));
+        let mut clauses = self.clause(best.run, best.value);
+        for score in middle {
+            clauses = text!("{list}, {s}", list = clauses, s = short_clause(score));
         }
-        Some(text!("{clauses}, and {last}.", clauses, last = short(last)).capital())
+        Some(text!("{clauses}, and {last}.", clauses, last = short_clause(worst)).capital())
     }
 
     fn clause(self, run: &Text, count: u64) -> Text {
-        let value = self.shown(count);
+        let value = self.format(count);
         match self {
             Figure::Throughput => text!("{run} commits {value} writes/s", run, value),
             Figure::Latency => text!("{run} has a median latency of {value}", run, value),
@@ -137,7 +154,7 @@ impl Figure {
         }
     }
 
-    fn shown(self, value: u64) -> String {
+    fn format(self, value: u64) -> String {
         if matches!(self, Figure::Latency | Figure::Leaderless) { length(Time(value)) } else { grouped(value) }
     }
 }
@@ -165,7 +182,7 @@ mod tests {
     #[track_caller]
     fn check_result(playback: &Playback, pairing: Pairing, expected: &str) {
         let mut comparison = Comparison::new(playback, pairing, playback.now(), playback.end()).expect("possible runs");
-        while !comparison.go_on() {}
+        while !comparison.advance() {}
         assert_eq!(sentence(&comparison), expected);
         assert!(comparison.sides.iter().all(|side| side.world().now() == comparison.at));
     }

@@ -10,7 +10,7 @@ use raft_sim_scenario::Protocol;
 
 use super::choices_view::Choices;
 use super::comparison::{Comparison, Pairing};
-use super::desk::Desk;
+use super::player::Player;
 use super::figures_view::{FirstDifference, MoreFigures};
 use super::link_view::ComparisonLink;
 use super::runs_view::{Charts, Pictures};
@@ -46,7 +46,9 @@ pub fn vary(page: Page, knob: Knob) {
 
 /// Opens the dialog with two given runs. The open run waits behind it, and then plays on.
 pub fn given(page: Page, runs: GivenRuns) {
-    let (was_playing, visit) = (page.read(Playback::is_playing), page.visit.get_untracked());
+    let was_playing = page.read(Playback::is_playing);
+    let visit = page.visit.get_untracked();
+
     show(page, Pairing::Given(Arc::new(runs)));
     page.state::<Resume>().0.set(was_playing.then_some(visit));
 }
@@ -59,7 +61,9 @@ struct Resume(std::cell::Cell<Option<u32>>);
 /// lacks the other run.
 pub fn reopen(page: Page, overlay: &Overlay, is_return: bool) -> bool {
     let branches = page.read(|playback| playback.branches().len());
-    match (overlay, page.state::<Chosen>().0.get_untracked()) {
+    let last_shown = page.state::<Chosen>().0.get_untracked();
+
+    match (overlay, last_shown) {
         (Overlay::CompareModes(workload), _) => show(page, Pairing::Modes(*workload)),
         (Overlay::CompareProgram, _) => show(page, Pairing::Raft),
         (Overlay::CompareBranch, Some(branch @ Pairing::Branch(index))) if index < branches => show(page, branch),
@@ -90,6 +94,7 @@ pub fn show(page: Page, pairing: Pairing) {
         Pairing::Modes(workload) => Overlay::CompareModes(workload),
     }));
     page.state::<Chosen>().0.set(Some(pairing));
+
     page.pause_behind_dialog();
     page.popover.set(None);
     page.dialog.set_if_new(Some(Dialog::Compare));
@@ -105,10 +110,12 @@ pub fn CompareDialog() -> impl IntoView {
             page.play();
         }
     });
+
     let runs = move || {
         let pairing = page.state::<Chosen>().0.get()?;
         let (at, played) = page.with(Model::moment_and_end);
         let played = played.max(page.with(|model| model.linked_end));
+
         Some(match page.read(|playback| Comparison::new(playback, pairing, at, played)) {
             Ok(comparison) => view! { <Runs comparison is_unfolded /> }.into_any(),
             Err(why) => view! {
@@ -124,6 +131,7 @@ pub fn CompareDialog() -> impl IntoView {
         page.visit.track();
         view! { <Choices /> }
     };
+
     view! {
         <Modal title=texts::TITLE has_fields=true tools=move || view! { <Anew view=choices /> }>
             <Anew view=runs />
@@ -131,31 +139,33 @@ pub fn CompareDialog() -> impl IntoView {
     }
 }
 
+/// The content of the dialog for one choice of runs.
 #[component]
 fn Runs(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl IntoView {
     let is_busy = use_page().world(|world| world.is_under_heavy_load());
-    let desk = Desk::new(comparison, if is_busy { Pace::REAL_TIME } else { Pace::DEFAULT });
-    let sentence = Memo::new(move |_| desk.read(verdict::sentence));
+    let player = Player::new(comparison, if is_busy { Pace::REAL_TIME } else { Pace::DEFAULT });
+    let sentence = Memo::new(move |_| player.read(verdict::sentence));
+
+    // The result changes all the time while the runs play beyond their end.
+    let aria_live = move || if player.is_playing.get() { "off" } else { "polite" };
+
     view! {
         <div class="compare">
             <div class="compare-result">
-                // The result changes all the time while the runs play beyond their end.
-                <h3 aria-live=move || {
-                    if desk.is_playing.get() { "off" } else { "polite" }
-                }>{move || t(sentence.get())}</h3>
-                <p>{t(desk.peek(texts::about))} " " {move || t(desk.read(verdict::scope))}</p>
-                <p class="warm">{move || t(desk.read(texts::caveats))}</p>
-                <ComparisonLink desk />
+                <h3 aria-live=aria_live>{move || t(sentence.get())}</h3>
+                <p>{t(player.peek(texts::about))} " " {move || t(player.read(verdict::scope))}</p>
+                <p class="warm">{move || t(player.read(texts::caveats))}</p>
+                <ComparisonLink player />
             </div>
-            <Pictures desk />
-            <When holds=move || desk.read(Comparison::has_load)>
-                <Charts desk />
+            <Pictures player />
+            <When holds=move || player.read(Comparison::has_load)>
+                <Charts player />
             </When>
-            <Clock desk />
-            <FirstDifference desk />
+            <Clock player />
+            <FirstDifference player />
             <Expander name=texts::MORE open=is_unfolded class="fold-button" />
             <When holds=move || is_unfolded.get()>
-                <MoreFigures desk />
+                <MoreFigures player />
             </When>
         </div>
     }
@@ -163,25 +173,27 @@ fn Runs(comparison: Comparison, is_unfolded: RwSignal<bool>) -> impl IntoView {
 
 /// The controls of the common clock.
 #[component]
-fn Clock(desk: Desk) -> impl IntoView {
-    let at = move || desk.read(|comparison| comparison.at);
+fn Clock(player: Player) -> impl IntoView {
+    let at = move || player.read(|comparison| comparison.at);
     let millis = |time: Time| (time.0 / 1_000).to_string();
-    let difference = move || desk.read(Comparison::first_difference);
+    let first_difference = move || player.read(Comparison::first_difference);
+
     let option = |(index, pace): (usize, Pace)| {
         view! {
-            <option value=index selected=pace == desk.pace.get_untracked()>
+            <option value=index selected=pace == player.pace.get_untracked()>
                 {pace.name()}
             </option>
         }
     };
+
     view! {
         <div class="compare-time">
-            <button class="primary" on:click=move |_| desk.toggle()>
-                {move || t(if desk.is_playing.get() { texts::PAUSE } else { texts::PLAY })}
+            <button class="primary" on:click=move |_| player.toggle()>
+                {move || t(if player.is_playing.get() { texts::PAUSE } else { texts::PLAY })}
             </button>
             <select
                 aria-label=t(texts::PACE)
-                on:change=on_number(move |index| desk.pace.set(Pace::ALL[index as usize]))
+                on:change=on_number(move |index| player.pace.set(Pace::ALL[index as usize]))
             >
                 {Pace::ALL.into_iter().enumerate().map(option).collect_view()}
             </select>
@@ -190,16 +202,16 @@ fn Clock(desk: Desk) -> impl IntoView {
                 use:undo_on_scroll
                 step="5"
                 aria-label=t(texts::CLOCK)
-                max=move || millis(desk.read(|comparison| comparison.end))
+                max=move || millis(player.read(|comparison| comparison.end))
                 aria-valuetext=move || verbatim(moment(at()))
                 prop:value=move || millis(at())
-                on:input=on_number(move |millis| desk.seek(Time::millis(millis)))
+                on:input=on_number(move |millis| player.seek(Time::millis(millis)))
             />
             <span class="mono">{move || verbatim(moment(at()))}</span>
             <button
-                hidden=desk.peek(|comparison| comparison.sides.len() > 2)
-                disabled=move || difference().is_none()
-                on:click=move |_| desk.seek(untrack(difference).unwrap_or_default())
+                hidden=player.peek(|comparison| comparison.sides.len() > 2)
+                disabled=move || first_difference().is_none()
+                on:click=move |_| player.seek(untrack(first_difference).unwrap_or_default())
             >
                 {t(texts::TO_DIFFERENCE)}
             </button>

@@ -10,13 +10,15 @@ use raft_sim_engine::world::run::Run;
 use raft_sim_scenario::programs::answers::Answers;
 use raft_sim_scenario::{Change, Scenario, Scope, Set};
 
-/// The time between two looks at the servers, and the number of looks in a part of a frame.
-const MOMENT: Time = Time::millis(5);
-const MOMENTS: usize = 50;
+/// The simulated time between two samples of the servers.
+const SAMPLE_INTERVAL: Time = Time::millis(5);
+
+/// The maximum number of samples in one call of [`ServerSearch::advance`].
+const SAMPLES_PER_CALL: usize = 50;
 
 /// The time for which a difference must last. A program can send with its next heartbeat what another one sends at
 /// once.
-const LASTING: Time = Time::millis(150);
+const MIN_DURATION: Time = Time::millis(150);
 
 /// The events at the start of a run that show what a new leader does.
 const FIRST_EVENTS: usize = 2_000;
@@ -24,10 +26,12 @@ const FIRST_EVENTS: usize = 2_000;
 /// Returns the scenario of a program's run for the Raft of this project. Its leaders append an empty entry (§8) only if
 /// those of the program do.
 pub fn for_raft(scenario: &Arc<Scenario>, end: Time) -> Scenario {
-    let mut raft = Scenario { programs: Answers::default(), ..Scenario::clone(scenario) };
     let mut trace = Trace::new();
     Run::new(scenario.clone(), &mut trace).advance(end, FIRST_EVENTS, &mut trace);
-    if !trace.drain().any(|record| matches!(record.what, What::Decided(_, Note::AppendsNoop { .. }))) {
+    let appends_no_op = trace.drain().any(|record| matches!(record.what, What::Decided(_, Note::AppendsNoop { .. })));
+
+    let mut raft = Scenario { programs: Answers::default(), ..Scenario::clone(scenario) };
+    if !appends_no_op {
         raft.settings.push(Set { change: Change::NoOp(false), on: Scope::All });
     }
     raft
@@ -40,35 +44,42 @@ pub fn is_reported(difference: &Difference) -> bool {
 
 /// The search for the first difference between the servers that lasts, or is still there at the end.
 #[derive(Clone, PartialEq, Default)]
-pub struct States {
-    /// The time of the differences, or up to which there are none.
-    pub until: Time,
-    /// The differences.
+pub struct ServerSearch {
+    /// The time at which the search took up the differences in `found`, or up to which there are none.
+    pub same_until: Time,
+    /// The differences that each sample since then has had.
     pub found: Vec<Difference>,
-    /// The time of the last look.
-    seen: Time,
+    last_sample: Time,
 }
 
-impl States {
-    /// Continues until a time, with at most `budget` events for each look. Returns true if nothing is left to do.
-    pub fn go_on(&mut self, pair: &mut Pair, end: Time, budget: usize) -> bool {
-        for _ in 0..MOMENTS {
-            if self.seen >= end.min(self.until + LASTING) {
+impl ServerSearch {
+    /// Continues towards `end`, with at most `budget` events for each sample. Returns true if nothing is left to do.
+    pub fn advance(&mut self, pair: &mut Pair, end: Time, budget: usize) -> bool {
+        for _ in 0..SAMPLES_PER_CALL {
+            let has_lasted = self.last_sample >= self.same_until + MIN_DURATION;
+            if has_lasted || self.last_sample >= end {
                 return true;
             }
-            let next = (self.seen + MOMENT).min(end);
+
+            let next = (self.last_sample + SAMPLE_INTERVAL).min(end);
             if !pair.approach(next, budget) {
                 return false;
             }
-            self.seen = next;
-            let mut now = pair.differences();
-            now.retain(is_reported);
-            self.found.retain(|old| now.iter().any(|new| (new.of, new.aspect) == (old.of, old.aspect)));
-            if self.found.is_empty() {
-                (self.until, self.found) = (next, now);
-            }
+            self.add_sample(next, pair.differences());
         }
         false
+    }
+
+    /// Drops the differences that have ended. If none is left, starts over with the current ones.
+    fn add_sample(&mut self, at: Time, mut current: Vec<Difference>) {
+        self.last_sample = at;
+        current.retain(is_reported);
+
+        self.found.retain(|old| current.iter().any(|new| (new.of, new.aspect) == (old.of, old.aspect)));
+        if self.found.is_empty() {
+            self.same_until = at;
+            self.found = current;
+        }
     }
 }
 
@@ -82,9 +93,9 @@ mod tests {
     fn first(steps: &str) -> Option<Time> {
         let scenario =
             |steps| parse(&format!("raft 1\nservers 3\nat 0ms timeout S1\n{steps}\n")).expect("valid").scenario;
-        let (mut pair, mut states) = (Pair::new(["", steps].map(scenario).map(Arc::new)), States::default());
-        while !states.go_on(&mut pair, Time::seconds(1), usize::MAX) {}
-        (!states.found.is_empty()).then_some(states.until)
+        let (mut pair, mut search) = (Pair::new(["", steps].map(scenario).map(Arc::new)), ServerSearch::default());
+        while !search.advance(&mut pair, Time::seconds(1), usize::MAX) {}
+        (!search.found.is_empty()).then_some(search.same_until)
     }
 
     #[test]

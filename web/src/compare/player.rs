@@ -1,4 +1,6 @@
-//! A comparison on the page: its signals, and its work between the frames.
+//! Plays a [`Comparison`] on the page: simulates its runs after each frame, and tells the views when to update.
+//!
+//! While the clock runs, the pictures follow each frame, but the texts change only a few times per second.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -9,21 +11,21 @@ use crate::dom::scheduler::Job;
 use crate::dom::{browser, scheduler};
 use crate::state::playback::Pace;
 
-/// The shortest time between two updates of the texts, in microseconds.
-const TEXT_INTERVAL: u64 = 100_000;
+/// The shortest time between two updates of the texts.
+const TEXT_INTERVAL_MICROS: u64 = 100_000;
 
-/// The same for the whole view, with reduced motion.
-const CALM_INTERVAL: u64 = 500_000;
+/// The same with reduced motion, where it also applies to the pictures.
+const REDUCED_MOTION_INTERVAL_MICROS: u64 = 500_000;
 
 /// The longest time between two frames that counts. After a longer one, the tab was inactive.
-const LONGEST_FRAME: u64 = 100_000;
+const MAX_FRAME_MICROS: u64 = 100_000;
 
 /// The work of the open comparison.
 static WORK: Job = Job::idle();
 
 /// The state of the dialog for one choice of runs.
 #[derive(Clone, Copy)]
-pub struct Desk {
+pub struct Player {
     comparison: StoredValue<Comparison, LocalStorage>,
     /// Fires when the texts must be updated.
     changed: Trigger,
@@ -33,30 +35,31 @@ pub struct Desk {
     pub pace: RwSignal<Pace>,
 }
 
-impl Desk {
+impl Player {
     /// Starts a comparison, which ends with the current owner. The modes show their messages, so they play at once.
-    pub fn new(comparison: Comparison, pace: Pace) -> Desk {
+    pub fn new(comparison: Comparison, pace: Pace) -> Player {
         let (pace, is_playing) = match comparison.pairing {
             Pairing::Modes(workload) => (Setup::of(workload).pace, !browser::reduced_motion()),
             _ => (pace, false),
         };
-        let desk = Desk {
+        let player = Player {
             comparison: StoredValue::new_local(comparison),
             changed: Trigger::new(),
             moved: Trigger::new(),
             is_playing: RwSignal::new(is_playing),
             pace: RwSignal::new(pace),
         };
+
         on_cleanup(|| WORK.end());
-        desk.work();
-        desk
+        player.start_work();
+        player
     }
 
     /// Moves all runs to a time.
     pub fn seek(self, to: Time) {
         self.comparison.update_value(|comparison| comparison.at = to);
         self.changed.notify();
-        self.work();
+        self.start_work();
     }
 
     /// Starts the common clock, or stops it.
@@ -64,7 +67,7 @@ impl Desk {
         self.is_playing.update(|is_playing| *is_playing = !*is_playing);
         // The texts lag while the clock runs, and must not catch up after it has stopped.
         self.changed.notify();
-        self.work();
+        self.start_work();
     }
 
     /// Reads the runs, and subscribes to them.
@@ -78,28 +81,40 @@ impl Desk {
         self.comparison.with_value(read)
     }
 
-    /// Continues after each frame, until the runs stand at the common clock.
-    fn work(self) {
-        let (mut last_frame, mut last_text) = (scheduler::clock(), 0);
+    /// Simulates after each frame, until the clock is paused and the comparison has nothing left to do.
+    fn start_work(self) {
+        let mut last_frame = scheduler::clock();
+        let mut last_text_update = 0;
+
         WORK.start(move || {
-            let (now, is_playing) = (scheduler::clock(), self.is_playing.get_untracked());
+            let now = scheduler::clock();
+            let is_playing = self.is_playing.get_untracked();
             let mut comparison = self.comparison.write_value();
+
+            // Move the common clock, and let the runs follow it.
             if is_playing {
                 let Pace { simulated, real } = self.pace.get_untracked();
-                comparison.play(Time((now - last_frame).min(LONGEST_FRAME) * simulated / real));
+                let elapsed = (now - last_frame).min(MAX_FRAME_MICROS);
+                comparison.play(Time(elapsed * simulated / real));
             }
             last_frame = now;
-            let is_done = scheduler::work(|| comparison.go_on(), |is_done| !is_done) && !is_playing;
-            let is_calm = browser::reduced_motion();
-            let is_due = is_done || now >= last_text + if is_calm { CALM_INTERVAL } else { TEXT_INTERVAL };
-            if is_due {
-                last_text = now;
+            let has_caught_up = scheduler::work(|| comparison.advance(), |has_caught_up| !has_caught_up);
+            let is_done = has_caught_up && !is_playing;
+
+            let reduces_motion = browser::reduced_motion();
+            let interval = if reduces_motion { REDUCED_MOTION_INTERVAL_MICROS } else { TEXT_INTERVAL_MICROS };
+            let are_texts_due = is_done || now >= last_text_update + interval;
+            if are_texts_due {
+                last_text_update = now;
                 self.changed.notify();
             }
-            // On their way to the end, the runs would flash through the pictures.
-            if comparison.measured.is_some() && (is_due || is_playing && !is_calm) {
+
+            // On their way to the first measurement, the runs would flash through the pictures.
+            let is_animated = is_playing && !reduces_motion;
+            if comparison.measured.is_some() && (are_texts_due || is_animated) {
                 self.moved.notify();
             }
+
             is_done
         });
     }
