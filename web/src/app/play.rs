@@ -3,14 +3,18 @@
 
 use leptos::prelude::*;
 
+use super::cards::CardPlace;
 use super::header::Brand;
 use super::main_area::PictureArea;
-use super::talk::SpeechStrip;
 use super::text as texts;
 use super::write_raft::WriteRaftParts;
+use crate::cluster_view::text::DRAW_NOW;
 use crate::cluster_view::tools::DrawWallButton;
+use crate::components::sentence::PointingSentence;
 use crate::course::rule_course_view;
 use crate::dom::flow::When;
+use crate::event_list::caption_view;
+use crate::exercise::quiz_view::QuizCard;
 use crate::exercise::text as exercise_text;
 use crate::exercise::view::ExerciseCard;
 use crate::game::board_view::GameBoard;
@@ -18,6 +22,7 @@ use crate::game::view::{LevelHead, LevelStrip, LevelTask};
 use crate::state::app_state::use_page;
 use crate::text::common;
 use crate::text::language::t;
+use crate::timeline::transport::StepButtons;
 
 /// The parts of a level.
 #[component]
@@ -32,6 +37,7 @@ pub fn LevelParts() -> impl IntoView {
         }
         .into_any()
     };
+
     view! {
         <header class=if page.is_embed { "unseen" } else { "top" }>{header}</header>
         <LevelTask />
@@ -78,6 +84,42 @@ fn ExerciseParts() -> impl IntoView {
                 </button>
             </div>
         </main>
-        <SpeechStrip />
+        <ExerciseStrip />
+    }
+}
+
+/// The strip under the picture of an exercise: a text or question of the scenario, otherwise what happens.
+#[component]
+fn ExerciseStrip() -> impl IntoView {
+    let page = use_page();
+    let caption = caption_view::present(page);
+
+    // A paused exercise names its latest event. While time runs, events follow each other too quickly to be read.
+    let sentence = move || {
+        if page.is_drawing.get() {
+            DRAW_NOW.into()
+        } else if page.playing.get() {
+            caption.get().text
+        } else {
+            page.event_list.with(|list| list.last_news().map(|line| line.title.clone()).unwrap_or_default())
+        }
+    };
+    let paragraph = move || {
+        view! {
+            <p>
+                <PointingSentence text=sentence />
+            </p>
+        }
+    };
+    let controls = view! { <StepButtons /> }.into_any();
+
+    view! {
+        <CardPlace />
+        <section class="talk speech" aria-label=t("What happens")>
+            <When holds=move || page.halt.with(Option::is_some) fallback=paragraph>
+                <QuizCard />
+            </When>
+            {controls}
+        </section>
     }
 }
