@@ -1,0 +1,93 @@
+//! Sends requests to the user's program, in the page's interpreter or behind `raftlab play`, and shows their errors.
+
+use leptos::task::spawn_local;
+use leptos::wasm_bindgen::JsCast;
+use leptos::web_sys::Response;
+use raft_core::Time;
+use raft_sim_scenario::text::Text;
+use raft_sim_suite::recording;
+use raft_sim_suite::run::Played;
+use wasm_bindgen_futures::JsFuture;
+
+use super::servers::withdraw_notice;
+use super::{Failure, has_live_program, replay, runs_in_page, state};
+use crate::dom::{browser, js, scheduler};
+use crate::program::script as editor;
+use crate::program::text as texts;
+use crate::state::app_state::Page;
+use crate::text::common::NOT_LOADED;
+
+/// The time before another attempt after an error.
+const RETRY_MILLIS: u64 = 1_000;
+
+/// Sends a scenario to the program, and calls `then` with the result. Does nothing while the program is busy.
+pub(super) fn play(page: Page, text: String, until: Time, then: impl FnOnce(Page, Played) + 'static) {
+    if state(page).is_busy.replace(true) {
+        return;
+    }
+
+    spawn_local(async move {
+        let reply = if runs_in_page(page) {
+            editor::play(page, &text, until).await
+        } else {
+            fetch(page, "POST", &format!("run?{}", until.0), Some(&text)).await
+        };
+
+        let Some(played) = reply.as_deref().and_then(recording::read) else {
+            // A reply that is not a recording is an error message.
+            report_error(page, reply);
+            // Staying busy keeps the next frame from repeating the failed request at once.
+            return scheduler::later(RETRY_MILLIS, move || state(page).is_busy.set(false));
+        };
+
+        state(page).is_busy.set(false);
+        let diagnosis = reply.as_deref().and_then(recording::diagnosis);
+        state(page).failure.replace(diagnosis.map(|diagnosis| Failure { scenario_text: text, diagnosis }));
+
+        // The error of an earlier request no longer applies.
+        editor::explain(page, "");
+        withdraw_notice(page, &[texts::CANNOT_CONTINUE]);
+        then(page, played);
+    });
+}
+
+/// Shows an error beside the code, or else in a notice. `message` is `None` if no reply came.
+fn report_error(page: Page, message: Option<String>) {
+    if runs_in_page(page) {
+        let is_shown_in_editor = editor::explain(page, message.as_deref().unwrap_or_default());
+        if is_shown_in_editor {
+            return;
+        }
+        if message.is_none() {
+            return page.show_error(texts::CANNOT_CONTINUE, NOT_LOADED, "");
+        }
+    }
+
+    page.show_error(texts::CANNOT_CONTINUE, Text::default(), message.unwrap_or("raftlab play has ended.".into()));
+}
+
+/// Polls `raftlab play` for the version of the program's files, and replays the run after each change.
+pub(super) fn watch_files(page: Page, known_version: String) {
+    spawn_local(async move {
+        let Some(version) = fetch(page, "GET", &format!("changed?{known_version}"), None).await else {
+            return scheduler::later(RETRY_MILLIS, move || watch_files(page, known_version));
+        };
+
+        let has_changed = !known_version.is_empty() && version != known_version;
+        if has_changed && has_live_program(page) {
+            replay(page);
+        }
+        watch_files(page, version);
+    });
+}
+
+/// Sends a request to `raftlab play`. Returns `None` if it does not answer.
+async fn fetch(page: Page, method: &str, url: &str, body: Option<&str>) -> Option<String> {
+    let headers = js::object(&[("x-raftlab", state(page).key.borrow().as_str().into())]);
+    let init = js::object(&[("method", method.into()), ("headers", headers), ("body", body.into())]);
+
+    let response = JsFuture::from(browser::window().fetch_with_str_and_init(url, init.unchecked_ref())).await.ok()?;
+    let response: Response = response.dyn_into().ok()?;
+    let text = JsFuture::from(response.text().ok()?).await.ok()?;
+    if response.ok() { text.as_string() } else { None }
+}
