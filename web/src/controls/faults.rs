@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_core::ServerId;
-use raft_sim_engine::world::client::Client;
+use raft_sim_engine::world::World;
 use raft_sim_engine::world::kv_store::{ClientId, Operation};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Action, Change, Scope, Who, text};
@@ -20,51 +20,40 @@ use crate::state::{popover, toggle};
 use crate::text::common;
 use crate::text::language::t;
 
-/// Parses `x=1`, `x` and `cas x 1 2`.
-fn operation(text: &str) -> Option<Operation> {
-    let fits = |word: &str| {
-        !word.is_empty()
-            && word.len() <= 64
-            && word.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.'))
-    };
-    let (key, value) = text.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
-    (fits(key) && fits(value)).then(|| Operation::Set { key: key.into(), value: value.into() })
-}
+/// The maximum length of a key or a value, in bytes.
+const MAX_WORD_LENGTH: usize = 64;
 
 /// The card with which a client writes or reads.
 #[component]
 pub fn WriteCard() -> impl IntoView {
     let page = use_page();
-    let text = RwSignal::new(format!("x={}", page.next_value()));
-    let to = RwSignal::new(String::new());
-    let wrong = RwSignal::new(false);
-    let server = move || to.get_untracked().strip_prefix('S').and_then(|n| n.parse().ok()).map(ServerId);
-    let write = move || match operation(&text.get_untracked()) {
-        Some(operation) => {
-            wrong.set(false);
-            if page.request(operation, server()) {
-                text.set(format!("x={}", page.next_value()));
-            }
-        }
-        None => wrong.set(true),
-    };
-    let read = move |_| {
-        let key = text.get_untracked().split('=').next().unwrap_or_default().trim().to_owned();
-        match operation(&format!("{key}=1")) {
-            Some(_) => _ = page.request(Operation::Get { key: key.as_str().into() }, server()),
-            None => wrong.set(true),
-        }
-    };
-    let last_client = move || {
-        let invoked = |client: &&Client| client.last_call().map(|call| call.invoked);
-        page.world(|world| world.clients().iter().rev().max_by_key(invoked).map_or(ClientId(1), |client| client.id))
-    };
+    let next_write = move || format!("x={}", page.next_value());
+    let input = RwSignal::new(next_write());
+    // The name of a server, such as `S2`; empty for the leader.
+    let receiver = RwSignal::new(String::new());
+    let is_invalid = RwSignal::new(false);
     let sessions = page.setting(|settings| settings.all().sessions);
-    let choice = |id: ServerId| view! { <Choice value=id.to_string() name=id is_chosen=false /> };
+
+    let server = move || receiver.get_untracked().strip_prefix('S')?.parse().ok().map(ServerId);
+    let write = move || {
+        let Some(operation) = parse_write(&input.get_untracked()) else { return is_invalid.set(true) };
+        is_invalid.set(false);
+        if page.request(operation, server()) {
+            input.set(next_write());
+        }
+    };
+    let read = move |_| match parse_read(&input.get_untracked()) {
+        Some(operation) => _ = page.request(operation, server()),
+        None => is_invalid.set(true),
+    };
+    let retry = move |_| _ = page.act(Action::Retry(page.world(latest_client)));
     let set_sessions = move |event| {
         let change = Change::Sessions(event_target_checked(&event));
         page.set_all(vec![raft_sim_scenario::Set { change, on: Scope::All }]);
     };
+
+    let choice = |id: ServerId| view! { <Choice value=id.to_string() name=id is_chosen=false /> };
+
     view! {
         <PopoverCard popover=Popover::Write title="Write or read">
             <p>
@@ -81,9 +70,9 @@ pub fn WriteCard() -> impl IntoView {
                     autocomplete="off"
                     spellcheck="false"
                     maxlength="64"
-                    aria-invalid=move || wrong.get().to_string()
-                    prop:value=move || text.get()
-                    on:input=move |event| text.set(event_target_value(&event))
+                    aria-invalid=move || is_invalid.get().to_string()
+                    prop:value=move || input.get()
+                    on:input=move |event| input.set(event_target_value(&event))
                     on:keydown=on_enter(write)
                 />
                 <button class="primary" on:click=move |_| write()>
@@ -92,13 +81,13 @@ pub fn WriteCard() -> impl IntoView {
                 <button on:click=read>{t("Read")}</button>
             </div>
             <label>
-                {t("To ")} <select on:change=move |event| to.set(event_target_value(&event))>
+                {t("To ")} <select on:change=move |event| receiver.set(event_target_value(&event))>
                     <Choice value="" name="leader" is_chosen=false />
                     {page.roster.get_untracked().servers.into_iter().map(choice).collect_view()}
                 </select>
             </label>
             <div class="row">
-                <button type="button" on:click=move |_| _ = page.act(Action::Retry(last_client()))>
+                <button type="button" on:click=retry>
                     {t("Retry")}
                 </button>
                 <label class="with-box">
@@ -106,7 +95,7 @@ pub fn WriteCard() -> impl IntoView {
                     {t("apply once (client session)")}
                 </label>
             </div>
-            <When holds=move || wrong.get()>
+            <When holds=move || is_invalid.get()>
                 <p class="warm" role="alert">
                     {t("Write a key and a value, such as x=1. Letters, digits, - _ and . are allowed.")}
                 </p>
@@ -115,38 +104,66 @@ pub fn WriteCard() -> impl IntoView {
     }
 }
 
+/// Parses `x=1`.
+fn parse_write(input: &str) -> Option<Operation> {
+    let (key, value) = input.split_once('=')?;
+    Some(Operation::Set { key: parse_word(key)?.into(), value: parse_word(value)?.into() })
+}
+
+/// Parses `x` or `x=…` as a read of `x`.
+fn parse_read(input: &str) -> Option<Operation> {
+    let key = input.split('=').next()?;
+    Some(Operation::Get { key: parse_word(key)?.into() })
+}
+
+/// Returns a valid key or value without the spaces around it.
+fn parse_word(input: &str) -> Option<&str> {
+    let word = input.trim();
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.');
+    let is_valid = !word.is_empty() && word.len() <= MAX_WORD_LENGTH && word.chars().all(is_allowed);
+    is_valid.then_some(word)
+}
+
+/// Returns the client whose last call began latest, and the first of them in a tie.
+fn latest_client(world: &World) -> ClientId {
+    let latest = world.clients().iter().rev().max_by_key(|client| client.last_call().map(|call| call.invoked));
+    latest.map_or(ClientId(1), |client| client.id)
+}
+
 /// The card that partitions the network.
 #[component]
 pub fn PartitionCard() -> impl IntoView {
     let page = use_page();
     let servers = page.roster.get_untracked().servers;
-    // The servers of group B.
-    let group_b = RwSignal::new(minority(page.cluster.with_untracked(|cluster| cluster.leader), &servers));
-    let all = StoredValue::new(servers.clone());
-    let side = move |is_b: bool| -> Vec<ServerId> {
-        group_b.with(|group_b| all.get_value().into_iter().filter(|id| group_b.contains(id) == is_b).collect())
-    };
-    let ready = move || !side(false).is_empty() && !side(true).is_empty();
-    let apply = move |_| {
-        let groups = [false, true].map(|is_b| side(is_b).into_iter().map(Who::Server).collect());
-        if ready() && page.act(Action::Partition(groups.into())) {
+    let leader = page.cluster.with_untracked(|cluster| cluster.leader);
+    let side_b = RwSignal::new(minority(leader, &servers));
+    let all_servers = StoredValue::new(servers.clone());
+
+    let sides = move || split_into_sides(all_servers.get_value(), &side_b.get());
+    let has_empty_side = move || sides().iter().any(Vec::is_empty);
+    let has_cuts = move || page.cluster.with(|cluster| !cluster.cuts.is_empty());
+
+    let partition = move |_| {
+        let groups = sides().map(|side| side.into_iter().map(Who::Server).collect());
+        if !has_empty_side() && page.act(Action::Partition(groups.into())) {
             popover::close(page, Popover::Partition);
         }
     };
-    let words = move || {
-        let [first, second] = [false, true].map(|is_b| common::list(&side(is_b)));
-        text!("Side A: {first}. Side B: {second}.", first, second)
-    };
-    let cut = move || page.cluster.with(|cluster| !cluster.cuts.is_empty());
-    let mend = move |_| {
+    let heal = move |_| {
         page.heal();
         page.popover.set(None);
     };
-    let line = move |_| {
+    let draw_wall = move |_| {
         page.popover.set(None);
         page.dispatch(Task::DrawCut);
     };
-    let button = move |(n, id)| view! { <SideButton id group_b is_first=n == 0 /> };
+
+    let summary = move || {
+        let [a, b] = sides();
+        text!("Side A: {first}. Side B: {second}.", first = common::list(&a), second = common::list(&b))
+    };
+    let button = move |(index, id)| view! { <SideButton id side_b is_first=index == 0 /> };
+
     view! {
         <PopoverCard popover=Popover::Partition title="Partition the network">
             <p>
@@ -157,36 +174,43 @@ pub fn PartitionCard() -> impl IntoView {
             <div class="groups" role="group" aria-label=t("Sides")>
                 {servers.into_iter().enumerate().map(button).collect_view()}
             </div>
-            <p>{move || t(words())}</p>
+            <p>{move || t(summary())}</p>
             <div class="row">
-                <button class="primary" disabled=move || !ready() on:click=apply>
+                <button class="primary" disabled=has_empty_side on:click=partition>
                     {t("Partition")}
                 </button>
-                <When holds=cut>
-                    <button on:click=mend>{t("Heal all links")}</button>
+                <When holds=has_cuts>
+                    <button on:click=heal>{t("Heal all links")}</button>
                 </When>
             </div>
             <div class="row">
-                <button on:click=line>{t(texts::DRAW)}</button>
+                <button on:click=draw_wall>{t(texts::DRAW)}</button>
             </div>
             <p>{t(texts::HOW_TO_DRAW)}</p>
         </PopoverCard>
     }
 }
 
+/// Returns the servers of side A and those of side B, both in the order of `servers`.
+fn split_into_sides(servers: Vec<ServerId>, side_b: &[ServerId]) -> [Vec<ServerId>; 2] {
+    let (b, a) = servers.into_iter().partition(|id| side_b.contains(id));
+    [a, b]
+}
+
 /// The button that moves a server to the other side of the partition.
 #[component]
-fn SideButton(id: ServerId, group_b: RwSignal<Vec<ServerId>>, is_first: bool) -> impl IntoView {
-    let in_b = move || group_b.with(|group_b| group_b.contains(&id));
+fn SideButton(id: ServerId, side_b: RwSignal<Vec<ServerId>>, is_first: bool) -> impl IntoView {
+    let is_on_b = move || side_b.with(|side_b| side_b.contains(&id));
+
     view! {
         <button
             class=is_first.then_some("first")
-            data-side=move || if in_b() { "b" } else { "a" }
-            aria-pressed=move || in_b().to_string()
-            on:click=move |_| group_b.update(|group_b| toggle(group_b, id))
+            data-side=move || if is_on_b() { "b" } else { "a" }
+            aria-pressed=move || is_on_b().to_string()
+            on:click=move |_| side_b.update(|side_b| toggle(side_b, id))
         >
             {t(Text::from(id))}
-            <small>{move || t(if in_b() { "B" } else { "A" })}</small>
+            <small>{move || t(if is_on_b() { "B" } else { "A" })}</small>
         </button>
     }
 }

@@ -18,7 +18,7 @@ const THREE_REGIONS: &str = "set latency 1ms\nset fsync 1ms\nset latency 30ms on
     set latency 80ms on west-asia\nset latency 100ms on east-asia\n";
 
 /// The paper's timeouts are shorter than a round trip between regions. Those of every preset are long enough.
-const FOR_LONG_LINKS: &str = "set election-timeout 1s..2s\nset heartbeat 100ms\nset replication pipelined\n\
+const LONG_LINK_SETTINGS: &str = "set election-timeout 1s..2s\nset heartbeat 100ms\nset replication pipelined\n\
     set window 512\nset ordered-links on\n";
 
 /// The network in which the servers are.
@@ -44,33 +44,43 @@ impl Location {
 
 /// Returns a sandbox with a load in writes per second. The location must [take](Location::takes) this many servers.
 pub fn scenario(servers: usize, location: Location, preset: Option<&Preset>, load: u32) -> Scenario {
-    let mut text = format!("raft 1\nservers {servers}\n");
-    if let Some(preset) = preset {
-        text += &format!("preset {}\n", preset.name);
-    }
-    match location {
-        Location::Default => {}
-        Location::DataCentre => text += ONE_DATA_CENTRE,
-        Location::Regions => {
-            for (region, name) in REGIONS.iter().enumerate() {
-                let members = (0..servers).filter(|index| index * REGIONS.len() / servers == region);
-                let names: Vec<String> = members.map(|index| format!("S{}", index + 1)).collect();
-                text += &format!("site {name} {}\n", names.join(" "));
-            }
-            text += THREE_REGIONS;
-            if preset.is_none() {
-                text += FOR_LONG_LINKS;
-            }
-        }
-    }
+    let text = scenario_text(servers, location, preset);
     let Scenario { title, seed, .. } = scenarios::first();
     let mut scenario = Scenario { title, seed, ..parse(&text).expect("each offered cluster is valid").scenario };
+
     if load > 0 {
+        // A load brings along the settings that suit it, unless the cluster has set them.
         let companions = load::companions(&Run::new(Arc::new(scenario.clone()), &mut Trace::silent()));
         scenario.settings.push(Set { change: Change::Load(load), on: Scope::All });
         scenario.settings.extend(companions);
     }
     scenario
+}
+
+fn scenario_text(servers: usize, location: Location, preset: Option<&Preset>) -> String {
+    let mut text = format!("raft 1\nservers {servers}\n");
+    if let Some(preset) = preset {
+        text += &format!("preset {}\n", preset.name);
+    }
+
+    match location {
+        Location::Default => {}
+        Location::DataCentre => text += ONE_DATA_CENTRE,
+        Location::Regions => {
+            // The servers spread evenly and in order: five become S1 S2, S3 S4 and S5.
+            for (region, name) in REGIONS.iter().enumerate() {
+                let members = (0..servers).filter(|index| index * REGIONS.len() / servers == region);
+                let names: Vec<String> = members.map(|index| format!("S{}", index + 1)).collect();
+                text += &format!("site {name} {}\n", names.join(" "));
+            }
+
+            text += THREE_REGIONS;
+            if preset.is_none() {
+                text += LONG_LINK_SETTINGS;
+            }
+        }
+    }
+    text
 }
 
 #[cfg(test)]

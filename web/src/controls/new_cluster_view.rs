@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use raft_sim_scenario::labels::Labelled;
-use raft_sim_scenario::presets::PRESETS;
+use raft_sim_scenario::presets::{PRESETS, Preset};
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{MAX_SERVERS, text};
 
@@ -17,7 +17,7 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::first_run;
 use crate::text::language::t;
 
-/// The positions in the menu's lists, which stay for the next cluster.
+/// The chosen index in each list of the menu. They stay for the next cluster.
 #[derive(Clone, Copy)]
 struct Chosen {
     /// 0 is one server.
@@ -31,6 +31,35 @@ impl Default for Chosen {
     fn default() -> Chosen {
         const FIVE_SERVERS: usize = 4;
         Chosen { size: RwSignal::new(FIVE_SERVERS), location: RwSignal::new(0), preset: RwSignal::new(0) }
+    }
+}
+
+impl Chosen {
+    fn servers(self) -> usize {
+        self.size.get() + 1
+    }
+
+    fn location(self) -> Location {
+        Location::ALL[self.location.get()]
+    }
+
+    fn preset(self) -> Option<&'static Preset> {
+        PRESETS.get(self.preset.get().checked_sub(1)?)
+    }
+
+    fn is_possible(self) -> bool {
+        self.location().takes(self.servers())
+    }
+
+    /// Describes the new cluster, or says why it is impossible.
+    fn summary(self, load: Memo<u32>) -> Text {
+        if !self.is_possible() {
+            return texts::TOO_FEW_FOR_REGIONS.into();
+        }
+
+        let about_location = texts::about_location(self.location(), self.preset().is_some());
+        let about_load = (load.get() > 0).then(|| text!("The new cluster gets the same load."));
+        Text::sentences([about_location].into_iter().chain(about_load))
     }
 }
 
@@ -49,45 +78,38 @@ pub fn NewClusterMenu() -> impl IntoView {
 fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let chosen = *page.state::<Chosen>();
-    let location = move || Location::ALL[chosen.location.get()];
-    let preset = move || PRESETS.get(chosen.preset.get().checked_sub(1)?);
     let load = page.setting(|settings| settings.all().load);
-    let servers = move || chosen.size.get() + 1;
-    let is_possible = move || location().takes(servers());
+
     let start = move |_| {
-        let scenario = new_cluster::scenario(servers(), location(), preset(), load.get());
+        let scenario = new_cluster::scenario(chosen.servers(), chosen.location(), chosen.preset(), load.get());
         let at = first_run::opening_time(&scenario);
-        if location() == Location::Regions {
+
+        // This group has the latencies between the regions.
+        if chosen.location() == Location::Regions {
             unfold(page, Group::Network);
         }
         open.set(false);
         page.load(Labelled::plain(scenario), at, true);
     };
-    let summary = move || {
-        if !is_possible() {
-            return texts::TOO_FEW_FOR_REGIONS.into();
-        }
-        let location = texts::about_location(location(), preset().is_some());
-        let load = (load.get() > 0).then(|| text!("The new cluster gets the same load."));
-        Text::sentences([location].into_iter().chain(load))
-    };
     let reseed = move |_| {
         open.set(false);
         run_with_new_seed(page);
     };
+
     let sizes = (1..=MAX_SERVERS).map(Text::verbatim).collect();
     let locations = Location::ALL.map(|location| texts::location(location).into()).to_vec();
     let mut presets = vec![Text::from(texts::NO_PRESET)];
     presets.extend(PRESETS.iter().map(|preset| Text::verbatim(preset.name)));
+
     view! {
         <ListField name="Servers" options=sizes chosen=chosen.size />
         <ListField name="Place" options=locations chosen=chosen.location />
         <ListField name="Preset" options=presets chosen=chosen.preset />
-        <button class="primary" disabled=move || !is_possible() on:click=start>
+        <button class="primary" disabled=move || !chosen.is_possible() on:click=start>
             {t("Start")}
         </button>
         <p class="setting-meaning" role="status">
-            {move || t(summary())}
+            {move || t(chosen.summary(load))}
         </p>
         <button class="new-seed small quiet" on:click=reseed>
             {t("Repeat this run with another seed")}
@@ -97,15 +119,15 @@ fn NewClusterForm(open: RwSignal<bool>) -> impl IntoView {
 
 #[component]
 fn ListField(name: &'static str, options: Vec<Text>, chosen: RwSignal<usize>) -> impl IntoView {
+    let choose = on_number(move |index| chosen.set(index as usize));
     let option = |(index, name): (usize, Text)| {
         view! { <Choice value=index.to_string() name is_chosen=index == chosen.get_untracked() /> }
     };
+
     view! {
         <label class="setting-head">
             <span>{t(name)}</span>
-            <select on:change=on_number(move |index| {
-                chosen.set(index as usize)
-            })>{options.into_iter().enumerate().map(option).collect_view()}</select>
+            <select on:change=choose>{options.into_iter().enumerate().map(option).collect_view()}</select>
         </label>
     }
 }
@@ -119,5 +141,6 @@ fn run_with_new_seed(page: Page) {
             "",
         );
     };
+
     page.load_with_seed(page.scenario_for_seeds(), seed.into(), None);
 }

@@ -14,7 +14,7 @@ use crate::state::playback::{Pace, Playback};
 use crate::state::undo;
 use crate::text::language::t;
 
-/// The least real time between two steps, so that the user can follow them.
+/// The minimum real time between two steps (a fault or its repair), so that the user can follow them.
 const GAP_MICROS: u64 = 2_500_000;
 
 /// The same at a high speed, at which the user wants many faults instead.
@@ -27,7 +27,7 @@ struct State {
     status: RwSignal<Text>,
     faults: RefCell<RandomFaults>,
     /// The visit and the run for which the user has switched them on.
-    run: Cell<(u32, u64)>,
+    run_id: Cell<(u32, u64)>,
     /// The real time for which the run has played since the last step.
     played_micros: Cell<u64>,
     /// True once a fault has followed the switch.
@@ -35,7 +35,7 @@ struct State {
 }
 
 impl State {
-    fn switch(&self, page: Page, is_on: bool) {
+    fn set_on(&self, page: Page, is_on: bool) {
         self.is_on.set_if_new(is_on);
         page.update(|model| model.playback.expect_faults(is_on));
     }
@@ -52,6 +52,7 @@ pub fn RandomFaultsSwitch() -> impl IntoView {
     let page = use_page();
     let State { is_on, status, .. } = *page.state::<State>();
     let toggle = move |event| if event_target_checked(&event) { start(page) } else { stop(page) };
+
     view! {
         <div class="setting random-faults">
             <label class="setting-switch" title=t(texts::ABOUT_FAULTS)>
@@ -68,18 +69,20 @@ pub fn RandomFaultsSwitch() -> impl IntoView {
 fn start(page: Page) {
     let state = page.state::<State>();
     state.faults.borrow_mut().start_again();
-    state.run.set(open_run(page));
+    state.run_id.set(open_run_id(page));
     state.played_micros.set(GAP_MICROS);
     state.has_begun.set(false);
-    state.switch(page, true);
+
+    state.set_on(page, true);
     state.report(None);
     page.play();
 }
 
 fn stop(page: Page) {
     let state = page.state::<State>();
-    state.switch(page, false);
+    state.set_on(page, false);
     state.report(None);
+
     // In the past, a repair would start a branch.
     if page.read(is_at_end)
         && let Some(repair) = page.read(|playback| state.faults.borrow_mut().repair(playback.run()))
@@ -91,28 +94,38 @@ fn stop(page: Page) {
 /// Appends the next fault or repair after a frame, if it is due.
 pub fn follow(page: Page, real_micros: u64) {
     let state = page.state::<State>();
-    if state.run.replace(open_run(page)) != open_run(page) {
-        state.switch(page, false);
+    let run_id = open_run_id(page);
+    let is_another_run = state.run_id.replace(run_id) != run_id;
+    if is_another_run {
+        state.set_on(page, false);
         state.status.set_if_new(Text::default());
     }
     if !state.is_on.get_untracked() {
         return;
     }
+
     // A violation pauses the run, and must still end the faults.
     let is_violated = page.world(|world| !world.checker().violations().is_empty());
-    if !is_violated {
-        if !page.read(is_at_end) {
-            return state.report(Some(texts::FAULTS_AT_END));
-        }
-        if !page.read(Playback::is_playing) || page.read(Playback::needs_program) {
-            return;
-        }
-        let gap = if page.pace.get_untracked().is_some_and(Pace::is_fast) { FAST_GAP_MICROS } else { GAP_MICROS };
-        state.played_micros.update(|played| played + real_micros);
-        if state.played_micros.get() < gap {
-            return;
-        }
+    if is_violated {
+        return take_next_step(page);
     }
+    if !page.read(is_at_end) {
+        return state.report(Some(texts::FAULTS_AT_END));
+    }
+    if !page.read(Playback::is_playing) || page.read(Playback::needs_program) {
+        return;
+    }
+
+    let gap = if page.pace.get_untracked().is_some_and(Pace::is_fast) { FAST_GAP_MICROS } else { GAP_MICROS };
+    state.played_micros.update(|played| played + real_micros);
+    if state.played_micros.get() >= gap {
+        take_next_step(page);
+    }
+}
+
+/// Does what [`RandomFaults`] chooses: waits, appends a step, or switches the faults off.
+fn take_next_step(page: Page) {
+    let state = page.state::<State>();
     match page.read(|playback| state.faults.borrow_mut().next(playback.run())) {
         Next::Wait => {}
         Next::WaitForMajority => state.report(Some(texts::FAULTS_WAIT)),
@@ -122,22 +135,25 @@ pub fn follow(page: Page, real_micros: u64) {
             if state.has_begun.replace(true) {
                 undo::skip(page);
             }
-            state.switch(page, page.act_all(actions));
+
+            let is_accepted = page.act_all(actions);
+            state.set_on(page, is_accepted);
             state.report(None);
         }
         Next::Violated => {
-            state.switch(page, false);
+            state.set_on(page, false);
             state.report(Some(texts::FAULTS_VIOLATED));
         }
         Next::LinkFull => {
-            state.switch(page, false);
+            state.set_on(page, false);
             state.report(Some(texts::FAULTS_FULL));
             page.inform(texts::FAULTS_STOPPED, texts::FAULTS_FULL);
         }
     }
 }
 
-fn open_run(page: Page) -> (u32, u64) {
+/// Returns a value that changes with each visit, and with each run that opens.
+fn open_run_id(page: Page) -> (u32, u64) {
     (page.visit.get_untracked(), page.with(|model| model.opened_runs))
 }
 

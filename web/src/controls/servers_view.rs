@@ -6,7 +6,7 @@ use raft_sim_scenario::settings::Scopes;
 use raft_sim_scenario::text::Text;
 use raft_sim_scenario::{Scope, text};
 
-use super::settings_view::row;
+use super::settings_view::setting_named;
 use super::text as texts;
 use crate::components::setting_control::SettingControl;
 use crate::dom::flow::{Anew, Each};
@@ -20,22 +20,27 @@ use crate::text::language::t;
 pub fn OneServerSettings() -> impl IntoView {
     let page = use_page();
     let servers = Memo::new(move |_| page.roster.with(|roster| roster.servers.clone()));
-    let leads = move |id| page.cluster.with(|cluster| cluster.leader == Some(id));
-    let wanted = RwSignal::new(untrack(|| servers.get().into_iter().find(|id| !leads(*id))));
+    let is_leader = move |id| page.cluster.with(|cluster| cluster.leader == Some(id));
+
+    // The user's choice, which is at first a server other than the leader.
+    let wanted = RwSignal::new(untrack(|| servers.get().into_iter().find(|id| !is_leader(*id))));
     // A click on a server in the picture chooses it here, too.
     react(move || {
         if let Some(Selection::Server(id)) = page.selection.get() {
             wanted.set(Some(id));
         }
     });
+    // The first server stands in while the wanted one does not exist.
     let chosen = Memo::new(move |_| {
         let servers = servers.get();
         wanted.get().filter(|id| servers.contains(id)).or(servers.first().copied())
     });
+
     let controls = move || {
         let servers = servers.get();
         chosen.get().map(|server| view! { <ServerControls server servers /> })
     };
+
     view! {
         <div class="segments" role="group" aria-label=t("Server to change")>
             <Each items=move || servers.get() let:id>
@@ -44,7 +49,7 @@ pub fn OneServerSettings() -> impl IntoView {
                     on:click=move |_| wanted.set(Some(id))
                 >
                     {t(Text::from(id))}
-                    <small hidden=move || !leads(id)>{t("leader")}</small>
+                    <small hidden=move || !is_leader(id)>{t("leader")}</small>
                 </button>
             </Each>
         </div>
@@ -55,7 +60,7 @@ pub fn OneServerSettings() -> impl IntoView {
 
 #[component]
 fn ServerControls(server: ServerId, servers: Vec<ServerId>) -> impl IntoView {
-    let controls = [
+    let labels = [
         ("latency", text!("Latency to and from {server}", server)),
         ("fsync", text!("Disk write of {server}", server)),
         ("loss", text!("Lost messages of {server}", server)),
@@ -63,8 +68,9 @@ fn ServerControls(server: ServerId, servers: Vec<ServerId>) -> impl IntoView {
         ("election-timeout", text!("Election timeout of {server}", server)),
         ("never-leads", text!("{server} never starts an election", server)),
     ];
+
     let control = |(name, label): (&str, Text)| {
-        let setting = row(name);
+        let setting = setting_named(name);
         let on = match setting.scopes {
             Scopes::Links => links_between(&[server], &servers),
             _ => vec![Scope::Server(server)],
@@ -72,7 +78,7 @@ fn ServerControls(server: ServerId, servers: Vec<ServerId>) -> impl IntoView {
         // A cluster of one server has no links.
         (!on.is_empty()).then(|| view! { <SettingControl setting on label /> })
     };
-    controls.map(control).collect_view()
+    labels.map(control).collect_view()
 }
 
 /// The latency between each two sites.
@@ -83,6 +89,7 @@ pub fn SiteLatencies() -> impl IntoView {
         page.version.track();
         page.scenario().sites.clone()
     });
+
     let controls = move || {
         let sites = sites.get();
         let mut controls = Vec::new();
@@ -91,10 +98,11 @@ pub fn SiteLatencies() -> impl IntoView {
                 let on = links_between(&first.servers, &second.servers);
                 let [from, to] = [first, second].map(|site| Text::verbatim(&site.name));
                 let label = text!("Latency {from}–{to}", from, to);
-                controls.push(view! { <SettingControl setting=row("latency") on label /> });
+                controls.push(view! { <SettingControl setting=setting_named("latency") on label /> });
             }
         }
         controls
     };
+
     view! { <Anew view=controls /> }
 }

@@ -49,13 +49,22 @@ pub fn SettingsPanel(
     let page = use_page();
     // On a narrow page, the other panels are below the picture, so the page may have scrolled away from it.
     scheduler::soon(|| browser::root().set_scroll_top(0));
+
     let has_menus = page.embed_options.allows(Command::Scenarios) && !is_whiteboard(page);
     let menu = if has_menus { menu } else { None };
     let block = |names: &[&str]| {
-        let settings = names.iter().map(|name| row(name)).filter(|setting| is_offered(page, setting));
+        let settings = names.iter().map(|name| setting_named(name)).filter(|setting| is_offered(page, setting));
         let controls = settings.map(|setting| view! { <SettingControl setting /> }).collect_view();
         (!controls.is_empty()).then(|| view! { <div class="settings-block">{controls}</div> })
     };
+    let faults_block = || {
+        view! {
+            <div class="settings-block">
+                <RandomFaultsSwitch />
+            </div>
+        }
+    };
+
     view! {
         <div class="settings-panel">
             <div class="settings-menus">
@@ -66,14 +75,7 @@ pub fn SettingsPanel(
             </div>
             {card.map(|card| card())}
             {ON_TOP.map(block).collect_view()}
-            {(!is_whiteboard(page))
-                .then(|| {
-                    view! {
-                        <div class="settings-block">
-                            <RandomFaultsSwitch />
-                        </div>
-                    }
-                })}
+            {(!is_whiteboard(page)).then(faults_block)}
             {Group::ALL.map(|group| view! { <FoldedGroup group /> }).collect_view()}
         </div>
     }
@@ -83,6 +85,8 @@ pub fn SettingsPanel(
 fn FoldedGroup(group: Group) -> impl IntoView {
     let page = use_page();
     let open = page.state::<OpenGroups>().0[group as usize];
+
+    // A group that is already open when the panel appears does not scroll.
     Effect::new(move |was_open: Option<bool>| {
         let is_open = open.get();
         if is_open && was_open == Some(false) {
@@ -90,10 +94,12 @@ fn FoldedGroup(group: Group) -> impl IntoView {
         }
         is_open
     });
+
     let controls = move || {
         let settings = group.settings().filter(|setting| is_offered(page, setting));
         settings.map(|setting| view! { <SettingControl setting explains=true /> }).collect_view()
     };
+
     view! {
         <Expander name=texts::group(group) open class="fold-button" />
         <When holds=move || open.get()>
@@ -109,11 +115,14 @@ fn FoldedGroup(group: Group) -> impl IntoView {
 /// scrolls, so that the picture stays in view on a phone.
 fn reveal(group: Group) {
     const VISIBLE_PIXELS: f64 = 230.0;
+
     let folds = browser::all(".settings-panel > .fold-button");
     let Some(fold) = folds.get(group as usize) else { return };
     let Some(pane) = browser::closest(fold, ".scroll, .pop") else { return };
-    let hidden = fold.get_bounding_client_rect().top() + VISIBLE_PIXELS - pane.get_bounding_client_rect().bottom();
-    pane.set_scroll_top(pane.scroll_top() + hidden.max(0.0) as i32);
+
+    let wanted_bottom = fold.get_bounding_client_rect().top() + VISIBLE_PIXELS;
+    let hidden_pixels = (wanted_bottom - pane.get_bounding_client_rect().bottom()).max(0.0);
+    pane.set_scroll_top(pane.scroll_top() + hidden_pixels as i32);
 }
 
 /// The parts of a group that are not rows of the table of settings.
@@ -127,7 +136,7 @@ fn GroupTools(group: Group) -> impl IntoView {
     }
 }
 
-pub(super) fn row(name: &str) -> &'static Setting {
+pub(super) fn setting_named(name: &str) -> &'static Setting {
     Setting::find(name).expect("the panel names only rows of the table")
 }
 

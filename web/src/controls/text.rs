@@ -58,6 +58,7 @@ pub fn location(location: Location) -> &'static str {
 pub fn about_location(location: Location, has_preset: bool) -> Text {
     const REGIONS: &str = "A message between east, west and asia takes 30 to 100 ms, and a disk write 1 ms.";
     const LONG_LINKS: &str = "To suit these links, timeouts are longer and replication is pipelined.";
+
     match location {
         Location::Default => "A message takes 10 to 20 ms.".into(),
         Location::DataCentre => "A message takes 0.2 to 0.5 ms, and a disk write 1 ms.".into(),
@@ -72,32 +73,42 @@ pub const ABOUT: &str = "The leader crashes right after a heartbeat to every fol
 pub const BARS: &str = "Runs by election time";
 
 /// Returns the progress or the result of the sampled elections.
-pub fn summary(all: &Summary) -> Text {
-    let runs = all.runs;
+pub fn summary(summary: &Summary) -> Text {
+    let runs = summary.runs;
     if (runs as u64) < RUNS {
         return text!("{n} of {all} runs counted", n = runs, all = RUNS);
     }
-    let times = match (all.half.map(length), all.most.map(length)) {
-        (Some(half), Some(most)) => {
-            text!("Of {runs} elections, 50 % end within {half} and 99 % within {most}.", runs, half, most)
+
+    let times = match (summary.median.map(length), summary.p99.map(length)) {
+        (Some(median), Some(p99)) => {
+            text!(
+                "Of {runs} elections, 50 % end within {half} and 99 % within {most}.",
+                runs,
+                half = median,
+                most = p99
+            )
         }
-        (Some(half), None) => text!("Of {runs} elections, 50 % end within {half}.", runs, half),
+        (Some(median), None) => text!("Of {runs} elections, 50 % end within {half}.", runs, half = median),
         _ => text!("In most of {runs} runs there is no leader within 10 s.", runs),
     };
-    let counted = |runs: usize, text: fn(usize) -> Text| if runs > 0 { text(runs) } else { Text::default() };
-    Text::sentences([
-        times,
-        counted(all.again, |runs| text!("{runs} runs needed more than one term.", runs)),
-        counted(all.never, |runs| text!("{runs} runs had no leader at all.", runs)),
-    ])
+    let multi_term = match summary.multi_term_runs {
+        0 => Text::default(),
+        runs => text!("{runs} runs needed more than one term.", runs),
+    };
+    let leaderless = match summary.leaderless_runs {
+        0 => Text::default(),
+        runs => text!("{runs} runs had no leader at all.", runs),
+    };
+    Text::sentences([times, multi_term, leaderless])
 }
 
 /// Returns the label of a bar: `150 ms to 200 ms: 312 runs. Opens the run with seed 1`.
-pub fn bar(scale: Scale, place: usize, bar: &Bar) -> Text {
-    let span = match scale.span(place) {
+pub fn bar(scale: Scale, index: usize, bar: &Bar) -> Text {
+    let span = match scale.span(index) {
         (from, Some(to)) => text!("{from} to {to}", from = length(from), to = length(to)),
         (from, None) => text!("{from} or longer, or never", from = length(from)),
     };
+
     let runs = bar.runs;
     match bar.first {
         Some(first) => text!("{span}: {runs} runs. Opens the run with seed {seed}", span, runs, seed = first.seed),
@@ -108,25 +119,25 @@ pub fn bar(scale: Scale, place: usize, bar: &Bar) -> Text {
 /// Returns a warning about the chosen timeouts.
 pub fn warning(warning: Warning) -> Text {
     match warning {
-        Warning::TooSlow(round, least) => text!(
+        Warning::VotesTooSlow { round_trip, min_timeout } => text!(
             "A round trip takes up to {round}, but the shortest election timeout is {least}: a candidate starts the next election before the votes of the last one arrive (§5.6).",
-            round = length(round),
-            least = length(least)
+            round = length(round_trip),
+            least = length(min_timeout)
         ),
-        Warning::Near(round, least) => text!(
+        Warning::SmallMargin { round_trip, min_timeout } => text!(
             "A round trip takes up to {round}, but the shortest election timeout is {least}: it should be at least ten times longer than a round trip (§5.6).",
-            round = length(round),
-            least = length(least)
+            round = length(round_trip),
+            least = length(min_timeout)
         ),
-        Warning::Heartbeats(late, least) => text!(
+        Warning::LateHeartbeats { max_gap, min_timeout } => text!(
             "Up to {late} can pass between two heartbeats, but the shortest election timeout is {least}: followers start elections although the leader works (§5.6).",
-            late = length(late),
-            least = length(least)
+            late = length(max_gap),
+            least = length(min_timeout)
         ),
-        Warning::Splits(spread, round) => text!(
+        Warning::SplitVotes { spread, round_trip } => text!(
             "Election timeouts differ by {spread} at most, but a round trip takes up to {round}: several servers start elections at the same time and split the votes (§5.2).",
             spread = length(spread),
-            round = length(round)
+            round = length(round_trip)
         ),
     }
 }

@@ -11,8 +11,16 @@ use raft_sim_scenario::Settings;
 /// The number of bars. The last bar counts all longer elections.
 pub const BARS: usize = 12;
 
+const LAST_BAR: usize = BARS - 1;
+
 /// The number of bars for elections that succeed in their first term.
-const AT_ONCE: u64 = 8;
+const FIRST_TERM_BARS: u64 = 8;
+
+/// The shortest time range of a bar.
+const MIN_STEP: Time = Time::millis(1);
+
+/// The number of round trips that must fit into the shortest election timeout to avoid a warning.
+const MIN_ROUND_TRIPS: u64 = 3;
 
 /// The times of a scenario that matter for elections.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,51 +49,54 @@ impl Timing {
     /// Returns the longest time between a vote request and its reply: the latency in both directions, and a disk
     /// write on both servers.
     pub fn round_trip(&self) -> Time {
-        Time(2 * (last(&self.latency) + self.fsync.0))
+        Time(2 * (max_micros(&self.latency) + self.fsync.0))
     }
 
     /// Returns the problems that these times can cause.
     pub fn warnings(&self) -> Vec<Warning> {
-        let (round, least) = (self.round_trip(), self.timeout.start);
+        let round_trip = self.round_trip();
+        let min_timeout = self.timeout.start;
+        let mut warnings = Vec::new();
+
+        if round_trip >= min_timeout {
+            warnings.push(Warning::VotesTooSlow { round_trip, min_timeout });
+        } else if Time(round_trip.0 * MIN_ROUND_TRIPS) > min_timeout {
+            warnings.push(Warning::SmallMargin { round_trip, min_timeout });
+        }
+
+        let max_gap = Time(self.heartbeat.0 + max_micros(&self.latency));
+        if max_gap >= min_timeout {
+            warnings.push(Warning::LateHeartbeats { max_gap, min_timeout });
+        }
+
         let spread = self.timeout.end.since(self.timeout.start);
-        let late = Time(self.heartbeat.0 + last(&self.latency));
-        let mut all = Vec::new();
-        if round >= least {
-            all.push(Warning::TooSlow(round, least));
-        } else if Time(round.0 * 3) > least {
-            all.push(Warning::Near(round, least));
+        if spread <= round_trip {
+            warnings.push(Warning::SplitVotes { spread, round_trip });
         }
-        if late >= least {
-            all.push(Warning::Heartbeats(late, least));
-        }
-        if spread <= round {
-            all.push(Warning::Splits(spread, round));
-        }
-        all
+        warnings
     }
 }
 
 /// Returns the longest possible time of a half-open range.
-fn last(span: &Range<Time>) -> u64 {
+fn max_micros(span: &Range<Time>) -> u64 {
     span.end.0.saturating_sub(1).max(span.start.0)
 }
 
 /// A problem with the times, and the two times that cause it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[allow(missing_docs, reason = "the variants describe their fields")]
 pub enum Warning {
-    /// Votes cannot arrive before the candidate's timeout. The values are the round trip and the shortest timeout.
-    TooSlow(Time, Time),
-    /// Votes may arrive after the candidate's timeout. The values are the round trip and the shortest timeout.
-    Near(Time, Time),
-    /// Followers can start elections although their leader works. The values are the heartbeat interval and the
-    /// shortest timeout.
-    Heartbeats(Time, Time),
-    /// Several servers can start elections at nearly the same time. The values are the range of the timeouts and the
-    /// round trip.
-    Splits(Time, Time),
+    /// Votes cannot arrive before the candidate's timeout.
+    VotesTooSlow { round_trip: Time, min_timeout: Time },
+    /// Votes may arrive after the candidate's timeout.
+    SmallMargin { round_trip: Time, min_timeout: Time },
+    /// The gap between two heartbeats can be so long that followers start elections although their leader works.
+    LateHeartbeats { max_gap: Time, min_timeout: Time },
+    /// The timeouts spread so little that several servers can start elections at nearly the same time.
+    SplitVotes { spread: Time, round_trip: Time },
 }
 
-/// The time range of each bar.
+/// The time range of each bar: bar `n` starts at `from + n * step`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Scale {
     from: Time,
@@ -95,18 +106,24 @@ pub struct Scale {
 impl Scale {
     /// Creates the scale. It starts at the shortest timeout, and elections that succeed at once fill two thirds of it.
     pub fn of(timing: &Timing) -> Scale {
-        let end = last(&timing.timeout) + timing.round_trip().0;
-        let step = round_up((end - timing.timeout.start.0).div_ceil(AT_ONCE).max(1_000));
-        Scale { from: Time(timing.timeout.start.0 / step * step), step: Time(step) }
+        let first_term_end = max_micros(&timing.timeout) + timing.round_trip().0;
+        let step = (first_term_end - timing.timeout.start.0).div_ceil(FIRST_TERM_BARS);
+        Scale::rounded(timing.timeout.start, step.max(MIN_STEP.0))
+    }
+
+    /// Rounds a step up to a round number of microseconds, and the start down to a multiple of that.
+    fn rounded(from: Time, min_step: u64) -> Scale {
+        let step = round_up(min_step);
+        Scale { from: Time(from.0 / step * step), step: Time(step) }
     }
 
     /// Returns the scale with wider bars if it does not reach the 99th percentile of the elections that ended.
-    pub fn covering(mut self, found: &[Election]) -> Scale {
-        let ended: Vec<Election> = found.iter().copied().filter(|election| election.took.is_some()).collect();
-        let Some(p99) = summary(&ended).most else { return self };
-        while self.bar(Some(p99)) == BARS - 1 {
-            let step = round_up(self.step.0 + 1);
-            self = Scale { from: Time(self.from.0 / step * step), step: Time(step) };
+    pub fn covering(mut self, elections: &[Election]) -> Scale {
+        let ended: Vec<Election> = elections.iter().copied().filter(|election| election.took.is_some()).collect();
+        let Some(p99) = summary(&ended).p99 else { return self };
+
+        while self.bar(Some(p99)) == LAST_BAR {
+            self = Scale::rounded(self.from, self.step.0 + 1);
         }
         self
     }
@@ -114,18 +131,21 @@ impl Scale {
     /// Returns the time range of a bar. The last bar has no end.
     pub fn span(&self, bar: usize) -> (Time, Option<Time>) {
         let edge = |n: usize| self.from + Time(self.step.0 * n as u64);
-        (edge(bar), (bar + 1 < BARS).then(|| edge(bar + 1)))
+        (edge(bar), (bar < LAST_BAR).then(|| edge(bar + 1)))
     }
 
+    /// Returns the index of the bar for the duration of an election, which is `None` if it never ended.
     fn bar(&self, took: Option<Time>) -> usize {
-        took.map_or(BARS - 1, |took| ((took.since(self.from).0 / self.step.0) as usize).min(BARS - 1))
+        let Some(took) = took else { return LAST_BAR };
+        let index = took.since(self.from).0 / self.step.0;
+        (index as usize).min(LAST_BAR)
     }
 }
 
 /// Returns the next of the numbers 1, 2, 5, 10, 20, 50, ….
-fn round_up(least: u64) -> u64 {
-    let power = 10u64.pow(least.max(1).ilog10());
-    [1, 2, 5, 10].map(|n| n * power).into_iter().find(|step| *step >= least).unwrap_or(least)
+fn round_up(min: u64) -> u64 {
+    let power = 10u64.pow(min.max(1).ilog10());
+    [1, 2, 5, 10].map(|n| n * power).into_iter().find(|step| *step >= min).unwrap_or(min)
 }
 
 /// A bar.
@@ -138,9 +158,9 @@ pub struct Bar {
 }
 
 /// Returns all bars.
-pub fn bars(scale: Scale, found: &[Election]) -> [Bar; BARS] {
+pub fn bars(scale: Scale, elections: &[Election]) -> [Bar; BARS] {
     let mut bars = [Bar::default(); BARS];
-    for election in found {
+    for election in elections {
         let bar = &mut bars[scale.bar(election.took)];
         bar.runs += 1;
         bar.first = bar.first.or(Some(*election));
@@ -154,27 +174,31 @@ pub struct Summary {
     /// The number of runs.
     pub runs: usize,
     /// The median time.
-    pub half: Option<Time>,
+    pub median: Option<Time>,
     /// The 99th percentile of the times.
-    pub most: Option<Time>,
+    pub p99: Option<Time>,
     /// The number of runs that needed more than one term.
-    pub again: usize,
+    pub multi_term_runs: usize,
     /// The number of runs without a leader in time.
-    pub never: usize,
+    pub leaderless_runs: usize,
 }
 
 /// Summarises the runs.
-pub fn summary(found: &[Election]) -> Summary {
-    let mut times: Vec<Option<Time>> = found.iter().map(|election| election.took).collect();
+pub fn summary(elections: &[Election]) -> Summary {
+    let mut times: Vec<Option<Time>> = elections.iter().map(|election| election.took).collect();
     // Runs without a leader come last.
     compact::sort_by_key(&mut times, |took| took.unwrap_or(Time(u64::MAX)));
-    let at = |percent: usize| times.get((times.len() * percent).div_ceil(100).saturating_sub(1)).copied().flatten();
+    let percentile = |percent: usize| {
+        let rank = (times.len() * percent).div_ceil(100);
+        times.get(rank.saturating_sub(1)).copied().flatten()
+    };
+
     Summary {
-        runs: found.len(),
-        half: at(50),
-        most: at(99),
-        again: found.iter().filter(|election| election.took.is_some() && election.terms > 1).count(),
-        never: found.iter().filter(|election| election.took.is_none()).count(),
+        runs: elections.len(),
+        median: percentile(50),
+        p99: percentile(99),
+        multi_term_runs: elections.iter().filter(|election| election.took.is_some() && election.terms > 1).count(),
+        leaderless_runs: elections.iter().filter(|election| election.took.is_none()).count(),
     }
 }
 
@@ -228,10 +252,10 @@ mod tests {
     #[track_caller]
     fn check_warnings(timeout: Range<u64>, latency: Range<u64>, expected: &[&str]) {
         let name = |warning: Warning| match warning {
-            Warning::TooSlow(..) => "slow",
-            Warning::Near(..) => "near",
-            Warning::Heartbeats(..) => "heartbeats",
-            Warning::Splits(..) => "splits",
+            Warning::VotesTooSlow { .. } => "slow",
+            Warning::SmallMargin { .. } => "near",
+            Warning::LateHeartbeats { .. } => "heartbeats",
+            Warning::SplitVotes { .. } => "splits",
         };
         let found: Vec<_> = timing(timeout, latency).warnings().into_iter().map(name).collect();
         assert_eq!(found, expected);
@@ -250,9 +274,9 @@ mod tests {
     fn runs_without_a_leader_count_as_the_longest() {
         let found: Vec<_> = (1..=99).map(|n| election(n, Some(n), 1)).chain([election(100, None, 4)]).collect();
         let all = summary(&found);
-        assert_eq!((all.half, all.most, all.never), (Some(Time::millis(50)), Some(Time::millis(99)), 1));
-        assert_eq!(summary(&found[..1]).most, Some(Time::millis(1)));
-        assert_eq!(summary(&[]).half, None);
-        assert_eq!(summary(&[election(1, Some(9), 2)]).again, 1);
+        assert_eq!((all.median, all.p99, all.leaderless_runs), (Some(Time::millis(50)), Some(Time::millis(99)), 1));
+        assert_eq!(summary(&found[..1]).p99, Some(Time::millis(1)));
+        assert_eq!(summary(&[]).median, None);
+        assert_eq!(summary(&[election(1, Some(9), 2)]).multi_term_runs, 1);
     }
 }

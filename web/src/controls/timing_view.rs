@@ -21,11 +21,11 @@ static RUNS: Job = Job::idle();
 
 /// The results so far.
 #[derive(Clone, PartialEq)]
-struct Known {
+struct Results {
     scale: Scale,
     bars: [Bar; BARS],
     summary: timing::Summary,
-    over: bool,
+    is_over: bool,
 }
 
 /// The warnings about the timeouts, and the button that measures their effect.
@@ -34,14 +34,16 @@ pub fn ElectionTiming() -> impl IntoView {
     let page = use_page();
     let timing = page.setting(|settings| Timing::of(settings.all()));
     let can_split_votes = Memo::new(move |_| page.cluster.with(|cluster| cluster.protocol == Protocol::Raft));
-    let warnings = move || {
-        let mut all = timing.with(Timing::warnings);
-        all.retain(|warning| can_split_votes.get() || !matches!(warning, Warning::Splits(..)));
-        (!all.is_empty()).then(|| view! { <TimingWarnings all /> })
-    };
     let open = RwSignal::new(false);
+
+    let warning_list = move || {
+        let mut warnings = timing.with(Timing::warnings);
+        warnings.retain(|warning| can_split_votes.get() || !matches!(warning, Warning::SplitVotes { .. }));
+        (!warnings.is_empty()).then(|| view! { <TimingWarnings warnings /> })
+    };
+
     view! {
-        <Anew view=warnings />
+        <Anew view=warning_list />
         <div class="settings-tools">
             <Expander name="Measure 1,000 elections" open />
         </div>
@@ -54,43 +56,54 @@ pub fn ElectionTiming() -> impl IntoView {
 #[component]
 fn MeasuredElections(timing: Memo<Timing>) -> impl IntoView {
     let page = use_page();
+    // The setup is built again only for another version of the run, or after one of its steps.
     let position = Memo::new(move |_| page.watch(|playback| (playback.version(), playback.run().steps_done())));
     let setup = Memo::new(move |_| {
         let (_, steps_done) = position.get();
         election_sampling::setup(&page.scenario(), steps_done)
     });
-    let known: RwSignal<Option<Known>> = RwSignal::new(None);
-    Effect::new(move |_| begin(setup.get(), timing.with(Scale::of), known));
+
+    let results: RwSignal<Option<Results>> = RwSignal::new(None);
+    Effect::new(move |_| start_runs(setup.get(), timing.with(Scale::of), results));
     on_cleanup(|| RUNS.end());
+
     let open = move |election: Election| {
         let scenario = election_sampling::of_seed(&setup.get_untracked(), election.seed);
         page.popover.set(None);
         page.load_variant(scenario, election.took.unwrap_or(election_sampling::PATIENCE), false);
     };
+
     view! {
-        <ElectionHistogram known open />
-        <ElectionSummary known />
+        <ElectionHistogram results open />
+        <ElectionSummary results />
         <p class="setting-meaning">{t(texts::ABOUT)}</p>
     }
 }
 
 /// Continues the runs for a slice after every frame.
-fn begin(setup: Scenario, scale: Scale, known: RwSignal<Option<Known>>) {
+fn start_runs(setup: Scenario, scale: Scale, results: RwSignal<Option<Results>>) {
     /// The number of events between two checks of the time. They take less than a millisecond.
-    const EVENTS: usize = 100;
+    const EVENTS_PER_CHECK: usize = 100;
+
     let mut runs = Elections::new(setup);
     RUNS.start(move || {
-        let over = scheduler::work(|| runs.go(EVENTS), |over| !over);
+        let is_over = scheduler::work(|| runs.go(EVENTS_PER_CHECK), |is_over| !is_over);
+
         let found = runs.found();
         let scale = scale.covering(found);
-        known.set(Some(Known { scale, bars: timing::bars(scale, found), summary: timing::summary(found), over }));
-        over
+        results.set(Some(Results {
+            scale,
+            bars: timing::bars(scale, found),
+            summary: timing::summary(found),
+            is_over,
+        }));
+        is_over
     });
 }
 
 /// The problems that the present times can cause.
 #[component]
-fn TimingWarnings(all: Vec<Warning>) -> impl IntoView {
+fn TimingWarnings(warnings: Vec<Warning>) -> impl IntoView {
     let line = |warning| {
         view! {
             <li>
@@ -99,20 +112,27 @@ fn TimingWarnings(all: Vec<Warning>) -> impl IntoView {
             </li>
         }
     };
-    view! { <ul class="fears">{all.into_iter().map(line).collect_view()}</ul> }
+
+    view! { <ul class="fears">{warnings.into_iter().map(line).collect_view()}</ul> }
 }
 
 /// The histogram of the elections. Each bar is a button that opens its first run.
 #[component]
-fn ElectionHistogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + Copy + 'static) -> impl IntoView {
-    let bar = move |place: usize| known.with(|known| known.as_ref().map(|known| (known.scale, known.bars[place])));
-    let runs = move |place| bar(place).map_or(0, |(_, bar)| bar.runs);
-    let name = move |place| bar(place).map(|(scale, bar)| texts::bar(scale, place, &bar)).unwrap_or_default();
-    let from = move |place| {
-        let from = bar(place).map(|(scale, _)| length(scale.span(place).0)).unwrap_or_default();
-        if place == BARS - 1 { format!("{from} …") } else { from }
+fn ElectionHistogram(results: RwSignal<Option<Results>>, open: impl Fn(Election) + Copy + 'static) -> impl IntoView {
+    let bar = move |index: usize| results.with_some(|results| results.bars[index]);
+    let runs = move |index| bar(index).runs;
+    let name = move |index: usize| results.with_some(|results| texts::bar(results.scale, index, &results.bars[index]));
+    let from = move |index| {
+        let from = results.with_some(|results| length(results.scale.span(index).0));
+        if index == BARS - 1 { format!("{from} …") } else { from }
     };
-    let press = move |place| bar(place).and_then(|(_, bar)| bar.first).into_iter().for_each(open);
+
+    let press = move |index| {
+        if let Some(election) = bar(index).first {
+            open(election);
+        }
+    };
+
     view! {
         <div>
             <Histogram bars=BARS label=|| texts::BARS.into() runs name from open=press />
@@ -122,14 +142,16 @@ fn ElectionHistogram(known: RwSignal<Option<Known>>, open: impl Fn(Election) + C
 
 /// The progress of the elections. At the end, a screen reader announces the result.
 #[component]
-fn ElectionSummary(known: RwSignal<Option<Known>>) -> impl IntoView {
-    let said = move |over: bool| {
-        known.with_some(|known| (known.over == over).then(|| texts::summary(&known.summary))).unwrap_or_default()
-    };
+fn ElectionSummary(results: RwSignal<Option<Results>>) -> impl IntoView {
+    let is_over = move || results.with_some(|results| results.is_over);
+    let summary = move || t(results.with_some(|results| texts::summary(&results.summary)));
+    let progress = move || if is_over() { String::new() } else { summary() };
+    let result = move || if is_over() { summary() } else { String::new() };
+
     view! {
         <div class="counted">
-            <p>{move || t(said(false))}</p>
-            <p role="status">{move || t(said(true))}</p>
+            <p>{progress}</p>
+            <p role="status">{result}</p>
         </div>
     }
 }

@@ -18,37 +18,33 @@ const OFFERED_NEWCOMERS: usize = 3;
 #[component]
 pub fn VotersCard() -> impl IntoView {
     let page = use_page();
-    let (members, unused) = page.read(|playback| {
-        (playback.world().cluster().clone(), membership::unused_names(playback.scenario(), playback.world()))
-    });
-    let (before, voters) = (StoredValue::new(members.voters.clone()), RwSignal::new(members.voters));
+    let members = page.read(|playback| playback.world().cluster().clone());
+    let servers = page.roster.get_untracked().servers;
+    let mut newcomers = page.read(|playback| membership::unused_names(playback.scenario(), playback.world()));
+    newcomers.truncate(OFFERED_NEWCOMERS);
+
+    let old_voters = StoredValue::new(members.voters.clone());
+    let voters = RwSignal::new(members.voters);
+    // The number of servers that gain or lose their vote.
     let changes = move || {
-        let (before, after) = (before.get_value(), voters.get());
-        before.iter().chain(&after).filter(|id| before.contains(id) != after.contains(id)).count()
+        let (old, new) = (old_voters.get_value(), voters.get());
+        old.iter().chain(&new).filter(|id| old.contains(id) != new.contains(id)).count()
     };
-    let effect = move || match (voters.with(Vec::len), changes()) {
-        (0, _) => "A cluster needs at least one voter.".into(),
-        (_, 0) => "Choose the voters of the new configuration.".into(),
-        (count, 1) => text!("Voters: {count}. One server changes, so one configuration entry is enough.", count),
-        (count, _) => {
-            text!("Voters: {count}. Several servers change, so the cluster goes through joint consensus.", count)
-        }
-    };
+
     let apply = move |_| {
-        let mut voters = voters.get_untracked();
-        raft_core::compact::sort(&mut voters);
-        let learners = members.learners.iter().filter(|id| !voters.contains(id)).copied().map(Who::Server).collect();
-        if page.reconfigure(Reconfiguration::Become { voters: voters.into_iter().map(Who::Server).collect(), learners })
-        {
+        if page.reconfigure(reconfiguration(voters.get_untracked(), &members.learners)) {
             popover::close(page, Popover::Voters);
         }
     };
-    let button = move |id: ServerId, is_new: bool| {
-        let votes = move || voters.with(|voters| voters.contains(&id));
+
+    let button = |&id: &ServerId| {
+        let is_new = !servers.contains(&id);
+        let takes_focus = old_voters.with_value(|old| old.first() == Some(&id));
+        let is_voter = move || voters.with(|voters| voters.contains(&id));
         view! {
             <button
-                class=(before.with_value(|before| before.first() == Some(&id))).then_some("first")
-                aria-pressed=move || votes().to_string()
+                class=takes_focus.then_some("first")
+                aria-pressed=move || is_voter().to_string()
                 on:click=move |_| voters.update(|voters| toggle(voters, id))
             >
                 {t(Text::from(id))}
@@ -56,13 +52,14 @@ pub fn VotersCard() -> impl IntoView {
             </button>
         }
     };
+    let buttons = servers.iter().chain(&newcomers).map(button).collect_view();
+
     view! {
         <PopoverCard popover=Popover::Voters title="Change voters">
             <div class="groups voters" role="group" aria-label=t("Voters")>
-                {page.roster.get_untracked().servers.into_iter().map(|id| button(id, false)).collect_view()}
-                {unused.into_iter().take(OFFERED_NEWCOMERS).map(|id| button(id, true)).collect_view()}
+                {buttons}
             </div>
-            <p role="status">{move || t(effect())}</p>
+            <p role="status">{move || t(describe_change(voters.with(Vec::len), changes()))}</p>
             <div class="row">
                 <button class="primary" disabled=move || changes() == 0 || voters.with(Vec::is_empty) on:click=apply>
                     {t("Change voters")}
@@ -70,4 +67,22 @@ pub fn VotersCard() -> impl IntoView {
             </div>
         </PopoverCard>
     }
+}
+
+fn describe_change(voter_count: usize, changes: usize) -> Text {
+    match (voter_count, changes) {
+        (0, _) => "A cluster needs at least one voter.".into(),
+        (_, 0) => "Choose the voters of the new configuration.".into(),
+        (count, 1) => text!("Voters: {count}. One server changes, so one configuration entry is enough.", count),
+        (count, _) => {
+            text!("Voters: {count}. Several servers change, so the cluster goes through joint consensus.", count)
+        }
+    }
+}
+
+/// Returns the change to these voters. A learner that does not become a voter stays a learner.
+fn reconfiguration(mut voters: Vec<ServerId>, old_learners: &[ServerId]) -> Reconfiguration {
+    raft_core::compact::sort(&mut voters);
+    let learners = old_learners.iter().filter(|id| !voters.contains(id)).copied().map(Who::Server).collect();
+    Reconfiguration::Become { voters: voters.into_iter().map(Who::Server).collect(), learners }
 }
