@@ -1,5 +1,7 @@
-//! The board that the game and the whiteboard share: controls over the free areas of the picture, and the piles of
-//! waiting messages.
+//! The board that the game and the whiteboard share: HTML controls that lie over the picture.
+//!
+//! The picture has a *row* for each server, and leaves two areas of it free: the *inbox*, and room for the server's
+//! buttons. The inbox shows a *pile* for each link with waiting messages, and the inboxes of all rows form the *lane*.
 
 use leptos::prelude::*;
 use raft_core::{ServerId, Term};
@@ -16,7 +18,7 @@ use crate::dom::flow::Each;
 use crate::state::app_state::{Page, use_page};
 use crate::text::language::t;
 
-/// The parts that the picture and the controls over it tell each other.
+/// The state that the picture shares with the controls over it.
 #[derive(Default)]
 pub struct BoardState {
     /// The rows; none if the picture has no room for a board.
@@ -38,6 +40,7 @@ pub fn mark_deciding(page: Page, entry: impl Fn() -> Option<DecidingEntry> + 'st
             page.redraw_soon();
         }
     };
+
     crate::dom::signal::react(move || mark(entry()));
     on_cleanup(move || mark(None));
 }
@@ -62,12 +65,13 @@ pub fn pile_id(from: Place, to: Place) -> String {
 #[component]
 pub fn Board(children: Children) -> impl IntoView {
     let page = use_page();
-    let first = Memo::new(move |_| page.state::<BoardState>().rows.with(|rows| rows.first().copied()));
-    let lane = move || first.get().map(|row| row.inbox).unwrap_or_default();
+    let first_row = Memo::new(move |_| page.state::<BoardState>().rows.with(|rows| rows.first().copied()));
+    let lane = move || first_row.get().map(|row| row.inbox).unwrap_or_default();
+
     view! {
         <div
             class="board"
-            data-beside=move || first.get().is_some_and(|row| row.is_beside)
+            data-beside=move || first_row.get().is_some_and(|row| row.is_beside)
             style=("--lane-left", move || pixels(lane().left))
             style=("--lane-width", move || pixels(lane().width()))
         >
@@ -87,42 +91,80 @@ pub struct PileActions {
     pub is_suggested: fn(Page, &WaitingPile) -> bool,
 }
 
+/// The number of messages sent so far, and that number before its latest change.
+#[derive(Clone, Copy, PartialEq)]
+struct SentCount {
+    before: u64,
+    now: u64,
+}
+
+impl SentCount {
+    fn updated(previous: Option<&SentCount>, now: u64) -> SentCount {
+        match previous {
+            // The messages that wait when the board opens are not new.
+            None => SentCount { before: now, now },
+            Some(previous) if previous.now == now => *previous,
+            Some(previous) => SentCount { before: previous.now, now },
+        }
+    }
+}
+
+/// A pile in an inbox.
+#[derive(Clone, PartialEq)]
+struct InboxPile {
+    /// True if its latest message has just been sent, and so flies in.
+    is_new: bool,
+    pile: WaitingPile,
+}
+
 /// A row for each server, with its piles and with the buttons that `buttons` creates.
 #[component]
 pub fn BoardRows(actions: PileActions, buttons: fn(ServerId) -> AnyView) -> impl IntoView {
     let page = use_page();
     let piles = Memo::new(move |_| page.watch(|playback| WaitingPile::all(playback.world())));
-    // The messages that wait when the board opens do not fly.
-    let sent = Memo::new(move |before: Option<&(u64, u64)>| {
-        let now = page.watch(|playback| playback.world().flights_sent());
-        before.map_or((now, now), |&(earlier, last)| if now == last { (earlier, last) } else { (last, now) })
+    let sent = Memo::new(move |previous| {
+        SentCount::updated(previous, page.watch(|playback| playback.world().flights_sent()))
     });
+    // A memo is lazy, but its first count must be that of this moment.
+    sent.get_untracked();
+
     let server_row = move |id: ServerId| {
         let areas = Memo::new(move |_| row(page, id));
-        let own = move || {
-            let is_new = |pile: &WaitingPile| pile.messages.last().is_some_and(|it| it.id > sent.get_untracked().0);
-            piles.get().into_iter().filter(|pile| pile.row() == Some(id)).map(|pile| (is_new(&pile), pile)).collect()
-        };
-        let pile = move |(is_new, pile)| view! { <PileButton pile actions is_new /> };
-        let flight = move |(is_new, pile): (bool, WaitingPile)| is_new.then(|| view! { <FlyingCard pile /> });
+        let inbox_area = move || Some(areas.get()?.inbox);
+        let buttons_area = move || Some(areas.get()?.buttons).filter(|area| area.width() > 0.0);
         let name = move || page.watch(|_| t(text!("Messages and moves of {server}", server = id)));
+        let inbox = move || inbox_of(id, piles.get(), sent);
+
         view! {
             <div id=format!("board-row-{}", id.0) class="board-row" role="group" tabindex="-1" aria-label=name>
-                <Placed class="inbox" area=move || areas.get().map(|row| row.inbox)>
-                    <Each items=own children=pile />
+                <Placed class="inbox" area=inbox_area>
+                    <Each items=inbox let:item>
+                        <PileButton pile=item.pile actions is_new=item.is_new />
+                    </Each>
                 </Placed>
-                <Each items=own children=flight />
-                <Placed
-                    class="server-moves"
-                    area=move || areas.get().map(|row| row.buttons).filter(|it| it.width() > 0.0)
-                >
+                <Each items=inbox let:item>
+                    {item.is_new.then(|| view! { <FlyingCard pile=item.pile /> })}
+                </Each>
+                <Placed class="server-moves" area=buttons_area>
                     {buttons(id)}
                 </Placed>
             </div>
         }
     };
-    sent.get_untracked();
+
     view! { <Each items=move || page.roster.get().servers children=server_row /> }
+}
+
+fn inbox_of(server: ServerId, piles: Vec<WaitingPile>, sent: Memo<SentCount>) -> Vec<InboxPile> {
+    let mut inbox = Vec::new();
+    for pile in piles {
+        if pile.row() == Some(server) {
+            // Messages are numbered in the order in which they are sent.
+            let is_new = pile.messages.last().is_some_and(|latest| latest.id > sent.get_untracked().before);
+            inbox.push(InboxPile { is_new, pile });
+        }
+    }
+    inbox
 }
 
 /// A box over an area of the picture.
@@ -133,7 +175,8 @@ fn Placed(
     children: Children,
 ) -> impl IntoView {
     let area = Memo::new(move |_| area());
-    let length = move |of: fn(Rect) -> f64| move || pixels(area.get().map_or(0.0, of));
+    let length = move |measure: fn(Rect) -> f64| move || pixels(area.get().map_or(0.0, measure));
+
     view! {
         <div
             class=class
@@ -151,11 +194,23 @@ fn Placed(
 /// The latest message on a link. It opens all of them.
 #[component]
 fn PileButton(pile: WaitingPile, actions: PileActions, is_new: bool) -> impl IntoView {
-    let (page, message, older) = (use_page(), pile.messages.last()?.clone(), pile.messages.len() - 1);
-    let (from, to, pile) = (pile.from, pile.to, StoredValue::new(pile));
+    let page = use_page();
+    let message = pile.messages.last()?.clone();
+    let older = pile.messages.len() - 1;
+    let (from, to) = (pile.from, pile.to);
+
+    let class = format!("pile hue{}", hue_of_eight(message.card.term));
+    let is_reply = message.card.is_reply;
+    let other_end = if to.server().is_some() { from } else { to };
+    let sign = match message.agrees {
+        Some(true) => "✓",
+        Some(false) => "✕",
+        None => "",
+    };
+
+    let pile = StoredValue::new(pile);
     let ask = move |question: fn(Page, &WaitingPile) -> bool| pile.with_value(|pile| question(page, pile));
-    let (class, is_reply) = (format!("pile hue{}", hue_of_eight(message.card.term)), message.card.is_reply);
-    let sign = message.agrees.map_or("", |agrees| if agrees { "✓" } else { "✕" });
+
     Some(view! {
         <button
             id=pile_id(from, to)
@@ -164,7 +219,7 @@ fn PileButton(pile: WaitingPile, actions: PileActions, is_new: bool) -> impl Int
             data-many=older != 0
             data-new=is_new
             data-sign=sign
-            data-sender=t(Text::from(if to.server().is_some() { from } else { to }))
+            data-sender=t(Text::from(other_end))
             data-suggested=move || ask(actions.is_suggested)
             aria-haspopup="dialog"
             aria-expanded=move || ask(actions.is_open).to_string()
@@ -185,9 +240,14 @@ pub fn MessageWords(message: WaitingMessage, from: Place, to: Place, older: usiz
         (_, term) if use_page().has_level() => text!("{from} to {to} · term {term}", from, to, term),
         (_, term) => text!("from {from} · term {term}", from, term),
     };
+
     // A narrow pile breaks "AppendEntries" between its words.
     let mut name = t(message.card.name);
-    let second_word = name.rfind(char::is_uppercase).filter(|at| *at > 0).map(|at| name.split_off(at));
+    let second_word = match name.rfind(char::is_uppercase) {
+        Some(start) if start > 0 => Some(name.split_off(start)),
+        _ => None,
+    };
+
     view! {
         <b>
             {name} <wbr /> {second_word} " " {(older > 0).then(|| view! { <i>{t(text!("+{n} older", n = older))}</i> })}
@@ -202,9 +262,14 @@ pub fn MessageWords(message: WaitingMessage, from: Place, to: Place, older: usiz
 /// The copy of a new card that slides from its sender to its pile. The pile itself stays still, so it can be pressed.
 #[component]
 fn FlyingCard(pile: WaitingPile) -> impl IntoView {
-    let (page, card) = (use_page(), pile.messages.last()?.card.clone());
-    let (from, to) = untrack(|| Some((row(page, pile.from.server()?)?, row(page, pile.to.server()?)?)))?;
-    let (start, end) = (from.server, to.inbox.centre());
+    let page = use_page();
+    let card = pile.messages.last()?.card.clone();
+
+    // A client has no row, so its messages do not fly.
+    let row_of = |endpoint: Place| untrack(|| row(page, endpoint.server()?));
+    let start = row_of(pile.from)?.server;
+    let end = row_of(pile.to)?.inbox.centre();
+
     Some(view! {
         <span
             class=format!("flying-card hue{}", hue_of_eight(card.term))

@@ -2,11 +2,11 @@
 
 use leptos::html;
 use leptos::prelude::*;
-use leptos::web_sys::KeyboardEvent;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
 use super::one_file::{OneFile, OneFileButton};
+use crate::dom::events::on_enter;
 use crate::dom::flow::{Anew, When};
 use crate::dom::widgets::OuterLink;
 use crate::dom::{browser, scheduler};
@@ -28,17 +28,20 @@ pub fn LinkNotice(
         return None;
     }
     link_base::follow_other_tabs();
+
     // An embed has neither storage nor downloads.
     let is_embed = use_page().is_embed;
     let takes_url = !is_embed && link_base::takes_public_url();
     let is_editing = RwSignal::new(false);
-    let toggle = NodeRef::<html::Button>::new();
-    let close = Callback::new(move |()| {
+    let toggle_button = NodeRef::<html::Button>::new();
+
+    let close_form = Callback::new(move |()| {
         is_editing.set(false);
-        if let Some(toggle) = toggle.get_untracked() {
-            browser::focus_on(&toggle);
+        if let Some(toggle_button) = toggle_button.get_untracked() {
+            browser::focus_on(&toggle_button);
         }
     });
+
     let sentence = move || match link_base::public_url().map(Text::verbatim) {
         Some(url) if link_base::is_stored() => text!("Links start with {url}", url),
         Some(url) => text!("Until you reload, links start with {url}", url),
@@ -51,6 +54,7 @@ pub fn LinkNotice(
     };
     // Only the user can see whether a playground is there, because the page sends no request to that host.
     let try_link = move || link_base::public_url().map(|href| view! { <OuterLink href>{t("Try the URL")}</OuterLink> });
+
     Some(view! {
         <div class="link-notice" data-local=link_base::is_local>
             <span aria-live="polite">{move || t(sentence())}</span>
@@ -58,14 +62,14 @@ pub fn LinkNotice(
             <button
                 hidden=!takes_url
                 aria-expanded=move || is_editing.get().to_string()
-                node_ref=toggle
+                node_ref=toggle_button
                 on:click=move |_| is_editing.set(!is_editing.get_untracked())
             >
                 {move || t(if link_base::is_local() { "Enter a public URL" } else { "Change the URL" })}
             </button>
             <Anew view=file_button />
             <When holds=move || is_editing.get()>
-                <PublicUrlForm close />
+                <PublicUrlForm close=close_form />
             </When>
         </div>
     })
@@ -76,35 +80,32 @@ pub fn LinkNotice(
 fn PublicUrlForm(close: Callback<()>) -> impl IntoView {
     let current = link_base::public_url();
     let has_url = current.is_some();
-    let typed = RwSignal::new(current.unwrap_or_default());
+    let input = RwSignal::new(current.unwrap_or_default());
     let error = RwSignal::new(None::<Text>);
     let field = NodeRef::<html::Input>::new();
+
     scheduler::soon(move || {
         if let Some(field) = field.try_get_untracked().flatten() {
             browser::focus_on(&field);
         }
     });
+
     let remove = move || {
         link_base::remove_public_url();
         close.run(());
     };
     let submit = move || {
-        let typed = typed.get_untracked();
-        if typed.trim().is_empty() {
+        let input = input.get_untracked();
+        if input.trim().is_empty() {
             return remove();
         }
-        match link_base::set_public_url(&typed) {
+
+        match link_base::set_public_url(&input) {
             Ok(()) => close.run(()),
             Err(why) => error.set(Some(why)),
         }
     };
-    let submit_on_enter = move |event: KeyboardEvent| {
-        if event.key() == "Enter" {
-            // The key would also press the button that gets the focus.
-            event.prevent_default();
-            submit();
-        }
-    };
+
     view! {
         <div class="public-url">
             <input
@@ -113,10 +114,10 @@ fn PublicUrlForm(close: Callback<()>) -> impl IntoView {
                 aria-label=t("Public URL")
                 aria-invalid=move || error.with(Option::is_some).to_string()
                 placeholder=verbatim("https://example.org/raft/")
-                prop:value=typed.get_untracked()
+                prop:value=input.get_untracked()
                 node_ref=field
-                on:input=move |event| typed.set(event_target_value(&event))
-                on:keydown=submit_on_enter
+                on:input=move |event| input.set(event_target_value(&event))
+                on:keydown=on_enter(submit)
             />
             <button class="primary" on:click=move |_| submit()>
                 {t("Use this URL")}

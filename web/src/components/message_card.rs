@@ -1,6 +1,6 @@
 //! The card of a message: its fields, the checks of Figure 2 that its receiver makes, and their result.
 //!
-//! Each part of the page supplies the buttons. `www/styles/message-card.css` folds the card where its place is low.
+//! Each part of the page supplies the buttons. `www/styles/message-card.css` folds the card where it has little height.
 
 use leptos::prelude::*;
 use raft_sim_picture::card::Check;
@@ -17,7 +17,7 @@ use crate::state::facts::{Facts, deciding_check};
 use crate::text::language::t;
 
 /// The number of characters above which a value needs a row of its own.
-const LONG_VALUE: usize = 17;
+const MAX_SHORT_VALUE: usize = 17;
 
 /// The card. Its elements stay while the facts change, so a button keeps the focus.
 #[component]
@@ -35,7 +35,8 @@ pub fn MessageCard(
 ) -> impl IntoView {
     let page = use_page();
     let is_unfolded = RwSignal::new(false);
-    let text = move |of: fn(&Facts) -> &Text| move || facts.with(|facts| t(of(facts).clone()));
+
+    let text = move |field: fn(&Facts) -> &Text| move || facts.with(|facts| t(field(facts).clone()));
     let fields_and_checks = move || {
         let Facts { fields, condition, checks, .. } = facts.get();
         view! {
@@ -47,12 +48,14 @@ pub fn MessageCard(
         }
     };
     let notes = move || facts.get().notes.into_iter().map(|note| view! { <p>{t(note)}</p> }).collect_view();
+
     react(move || {
         facts.track();
         scheduler::soon(reveal_deciding_check);
     });
     // The whiteboard draws a line from the deciding check, which must follow it.
     let report_scrolling = move |_| page.state::<BoardState>().deciding.notify();
+
     view! {
         <section
             class=move || format!("message-card hue{}", facts.with(|facts| tint(facts.term)))
@@ -85,10 +88,11 @@ pub fn MessageCard(
 pub fn CardFields(fields: Vec<(Text, Text)>) -> impl IntoView {
     let field = |(name, value): (Text, Text)| {
         let value = t(value);
-        let is_long = value.chars().count() > LONG_VALUE;
+        let is_long = value.chars().count() > MAX_SHORT_VALUE;
         // A list of entries wraps between them, and not inside one.
         let items =
             value.split_inclusive([';', '；']).map(|item| view! { <span>{item.to_owned()}</span> }).collect_view();
+
         view! {
             <div data-long=is_long>
                 <dt>{t(name)}</dt>
@@ -96,6 +100,7 @@ pub fn CardFields(fields: Vec<(Text, Text)>) -> impl IntoView {
             </div>
         }
     };
+
     view! { <dl class="card-fields">{fields.into_iter().map(field).collect_view()}</dl> }
 }
 
@@ -103,8 +108,9 @@ pub fn CardFields(fields: Vec<(Text, Text)>) -> impl IntoView {
 #[component]
 pub fn CheckList(checks: Vec<Check>) -> impl IntoView {
     let deciding = deciding_check(&checks);
+
     let row = move |(index, check): (usize, Check)| {
-        let (sign, words) = match check.passes {
+        let (sign, sign_name) = match check.passes {
             Some(true) => ("✓", t("passed")),
             Some(false) => ("✕", t("failed")),
             None => ("", t("not reached")),
@@ -120,12 +126,13 @@ pub fn CheckList(checks: Vec<Check>) -> impl IntoView {
                 <span>{t(check.question)}</span>
                 " "
                 <b>{t(check.answer)}</b>
-                <i role="img" aria-label=words>
+                <i role="img" aria-label=sign_name>
                     {sign}
                 </i>
             </li>
         }
     };
+
     (!checks.is_empty())
         .then(|| view! { <ol class="checks">{checks.into_iter().enumerate().map(row).collect_view()}</ol> })
 }
@@ -134,8 +141,11 @@ pub fn CheckList(checks: Vec<Check>) -> impl IntoView {
 fn reveal_deciding_check() {
     let Some(body) = browser::find(".card-body") else { return };
     body.set_scroll_top(0);
+
     let area = |selector| browser::find(selector).map(|element| element.get_bounding_client_rect());
-    if let Some((check, verdict)) = area(".card-body > .checks > .decides").zip(area(".card-body > .check-verdict")) {
+    if let Some(check) = area(".card-body > .checks > .decides")
+        && let Some(verdict) = area(".card-body > .check-verdict")
+    {
         body.set_scroll_top((check.bottom() - verdict.top()).ceil() as i32);
     }
 }

@@ -4,6 +4,7 @@ pub(crate) mod board;
 pub(crate) mod done_sign;
 pub(crate) mod link_notice;
 pub(crate) mod load_charts;
+mod load_marks;
 pub(crate) mod message_card;
 pub(crate) mod modal;
 pub(crate) mod mode_switch;

@@ -31,7 +31,9 @@ pub fn Modal(
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
-    let (dialog, body) = (NodeRef::<html::Dialog>::new(), NodeRef::<html::Div>::new());
+    let dialog = NodeRef::<html::Dialog>::new();
+    let body = NodeRef::<html::Div>::new();
+
     // A dialog can be opened only after it has been added to the page.
     leptos::task::spawn_local(async move {
         let Some(dialog) = dialog.try_get_untracked().flatten() else { return };
@@ -39,20 +41,27 @@ pub fn Modal(
         if browser::has_stopped() {
             return;
         }
+
         let _ = dialog.show_modal();
         // The browser refuses `autofocus` in a frame from another site.
-        if let Some(body) = body.get_untracked().filter(|_| !has_fields) {
+        if !has_fields && let Some(body) = body.get_untracked() {
             browser::focus_on(&body);
         }
     });
-    let close = move || dialog.get_untracked().iter().for_each(|dialog| dialog.close());
-    let closed = move |_| page.dialog.set(None);
+
+    let close = move || {
+        if let Some(dialog) = dialog.get_untracked() {
+            dialog.close();
+        }
+    };
+    let forget_dialog = move |_| page.dialog.set(None);
     // A click on the backdrop has the dialog itself as its target, because the content covers the dialog.
-    let outside = move |event: MouseEvent| {
+    let close_on_backdrop = move |event: MouseEvent| {
         if event.target() == event.current_target() {
             close();
         }
     };
+
     let missing = page.state::<MissingContent>().0.take().map(|words| {
         view! {
             <p class="warm" role="status">
@@ -60,8 +69,9 @@ pub fn Modal(
             </p>
         }
     });
+
     view! {
-        <dialog aria-labelledby="dialog-title" node_ref=dialog on:close=closed on:click=outside>
+        <dialog aria-labelledby="dialog-title" node_ref=dialog on:close=forget_dialog on:click=close_on_backdrop>
             <div class="dialog-head">
                 <h2 id="dialog-title">{t(title)}</h2>
                 {tools.run()}
@@ -86,6 +96,7 @@ pub fn DialogButton(
 ) -> impl IntoView {
     let page = use_page();
     let open = move |_| scheduler::soon(move || page.dialog.set(Some(dialog)));
+
     view! {
         <button class=class aria-haspopup="dialog" on:click=open>
             {t(words)}

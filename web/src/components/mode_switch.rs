@@ -12,9 +12,11 @@ use crate::text::language::t;
 pub fn ModeSwitch() -> impl IntoView {
     let page = use_page();
     let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
+
     let switch = move |_| {
         if is_by_hand { page.go_auto() } else { page.go_by_hand() }
     };
+
     view! {
         <button
             id="mode"

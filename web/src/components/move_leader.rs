@@ -14,6 +14,7 @@ use crate::text::language::{authored, t};
 pub fn MoveLeader() -> impl IntoView {
     let page = use_page();
     let voters = Memo::new(move |_| page.watch(|playback| playback.world().cluster().voters.clone()));
+
     view! {
         <fieldset class="setting" disabled=page.embed_options.readonly>
             <legend class="setting-head">{t("Move the leader")}</legend>
@@ -29,22 +30,25 @@ pub fn MoveLeader() -> impl IntoView {
 #[component]
 fn VoterButton(id: ServerId) -> impl IntoView {
     let page = use_page();
-    let leads = move || page.cluster.with(|cluster| cluster.leader == Some(id));
+    let is_leader = move || page.cluster.with(|cluster| cluster.leader == Some(id));
     let site = move || {
         page.version.track();
         page.scenario().sites.iter().find(|site| site.servers.contains(&id)).map(|site| authored(&site.name))
     };
+
     let transfer = move |_| {
-        if leads() {
+        if is_leader() {
             return;
         }
+
         let to = Who::Server(id);
         // Multi-Paxos has no transfer, because any server can win an election.
         let is_raft = page.scenario().protocol == Protocol::Raft;
         page.act(if is_raft { Action::Transfer { to, via: None } } else { Action::Timeout(to) });
     };
+
     view! {
-        <button aria-pressed=move || leads().to_string() on:click=transfer>
+        <button aria-pressed=move || is_leader().to_string() on:click=transfer>
             {t(Text::from(id))}
             <small>{site}</small>
         </button>

@@ -18,8 +18,8 @@ const PAGE: &str = "raft-playground.html";
 
 const NOT_FOUND: u16 = 404;
 
-/// The time in which a browser starts a download, in milliseconds.
-const DOWNLOAD: u64 = 60_000;
+/// The time for which the URL of the file stays valid, so that the browser can start the download.
+const DOWNLOAD_START_MILLIS: u64 = 60_000;
 
 /// The content of a saved file.
 #[derive(Clone)]
@@ -44,10 +44,12 @@ enum Saving {
 #[component]
 pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
     let saving = RwSignal::new(Saving::Idle);
+
     let start = move |_| {
         if saving.get_untracked() == Saving::Loading {
             return;
         }
+
         saving.set(Saving::Loading);
         let file = file.run(());
         leptos::task::spawn_local(async move {
@@ -56,6 +58,7 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
             saving.try_set(outcome);
         });
     };
+
     let status = move || match saving.get() {
         Saving::Idle => Text::default(),
         Saving::Loading => text!("Loading …"),
@@ -65,13 +68,15 @@ pub fn OneFileButton(file: Callback<(), OneFile>) -> impl IntoView {
         Saving::NotLoaded => text!("The file raft-playground.html did not load. Check the connection and try again."),
         Saving::NotPacked => text!("Run this command in a second terminal, then click again:"),
     };
+    let needs_command = move || saving.get() == Saving::NotPacked;
+
     view! {
         <button on:click=start>{t("Save as one HTML file")}</button>
         <small class="one-file-status" role="status" data-idle=move || saving.get() == Saving::Idle>
             <span>{move || t(status())}</span>
-            <When holds=move || {
-                saving.get() == Saving::NotPacked
-            }>" " <code translate="no">{verbatim("cargo xtask single-file --served")}</code></When>
+            <When holds=needs_command>
+                " " <code translate="no">{verbatim("cargo xtask single-file --served")}</code>
+            </When>
         </small>
     }
 }
@@ -84,11 +89,13 @@ async fn save(file: OneFile) -> Option<Saving> {
     if response.status() == NOT_FOUND && !is_release {
         return Some(Saving::NotPacked);
     }
+
     let html = page_with_run(&browser::text_of(&response).await?, &file.link)?;
     let blob = Blob::new_with_str_sequence(&Array::of1(&JsValue::from(html))).ok()?;
     let url = Url::create_object_url_with_blob(&blob).ok()?;
+
     let name = file_name(&authored(file.title), ".html");
     take_away::download(&name, &url);
-    scheduler::later(DOWNLOAD, move || _ = Url::revoke_object_url(&url));
+    scheduler::later(DOWNLOAD_START_MILLIS, move || _ = Url::revoke_object_url(&url));
     Some(Saving::Saved(name))
 }

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use leptos::web_sys::MouseEvent;
 use raft_sim_engine::share_link::route::{Frame, Overlay, Place, Route};
 use raft_sim_scenario::text;
+use raft_sim_scenario::text::Text;
 
 use crate::dom::flow::{Anew, When};
 use crate::state::activity::{Layout, has_moment, is_stop_of_story};
@@ -25,16 +26,21 @@ pub fn PlaceLink(
 ) -> impl IntoView {
     let page = use_page();
     let href = route.to_string();
+
     // The browser's own navigation would lose the present moment, and add to the history of a page around this one.
     let click = move |event: MouseEvent| {
-        if !(event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
-            event.prevent_default();
-            match open {
-                Some(open) => open(&page),
-                None => _ = page.go(route.clone()),
-            }
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
+        if has_modifier {
+            return;
+        }
+
+        event.prevent_default();
+        match open {
+            Some(open) => open(&page),
+            None => _ = page.go(route.clone()),
         }
     };
+
     view! {
         <a class=class href=href aria-current=move || is_current?.get().then_some("page") on:click=click>
             {children()}
@@ -47,30 +53,39 @@ pub fn PlaceLink(
 pub fn BackLink() -> impl IntoView {
     let page = use_page();
     let back = Memo::new(move |_| page.activity().sandbox()?.back.clone());
+
     let link = move || {
         let route = *back.get()?;
-        let words = match route.place {
-            _ if route.overlay == Some(Overlay::Practice) => text!("Back to the question"),
-            _ if route.frame == Some(Frame::Board) || is_stop_of_story(&route) => text!("Back to the story"),
-            _ if route.saved_story.is_some() => text!("Back to the story"),
-            _ if has_moment(&route.view) => text!("Back to the original run"),
-            Place::Level(_) | Place::Text(_) if route.stop.is_none() => text!("Back to the level"),
-            _ => text!("Back to the chapter"),
-        };
+        let label = back_label(&route);
         Some(view! {
             <PlaceLink route class="button way-back">
-                <span>{t(words)}</span>
+                <span>{t(label)}</span>
             </PlaceLink>
         })
     };
+
     view! { <Anew view=link /> }
+}
+
+fn back_label(route: &Route) -> Text {
+    if route.overlay == Some(Overlay::Practice) {
+        text!("Back to the question")
+    } else if route.frame == Some(Frame::Board) || is_stop_of_story(route) || route.saved_story.is_some() {
+        text!("Back to the story")
+    } else if has_moment(&route.view) {
+        text!("Back to the original run")
+    } else if matches!(route.place, Place::Level(_) | Place::Text(_)) && route.stop.is_none() {
+        text!("Back to the level")
+    } else {
+        text!("Back to the chapter")
+    }
 }
 
 /// Returns true if a run with stops leads to the viewer, because it has no other way back, and subscribes to that.
 fn offers_story(page: Page) -> bool {
     page.version.track();
-    let has_back = page.activity().sandbox().is_none_or(|it| it.back.is_some());
-    !has_back && matches!(page.layout.get(), Layout::Tools | Layout::Whiteboard) && page.can_open_in_viewer()
+    let is_dead_end = page.activity().sandbox().is_some_and(|sandbox| sandbox.back.is_none());
+    is_dead_end && matches!(page.layout.get(), Layout::Tools | Layout::Whiteboard) && page.can_open_in_viewer()
 }
 
 /// The way from a run with stops to the viewer.
@@ -90,10 +105,11 @@ pub fn ReadButton() -> impl IntoView {
 #[component]
 pub fn BackToStoryLink() -> impl IntoView {
     let page = use_page();
-    let is_in_viewer =
-        move || page.activity().sandbox().and_then(|it| it.back.as_deref()).is_some_and(is_stop_of_story);
+    let comes_from_story =
+        move || page.activity().sandbox().and_then(|sandbox| sandbox.back.as_deref()).is_some_and(is_stop_of_story);
+
     view! {
-        <When holds=is_in_viewer>
+        <When holds=comes_from_story>
             <BackLink />
         </When>
     }

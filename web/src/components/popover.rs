@@ -22,12 +22,16 @@ pub fn PopoverButton(
 ) -> impl IntoView {
     let page = use_page();
     let is_open = move || page.popover.get() == Some(popover);
-    let press = move |_| {
-        page.popover.set((!untrack(is_open)).then_some(popover));
-        if page.popover.get_untracked().is_some() {
+
+    let toggle = move |_| {
+        if untrack(is_open) {
+            page.popover.set(None);
+        } else {
+            page.popover.set(Some(popover));
             browser::enter(".pop");
         }
     };
+
     view! {
         <button
             class="fault"
@@ -36,7 +40,7 @@ pub fn PopoverButton(
             aria-label=move || name.map(|name| t(name.get()))
             aria-haspopup="dialog"
             aria-expanded=move || is_open().to_string()
-            on:click=press
+            on:click=toggle
         >
             {children()}
         </button>
@@ -54,6 +58,7 @@ pub fn PopoverCard(
     children: Children,
 ) -> impl IntoView {
     let page = use_page();
+
     let close = move || close(page, popover);
     let escape = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
@@ -61,7 +66,9 @@ pub fn PopoverCard(
             close();
         }
     };
+
     browser::enter(".pop");
+
     view! {
         <div class=class role="dialog" aria-label=t(&title) on:keydown=escape>
             <h3>{t(&title)} <CloseButton name="Close" close /></h3>

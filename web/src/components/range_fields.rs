@@ -1,5 +1,5 @@
-//! The settings of the run in fields. A field shows the setting of the present moment, also after a step back or in
-//! another branch.
+//! Two number fields for a setting that is a range of times. They show the setting of the present moment, also after a
+//! step back or in another branch.
 
 use std::ops::Range;
 
@@ -11,6 +11,8 @@ use crate::dom::fields::NumberField;
 use crate::dom::signal::react;
 use crate::state::actions::whole_milliseconds;
 
+const MAX_MILLIS: u64 = 10_000;
+
 /// Returns the fields for the two ends of a range, in milliseconds. The reader may type the ends in any order.
 pub fn range_fields(
     range: Memo<Range<Time>>,
@@ -18,29 +20,38 @@ pub fn range_fields(
     first_class: Option<&'static str>,
     set: impl Fn(Range<Time>) + Copy + 'static,
 ) -> [AnyView; 2] {
+    // The numbers in the order of the fields. `react` replaces the placeholder at once.
     let ends = RwSignal::new([u64::MAX; 2]);
-    let sorted = move || {
+    let sorted_ends = move || {
         let [a, b] = ends.get_untracked();
         [a.min(b), a.max(b)]
     };
+
+    // Ends that the reader has typed in reverse order stay in their fields.
     react(move || {
-        let Range { start, end } = range.get();
-        let low = start.0 / 1_000;
-        let now = [low, end.0.saturating_sub(1).div_ceil(1_000).max(low)];
-        if sorted() != now {
-            ends.set(now);
+        let current = ends_in_millis(range.get());
+        if sorted_ends() != current {
+            ends.set(current);
         }
     });
-    let field = |name: Text, end: usize| {
-        let change = move |n: u64| {
-            ends.update(|ends| ends[end] = n);
-            let [low, high] = sorted();
+
+    let field = |index: usize, name: Text, class: Option<&'static str>| {
+        let value = move || ends.get()[index];
+        let change = move |millis: u64| {
+            ends.update(|ends| ends[index] = millis);
+            let [low, high] = sorted_ends();
             set(whole_milliseconds(low, high));
         };
-        let class = first_class.filter(|_| end == 0);
-        view! { <NumberField name nostrip:class=class most=10_000 value=move || ends.get()[end] set=change /> }
-            .into_any()
+        view! { <NumberField name nostrip:class=class most=MAX_MILLIS value set=change /> }.into_any()
     };
-    let [least, most] = names;
-    [field(least, 0), field(most, 1)]
+
+    let [low_name, high_name] = names;
+    [field(0, low_name, first_class), field(1, high_name, None)]
+}
+
+/// Reverses [`whole_milliseconds`]: `10ms..20ms` gives `[10, 20]`, and the range of exactly 10 ms gives `[10, 10]`.
+fn ends_in_millis(range: Range<Time>) -> [u64; 2] {
+    let low = range.start.0 / 1_000;
+    let last_micros = range.end.0.saturating_sub(1);
+    [low, last_micros.div_ceil(1_000).max(low)]
 }

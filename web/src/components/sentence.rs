@@ -1,4 +1,11 @@
-//! Sentences that point: their words look like the things in the picture, and the picture lights what they name.
+//! Sentences that are linked to the picture, in two ways:
+//!
+//! - A *mention* of a server, client, entry or message is styled like that thing in the picture. [`Words`] splits the
+//!   sentence into *pieces* for this, and for the terms of the glossary.
+//! - One sentence can *lead* the picture, which then dims all that the sentence does not mention. The candidates
+//!   register in `Page::sentences`, where a later position has priority.
+//!
+//! `said` is always a text that is already translated.
 
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -39,49 +46,58 @@ pub fn PointingSentence<T: Say>(
     is_modest: bool,
 ) -> impl IntoView {
     let said = Memo::new(move |_| t(text()));
-    lead_as(use_page(), leads, said, if is_modest { Rank::Last } else { Rank::First });
+    register_while(use_page(), leads, said, if is_modest { Priority::Lowest } else { Priority::Highest });
+
     view! { <Words said /> }
 }
 
-/// The place of a sentence that begins to lead, among those that lead already.
+/// The priority of a sentence that begins to lead, among those that are registered already.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Rank {
-    First,
-    Last,
+enum Priority {
+    Highest,
+    Lowest,
 }
 
 /// Lets a text lead the picture while a condition holds.
 pub fn lead_while(page: Page, leads: Memo<bool>, said: Memo<String>) {
-    lead_as(page, Some(leads), said, Rank::First);
+    register_while(page, Some(leads), said, Priority::Highest);
 }
 
-fn lead_as(page: Page, leads: Option<Memo<bool>>, said: Memo<String>, rank: Rank) {
+fn register_while(page: Page, leads: Option<Memo<bool>>, said: Memo<String>, priority: Priority) {
     react(move || {
         if leads.is_none_or(|leads| leads.get()) {
-            lead(page, said, rank);
+            register(page, said, priority);
         }
     });
 }
 
-/// Keeps the things of a sentence in the page's list while the current owner exists.
-fn lead(page: Page, said: Memo<String>, rank: Rank) {
-    static NUMBER: AtomicU32 = AtomicU32::new(0);
-    let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+/// Keeps the mentions of a sentence in `Page::sentences` while the current owner exists.
+fn register(page: Page, said: Memo<String>, priority: Priority) {
+    static NEXT_ID: AtomicU32 = AtomicU32::new(0);
+    let id = NEXT_ID.fetch_add(1, Ordering::Relaxed);
+
     react(move || {
-        let named = said.with(|said| stressed(said));
-        page.sentences.update(|all| match all.iter_mut().find(|(other, _)| *other == number) {
-            Some((_, known)) => *known = named,
-            None => all.insert(if rank == Rank::First { all.len() } else { 0 }, (number, named)),
+        let mentions = said.with(|said| stressed(said));
+        page.sentences.update(|sentences| {
+            if let Some((_, registered)) = sentences.iter_mut().find(|(other, _)| *other == id) {
+                *registered = mentions;
+            } else {
+                let index = if priority == Priority::Highest { sentences.len() } else { 0 };
+                sentences.insert(index, (id, mentions));
+            }
         });
     });
-    on_cleanup(move || page.sentences.update(|all| all.retain(|(other, _)| *other != number)));
+
+    on_cleanup(move || page.sentences.update(|sentences| sentences.retain(|(other, _)| *other != id)));
 }
 
-/// A piece of a sentence: plain words, or the name of a thing.
+/// A piece of a sentence: plain words, or a mention.
 #[derive(Clone, PartialEq, Default)]
 struct Piece {
     words: String,
+    /// The classes of a mention; `None` for plain words.
     class: Option<String>,
+    /// The fact that pointing at it emphasizes.
     fact: Option<Fact>,
     /// True for a name or a value, which must match the picture even if the browser translates the page.
     is_verbatim: bool,
@@ -94,12 +110,13 @@ struct Piece {
 pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMark>>>) -> impl IntoView {
     let page = use_page();
     let pieces = Memo::new(move |_| {
-        let mut pieces = said.with(|said| pieces(page, said));
+        let mut pieces = said.with(|said| split_at_mentions(page, said));
         for mark in terms.map(|terms| terms.get()).unwrap_or_default() {
             mark_term(&mut pieces, &mark);
         }
         pieces
     });
+
     let piece = |Piece { words, class, fact, is_verbatim, term }| {
         view! {
             <span
@@ -115,11 +132,13 @@ pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMa
             </span>
         }
     };
+
     // A browser's translation can move words between the pieces, so another sentence reuses none of them.
     let content = move || {
         said.with(|_| ());
         move || pieces.get().into_iter().map(piece).collect_view()
     };
+
     view! {
         <span class="sentence" dir=move || said.with(|said| direction(said))>
             <Anew view=content />
@@ -127,43 +146,53 @@ pub fn Words(said: Memo<String>, #[prop(optional)] terms: Option<Memo<Vec<TermMa
     }
 }
 
-/// Splits a sentence at the names of things that the present moment has.
-fn pieces(page: Page, said: &str) -> Vec<Piece> {
+/// Splits a sentence at its mentions of things that the present moment has.
+fn split_at_mentions(page: Page, said: &str) -> Vec<Piece> {
     let plain = |words: &str| Piece { words: words.into(), ..Piece::default() };
-    let (named, mut pieces, mut end) = (mentions(said), Vec::new(), 0);
-    if !named.is_empty() {
-        page.cluster.track();
-        page.watch(|playback| {
-            let moment = playback.moment();
-            for (words, mention) in named {
-                let Some((class, fact)) = mention.certain_look(&moment).and_then(|look| appearance(look, moment.parts))
-                else {
-                    continue;
-                };
-                pieces.push(plain(&said[end..words.start]));
-                end = words.end;
-                let is_verbatim = matches!(mention, Mention::Server(_) | Mention::Client(_) | Mention::Value(_));
-                pieces.push(Piece { words: said[words].into(), class: Some(class), fact, is_verbatim, term: None });
-            }
-        });
+
+    // A sentence without mentions does not subscribe to the run.
+    let mentions = mentions(said);
+    if mentions.is_empty() {
+        return vec![plain(said)];
     }
-    pieces.push(plain(&said[end..]));
+
+    let mut pieces = Vec::new();
+    let mut plain_start = 0;
+    page.cluster.track();
+    page.watch(|playback| {
+        let moment = playback.moment();
+        for (range, mention) in mentions {
+            let Some(look) = mention.certain_look(&moment) else { continue };
+            let Some((class, fact)) = appearance(look, moment.parts) else { continue };
+            let is_verbatim = matches!(mention, Mention::Server(_) | Mention::Client(_) | Mention::Value(_));
+
+            pieces.push(plain(&said[plain_start..range.start]));
+            plain_start = range.end;
+            pieces.push(Piece { words: said[range].into(), class: Some(class), fact, is_verbatim, term: None });
+        }
+    });
+
+    pieces.push(plain(&said[plain_start..]));
     pieces
 }
 
-/// Gives a term a piece of its own. The name of a thing stays whole, and opens the term that begins in it.
+/// Gives a term of the glossary a piece of its own. A mention stays whole, and opens the term that begins in it.
 fn mark_term(pieces: &mut Vec<Piece>, mark: &TermMark) {
+    // Find the piece in which the term starts, and its offset there.
     let mut start = mark.range.start;
     let mut index = 0;
     while pieces.get(index).is_some_and(|piece| piece.words.len() <= start) {
         start -= pieces[index].words.len();
         index += 1;
     }
+
     let Some(piece) = pieces.get_mut(index) else { return };
     if piece.class.is_some() {
         piece.term.get_or_insert(mark.term);
         return;
     }
+
+    // The piece keeps the words before the term.
     let mut words = piece.words.split_off(start);
     let after = words.split_off(mark.range.len().min(words.len()));
     pieces.insert(index + 1, Piece { words, term: Some(mark.term), ..Piece::default() });
@@ -177,18 +206,19 @@ pub fn chip_class(look: Look) -> Option<String> {
 
 /// Returns the classes of a word, and the fact that pointing at it emphasizes.
 fn appearance(look: Look, parts: ShownParts) -> Option<(String, Option<Fact>)> {
-    let (kind, state, term, fact) = match look {
+    let classes = |kind: &str, state: &str, term: Term| format!("word word-{kind} is-{state} hue{}", hue_of_eight(term));
+
+    Some(match look {
         Look::Server(id, term, role, condition) => {
-            ("server", common::role_class(role, condition), term, Some(Fact::Server(id)))
+            (classes("server", common::role_class(role, condition), term), Some(Fact::Server(id)))
         }
-        Look::Client(id) => ("client", "", Term(0), Some(Fact::Client(id))),
-        Look::Entry(at, is_known) => {
-            ("entry", if is_known { "known" } else { "" }, parts.term_of_entry(at.term), Some(Fact::Entry(at)))
+        Look::Client(id) => (classes("client", "", Term(0)), Some(Fact::Client(id))),
+        Look::Entry(position, is_known) => {
+            let state = if is_known { "known" } else { "" };
+            (classes("entry", state, parts.term_of_entry(position.term)), Some(Fact::Entry(position)))
         }
-        Look::Message(latest) => {
-            ("message", "", latest.map_or(Term(0), |(_, term)| term), latest.map(|(id, _)| Fact::Message(id)))
-        }
+        Look::Message(Some((id, term))) => (classes("message", "", term), Some(Fact::Message(id))),
+        Look::Message(None) => (classes("message", "", Term(0)), None),
         _ => return None,
-    };
-    Some((format!("word word-{kind} is-{state} hue{}", hue_of_eight(term)), fact))
+    })
 }

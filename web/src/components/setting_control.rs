@@ -1,4 +1,6 @@
 //! The control of one setting. It shows the value of the present moment, and a change adds a step to the run.
+//!
+//! A setting with a fixed list of values numbers them: a `choice` is such an index, as [`Setting::choice`] takes it.
 
 use leptos::prelude::*;
 use raft_sim_scenario::settings::{Setting, Takes};
@@ -39,32 +41,37 @@ impl Binding {
         let page = self.page;
         let scopes = self.scopes.get_value();
         self.attempted.notify();
-        if page.world(|world| scopes.iter().all(|on| value_in(world.settings(), self.setting, *on) == change)) {
+
+        let is_unchanged =
+            page.world(|world| scopes.iter().all(|scope| value_in(world.settings(), self.setting, *scope) == change));
+        if is_unchanged {
             return;
         }
+
         let mut sets: Vec<Set> = scopes.into_iter().map(|on| Set { change: change.clone(), on }).collect();
         match change {
             // The setting alone would leave the waiting messages where they are.
             Change::Network(Network::Auto) => return page.let_flow(),
+            // A load brings along the settings that suit it.
             Change::Load(1..) => sets.extend(page.read(|playback| load::companions(playback.run()))),
             _ => {}
         }
         page.set_all(sets);
     }
 
-    fn choose(self, word: usize) {
-        if let Some(change) = self.setting.choice(word) {
+    fn choose(self, choice: usize) {
+        if let Some(change) = self.setting.choice(choice) {
             self.set(change);
         }
     }
 
-    fn is_chosen(self, word: usize) -> bool {
-        self.setting.choice(word) == Some(self.get())
+    fn is_chosen(self, choice: usize) -> bool {
+        self.setting.choice(choice) == Some(self.get())
     }
 
-    fn is_refused(self, word: usize) -> bool {
+    fn is_refused(self, choice: usize) -> bool {
         let protocol = self.page.cluster.with(|cluster| cluster.protocol);
-        self.setting.choice(word).is_some_and(|change| protocol.refuses_setting(&change).is_some())
+        self.setting.choice(choice).is_some_and(|change| protocol.refuses_setting(&change).is_some())
     }
 }
 
@@ -84,16 +91,19 @@ pub fn SettingControl(
 ) -> impl IntoView {
     let page = use_page();
     let name = label.unwrap_or_else(|| setting_text::label(setting).into());
+
     let scopes = if on.is_empty() { vec![Scope::All] } else { on };
-    let first = scopes[0];
+    let first_scope = scopes[0];
     let scopes = StoredValue::new(scopes);
-    let value = page.setting(move |settings| value_in(settings, setting, first));
+    let value = page.setting(move |settings| value_in(settings, setting, first_scope));
     let binding = Binding { page, setting, scopes, value, attempted: Trigger::new() };
+
     let remarks =
         Memo::new(move |_| page.watch(|playback| remarks::all(playback.run(), setting, &scopes.read_value())));
     let is_disabled = move || {
         page.embed_options.readonly || page.watch(|playback| remarks::refusal(playback.world(), setting).is_some())
     };
+
     let control = match setting.takes {
         Takes::Switch(_) => view! { <Switch binding name /> }.into_any(),
         Takes::OneOf(_) if setting.name == "replication" => view! { <ReplicationModes binding name /> }.into_any(),
@@ -101,11 +111,12 @@ pub fn SettingControl(
         Takes::Speed(_) => view! { <PaceChoice name /> }.into_any(),
         takes => {
             // One drag should make a link slow, so its latency has a single thumb. A range can still be typed.
-            let is_range = matches!(takes, Takes::Span(..)) && !matches!(first, Scope::Link { .. });
+            let is_range = matches!(takes, Takes::Span(..)) && !matches!(first_scope, Scope::Link { .. });
             view! { <SettingSlider binding name is_range /> }.into_any()
         }
     };
     let tooltip = (!explains).then(|| t(setting.does).replace('`', ""));
+
     view! {
         <fieldset class="setting" data-setting=setting.name disabled=is_disabled>
             <div title=tooltip>{control}</div>
@@ -132,12 +143,15 @@ fn Meaning(setting: &'static Setting) -> impl IntoView {
 
 #[component]
 fn Switch(binding: Binding, name: Text) -> impl IntoView {
+    const OFF: usize = 0;
+    const ON: usize = 1;
+
     view! {
         <label class="setting-switch">
             <input
                 type="checkbox"
-                prop:checked=move || binding.is_chosen(1)
-                on:change=move |event| binding.choose(event_target_checked(&event).into())
+                prop:checked=move || binding.is_chosen(ON)
+                on:change=move |event| binding.choose(if event_target_checked(&event) { ON } else { OFF })
             />
             {t(name)}
         </label>
@@ -146,17 +160,18 @@ fn Switch(binding: Binding, name: Text) -> impl IntoView {
 
 #[component]
 fn ReplicationModes(binding: Binding, name: Text) -> impl IntoView {
-    let button = |(word, mode): (usize, &'static str)| {
+    let button = |(choice, mode): (usize, &'static str)| {
         view! {
             <button
-                aria-pressed=move || binding.is_chosen(word).to_string()
-                disabled=move || binding.is_refused(word)
-                on:click=move |_| binding.choose(word)
+                aria-pressed=move || binding.is_chosen(choice).to_string()
+                disabled=move || binding.is_refused(choice)
+                on:click=move |_| binding.choose(choice)
             >
                 {t(mode)}
             </button>
         }
     };
+
     view! {
         <div class="segments" role="group" aria-label=t(name)>
             {setting_text::REPLICATION_MODES.into_iter().enumerate().map(button).collect_view()}
@@ -166,19 +181,23 @@ fn ReplicationModes(binding: Binding, name: Text) -> impl IntoView {
 
 #[component]
 fn WordChoice(binding: Binding, name: Text) -> impl IntoView {
-    let option = |word: usize| {
+    let choose = on_number(move |choice| binding.choose(choice as usize));
+    let option = |choice: usize| {
         view! {
-            <option value=word prop:selected=move || binding.is_chosen(word) disabled=move || binding.is_refused(word)>
-                {t(binding.setting.label(word))}
+            <option
+                value=choice
+                prop:selected=move || binding.is_chosen(choice)
+                disabled=move || binding.is_refused(choice)
+            >
+                {t(binding.setting.label(choice))}
             </option>
         }
     };
+
     view! {
         <label class="setting-head">
             <span>{t(name)}</span>
-            <select on:change=on_number(move |word| {
-                binding.choose(word as usize)
-            })>{(0..binding.setting.words.len()).map(option).collect_view()}</select>
+            <select on:change=choose>{(0..binding.setting.words.len()).map(option).collect_view()}</select>
         </label>
     }
 }
@@ -189,7 +208,11 @@ fn PaceChoice(name: Text) -> impl IntoView {
     let page = use_page();
     let choose =
         move |event| page.set_pace(Pace::ALL.into_iter().find(|pace| pace.name() == event_target_value(&event)));
-    let option = |pace: Pace| view! { <option prop:selected=move || page.pace.get() == Some(pace)>{verbatim(pace.name())}</option> };
+    let option = |pace: Pace| {
+        let is_chosen = move || page.pace.get() == Some(pace);
+        view! { <option prop:selected=is_chosen>{verbatim(pace.name())}</option> }
+    };
+
     view! {
         <label class="setting-head">
             <span>{t(name)}</span>

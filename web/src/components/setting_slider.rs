@@ -1,4 +1,7 @@
-//! The slider of a setting, with a field for an exact value. A drag or a burst of keys makes one change, at its end.
+//! The slider of a setting, with a field for an exact value.
+//!
+//! Each change of a setting adds a step to the run. So a moving thumb only changes a *draft*, which is *committed* at
+//! the end of the drag, or of a burst of key presses.
 
 use leptos::prelude::*;
 use leptos::web_sys::{HtmlInputElement, KeyboardEvent};
@@ -22,11 +25,12 @@ const KEY_PAUSE_MILLIS: u64 = 700;
 #[derive(Clone, Copy)]
 struct Slider {
     binding: Binding,
+    /// The values at which a thumb can stop. A *position* is an index into them.
     steps: StoredValue<Vec<u64>>,
     /// The value under a moving thumb, which the run does not have yet.
     draft: RwSignal<Option<Change>>,
     /// The number of keys in the present burst.
-    keys: StoredValue<u32>,
+    key_presses: StoredValue<u32>,
 }
 
 impl Slider {
@@ -34,12 +38,15 @@ impl Slider {
         self.draft.get().unwrap_or_else(|| self.binding.get())
     }
 
-    fn end(self, thumb: Thumb) -> u64 {
-        scale::ends(&self.shown())[usize::from(thumb == Thumb::Upper)]
+    fn position(self, thumb: Thumb) -> usize {
+        let [lower, upper] = scale::ends(&self.shown());
+        let value = if thumb == Thumb::Upper { upper } else { lower };
+        scale::nearest(&self.steps.read_value(), value)
     }
 
-    fn position(self, thumb: Thumb) -> usize {
-        scale::nearest(&self.steps.read_value(), self.end(thumb))
+    /// Returns the position of a thumb in thousandths of the track.
+    fn thousandths(self, thumb: Thumb) -> usize {
+        self.position(thumb) * 1_000 / self.last_position()
     }
 
     fn last_position(self) -> usize {
@@ -51,11 +58,13 @@ impl Slider {
         self.draft.set(Some(scale::moved(&self.binding.get(), thumb, to)));
     }
 
-    fn note_key(self) {
-        let keys = self.keys.get_value() + 1;
-        self.keys.set_value(keys);
+    /// Commits the draft after a pause, unless another key is pressed first.
+    fn count_key_press(self) {
+        let key_presses = self.key_presses.get_value() + 1;
+        self.key_presses.set_value(key_presses);
+
         scheduler::later(KEY_PAUSE_MILLIS, move || {
-            if self.keys.try_get_value() == Some(keys) {
+            if self.key_presses.try_get_value() == Some(key_presses) {
                 self.commit();
             }
         });
@@ -64,7 +73,8 @@ impl Slider {
     fn commit(self) {
         // A slider that is removed from the page still loses the focus.
         let Some(draft) = self.draft.try_get_untracked() else { return };
-        self.keys.set_value(0);
+
+        self.key_presses.set_value(0);
         if let Some(change) = draft {
             self.draft.set(None);
             self.binding.set(change);
@@ -76,57 +86,57 @@ impl Slider {
 #[component]
 pub(super) fn SettingSlider(binding: Binding, name: Text, is_range: bool) -> impl IntoView {
     let steps = StoredValue::new(scale::steps(binding.setting));
-    let slider = Slider { binding, steps, draft: RwSignal::new(None), keys: StoredValue::new(0) };
+    let slider = Slider { binding, steps, draft: RwSignal::new(None), key_presses: StoredValue::new(0) };
     let error = RwSignal::new(None::<Text>);
     // Another value replaces the refused text in the field.
     react(move || {
         slider.shown();
         error.set_if_new(None);
     });
-    let shown = move || t(setting_text::value(&slider.shown()));
-    let read = move |event| match typed::read(binding.setting, &event_target_value(&event)) {
+
+    let shown_text = move || t(setting_text::value(&slider.shown()));
+    let set_typed_value = move |event| match typed::read(binding.setting, &event_target_value(&event)) {
         Ok(change) => binding.set(change),
         Err(advice) => {
             let unchanged = text!("The value stays {value}.", value = setting_text::value(&binding.get()));
             error.set(Some(Text::sentences([advice, unchanged])));
         }
     };
-    let escape = move |event: KeyboardEvent| {
+    let revert_on_escape = move |event: KeyboardEvent| {
         let field: HtmlInputElement = event_target(&event);
-        if event.key() == "Escape" && field.value() != shown() {
+        if event.key() == "Escape" && field.value() != shown_text() {
             event.stop_propagation();
-            field.set_value(&shown());
+            field.set_value(&shown_text());
             error.set(None);
         }
     };
+
     let thumbs: &[Thumb] = if is_range { &[Thumb::Lower, Thumb::Upper] } else { &[Thumb::Single] };
-    let thousandths = move |thumb| slider.position(thumb) * 1_000 / slider.last_position();
-    let from = move || if is_range { thousandths(Thumb::Lower) } else { 0 };
-    let to = move || thousandths(if is_range { Thumb::Upper } else { Thumb::Single });
     let inputs = thumbs.iter().map(|&thumb| view! { <ThumbInput slider thumb name=name.clone() /> }).collect_view();
+    // The filled part of the track.
+    let from = move || if is_range { slider.thousandths(Thumb::Lower) } else { 0 };
+    let to = move || slider.thousandths(if is_range { Thumb::Upper } else { Thumb::Single });
+
     // A latency is easily mistaken for a round trip.
-    let is_latency = binding.setting.name == "latency";
+    let latency_hint = (binding.setting.name == "latency").then(|| {
+        view! {
+            " "
+            <small>{t("each way")}</small>
+        }
+    });
+
     view! {
         <label class="setting-head">
-            <span>
-                {t(&name)}
-                {is_latency
-                    .then(|| {
-                        view! {
-                            " "
-                            <small>{t("each way")}</small>
-                        }
-                    })}
-            </span>
+            <span>{t(&name)} {latency_hint}</span>
             <input
                 use:for_code
                 aria-label=t(text!("{name}, value", name = &name))
                 aria-invalid=move || error.with(Option::is_some).to_string()
-                data-confirmed=shown
-                prop:value=shown
+                data-confirmed=shown_text
+                prop:value=shown_text
                 on:focus=select_all
-                on:keydown=escape
-                on:change=read
+                on:keydown=revert_on_escape
+                on:change=set_typed_value
             />
         </label>
         <div class="thumbs" style=("--from", move || from().to_string()) style=("--to", move || to().to_string())>
@@ -148,12 +158,14 @@ fn ThumbInput(slider: Slider, thumb: Thumb, name: Text) -> impl IntoView {
         Thumb::Upper => text!("{name}, maximum", name),
         Thumb::Single => name,
     };
+
     // A browser reports a change at the end of a drag, but also after every key.
     let end_drag = move |_| {
-        if slider.keys.get_value() == 0 {
+        if slider.key_presses.get_value() == 0 {
             slider.commit();
         }
     };
+
     view! {
         <input
             type="range"
@@ -163,7 +175,7 @@ fn ThumbInput(slider: Slider, thumb: Thumb, name: Text) -> impl IntoView {
             aria-valuetext=move || t(setting_text::value(&slider.shown()))
             prop:value=move || slider.position(thumb).to_string()
             on:input=on_number(move |position| slider.move_to(thumb, position as usize))
-            on:keydown=move |_| slider.note_key()
+            on:keydown=move |_| slider.count_key_press()
             on:change=end_drag
             on:pointerdown=move |_| slider.commit()
             // A drag that returns to its start ends without a change event.

@@ -1,5 +1,4 @@
-//! The parts of the frame that lessons and the viewer share: the words of a stop, the events before it, and the
-//! progress.
+//! The parts that chapters and the viewer share: the caption of a stop, the events before it, and the progress.
 
 use leptos::prelude::*;
 use leptos::web_sys::{KeyboardEvent, MouseEvent};
@@ -22,24 +21,25 @@ const MAX_DASHES: usize = 30;
 /// A translated caption, whose first sentence is its heading, and whose terms open their definitions.
 #[component]
 pub fn StopWords(said: Memo<String>) -> impl IntoView {
-    let heading = Memo::new(move |_| said.with(|said| heading_and_rest(said).0.to_owned()));
-    let rest = Memo::new(move |_| said.with(|said| heading_and_rest(said).1.to_owned()));
     let page = use_page();
-    let terms = Memo::new(move |_| said.with(|said| marks_in(page, said)));
+    let heading = Memo::new(move |_| said.with(|caption| heading_and_rest(caption).0.to_owned()));
+    let rest = Memo::new(move |_| said.with(|caption| heading_and_rest(caption).1.to_owned()));
+    let terms = Memo::new(move |_| said.with(|caption| marks_in(page, caption)));
     let terms_of_rest = Memo::new(move |_| {
-        let offset = said.with(String::len) - rest.with(String::len);
-        let shifted = |TermMark { term, range }| {
-            Some(TermMark { term, range: range.start.checked_sub(offset)?..range.end - offset })
-        };
-        terms.get().into_iter().filter_map(shifted).collect()
+        let rest_start = said.with(String::len) - rest.with(String::len);
+        marks_from(rest_start, terms.get())
     });
+
+    // The term whose definition is open, until the caption changes.
     let open = RwSignal::new(None);
     react(move || {
         said.track();
         open.set_if_new(None);
     });
+
     let click = move |event: MouseEvent| open_term(page, open, &event);
     let key = move |event: KeyboardEvent| open_term(page, open, &event);
+
     view! {
         <p class="stop-heading" on:click=click on:keydown=key>
             <Words said=heading terms />
@@ -52,29 +52,41 @@ pub fn StopWords(said: Memo<String>) -> impl IntoView {
     }
 }
 
+/// Returns the marks from a byte offset on, with ranges that count from there.
+fn marks_from(offset: usize, mut marks: Vec<TermMark>) -> Vec<TermMark> {
+    marks.retain(|mark| mark.range.start >= offset);
+    for TermMark { range, .. } in &mut marks {
+        *range = range.start - offset..range.end - offset;
+    }
+    marks
+}
+
 /// The button for the messages that a stop tucks away. Its words are an attribute, so a copied caption lacks them.
 #[component]
 fn OtherMessagesButton(said: Memo<String>) -> impl IntoView {
     let page = use_page();
     let OtherMessages { count, are_shown } = *page.state::<OtherMessages>();
-    let show = move |is_wanted| {
+
+    let set_shown = move |is_wanted| {
         are_shown.set_if_new(is_wanted);
         page.redraw_soon();
     };
     // Each stop begins with only its cause.
     react(move || {
         said.track();
-        show(false);
+        set_shown(false);
     });
     on_cleanup(move || _ = are_shown.try_set(false));
-    let words = move || t(other_messages_label(count.get(), are_shown.get()));
+
+    let label = move || t(other_messages_label(count.get(), are_shown.get()));
+
     view! {
         <button
             class="other-messages"
             hidden=move || count.get() == 0
             aria-live="off"
-            aria-label=words
-            on:click=move |_| show(!are_shown.get_untracked())
+            aria-label=label
+            on:click=move |_| set_shown(!are_shown.get_untracked())
         />
     }
 }
@@ -105,9 +117,14 @@ pub fn LatestEvents(captions: impl Fn() -> Vec<Text> + 'static) -> impl IntoView
 /// A dash for each stop. `progress` is the number of reached stops, and that of all.
 #[component]
 pub fn Dashes(progress: Memo<(usize, usize)>) -> impl IntoView {
-    let count = move || progress.get().1.min(MAX_DASHES);
-    let name = move || t(text!("Stop {n} of {all}", n = progress.get().0, all = progress.get().1));
-    let is_shown = move |dash: usize| dash * progress.get().1 < progress.get().0 * count();
+    let reached = move || progress.get().0;
+    let stops = move || progress.get().1;
+    let count = move || stops().min(MAX_DASHES);
+
+    let name = move || t(text!("Stop {n} of {all}", n = reached(), all = stops()));
+    // This is `dash / count < reached / stops` without rounding.
+    let is_shown = move |dash: usize| dash * stops() < reached() * count();
+
     view! {
         <span class="dashes" role="img" aria-label=name>
             <Repeat count let:dash>

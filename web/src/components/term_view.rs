@@ -15,13 +15,13 @@ use crate::dom::{browser, js};
 use crate::state::app_state::{Page, use_page};
 use crate::state::course::Course;
 use crate::state::open_lesson::OpenLesson;
-use crate::text::glossary::{self, DEFINITIONS, TermMark};
+use crate::text::glossary::{self, DEFINITIONS, TermMark, Word};
 use crate::text::language::{in_language, t};
 
 /// The id of the card.
-const CARD: &str = "definition";
+const CARD_ID: &str = "definition";
 
-/// The term whose definition is open.
+/// The index in [`DEFINITIONS`] of the term whose definition is open.
 type OpenTerm = RwSignal<Option<usize>>;
 
 split_points! {
@@ -32,34 +32,42 @@ split_points! {
 }
 
 /// Returns the terms of a caption whose definitions give no answer away, and subscribes to what decides that.
-pub fn marks_in(page: Page, said: &str) -> Vec<TermMark> {
+pub fn marks_in(page: Page, caption: &str) -> Vec<TermMark> {
     // The definitions are those of Raft.
-    if said.is_empty() || page.embed_options.exam || page.scenario().protocol != Protocol::Raft {
+    if caption.is_empty() || page.embed_options.exam || page.scenario().protocol != Protocol::Raft {
         return Vec::new();
     }
+
     // This also subscribes to the lesson's question, so it comes before the return.
-    let passed = page.lesson.with_some(OpenLesson::passed_chapters);
+    let passed_chapters = page.lesson.with_some(OpenLesson::passed_chapters);
     page.halt.track();
     if page.read(|playback| page.has_open_question(playback)) {
         return Vec::new();
     }
+
     let course = Course::first();
-    glossary::marks(said, in_language, &|word| passed.is_none_or(|count| course.is_among_first(word.chapter, count)))
+    let is_taught = |word: &Word| passed_chapters.is_none_or(|count| course.is_among_first(word.chapter, count));
+    glossary::marks(caption, in_language, &is_taught)
 }
 
 /// Opens the term that a click, Enter or Space has hit, if there is one.
 pub fn open_term(page: Page, open: OpenTerm, event: &Event) {
     let is_press = event.type_() == "click" || matches!(browser::key(event).as_str(), "Enter" | " ");
-    let word = browser::target(event).and_then(|target| browser::closest(&target, "[data-term]"));
-    if is_press && let Some(term) = word.and_then(|word| word.get_attribute("data-term")?.parse().ok()) {
+    if is_press && let Some(term) = term_at_target(event) {
         event.prevent_default();
         event.stop_propagation();
+
         // "Play all" would take the caption away.
         if page.playing.get_untracked() {
             page.pause();
         }
         open.set(Some(term));
     }
+}
+
+fn term_at_target(event: &Event) -> Option<usize> {
+    let word = browser::closest(&browser::target(event)?, "[data-term]")?;
+    word.get_attribute("data-term")?.parse().ok()
 }
 
 /// The card of the open term, once it has loaded.
@@ -73,34 +81,40 @@ pub fn OpenDefinition(open: OpenTerm) -> impl IntoView {
 #[component]
 fn DefinitionCard(term: usize, open: OpenTerm) -> impl IntoView {
     let definition = &DEFINITIONS[term];
+
     let close = move || {
         open.set_if_new(None);
-        browser::find(&format!(".sentence [data-term='{term}']")).iter().for_each(browser::focus_on);
+        if let Some(word) = browser::find(&format!(".sentence [data-term='{term}']")) {
+            browser::focus_on(&word);
+        }
     };
-    let escape = move |event: KeyboardEvent| {
+    let close_on_escape = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             event.stop_propagation();
             close();
         }
     };
-    let leave = move |event: FocusEvent| {
+    let close_on_focus_loss = move |event: FocusEvent| {
         let next = js::get(&event, "relatedTarget").dyn_into::<Element>();
-        if !next.is_ok_and(|next| browser::closest(&next, ".definition").is_some()) {
+        let stays_in_card = next.is_ok_and(|next| browser::closest(&next, ".definition").is_some());
+        if !stays_in_card {
             open.set_if_new(None);
         }
     };
-    browser::focus_soon(CARD);
+
+    browser::focus_soon(CARD_ID);
+
     view! {
         <div
-            id=CARD
+            id=CARD_ID
             class="definition"
             role="dialog"
             tabindex="-1"
             aria-live="off"
             aria-label=t(definition.title)
             aria-describedby="definition-text"
-            on:keydown=escape
-            on:focusout=leave
+            on:keydown=close_on_escape
+            on:focusout=close_on_focus_loss
         >
             <dfn>{t(definition.title)}</dfn>
             <div id="definition-text">{t(definition.means)}</div>
@@ -117,21 +131,21 @@ fn DefinitionCard(term: usize, open: OpenTerm) -> impl IntoView {
 #[component]
 fn StoryLink(story: &'static str) -> impl IntoView {
     let page = use_page();
-    let route = Route { back: untrack(|| page.activity()).way_back(), ..Place::Demo(story.into()).into() };
-    let words = t("See it in a story");
     if page.library_scenario.get_untracked() == Some(story) {
-        None
-    } else if page.is_embed {
-        let href = format!("{}{route}", browser::published());
-        page.embed_options.links.then(|| view! { <OuterLink href>{words}</OuterLink> }.into_any())
-    } else {
-        Some(
-            view! {
-                <PlaceLink route class="term-story">
-                    {words}
-                </PlaceLink>
-            }
-            .into_any(),
-        )
+        return None;
     }
+
+    let route = Route { back: untrack(|| page.activity()).way_back(), ..Place::Demo(story.into()).into() };
+    let label = t("See it in a story");
+    if page.is_embed {
+        let href = format!("{}{route}", browser::published());
+        return page.embed_options.links.then(|| view! { <OuterLink href>{label}</OuterLink> }.into_any());
+    }
+
+    let link = view! {
+        <PlaceLink route class="term-story">
+            {label}
+        </PlaceLink>
+    };
+    Some(link.into_any())
 }

@@ -15,6 +15,7 @@ use crate::text::language::{authored, t};
 pub fn TitleField(name: &'static str) -> impl IntoView {
     let page = use_page();
     let error = RwSignal::new(None::<Text>);
+
     // Closing the dialog also commits the field.
     let rename = move |event| _ = error.try_set(page.set_title(&event_target_value(&event)).err());
     // Every new sandbox has the same title, so the field asks for a better one.
@@ -22,6 +23,7 @@ pub fn TitleField(name: &'static str) -> impl IntoView {
         let title = page.title_or("");
         if is_default_title(&title) { String::new() } else { authored(title) }
     };
+
     can_set_title(page).then(|| {
         view! {
             <label class="title-field">
