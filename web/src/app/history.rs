@@ -106,9 +106,11 @@ fn history(page: Page) -> &'static History {
 pub fn follow(page: Page) {
     // A run that plays has a new moment all the time, and its URL waits for the next action or pause.
     let paused_at = Memo::new(move |_| (!page.playing.get()).then(|| page.moment.get()));
-    let position = Memo::new(move |_| page.bookmark.with(|it| it.as_ref().map(|it| it.position)));
+    let position = Memo::new(move |_| page.bookmark.with(|bookmark| bookmark.as_ref().map(|mark| mark.position)));
+
     react(move || {
         let title = screen_route::title(page);
+
         // Tracking alone would never compute the memo.
         paused_at.get();
         position.get();
@@ -116,6 +118,7 @@ pub fn follow(page: Page) {
         page.pace.track();
         page.contrast.track();
         page.language.track();
+
         if !history(page).is_opening.get() {
             untrack(|| update(page));
             // After the new entry, so that the last one keeps its title.
@@ -130,10 +133,11 @@ pub fn begin_opening(page: Page, arrival: Arrival) -> u32 {
     match arrival {
         Arrival::Action => leave(page),
         // The browser has left the entry, so it is too late to write it. Its run is kept if it matches the entry's URL.
-        Arrival::Url if history.latest_request.get() > 0 && !is_behind() => keep_run(page),
+        Arrival::Url if history.latest_request.get() > 0 && !is_url_outdated() => keep_run(page),
         Arrival::Url => {}
     }
-    mark_behind(true);
+
+    set_url_outdated(true);
     history.is_opening.set(true);
     history.suspended_at.set(None);
     history.latest_request.set(history.latest_request.get() + 1);
@@ -157,7 +161,7 @@ pub fn resume_opening(page: Page, request: u32) -> bool {
     let is_latest = history.latest_request.get() == request;
     if is_latest && history.suspended_at.take() == Some(page.visit.get_untracked()) {
         leave(page);
-        mark_behind(true);
+        set_url_outdated(true);
         history.is_opening.set(true);
     }
     is_opening(page, request)
@@ -166,15 +170,18 @@ pub fn resume_opening(page: Page, request: u32) -> bool {
 /// Lets the URL follow the screen again.
 pub fn end_opening(page: Page, arrival: Arrival) {
     let mut entry = history(page).entry.borrow_mut();
+
     // The browser is at a URL that the page did not write. If that URL never opened, it keeps its entry: the default
     // `visit` makes the next write add another one.
     if entry.fragment != browser::fragment() {
         *entry = Entry { fragment: browser::fragment(), ..Entry::default() };
     }
+
     if arrival == Arrival::Url && !page.is_embed {
         entry.route = untrack(|| screen_route::route(page, screen_route::overlay(page), Occasion::Staying));
         entry.visit = page.visit.get_untracked();
     }
+
     history(page).is_opening.set(false);
 }
 
@@ -185,6 +192,7 @@ pub fn leave(page: Page) {
         // The screen of this entry is gone already.
         return;
     }
+
     let route = untrack(|| screen_route::route(page, entry.route.overlay.clone(), Occasion::Leaving));
     if route != entry.route {
         write(page, route, WriteMode::Replace);
@@ -200,6 +208,7 @@ pub fn return_from_dialog(page: Page) -> bool {
     if !is_still_there || behind.fragment != browser::fragment() {
         return false;
     }
+
     keep_run(page);
     history(page).entry.replace(behind);
     page.dialog.set(None);
@@ -240,20 +249,29 @@ fn writable_entry(page: Page) -> Option<Entry> {
 fn update(page: Page) {
     let Some(entry) = writable_entry(page) else { return };
     let route = screen_route::route(page, screen_route::overlay(page), Occasion::Staying);
+
     let dialog = |route: &Route| route.overlay.as_ref().and_then(dialog_of);
-    if entry.visit != page.visit.get() || dialog(&entry.route) != dialog(&route) {
+    let is_other_screen = entry.visit != page.visit.get() || dialog(&entry.route) != dialog(&route);
+    if is_other_screen {
         leave(page);
         let adds_dialog = entry.route.overlay.is_none() && page.layout.get() == Layout::Tools;
         history(page).behind_dialog.replace(adds_dialog.then(|| history(page).entry.borrow().clone()));
         return write(page, route, WriteMode::Push);
     }
+
     // A run that waits for a program has not reached its moment yet.
     if route == entry.route || page.read(Playback::needs_program) {
-        return mark_behind(false);
+        return set_url_outdated(false);
     }
+    replace_debounced(page, route);
+}
+
+/// Writes the first change of a series at once, and the last one when the series has ended.
+fn replace_debounced(page: Page, route: Route) {
     let now_millis = scheduler::clock() / 1_000;
     let is_quiet = history(page).quiet_at.get() <= now_millis;
     history(page).quiet_at.set(now_millis + QUIET_MILLIS);
+
     // The stops of a story and the moves of a level come one by one, and their URLs are cheap to format.
     if is_quiet || page.has_lesson() || page.has_level() || page.is_in_viewer() {
         write(page, route, WriteMode::Replace);
@@ -266,7 +284,8 @@ fn update_later(page: Page, milliseconds: u64) {
     let History { latest_timer, quiet_at, .. } = history(page);
     let timer = latest_timer.get() + 1;
     latest_timer.set(timer);
-    mark_behind(true);
+    set_url_outdated(true);
+
     scheduler::later(milliseconds, move || {
         if latest_timer.get() == timer {
             quiet_at.set(0);
@@ -279,17 +298,20 @@ fn write(page: Page, route: Route, mode: WriteMode) {
     let href = browser::window().location().href().unwrap_or_default();
     let base = href.split('#').next().unwrap_or_default();
     let (fragment, stored) = fit_into_url(route.clone(), MAX_LINK.saturating_sub(base.len()));
+
     // An iframe shares the history of its host, and must not add entries to it.
     let pushes = mode == WriteMode::Push && fragment != browser::fragment() && browser::is_top();
     let arguments = js_sys::Array::of3(&stored.into(), &"".into(), &[base, &fragment].concat().into());
     let method = js::function(&browser_history(), if pushes { "pushState" } else { "replaceState" });
     let is_refused = method.is_none_or(|method| method.apply(&browser_history(), &arguments).is_err());
+
     // A rate limit passes, but a sandboxed iframe may refuse forever, so only a top-level page retries.
     if is_refused && browser::is_top() {
         return update_later(page, RETRY_MILLIS);
     }
+
     history(page).entry.replace(Entry { fragment: browser::fragment(), route, visit: page.visit.get_untracked() });
-    mark_behind(false);
+    set_url_outdated(false);
 }
 
 /// Returns a fragment of at most this many bytes, and the text that it leaves out.
@@ -298,6 +320,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
     if fragment.len() <= max_bytes {
         return (fragment, String::new());
     }
+
     // The back link can contain a second whole run, which matters less than the open one.
     let back_contains_run =
         route.back.as_ref().is_some_and(|back| matches!(back.place, Place::Scenario(_) | Place::Text(_)));
@@ -305,6 +328,7 @@ fn fit_into_url(mut route: Route, max_bytes: usize) -> (String, String) {
         route.back = None;
         return fit_into_url(route, max_bytes);
     }
+
     let text = match &route.place {
         Place::Scenario(run) => run.format(),
         Place::Text(text) => text.clone(),
@@ -323,6 +347,7 @@ fn keep_run(page: Page) {
         has_live_program: playback.has_live_program,
         is_recording: playback.is_recording,
     });
+
     let mut runs = history(page).left_runs.borrow_mut();
     if runs.len() == MAX_LEFT_RUNS {
         runs.remove(0);
@@ -334,14 +359,14 @@ fn keep_run(page: Page) {
 }
 
 /// The attribute of the element `html` while the URL and the screen differ. Browser tests wait for its end.
-const BEHIND: &str = "data-url-behind";
+const URL_OUTDATED: &str = "data-url-behind";
 
-fn mark_behind(is_behind: bool) {
-    browser::set_or_remove(&browser::root(), BEHIND, is_behind.then_some(""));
+fn set_url_outdated(is_outdated: bool) {
+    browser::set_or_remove(&browser::root(), URL_OUTDATED, is_outdated.then_some(""));
 }
 
-fn is_behind() -> bool {
-    browser::root().has_attribute(BEHIND)
+fn is_url_outdated() -> bool {
+    browser::root().has_attribute(URL_OUTDATED)
 }
 
 fn browser_history() -> JsValue {

@@ -10,15 +10,17 @@ use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_engine::share_link::route::{Frame, MAX_LINKED_EVENT, Overlay, Place, Route};
 use raft_sim_scenario::hasher::Digest;
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Speed, format};
+use raft_sim_scenario::{Scenario, Speed, format};
 
 use super::missing;
 use crate::library::Section;
 use crate::state::activity::{Activity, Layout, asks_for_story, stop_name};
 use crate::state::app_state::{Dialog, Model, Page};
 use crate::state::first_run;
-use crate::state::playback::{Pace, Reader, is_story};
+use crate::state::navigation::Origin;
+use crate::state::playback::{Pace, Playback, Reader, is_story};
 use crate::text::common;
 use crate::text::language::t;
 use crate::{compare, exam, game, grade, library, trace, whiteboard};
@@ -68,42 +70,23 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     if let Some(route) = activity.fixed_route() {
         return Route { overlay, ..route };
     }
+
     let run = page.labelled();
     let mut route = page.with(|model| {
-        let playback = &model.playback;
-        // The link that opened the run describes it only until the user changes the scenario.
-        let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
-        let mut route = if playback.is_recording {
-            Route::from(Place::Recording(id_of(&format(&run.scenario))))
-        } else if let Some(origin) = origin {
-            let View { seed, servers, .. } = origin.route.view;
-            Route { view: View { seed, servers, ..View::default() }, ..origin.route.place.clone().into() }
-        } else {
-            Route::from(Place::of_run(&run))
-        };
-        route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
-        let is_backdrop = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
-        let keeps_playing = playback.is_playing() && occasion == Occasion::Staying;
-        let keeps_plain_link = origin.is_some() && (model.is_untouched || is_backdrop || keeps_playing);
-        if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
-            route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
-        } else if !keeps_plain_link {
-            (route.view.at, route.view.event) = moment(model);
-        }
-        let contrast = page.contrast.get();
-        route.view.compare = if overlay == Some(Overlay::CompareSettings) { contrast } else { None };
-        if route.view.compare.is_some() {
-            let end = model.moment_and_end().1.max(model.linked_end);
-            route.compared_until = (end > route.view.at.unwrap_or_default()).then_some(end);
-        }
-        if let Some(Pace { simulated, real }) = playback.pace
-            && activity.layout(false) == Layout::Tools
-            && playback.pace != Pace::of_scenario(&run.scenario)
+        let mut route = route_of_run(model, &run, overlay.as_ref(), occasion);
+        if let Some(contrast) = page.contrast.get()
+            && overlay == Some(Overlay::CompareSettings)
         {
-            route.view.speed = Speed::parse(&format!("{simulated}/{real}"));
+            route.view.compare = Some(contrast);
+            route.compared_until = comparison_end(model, &route.view);
+        }
+        // A presentation has the URL of the layout behind it.
+        if activity.layout(false) == Layout::Tools {
+            route.view.speed = chosen_speed(&model.playback, &run.scenario);
         }
         activity.complete(route, first_run::kind_of(&run))
     });
+
     // Without a frame, this URL would reopen in the viewer.
     if !page.is_in_viewer() && asks_for_story(&route) && is_story(&run) {
         route.frame = Some(Frame::Tools);
@@ -113,6 +96,7 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
         route.place = Place::Start;
     }
     route.overlay = overlay;
+
     // Only a view and a stop can follow the URL of a linked file. Any other route must contain the run itself.
     if matches!(route.place, Place::Src(_)) {
         let expressible = Route { view: route.view, stop: route.stop.clone(), ..route.place.clone().into() };
@@ -123,11 +107,61 @@ pub fn route(page: Page, overlay: Option<Overlay>, occasion: Occasion) -> Route 
     route
 }
 
+/// Returns a route with only the run, and its present stop or moment.
+fn route_of_run(model: &Model, run: &Labelled, overlay: Option<&Overlay>, occasion: Occasion) -> Route {
+    let playback = &model.playback;
+    // The link that opened the run describes it only until the user changes the scenario.
+    let origin = model.origin.as_ref().filter(|origin| Arc::ptr_eq(&origin.scenario, &run.scenario));
+    let mut route = plain_route(playback, run, origin);
+
+    let is_behind_dialog = overlay.is_some() && matches!(route.place, Place::Home | Place::FreePlay);
+    let keeps_playing = playback.is_playing() && occasion == Occasion::Staying;
+    let keeps_plain_link = origin.is_some() && (model.is_untouched || is_behind_dialog || keeps_playing);
+
+    if let Some(bookmark) = playback.reader().map(Reader::bookmark) {
+        route.stop = (!bookmark.is_first).then(|| stop_name(bookmark.position));
+    } else if !keeps_plain_link {
+        (route.view.at, route.view.event) = moment(model);
+    }
+    route
+}
+
+/// Returns the route of a run without a moment.
+fn plain_route(playback: &Playback, run: &Labelled, origin: Option<&Origin>) -> Route {
+    let mut route = if playback.is_recording {
+        Route::from(Place::Recording(id_of(&format(&run.scenario))))
+    } else if let Some(origin) = origin {
+        let View { seed, servers, .. } = origin.route.view;
+        Route { view: View { seed, servers, ..View::default() }, ..origin.route.place.clone().into() }
+    } else {
+        Route::from(Place::of_run(run))
+    };
+    route.needs_program = run.scenario.programs.are_needed() && !playback.is_recording;
+    route
+}
+
+/// Returns the time up to which a comparison measures its runs, if that is after the view's moment.
+fn comparison_end(model: &Model, view: &View) -> Option<Time> {
+    let (_, run_end) = model.moment_and_end();
+    let end = run_end.max(model.linked_end);
+    (end > view.at.unwrap_or_default()).then_some(end)
+}
+
+/// Returns the speed, unless it is automatic or the scenario's own.
+fn chosen_speed(playback: &Playback, scenario: &Scenario) -> Option<Speed> {
+    let Pace { simulated, real } = playback.pace?;
+    if playback.pace == Pace::of_scenario(scenario) {
+        return None;
+    }
+    Speed::parse(&format!("{simulated}/{real}"))
+}
+
 /// Returns the time, and also the event if the time alone leads to another state or skips a question.
 fn moment(model: &Model) -> (Option<Time>, Option<u64>) {
     if let Some(target) = model.next_seek.or(model.seek_target) {
         return (Some(target), None);
     }
+
     let playback = &model.playback;
     let now = playback.now();
     let events = playback.world().events();
@@ -143,22 +177,8 @@ pub fn id_of(text: &str) -> String {
 
 /// Returns the title of the tab, and subscribes to it.
 pub fn title(page: Page) -> String {
-    let place: Text = match (overlay(page), page.activity()) {
-        (Some(Overlay::Library | Overlay::Problems), _) => library::text::TITLE.into(),
-        (Some(Overlay::Map | Overlay::Solved(_)), _) => game::text::NAME.into(),
-        (Some(Overlay::Teach), _) => super::teach::text::TITLE.into(),
-        (Some(Overlay::ServerLogs), _) => trace::text::TITLE.into(),
-        (Some(Overlay::Grade | Overlay::GradeExam), _) => grade::text::TITLE.into(),
-        (
-            Some(
-                Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_),
-            ),
-            _,
-        ) => compare::text::TITLE.into(),
-        (Some(Overlay::Exam(_)), _) => exam::text::TITLE.into(),
-        (Some(Overlay::Sheet(_)), _) => exam::text::SHEET.into(),
-        (Some(Overlay::Practice), _) => common::TEST_YOURSELF.into(),
-        (Some(Overlay::PossibleLogs(_)), _) => common::POSSIBLE_LOGS.into(),
+    let subject: Text = match (overlay(page), page.activity()) {
+        (Some(overlay), _) => title_of_overlay(&overlay).into(),
         (None, Activity::Home) => return t(common::NAME),
         (None, Activity::Library(library)) => match Section::named(library.section) {
             Some(Section::Start) | None => library::text::TITLE.into(),
@@ -175,5 +195,22 @@ pub fn title(page: Page) -> String {
             sandbox.answer.map_or_else(|| page.title_or(common::UNTITLED).into(), |answer| answer.question.into())
         }
     };
-    [t(place), t(common::NAME)].join(" – ")
+    [t(subject), t(common::NAME)].join(" – ")
+}
+
+fn title_of_overlay(overlay: &Overlay) -> &'static str {
+    match overlay {
+        Overlay::Library | Overlay::Problems => library::text::TITLE,
+        Overlay::Map | Overlay::Solved(_) => game::text::NAME,
+        Overlay::Teach => super::teach::text::TITLE,
+        Overlay::ServerLogs => trace::text::TITLE,
+        Overlay::Grade | Overlay::GradeExam => grade::text::TITLE,
+        Overlay::CompareSettings | Overlay::CompareBranch | Overlay::CompareProgram | Overlay::CompareModes(_) => {
+            compare::text::TITLE
+        }
+        Overlay::Exam(_) => exam::text::TITLE,
+        Overlay::Sheet(_) => exam::text::SHEET,
+        Overlay::Practice => common::TEST_YOURSELF,
+        Overlay::PossibleLogs(_) => common::POSSIBLE_LOGS,
+    }
 }

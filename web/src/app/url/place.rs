@@ -23,6 +23,17 @@ use crate::{editor, program, saved};
 
 /// Shows the place of a route with its dialog. The request keeps the repairs of its text for the next attempt.
 pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
+    repair_file(page, request)?;
+
+    match &request.route.overlay {
+        None => show_place(page, request),
+        Some(Overlay::PossibleLogs(link)) => show_logs_on_whiteboard(page, request, link),
+        Some(overlay) => show_with_dialog(page, request, overlay),
+    }
+}
+
+/// Replaces a file or a paste that the parser refuses by its repaired text.
+fn repair_file(page: Page, request: &mut Request) -> Result<(), Obstacle> {
     if let Some(written) = &request.file
         && Document::parse(written).is_err()
     {
@@ -30,13 +41,16 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
         request.route.place = Place::Text(text.clone());
         request.file = Some(text);
     }
-    let Some(overlay) = &request.route.overlay else { return show_place(page, request) };
-    if let Overlay::PossibleLogs(link) = overlay {
-        let logs = (require_chunk(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
-        let route =
-            Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::of_run(&logs).into() };
-        return run::show(page, route, &logs, request.left.as_ref());
-    }
+    Ok(())
+}
+
+fn show_logs_on_whiteboard(page: Page, request: &Request, link: &str) -> Result<(), Obstacle> {
+    let logs = (require_chunk(&WHITEBOARD)?.linked_logs)(page, link).ok_or(LinkError::Corrupt)?;
+    let route = Route { frame: Some(Frame::Board), back: request.route.back.clone(), ..Place::of_run(&logs).into() };
+    run::show(page, route, &logs, request.left.as_ref())
+}
+
+fn show_with_dialog(page: Page, request: &Request, overlay: &Overlay) -> Result<(), Obstacle> {
     let tools = require_chunk(&TOOLS)?;
     if request.route.place != Place::Start {
         show_place(page, request)?;
@@ -44,6 +58,7 @@ pub(super) fn show(page: Page, request: &mut Request) -> Result<(), Obstacle> {
         // The URL names only a dialog, which needs something behind it. After an action, the current screen stays.
         run::show_paused(page, default_place(page, Some(overlay)));
     }
+
     let is_return = request.left.is_some();
     let is_dialog_open = (tools.open_overlay)(page, overlay, is_return);
     // The place of a URL stays if only its dialog has an error.
@@ -62,17 +77,23 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
     if route.place == Place::Start || (route.place == Place::Home && page.is_embed) {
         route.place = default_place(page, None);
     }
+
     // The sandbox must not take an action before it can save the story.
-    let is_in_sandbox = route.frame.map_or(route.view.at.is_some(), |frame| frame == Frame::Tools);
+    let is_in_sandbox = match route.frame {
+        Some(frame) => frame == Frame::Tools,
+        None => route.view.at.is_some(),
+    };
     if route.saved_story.is_some() && is_in_sandbox && !page.is_embed {
         require_chunk(&TOOLS)?;
     }
+
     match &route.place {
         Place::Library(name) => return show_library(page, name, request.arrival),
         Place::Lesson(_) => return opened((require_chunk(&COURSE)?.open)(page, &route)),
         Place::Level(_) => return opened((require_chunk(&GAME)?.open)(page, &route)),
         _ => {}
     }
+
     // A text can be a level or a lesson, too.
     let linked_text = if let Place::Text(text) = &route.place { Some(text) } else { None };
     if let Some(text) = request.file.as_ref().or(linked_text)
@@ -81,9 +102,12 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
         let open = if is_level(text) { require_chunk(&GAME)?.open } else { require_chunk(&COURSE)?.open };
         return opened(open(page, &Route { place: Place::Text(text.clone()), ..route }));
     }
+
     if let Some(found) = find_run(page, &route, request)? {
         return run::show(page, route, &found, request.left.as_ref());
     }
+
+    // Only another tab has the run.
     run::show_paused(page, Place::FreePlay);
     page.enter(Activity::Missing(Box::new(route)));
     Ok(())
@@ -92,8 +116,7 @@ fn show_place(page: Page, request: &Request) -> Result<(), Obstacle> {
 /// Returns the run of a route, or `None` if it needs something that only another tab has.
 fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Labelled>, Obstacle> {
     let is_only_an_id = matches!(route.place, Place::Large(_) | Place::Recording(_));
-    // A story with another seed or size starts from its original again: the kept result no longer shows that it was
-    // one.
+    // With another seed or size, the run must come from its source again: only the original is recognised as a story.
     let needs_original = run::changes_run(&route.view) && !is_only_an_id;
     if let Some(left) = &request.left
         && !needs_original
@@ -135,8 +158,10 @@ fn find_run(page: Page, route: &Route, request: &Request) -> Result<Option<Label
 fn show_library(page: Page, name: &str, arrival: Arrival) -> Result<(), Obstacle> {
     let section = Section::named(name).ok_or_else(|| Obstacle::Refused(Refusal::Topic(name.into())))?;
     require_chunk(&TOOLS)?;
+
     saved::autosave::store(page);
     let last_story = page.library_scenario.get_untracked();
+
     // Closing the library returns to the screen behind it. After Back, that must not be the one that the user just
     // left.
     if arrival == Arrival::Url && page.layout.get_untracked() != Layout::Library {

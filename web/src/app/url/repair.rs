@@ -12,6 +12,7 @@ pub fn repair(page: Page, text: &str) -> Option<String> {
         DocumentKind::Level => crate::game::text::UNREADABLE,
         _ => "This scenario cannot be read.",
     };
+
     match Document::repaired(text) {
         Ok(repaired) => Some(repaired),
         Err(mistakes) => {

@@ -16,7 +16,7 @@ pub(super) struct Request {
     pub route: Route,
     pub arrival: Arrival,
     /// The number by which a request notices that a later one has replaced it.
-    pub number: u32,
+    pub request_id: u32,
     /// The text of a file or a paste. Unlike the text in a link, it is repaired if its meaning is clear.
     pub file: Option<String>,
     /// The run that this tab showed under the same URL.

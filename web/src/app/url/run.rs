@@ -39,32 +39,48 @@ const FIX_BRANCH_LENGTH: Time = Time::seconds(5);
 
 /// Shows a run with all that its route names. `left` has the parts that this tab kept when it left the same URL.
 pub(super) fn show(page: Page, mut route: Route, run: &Labelled, left: Option<&LeftRun>) -> Result<(), Obstacle> {
-    let mut scenario = route.view.apply(Scenario::clone(&run.scenario));
-    let mut variant = None;
-    if changes_run(&route.view)
-        && let Some(story) = require_story_of(page, &run.scenario)?
-        && let Some(changed) = scenario.clone().ok().or_else(|| shrink(&run.scenario, &route.view))
-    {
-        variant = Variant::of(&run.scenario, &changed, story, in_language);
-    }
-    if let Some(variant) = &variant {
-        scenario = Ok(variant.scenario.clone());
+    let AdaptedRun { scenario, variant } = apply_seed_and_size(page, &run.scenario, &route.view)?;
+    if variant.is_some() {
         // Both belong to the original run.
         route.answer = None;
         route.stop = None;
-    } else if changes_run(&route.view) {
-        scenario = scenario.map(without_stale_choices);
     }
-    let changed = run.with_scenario(scenario.map_err(LinkError::Scenario)?);
+    let adapted = run.with_scenario(scenario);
     let linked_end = route.compared_until.take().unwrap_or_default();
-    if opens_viewer(page, &route, &changed) {
-        show_story(page, route, changed, left)?;
+
+    if opens_viewer(page, &route, &adapted) {
+        show_story(page, route, adapted, left)?;
     } else {
-        show_run(page, route, changed, left)?;
+        show_run(page, route, adapted, left)?;
     }
+
     page.update(|model| model.linked_end = linked_end);
     page.last_variant().set(variant.map(|variant| OpenVariant { variant, given: Scenario::clone(&run.scenario) }));
     Ok(())
+}
+
+/// A scenario with the seed and the size that a link names.
+struct AdaptedRun {
+    scenario: Scenario,
+    variant: Option<Variant>,
+}
+
+fn apply_seed_and_size(page: Page, original: &Scenario, view: &View) -> Result<AdaptedRun, Obstacle> {
+    let applied = view.apply(original.clone());
+    if !changes_run(view) {
+        return Ok(AdaptedRun { scenario: applied.map_err(LinkError::Scenario)?, variant: None });
+    }
+
+    // `shrink` can still fit a story to a smaller cluster that `apply` has refused.
+    if let Some(story) = require_story_of(page, original)?
+        && let Some(changed) = applied.clone().ok().or_else(|| shrink(original, view))
+        && let Some(variant) = Variant::of(original, &changed, story, in_language)
+    {
+        return Ok(AdaptedRun { scenario: variant.scenario.clone(), variant: Some(variant) });
+    }
+
+    let scenario = without_stale_choices(applied.map_err(LinkError::Scenario)?);
+    Ok(AdaptedRun { scenario, variant: None })
 }
 
 /// Returns the story of the library from which a scenario comes. Only an earlier wording needs the tools.
@@ -88,24 +104,28 @@ fn show_run(page: Page, mut route: Route, run: Labelled, left: Option<&LeftRun>)
     if page.is_embed {
         route.frame = page.embed_options.frame(route.frame, run.is_drawn());
     }
+
     // All downloads come before the first change of the screen.
     let opens_comparison = view.compare.is_some() && !page.is_embed;
-    let comparison = if opens_comparison { Some(require_chunk(&TOOLS)?) } else { None };
-    let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
+    let comparison_tools = if opens_comparison { Some(require_chunk(&TOOLS)?) } else { None };
     let opens_whiteboard = route.frame.map_or(run.is_drawn(), |frame| frame == Frame::Board);
     if opens_whiteboard {
         require_chunk(&WHITEBOARD)?;
     }
+
     page.notice.set(None);
+    let lacks_program = route.needs_program && !run.scenario.programs.are_needed() && program::script::key().is_none();
     let has_trial = sandbox.trial.is_some();
     enter(page, route, sandbox, run, left);
+
     if has_trial && !page.is_embed && page.layout.get_untracked() == Layout::Tools {
         page.show_panel(side_panel::SETTINGS);
         side_panel::scroll_to_top();
     }
-    if let Some((tools, contrast)) = comparison.zip(view.compare) {
+    if let Some((tools, contrast)) = comparison_tools.zip(view.compare) {
         (tools.compare_clusters)(page, contrast);
     }
+
     if lacks_program {
         page.inform(program::text::MISSING, "A program ran on the servers of this run, and a link contains only the scenario. The built-in Raft runs it instead.");
     } else if !page.with(Model::is_seeking) {
@@ -118,6 +138,7 @@ fn opens_viewer(page: Page, route: &Route, run: &Labelled) -> bool {
     // Embed codes from earlier releases name the whiteboard for a drawn story, and open in the viewer all the same.
     let is_embedded_whiteboard = page.is_embed && route.frame == Some(Frame::Board);
     let frame = if is_embedded_whiteboard { None } else { route.frame };
+
     // Whoever runs a program opens a scenario to test it, and the captions are not about that program.
     let has_program = program::script::key().is_some() || page.read(|playback| playback.has_live_program);
     let is_possible = page.embed_options.uses_viewer && !has_program;
@@ -132,11 +153,13 @@ fn show_story(page: Page, route: Route, run: Labelled, left: Option<&LeftRun>) -
     let stop = route.stop.as_deref().unwrap_or("0");
     let position =
         stop_position(stop, stops).ok_or_else(|| Obstacle::Refused(Refusal::Stop { found: stop.into(), stops }))?;
+
     page.notice.set(None);
     page.set_edits_story(false);
     page.enter(Activity::of_run(&route, sandbox, RunKind::Other, false));
     page.replace_run(run, Time::ZERO, false);
     restore_branches(page, left);
+
     // The story's introduction does the job of a poster, so there is none unless the embed asks for it.
     if browser::query("poster").is_none() {
         page.poster.set(false);
@@ -165,10 +188,12 @@ fn sandbox_of(page: Page, route: &Route) -> Result<Sandbox, Obstacle> {
     if let Some(name) = library_scenario(route) {
         sandbox.library_scenario = Some(require_scenario(page, name)?.name);
     }
+
     let trial = if let Place::Trial(name) = &route.place { Some(name) } else { route.trial.as_ref() };
     if let Some(name) = trial {
         sandbox.trial = Some(require_trial(name)?);
     }
+
     if let Some(name) = &route.answer {
         let unknown = || LinkError::View { name: "answer".into(), found: name.clone() };
         sandbox.answer =
@@ -177,59 +202,100 @@ fn sandbox_of(page: Page, route: &Route) -> Result<Sandbox, Obstacle> {
     Ok(sandbox)
 }
 
+/// The moment at which a run opens.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Opening {
+    /// The link names its moment.
+    Linked,
+    /// The home page or the sandbox, at `first_run::opening_time`.
+    FirstRun,
+    /// A trial, at `trials::OPENING_TIME`.
+    Trial,
+    /// A template of the whiteboard, at its start.
+    Template,
+    /// Any other run, at its start.
+    Start,
+}
+
+impl Opening {
+    fn of(route: &Route) -> Opening {
+        match route.place {
+            _ if has_moment(&route.view) => Opening::Linked,
+            Place::Home | Place::FreePlay => Opening::FirstRun,
+            Place::Trial(_) => Opening::Trial,
+            Place::Board(_) => Opening::Template,
+            _ => Opening::Start,
+        }
+    }
+}
+
 /// Replaces the activity and the run, and applies the moment, the speed and the selection of the route.
 fn enter(page: Page, route: Route, sandbox: Sandbox, run: Labelled, left: Option<&LeftRun>) {
     let view = route.view;
     let kind = first_run::kind_of(&run);
     let is_drawn = kind == RunKind::DrawnStory && sandbox.library_scenario.is_none();
-    let is_first_run = matches!(route.place, Place::Home | Place::FreePlay) && !has_moment(&view);
-    let at = if is_first_run { first_run::opening_time(&run.scenario) } else { view.at.unwrap_or_default() };
+    let opening = Opening::of(&route);
+    let at = match opening {
+        Opening::FirstRun => first_run::opening_time(&run.scenario),
+        _ => view.at.unwrap_or_default(),
+    };
+    let starts_playing = opening != Opening::Linked && !page.is_embed;
+
     if kind == RunKind::Home {
         page.tried.update(|tried| tried.recall(&run.scenario));
     }
     page.set_edits_story(route.saved_story.is_some() && !run.is_drawn());
     page.enter(Activity::of_run(&route, sandbox, kind, page.is_embed));
-    page.replace_run(run, at, !has_moment(&view) && !page.is_embed);
+    page.replace_run(run, at, starts_playing);
+
     go_to_event(page, &view, is_drawn);
-    let starts_trial = matches!(route.place, Place::Trial(_)) && !has_moment(&view);
-    if starts_trial {
+    if opening == Opening::Trial {
         // A pause, as by a dialog, would cancel a seek over several frames, and leave no figures before the change.
         page.change(|playback| while !playback.seek(trials::OPENING_TIME) {});
     }
+
     // The changes below cancel a seek that takes several frames, so its target is put back afterwards.
     let seek_target = page.with(|model| model.seek_target);
     restore_branches(page, left);
-    if let Some(speed) = view.speed {
-        page.set_pace(Some(Pace::of_speed(speed)));
-    }
-    if let Some(id) = view.select.filter(|id| page.condition(*id).is_some()) {
-        page.select(Selection::Server(id));
-    }
+    apply_speed_and_selection(page, &view);
     page.update(|model| {
         model.seek_target = seek_target;
-        let is_fresh_template = matches!(route.place, Place::Board(_)) && !has_moment(&view);
-        model.is_untouched = is_first_run || is_fresh_template || starts_trial;
+        model.is_untouched = matches!(opening, Opening::FirstRun | Opening::Trial | Opening::Template);
         model.origin = Some(Origin { route, scenario: model.playback.scenario().clone() });
     });
 }
 
+fn apply_speed_and_selection(page: Page, view: &View) {
+    if let Some(speed) = view.speed {
+        page.set_pace(Some(Pace::of_speed(speed)));
+    }
+
+    let exists = |id: &_| page.condition(*id).is_some();
+    if let Some(id) = view.select.filter(exists) {
+        page.select(Selection::Server(id));
+    }
+}
+
 /// Goes to the event that a link opens, where its time alone does not lead there.
 fn go_to_event(page: Page, view: &View, is_drawn: bool) {
-    let is_by_hand = page.layout.get_untracked() == Layout::Whiteboard;
+    let is_on_whiteboard = page.layout.get_untracked() == Layout::Whiteboard;
+
     // The steps before the first stop only set a drawn story up.
-    if !has_moment(view) && (is_by_hand || (is_drawn && page.is_embed)) {
+    let skips_setup = is_on_whiteboard || (is_drawn && page.is_embed);
+    if skips_setup && !has_moment(view) {
         page.change(Playback::show_first_stop);
-        if !is_by_hand {
+        if !is_on_whiteboard {
             // The poster would cover the first stop, and its button would skip it.
             page.poster.set(false);
             page.change(Playback::halt_at_event);
         }
     }
+
     let Some(event) = view.event else { return };
     // The link's time can lie between its event and the next one.
     let is_at_event = event > 0 && page.world(|world| world.events()) == event;
     page.seek_event(event.min(MAX_LINKED_EVENT));
-    if is_by_hand || is_at_event {
+    if is_on_whiteboard || is_at_event {
         page.change(|playback| playback.pass_time(view.at.unwrap_or_default()));
     }
     if view.at == Some(page.now()) {
@@ -249,6 +315,7 @@ fn fix_branch(page: Page) -> Option<Branch> {
     if page.is_embed {
         return None;
     }
+
     let name = scenarios::fix_name(page.library_scenario.get_untracked()?)?;
     let fix = scenario::parse(page.shipped(name)?.text).ok()?.scenario;
     Some(Branch { name: authored(&fix.title), scenario: Arc::new(fix), from: Time::ZERO, end: FIX_BRANCH_LENGTH })
