@@ -1,4 +1,6 @@
-//! The one run that the next visit offers to continue. Only an edit replaces edited work.
+//! The one run that the next visit offers to continue.
+//!
+//! The user has either *edited* a run or only *watched* it. A watched run never replaces another run that was edited.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::Place;
@@ -6,13 +8,13 @@ use raft_sim_engine::share_link::route::Place;
 use crate::dom::{browser, storage};
 use crate::state::app_state::Page;
 
-const LAST: &str = "last";
+const LAST_KEY: &str = "last";
 /// A copy of the link if its run was only watched. Earlier releases store none, so their runs count as edited.
-const WATCHED: &str = "last.watched";
+const WATCHED_KEY: &str = "last.watched";
 
 /// Returns the stored link.
 pub(super) fn link() -> Option<String> {
-    browser::stored(LAST)
+    browser::stored(LAST_KEY)
 }
 
 /// Stores the run if it is edited, because the user goes to another place.
@@ -22,47 +24,69 @@ pub fn store_edits(page: Page) {
     }
 }
 
-/// Stores the run, unless the stored one is worth more. The library stores the run behind it when it opens.
+/// Stores the run, unless the stored one is worth more.
 pub fn store(page: Page) {
+    let Some(new_link) = link_to_store(page) else { return };
+    let mut is_edited = page.is_edited();
+
+    if let Some(old_link) = link() {
+        let was_edited = browser::stored(WATCHED_KEY).as_ref() != Some(&old_link);
+
+        // Release 0.1.4 kept a drawing only here, while a story with an id is also among the saved runs.
+        let is_legacy_drawing = was_edited && old_link.contains("&in=board") && story_id(&old_link).is_none();
+        if is_legacy_drawing && story_id(&new_link).is_some() {
+            return;
+        }
+
+        if is_same_run(&old_link, &new_link) {
+            is_edited |= was_edited;
+        } else {
+            let is_worth_less = !is_edited && (was_edited || is_default_run(page));
+            if is_worth_less {
+                return;
+            }
+        }
+    }
+
+    // If this fails, the next visit starts like the first one.
+    browser::store(LAST_KEY, &new_link);
+    _ = storage::set(WATCHED_KEY, (!is_edited).then_some(&new_link));
+}
+
+/// Returns the link that continues the open run; `None` if there is nothing to continue.
+fn link_to_store(page: Page) -> Option<String> {
+    // The library stores the run behind it when it opens.
     let has_own_run = !page.is_embed && !page.has_level() && untrack(|| page.activity()).library().is_none();
     if !has_own_run || page.with(|model| model.is_untouched || model.playback.is_recording) {
-        return;
+        return None;
     }
+
     // The bare run of a lesson has rules that only its captions explain.
-    let mut new = match page.lesson.get_untracked() {
+    let mut link = match page.lesson.get_untracked() {
         Some(lesson) if lesson.number.is_some() => lesson.route().to_string(),
-        Some(_) => return,
+        Some(_) => return None,
         None => fragment(page),
     };
     if let Some(id) = untrack(|| page.saved_story()) {
-        new.extend(["&story=", &id]);
+        link.extend(["&story=", &id]);
     }
-    let mut is_edited = page.is_edited();
-    if let Some(old) = link() {
-        let was_edited = browser::stored(WATCHED).as_ref() != Some(&old);
-        // Release 0.1.4 kept a drawing only here, and a saved story does not need this place.
-        if old.contains("&in=board") && story_of(&old).is_none() && story_of(&new).is_some() && was_edited {
-            return;
-        }
-        let is_same_run = old.split('&').next() == new.split('&').next() && story_of(&old) == story_of(&new);
-        if is_same_run {
-            is_edited |= was_edited;
-        } else if !is_edited && (was_edited || is_default_run(page)) {
-            return;
-        }
-    }
-    // If this fails, the next visit starts like the first one.
-    browser::store(LAST, &new);
-    _ = storage::set(WATCHED, (!is_edited).then_some(&new));
+    Some(link)
 }
 
-fn story_of(link: &str) -> Option<&str> {
+/// Compares two links by their run, which ends at the first `&`, and by their saved story.
+fn is_same_run(a: &str, b: &str) -> bool {
+    a.split('&').next() == b.split('&').next() && story_id(a) == story_id(b)
+}
+
+fn story_id(link: &str) -> Option<&str> {
     link.split('&').find_map(|part| part.strip_prefix("story="))
 }
 
 /// Returns true for the run of the home page or of a new sandbox, which also waits behind dialogs.
 fn is_default_run(page: Page) -> bool {
-    page.with(|model| model.origin.as_ref().is_some_and(|it| matches!(it.route.place, Place::Home | Place::FreePlay)))
+    page.with(|model| {
+        model.origin.as_ref().is_some_and(|origin| matches!(origin.route.place, Place::Home | Place::FreePlay))
+    })
 }
 
 /// Returns the link to the present moment, from `#` on.

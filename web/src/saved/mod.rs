@@ -1,8 +1,7 @@
-//! Saved runs: plain data, and its text form. `store` keeps it in the browser.
-//!
-//! The text form is also the format of exported files. A file can come from anyone: its size is limited, and it is read
-//! completely or refused with the place and the reason.
+//! The saved runs as plain data. Their list is a [`Book`]: `json` has its text form, and `store` keeps it in the
+//! browser.
 
+mod json;
 pub(crate) mod saved_branch;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
@@ -19,16 +18,12 @@ mod stories;
 mod round_trip;
 pub mod text;
 
-use core::fmt;
 use raft_core::compact;
-use raft_sim_scenario::text::Text;
-
-use raft_sim_engine::share_link;
 use raft_sim_engine::share_link::MAX_LINK;
-use raft_sim_traces::value::Value;
 
 use crate::state::progress::Done;
 
+pub use self::json::{BookError, Wrong};
 pub use self::saved_branch::{SavedBranch, fitting};
 
 /// The maximum number of saved runs.
@@ -83,82 +78,15 @@ pub struct Merged {
     pub left: usize,
 }
 
-/// The reason why a file is refused.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum BookError {
-    /// The file is too large.
-    TooLarge,
-    /// The file is not valid JSON from this byte on.
-    NotJson(usize),
-    /// The file is JSON of another program.
-    NotOurs,
-    /// The file has too many runs.
-    TooMany(usize),
-    /// This run, counted from 1, has an error.
-    Run(usize, Wrong),
-    /// The completed scenarios are not a list of names.
-    Done,
-}
-
-/// The error in a run.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Wrong {
-    /// Its name is missing or too long.
-    Name,
-    /// Its time is missing.
-    Time,
-    /// Its link is missing or invalid.
-    Link(Text),
-    /// Its other branches are invalid.
-    Futures(Text),
-    /// Its id or its draft is invalid.
-    Story,
-}
-
-impl BookError {
-    /// Returns the reason as a clause.
-    pub fn text(&self) -> Text {
-        match self {
-            BookError::TooLarge => {
-                raft_sim_scenario::text!("the file is larger than {n} MiB", n = MAX_FILE_BYTES / 1024 / 1024)
-            }
-            BookError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
-            BookError::NotOurs => "the file contains no saved work of this playground".into(),
-            BookError::TooMany(count) => {
-                raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
-            }
-            BookError::Done => "the list of finished scenarios is not a list of names".into(),
-            BookError::Run(n, Wrong::Name) => {
-                raft_sim_scenario::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)
-            }
-            BookError::Run(n, Wrong::Story) => raft_sim_scenario::text!("the id or the draft of run {n} is damaged", n),
-            BookError::Run(n, Wrong::Time) => {
-                raft_sim_scenario::text!("run {n} needs the time at which it was saved", n)
-            }
-            BookError::Run(n, Wrong::Link(why)) => {
-                raft_sim_scenario::text!("the link of run {n} cannot be opened: {why}", n, why)
-            }
-            BookError::Run(n, Wrong::Futures(why)) => {
-                raft_sim_scenario::text!("the other branches of run {n} cannot be read: {why}", n, why = why.clone())
-            }
-        }
-    }
-}
-
-impl fmt::Display for BookError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.text())
-    }
-}
-
 /// Returns a valid name: one line, limited in length, without characters that change the direction of the text around
 /// them.
 pub fn clean(name: &str) -> String {
-    let plain = |c: char| {
-        !c.is_control() && !matches!(c, '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}')
-    };
-    let name: String = name.chars().map(|c| if plain(c) { c } else { ' ' }).collect();
-    name.trim().chars().take(LONGEST_NAME).collect::<String>().trim_end().to_owned()
+    let changes_direction =
+        |c| matches!(c, '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}');
+    let plain: String = name.chars().map(|c| if c.is_control() || changes_direction(c) { ' ' } else { c }).collect();
+
+    let truncated: String = plain.trim().chars().take(LONGEST_NAME).collect();
+    truncated.trim_end().to_owned()
 }
 
 impl Book {
@@ -168,18 +96,21 @@ impl Book {
         if self.runs.len() >= MAX_RUNS {
             return Err(Full);
         }
+
         self.runs.insert(0, run);
         Ok(())
     }
 
-    /// Puts a deleted run back at its place, unless another tab has saved it again.
-    pub fn restore(&mut self, place: usize, run: &SavedRun) -> Result<(), Full> {
-        if !self.runs.iter().any(|known| known.has_content_of(run) && known.id == run.id) {
-            if self.runs.len() >= MAX_RUNS {
-                return Err(Full);
-            }
-            self.runs.insert(place.min(self.runs.len()), self.with_free_id(run.clone()));
+    /// Puts a deleted run back at its index, unless another tab has saved it again.
+    pub fn restore(&mut self, index: usize, run: &SavedRun) -> Result<(), Full> {
+        if self.runs.iter().any(|known| known.has_content_of(run) && known.id == run.id) {
+            return Ok(());
         }
+        if self.runs.len() >= MAX_RUNS {
+            return Err(Full);
+        }
+
+        self.runs.insert(index.min(self.runs.len()), self.with_free_id(run.clone()));
         Ok(())
     }
 
@@ -196,116 +127,17 @@ impl Book {
                 merged.new += 1;
             }
         }
+
         compact::sort_by_key(&mut self.runs, |run| core::cmp::Reverse(run.at));
         self.done.join(&file.done);
         merged
     }
-
-    /// Returns the text form: JSON with one line for each run.
-    pub fn text(&self) -> String {
-        let mut out = String::from("{\"raftPlayground\": 1, \"runs\": [");
-        for (n, run) in self.runs.iter().enumerate() {
-            out.push_str(if n == 0 { "\n" } else { ",\n" });
-            out.push_str("{\"name\": ");
-            quote(&mut out, &run.name);
-            out.push_str(", \"at\": ");
-            out.push_str(&run.at.to_string());
-            out.push_str(", \"link\": ");
-            quote(&mut out, &run.link);
-            run.write_story(&mut out);
-            if !run.branch.is_empty() {
-                out.push_str(", \"future\": ");
-                quote(&mut out, &run.branch);
-            }
-            for (n, branch) in run.branches.iter().enumerate() {
-                out.push_str(if n == 0 { ", \"futures\": [" } else { ", " });
-                branch.write(&mut out);
-            }
-            out.push_str(if run.branches.is_empty() { "}" } else { "]}" });
-        }
-        out.push_str("\n]");
-        let done = self.done.write();
-        for (n, name) in done.split_whitespace().enumerate() {
-            out.push_str(if n == 0 { ",\n\"done\": [" } else { ", " });
-            quote(&mut out, name);
-        }
-        out.push_str(if done.is_empty() { "}\n" } else { "]}\n" });
-        out
-    }
-
-    /// Parses the text form. Every link in it must be valid.
-    pub fn read(text: &str) -> Result<Book, BookError> {
-        if text.len() > MAX_FILE_BYTES {
-            return Err(BookError::TooLarge);
-        }
-        let value = Value::read(text).map_err(BookError::NotJson)?;
-        let (Some(1), Some(Value::List(items))) =
-            (value.field("raftPlayground").and_then(Value::count), value.field("runs"))
-        else {
-            return Err(BookError::NotOurs);
-        };
-        if items.len() > MAX_RUNS {
-            return Err(BookError::TooMany(items.len()));
-        }
-        let read = |(n, item): (usize, &Value<'_>)| run(item).map_err(|wrong| BookError::Run(n + 1, wrong));
-        let runs = items.iter().enumerate().map(read).collect::<Result<_, _>>()?;
-        Ok(Book { runs, done: done(value.field("done"))? })
-    }
-}
-
-/// Reads the completed scenarios and chapters of a file. It omits unknown names.
-fn done(item: Option<&Value<'_>>) -> Result<Done, BookError> {
-    let Some(item) = item else { return Ok(Done::default()) };
-    let Value::List(names) = item else { return Err(BookError::Done) };
-    let mut all = Done::default();
-    for name in names {
-        let Value::Text(name) = name else { return Err(BookError::Done) };
-        all.join(&Done::read(name));
-    }
-    Ok(all)
-}
-
-fn run(item: &Value<'_>) -> Result<SavedRun, Wrong> {
-    let text = |name: &str| match item.field(name) {
-        Some(Value::Text(text)) => Some(text.as_ref()),
-        _ => None,
-    };
-    let given = text("name").ok_or(Wrong::Name)?;
-    let name = clean(given);
-    if name.is_empty() || given.chars().count() > LONGEST_NAME {
-        return Err(Wrong::Name);
-    }
-    // No real clock is past the year 9999.
-    let at = match item.field("at") {
-        Some(Value::Number(at)) => u64::try_from(*at).ok().filter(|at| *at < 253_402_300_800_000).ok_or(Wrong::Time)?,
-        _ => return Err(Wrong::Time),
-    };
-    let link = text("link").unwrap_or_default();
-    if !link.starts_with('#') {
-        return Err(Wrong::Link("it begins with #".into()));
-    }
-    share_link::decode_ignoring_labels(link).map_err(|error| Wrong::Link(error.text()))?;
-    let branches = saved_branch::read(link, item.field("futures")).map_err(Wrong::Futures)?;
-    let branch = text("future").map(clean).unwrap_or_default();
-    let run = SavedRun { name, at, link: link.to_owned(), branch, branches, ..SavedRun::default() };
-    run.with_story_of(item).ok_or(Wrong::Story)
-}
-
-/// Adds a text as a JSON string.
-fn quote(out: &mut String, text: &str) {
-    out.push('"');
-    for c in text.chars() {
-        match c {
-            '"' | '\\' => out.extend(['\\', c]),
-            c if c.is_control() => out.push(' '),
-            c => out.push(c),
-        }
-    }
-    out.push('"');
 }
 
 #[cfg(test)]
 mod tests {
+    use raft_sim_engine::share_link;
+
     use super::*;
 
     fn saved_run(name: &str, at: u64) -> SavedRun {

@@ -34,31 +34,33 @@ enum Offer {
 #[derive(Default)]
 struct Offers {
     current: RwSignal<Option<Offer>>,
-    /// True after the reader's first action.
-    follows: Cell<bool>,
+    /// True once [`follow`] has added its listeners.
+    is_listening: Cell<bool>,
 }
 
 /// The current offer of the page.
-fn offered(page: Page) -> RwSignal<Option<Offer>> {
+fn current_offer(page: Page) -> RwSignal<Option<Offer>> {
     page.state::<Offers>().current
 }
 
 /// After the reader's first action, stores the last moment of the visit, and announces new versions of the page.
 pub fn follow(page: Page) {
-    if page.is_embed || page.state::<Offers>().follows.replace(true) {
+    if page.is_embed || page.state::<Offers>().is_listening.replace(true) {
         return;
     }
+
     // On a phone, closing the browser only hides the page.
     for event in ["pagehide", "visibilitychange"] {
         on_window(event, move |_| autosave::store(page));
     }
-    let news = move || {
-        if update().is_some() {
-            offered(page).set(Some(Offer::Reload));
+
+    let offer_update = move || {
+        if update_function().is_some() {
+            current_offer(page).set(Some(Offer::Reload));
         }
     };
-    on_window("raft-update", move |_| news());
-    news();
+    on_window("raft-update", move |_| offer_update());
+    offer_update();
 }
 
 /// Offers a visitor without a link to continue the last run.
@@ -66,21 +68,25 @@ pub fn begin(page: Page) {
     if browser::fragment().is_empty()
         && let Some(link) = link_to_continue()
     {
-        offered(page).set(Some(Offer::Continue(link)));
+        current_offer(page).set(Some(Offer::Continue(link)));
         for action in ["click", "keydown", "drop", "hashchange"] {
             on_window(action, move |event| withdraw(page, &event));
         }
     }
+
     follow(page);
 }
 
+/// Returns the stored link if it is still valid. For a chapter of the course, returns the reader's latest position.
 fn link_to_continue() -> Option<String> {
     let link = autosave::link()?;
+
     let Some(number) = chapter_of(&link) else { return decode_ignoring_labels(&link).is_ok().then_some(link) };
-    let is_extra = number > Course::first().chapter_count();
+
+    let is_extra_chapter = number > Course::first().chapter_count();
     // The reader may have gone on since the link was stored.
     let latest = chapter_link::reread().unwrap_or_else(chapter_link::next_chapter);
-    let link = if is_extra { link } else { latest.to_string() };
+    let link = if is_extra_chapter { link } else { latest.to_string() };
     chapter_of(&link).is_some().then_some(link)
 }
 
@@ -90,62 +96,70 @@ fn chapter_of(link: &str) -> Option<usize> {
 
 /// Removes the offer to continue, because the visitor does something else.
 fn withdraw(page: Page, event: &Event) {
-    let is_on_the_way = event.type_() == "keydown"
-        && ["Tab", "Shift", "Alt", "Control", "Meta"].contains(&&*browser::key(event))
-        || browser::target(event).is_some_and(|target| browser::closest(&target, ".notice.offer").is_some());
-    if !is_on_the_way && matches!(offered(page).get_untracked(), Some(Offer::Continue(_))) {
-        offered(page).set(None);
+    // These keys can be the visitor's way to the offer.
+    let is_tab_or_modifier =
+        event.type_() == "keydown" && ["Tab", "Shift", "Alt", "Control", "Meta"].contains(&&*browser::key(event));
+    let is_in_offer = |target| browser::closest(&target, ".notice.offer").is_some();
+    if is_tab_or_modifier || browser::target(event).is_some_and(is_in_offer) {
+        return;
+    }
+
+    if matches!(current_offer(page).get_untracked(), Some(Offer::Continue(_))) {
+        current_offer(page).set(None);
     }
 }
 
 /// Returns the function that loads the new version. `offline.js` has defined it.
-fn update() -> Option<Function> {
+fn update_function() -> Option<Function> {
     js::function(&browser::window(), "raftUpdate")
 }
 
 /// The notice with the current offer, if there is one.
 #[component]
 pub fn OfferNotice() -> impl IntoView {
-    let offered = offered(use_page());
-    view! { <Anew view=move || offered.get().map(|offer| view! { <OfferCard offer /> }) /> }
+    let current_offer = current_offer(use_page());
+    view! { <Anew view=move || current_offer.get().map(|offer| view! { <OfferCard offer /> }) /> }
 }
 
 /// The card of an offer.
 #[component]
 fn OfferCard(offer: Offer) -> impl IntoView {
     let page = use_page();
-    let close = move || offered(page).set(None);
-    let (head, text, press) = match &offer {
-        Offer::Continue(link) => (texts::OFFER_TO_CONTINUE, about(link), texts::CONTINUE),
+    let (heading, text, button_label) = match &offer {
+        Offer::Continue(link) => (texts::OFFER_TO_CONTINUE, describe_link(link), texts::CONTINUE),
         Offer::Reload => (texts::NEW_VERSION, texts::STAYS.into(), texts::RELOAD),
     };
-    let take = move |_| {
+
+    let close = move || current_offer(page).set(None);
+    let accept = move |_| {
         close();
         match &offer {
             Offer::Continue(link) => _ = page.dispatch(Task::OpenLink(link.clone())),
             Offer::Reload => {
                 page.pause();
                 page.dispatch(Task::LeavePlace);
-                if let Some(update) = update() {
+                if let Some(update) = update_function() {
                     let _ = update.call0(&JsValue::NULL);
                 }
             }
         }
     };
+
     view! {
         <div class="notice calm offer" role="status">
-            <b>{t(head)}</b>
+            <b>{t(heading)}</b>
             <CloseButton name="Dismiss" close />
             <p>{t(text)}</p>
-            <button on:click=take>{t(press)}</button>
+            <button on:click=accept>{t(button_label)}</button>
         </div>
     }
 }
 
-fn about(link: &str) -> Text {
+fn describe_link(link: &str) -> Text {
     if let Some(number) = chapter_of(link) {
         return lesson_text::title(&Course::first(), number);
     }
+
     let Ok(link) = decode_ignoring_labels(link) else { return Text::default() };
     let Source::Scenario(scenario, _) = link.source else { return Text::default() };
     let title = if scenario.title.is_empty() { common::UNTITLED } else { &scenario.title };

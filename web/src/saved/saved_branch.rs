@@ -10,10 +10,11 @@ use raft_sim_engine::share_link::{MAX_LINK, Source, View};
 use raft_sim_engine::timeline::{Branch, MOST_BRANCHES};
 use raft_sim_traces::value::Value;
 
-use super::{clean, quote};
+use super::clean;
+use super::json::{read_string, write_string};
 
 /// The maximum number of bytes for a branch in the text form, without its link.
-const AROUND: usize = 400;
+const MAX_OVERHEAD: usize = 400;
 
 /// A branch: a run that continued differently.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,6 +42,7 @@ impl SavedBranch {
     pub fn branch(&self) -> Option<Branch> {
         let link = share_link::decode(&self.link).ok()?;
         let Source::Scenario(scenario, _) = link.source else { return None };
+
         let end = link.view.at.unwrap_or_default();
         Some(Branch { scenario: Arc::from(scenario), from: Time(self.from).min(end), end, name: self.name.clone() })
     }
@@ -48,49 +50,54 @@ impl SavedBranch {
     /// Adds its text form: JSON.
     pub(crate) fn write(&self, out: &mut String) {
         out.push_str("{\"name\": ");
-        quote(out, &self.name);
+        write_string(out, &self.name);
         out.push_str(", \"from\": ");
         out.push_str(&self.from.to_string());
         out.push_str(", \"link\": ");
-        quote(out, &self.link);
+        write_string(out, &self.link);
         out.push('}');
     }
 
     fn read(item: &Value<'_>) -> Option<SavedBranch> {
-        let (Some(Value::Text(name)), Some(Value::Text(link))) = (item.field("name"), item.field("link")) else {
-            return None;
-        };
-        let Some(Value::Number(from)) = item.field("from") else { return None };
-        let branch = SavedBranch { name: clean(name), from: u64::try_from(*from).ok()?, link: link.to_string() };
-        branch.branch().map(|_| branch)
+        let name = read_string(item.field("name")?)?;
+        let link = read_string(item.field("link")?)?;
+        let Value::Number(from) = item.field("from")? else { return None };
+
+        let saved = SavedBranch { name: clean(name), from: u64::try_from(*from).ok()?, link: link.to_owned() };
+        let contains_run = saved.branch().is_some();
+        contains_run.then_some(saved)
     }
 }
 
 /// Returns the branches that are saved with a run. Together they are no longer than one link may be. The oldest
 /// branches without a name are removed first, as on the page.
 pub fn fitting(link: &str, mut branches: Vec<SavedBranch>) -> Vec<SavedBranch> {
-    while !fit(link, &branches) {
+    while !are_within_limits(link, &branches) {
         let oldest = branches.iter().position(|branch| branch.name.is_empty()).unwrap_or_default();
         branches.remove(oldest);
     }
     branches
 }
 
-fn fit(link: &str, branches: &[SavedBranch]) -> bool {
-    let all: usize = branches.iter().map(|branch| branch.link.len() + AROUND).sum();
-    branches.is_empty() || branches.len() <= MOST_BRANCHES && link.len() + all <= MAX_LINK
+fn are_within_limits(link: &str, branches: &[SavedBranch]) -> bool {
+    let branch_bytes: usize = branches.iter().map(|branch| branch.link.len() + MAX_OVERHEAD).sum();
+    branches.is_empty() || (branches.len() <= MOST_BRANCHES && link.len() + branch_bytes <= MAX_LINK)
 }
 
 /// Parses the branches of a run with this link. The error describes the mistake.
 pub(crate) fn read(link: &str, item: Option<&Value<'_>>) -> Result<Vec<SavedBranch>, Text> {
     let Some(item) = item else { return Ok(Vec::new()) };
     let Value::List(items) = item else { return Err("they are not a list".into()) };
-    let one = |(n, item)| {
-        SavedBranch::read(item)
-            .ok_or_else(|| text!("branch {n} needs a name, a time and the link of a run", n = n as u64))
-    };
-    let branches = (1..).zip(items).map(one).collect::<Result<Vec<_>, _>>()?;
-    if fit(link, &branches) { Ok(branches) } else { Err("they are too many or too long".into()) }
+
+    let mut branches = Vec::new();
+    for (n, item) in (1u64..).zip(items) {
+        let Some(branch) = SavedBranch::read(item) else {
+            return Err(text!("branch {n} needs a name, a time and the link of a run", n));
+        };
+        branches.push(branch);
+    }
+
+    if are_within_limits(link, &branches) { Ok(branches) } else { Err("they are too many or too long".into()) }
 }
 
 #[cfg(test)]
@@ -122,7 +129,7 @@ mod tests {
     #[test]
     fn branches_without_a_name_are_removed_first() {
         let all: Vec<SavedBranch> = ["a", "", "b", ""].iter().map(|name| SavedBranch::of(&branch(name, 9))).collect();
-        let one = all[0].link.len() + AROUND;
+        let one = all[0].link.len() + MAX_OVERHEAD;
         let rest: [(usize, &[&str]); 5] =
             [(4, &["a", "", "b", ""]), (3, &["a", "b", ""]), (2, &["a", "b"]), (1, &["b"]), (0, &[])];
         for (room, names) in rest {

@@ -5,30 +5,34 @@ use raft_sim_classroom::whiteboard::StoredStory;
 use raft_sim_scenario::hasher::Digest;
 use raft_sim_traces::value::Value;
 
-use super::{Book, Full, MAX_RUNS, SavedRun, clean, quote};
+use super::json::{read_string, write_string};
+use super::{Book, Full, MAX_RUNS, SavedRun, clean};
 
-/// The maximum number of characters in an id.
-const MAX_ID: usize = 32;
+const MAX_ID_LENGTH: usize = 32;
 
 impl SavedRun {
     /// Returns the link that opens it for further work.
     pub fn own_link(&self) -> String {
-        self.id.as_ref().map_or_else(|| self.link.clone(), |id| format!("{}&story={id}", self.link))
+        match &self.id {
+            Some(id) => format!("{}&story={id}", self.link),
+            None => self.link.clone(),
+        }
     }
 
     /// Returns its story, if it is one.
     pub fn story(&self) -> Option<StoredStory> {
-        self.id.as_ref().map(|_| StoredStory::new(self.link.clone(), self.draft.clone()))
+        self.id.is_some().then(|| StoredStory::new(self.link.clone(), self.draft.clone()))
     }
 
     /// Renames it. The name of a story is also its title.
     pub fn rename(&mut self, name: &str) {
         self.name = clean(name);
-        let link = self.story().and_then(|story| story.link_with_title(&self.name));
+
+        let Some(link) = self.story().and_then(|story| story.link_with_title(&self.name)) else { return };
+        let retitled = StoredStory::new(link, Vec::new());
         // A longer title can exceed the limit of a link.
-        let story = link.map(|link| StoredStory::new(link, Vec::new()));
-        if let Some(story) = story.filter(StoredStory::is_readable) {
-            self.link = story.link;
+        if retitled.is_readable() {
+            self.link = retitled.link;
         }
     }
 
@@ -40,7 +44,8 @@ impl SavedRun {
     pub(super) fn write_story(&self, out: &mut String) {
         let Some(id) = &self.id else { return };
         out.push_str(", \"id\": ");
-        quote(out, id);
+        write_string(out, id);
+
         // Release 0.1.5, which can still run in another tab, refuses the whole list for an unknown line in `draft`.
         let first_note = self.draft.iter().position(|line| line.starts_with("note "));
         let (draft, notes) = self.draft.split_at(first_note.unwrap_or(self.draft.len()));
@@ -50,32 +55,38 @@ impl SavedRun {
         }
     }
 
-    /// Reads these fields; `None` if they are damaged.
+    /// Reads the JSON fields of a story, if `item` has them. Returns `None` if they are damaged.
     pub(super) fn with_story_of(self, item: &Value<'_>) -> Option<SavedRun> {
-        let text = |value: &Value<'_>| if let Value::Text(text) = value { Some(text.to_string()) } else { None };
-        let is_id = |id: &String| (1..=MAX_ID).contains(&id.len()) && id.bytes().all(|it| it.is_ascii_alphanumeric());
-        let run = match (item.field("id"), item.field("draft")) {
+        let (id, lines) = match (item.field("id"), item.field("draft")) {
             (None, None) => return Some(self),
-            (Some(id), Some(Value::List(lines))) => {
-                let notes = match item.field("noteDrafts") {
-                    None => &[][..],
-                    Some(Value::List(notes)) => notes,
-                    Some(_) => return None,
-                };
-                let draft = lines.iter().chain(notes).map(text).collect::<Option<_>>()?;
-                SavedRun { id: text(id).filter(is_id), draft, ..self }
-            }
+            (Some(Value::Text(id)), Some(Value::List(lines))) if is_valid_id(id) => (id, lines),
             _ => return None,
         };
+        let notes = match item.field("noteDrafts") {
+            None => &[][..],
+            Some(Value::List(notes)) => notes,
+            Some(_) => return None,
+        };
+
+        let mut draft = Vec::new();
+        for line in lines.iter().chain(notes) {
+            draft.push(read_string(line)?.to_owned());
+        }
+
+        let run = SavedRun { id: Some(id.to_string()), draft, ..self };
         run.story()?.is_readable().then_some(run)
     }
+}
+
+fn is_valid_id(id: &str) -> bool {
+    (1..=MAX_ID_LENGTH).contains(&id.len()) && id.bytes().all(|byte| byte.is_ascii_alphanumeric())
 }
 
 fn write_lines(out: &mut String, field: &str, lines: &[String]) {
     out.extend([", \"", field, "\": ["]);
     for (n, line) in lines.iter().enumerate() {
         out.push_str(if n == 0 { "" } else { ", " });
-        quote(out, line);
+        write_string(out, line);
     }
     out.push(']');
 }
@@ -97,6 +108,7 @@ impl Book {
         if self.runs.len() >= MAX_RUNS {
             return Err(Full);
         }
+
         self.runs.insert(0, self.with_free_id(run));
         Ok(())
     }

@@ -22,21 +22,23 @@ pub(super) fn time_of(run: &SavedRun) -> String {
     when.to_locale_string(&language::tag(), &JsValue::UNDEFINED).as_string().unwrap_or_default()
 }
 
-/// The list. It goes with the first edit of the new story.
+/// The list, which disappears once the new story is saved.
 #[component]
 pub fn RecentStories() -> impl IntoView {
     let page = use_page();
     let stories = RwSignal::new(Vec::<SavedRun>::new());
-    let read = move || {
+
+    let reload = move || {
         let runs = store::book(page).unwrap_or_default().runs;
         stories.set_if_new(runs.into_iter().filter(|run| run.id.is_some()).take(MAX_LISTED).collect());
     };
     react(move || {
         page.dialog.track();
         page.visit.track();
-        read();
+        reload();
     });
-    storage::watch(read);
+    storage::watch(reload);
+
     let item = move |run: SavedRun| {
         let link = run.own_link();
         view! {
@@ -48,6 +50,7 @@ pub fn RecentStories() -> impl IntoView {
             </li>
         }
     };
+
     view! {
         <When holds=move || page.saved_story().is_none() && stories.with(|stories| !stories.is_empty())>
             <section class="recent-stories" aria-labelledby="recent-stories">

@@ -82,12 +82,12 @@ pub fn copy_of(name: &str) -> Text {
 }
 
 /// Returns the result of an import.
-pub fn merged(merged: Merged, marked: bool) -> Text {
+pub fn merged(merged: Merged, has_new_progress: bool) -> Text {
     let Merged { new, known, left } = merged;
     Text::sentences([
         text!("New runs: {new}. Runs saved before: {known}.", new, known),
         if left == 0 { Text::default() } else { text!("No room for {n} runs.", n = left) },
-        if marked { "The scenarios done in the file are marked as done.".into() } else { Text::default() },
+        if has_new_progress { "The scenarios done in the file are marked as done.".into() } else { Text::default() },
     ])
 }
 

@@ -1,5 +1,7 @@
 //! The dialog with the saved runs. If the browser refuses to store data, saved runs last as long as the page, and the
 //! page says so.
+//!
+//! Other tabs share the storage, so each action changes the list that is stored at that moment, not the one on screen.
 
 use js_sys::Date;
 use leptos::prelude::*;
@@ -10,10 +12,10 @@ use raft_sim_scenario::text::Text;
 use wasm_bindgen_futures::JsFuture;
 
 use super::autosave::fragment;
-use super::store::{SAVED, set_aside};
+use super::store::{SAVED_KEY, set_aside_unreadable};
 use super::stories_view::time_of;
 use super::text as texts;
-use super::{Book, BookError, MAX_FILE_BYTES, SavedBranch, SavedRun, clean, fitting};
+use super::{Book, BookError, Full, MAX_FILE_BYTES, SavedBranch, SavedRun, clean, fitting};
 use crate::components::modal::Modal;
 use crate::dom::browser;
 use crate::dom::fields::{Labelled, on_file};
@@ -27,19 +29,20 @@ use crate::state::tasks::Task;
 use crate::text::common;
 use crate::text::language::t;
 
-fn book_in(text: &str) -> Book {
+fn parse_or_empty(text: &str) -> Book {
     Book::read(text).unwrap_or_default()
 }
 
 /// Returns the reason why saved runs last only as long as the page.
-fn warning(value: &Value) -> Option<&'static str> {
+fn storage_warning(value: &Value) -> Option<&'static str> {
     value.refusal.map(|why| if why == Refusal::Full { texts::STORE_FULL } else { texts::REFUSED })
 }
 
-/// The message below the form of the dialog, and the removed run that can be restored.
+/// The message below the form of the dialog.
 #[derive(Clone, Default)]
 struct Status {
     text: Text,
+    /// The run that was just deleted, with its index.
     undo: Option<(usize, SavedRun)>,
 }
 
@@ -49,48 +52,52 @@ impl Status {
     }
 }
 
-/// The state of the dialog.
 #[derive(Clone, Copy)]
-struct SavedWorkDesk {
+struct DialogState {
     page: Page,
     book: RwSignal<Book>,
     /// The completed scenarios, which the exported file contains.
     done: RwSignal<Done>,
     status: RwSignal<Status>,
-    /// The run whose name is being changed.
-    renames: RwSignal<Option<usize>>,
+    /// The index of the run whose name is being changed.
+    renaming: RwSignal<Option<usize>>,
 }
 
-impl SavedWorkDesk {
+impl DialogState {
     /// Changes the runs that are saved at this moment, and shows the result.
     fn change(self, change: impl Fn(&mut Book) -> Status + 'static) {
-        set_aside();
-        let mut changed = book_in(&storage::read(SAVED).text);
+        set_aside_unreadable();
+
+        // A dry run finds the status and the new size.
+        let mut changed = parse_or_empty(&storage::read(SAVED_KEY).text);
         let mut status = change(&mut changed);
         // Drafts have no limit of their own, and a larger text could not be read again.
         if changed.text().len() > MAX_FILE_BYTES {
             return self.show_error("The storage of this browser is full.");
         }
-        let value = storage::change(SAVED, move |stored| {
-            let mut book = book_in(stored);
+
+        let value = storage::change(SAVED_KEY, move |stored| {
+            let mut book = parse_or_empty(stored);
             change(&mut book);
             book.text()
         });
-        if let Some(why) = warning(&value) {
+        if let Some(why) = storage_warning(&value) {
             status.text = why.into();
         }
+
         // The dialog can be closed while a file is read.
-        self.renames.try_set(None);
+        self.renaming.try_set(None);
         self.status.try_set(status);
-        self.book.try_set(book_in(&value.text));
+        self.book.try_set(parse_or_empty(&value.text));
         self.done.set_if_new(progress::done());
     }
 
     /// Shows the changes of other tabs, unless this would remove the field for a new name.
-    fn follow(self) {
+    fn reload(self) {
         self.done.set_if_new(progress::done());
-        let book = book_in(&storage::read(SAVED).text);
-        if self.renames.get_untracked().is_none() && self.book.with_untracked(|shown| *shown != book) {
+
+        let book = parse_or_empty(&storage::read(SAVED_KEY).text);
+        if self.renaming.get_untracked().is_none() && self.book.with_untracked(|shown| *shown != book) {
             self.book.set(book);
             self.status.update(|status| {
                 let deleted = status.undo.as_ref().map(|(_, run)| common::deleted(&run.name));
@@ -104,44 +111,82 @@ impl SavedWorkDesk {
     }
 
     fn save(self, name: &str) {
-        let (name, link) = (clean(name), fragment(self.page));
+        let name = clean(name);
         let name = if name.is_empty() { common::UNTITLED.to_owned() } else { name };
+        let link = fragment(self.page);
         if decode_ignoring_labels(&link).is_err() {
             return self.show_error(texts::TOO_LONG);
         }
-        let (branch, all) = self.page.read(|playback| {
-            (clean(playback.name()), playback.branches().iter().map(SavedBranch::of).collect::<Vec<_>>())
-        });
+
+        let branch = self.page.read(|playback| clean(playback.name()));
+        let all_branches: Vec<_> = self.page.read(|playback| playback.branches().iter().map(SavedBranch::of).collect());
+        let branch_count = all_branches.len();
+        let branches = fitting(&link, all_branches);
+        let dropped_branches = branch_count - branches.len();
+
         storage::ask_to_persist();
-        let count = all.len();
-        let branches = fitting(&link, all);
-        let left = count - branches.len();
         let run = SavedRun { name, at: Date::now() as u64, link, branch, branches, ..SavedRun::default() };
-        self.change(move |book| {
-            Status::of(book.save(run.clone()).map_or_else(|_| texts::full(), |()| texts::saved(left)))
+        self.change(move |book| match book.save(run.clone()) {
+            Ok(()) => Status::of(texts::saved(dropped_branches)),
+            Err(Full) => Status::of(texts::full()),
         });
     }
 
-    fn take_in(self, file: leptos::web_sys::File) {
+    fn copy(self, run: &SavedRun) {
+        let mut copy = SavedRun { at: Date::now() as u64, ..run.clone() };
+        copy.rename(&t(texts::copy_of(&run.name)));
+
+        self.change(move |book| match book.add(copy.clone()) {
+            Ok(()) => Status::of(texts::saved(0)),
+            Err(Full) => Status::of(texts::full()),
+        });
+    }
+
+    fn rename(self, run: SavedRun, name: String) {
+        self.change(move |book| {
+            let Some(stored) = book.runs.iter_mut().find(|stored| **stored == run) else {
+                return Status::of(texts::GONE);
+            };
+            if !name.is_empty() {
+                stored.rename(&name);
+            }
+            Status::default()
+        });
+    }
+
+    fn delete(self, run: SavedRun) {
+        self.change(move |book| match book.runs.iter().position(|stored| *stored == run) {
+            Some(index) => Status { text: common::deleted(&run.name), undo: Some((index, book.runs.remove(index))) },
+            None => Status::of(texts::GONE),
+        });
+    }
+
+    fn restore(self, index: usize, run: SavedRun) {
+        self.change(move |book| match book.restore(index, &run) {
+            Ok(()) => Status::default(),
+            Err(Full) => Status::of(texts::full()),
+        });
+    }
+
+    fn import(self, file: leptos::web_sys::File) {
         if file.size() > MAX_FILE_BYTES as f64 {
             return self.show_error(texts::refused(BookError::TooLarge.text()));
         }
+
         leptos::task::spawn_local(async move {
             let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
             let Some(text) = text else { return self.show_error(texts::NO_FILE) };
             match Book::read(&text) {
-                Ok(mut file) => {
+                Ok(mut imported) => {
                     storage::ask_to_persist();
-                    let marked = progress::take_in(&std::mem::take(&mut file.done));
-                    self.change(move |book| Status::of(texts::merged(book.merge(file.clone()), marked)));
+                    let has_new_progress = progress::take_in(&std::mem::take(&mut imported.done));
+                    self.change(move |book| Status::of(texts::merged(book.merge(imported.clone()), has_new_progress)));
                 }
                 Err(error) => self.show_error(texts::refused(error.text())),
             }
         });
     }
 }
-
-// ---- The dialog ----------------------------------------------------------------------------------------
 
 /// The dialog with the saved runs.
 #[component]
@@ -158,23 +203,25 @@ pub fn SavedWorkDialog() -> impl IntoView {
 #[component]
 pub fn SavedWork(can_save: bool) -> impl IntoView {
     let page = use_page();
-    let unread = set_aside();
-    let value = storage::read(SAVED);
-    let first = warning(&value).or(unread.then_some(texts::UNREADABLE)).unwrap_or_default();
-    let desk = SavedWorkDesk {
+    let has_unreadable = set_aside_unreadable();
+    let value = storage::read(SAVED_KEY);
+    let first_message = storage_warning(&value).or(has_unreadable.then_some(texts::UNREADABLE)).unwrap_or_default();
+    let state = DialogState {
         page,
-        book: RwSignal::new(book_in(&value.text)),
+        book: RwSignal::new(parse_or_empty(&value.text)),
         done: RwSignal::new(progress::done()),
-        status: RwSignal::new(Status::of(first)),
-        renames: RwSignal::new(None),
+        status: RwSignal::new(Status::of(first_message)),
+        renaming: RwSignal::new(None),
     };
-    storage::watch(move || desk.follow());
+    storage::watch(move || state.reload());
+
     // The whiteboard saves its story by itself. So does the sandbox, but without the other branches.
     let is_drawing = untrack(|| page.saved_story().is_some() && page.layout.get() != Layout::Tools);
     let begin_story = move |_| page.leave_dialog(move || _ = page.go(Place::Board(String::new())));
+
     view! {
         <p>{t(if is_drawing { texts::ABOUT_STORIES } else { texts::ABOUT })}</p>
-        {(can_save && !is_drawing).then(|| view! { <SaveRunForm desk /> })}
+        {(can_save && !is_drawing).then(|| view! { <SaveRunForm state /> })}
         <When holds=move || is_drawing>
             <div class="with">
                 <button id="kept-name" on:click=begin_story>
@@ -182,20 +229,21 @@ pub fn SavedWork(can_save: bool) -> impl IntoView {
                 </button>
             </div>
         </When>
-        <SavedWorkStatus desk />
-        <SavedRunList desk />
-        <SavedRunFiles desk />
+        <SavedWorkStatus state />
+        <SavedRunList state />
+        <SavedRunFiles state />
     }
 }
 
 /// The form that saves the present run under a name.
 #[component]
-fn SaveRunForm(desk: SavedWorkDesk) -> impl IntoView {
-    let name = RwSignal::new(clean(&untrack(|| desk.page.title_or(common::UNTITLED))));
+fn SaveRunForm(state: DialogState) -> impl IntoView {
+    let name = RwSignal::new(clean(&untrack(|| state.page.title_or(common::UNTITLED))));
     let save = move |event: SubmitEvent| {
         event.prevent_default();
-        desk.save(&name.get_untracked());
+        state.save(&name.get_untracked());
     };
+
     view! {
         <form class="field" on:submit=save>
             <h3 id="kept-name-label">{t(texts::NAME)}</h3>
@@ -220,27 +268,25 @@ fn SaveRunForm(desk: SavedWorkDesk) -> impl IntoView {
 
 /// The message about the last action, with the button that restores a deleted run.
 #[component]
-fn SavedWorkStatus(desk: SavedWorkDesk) -> impl IntoView {
+fn SavedWorkStatus(state: DialogState) -> impl IntoView {
     let undo = move || {
-        let (place, run) = desk.status.with(|status| status.undo.clone())?;
-        let back = move |_| {
-            let run = run.clone();
-            desk.change(move |book| {
-                book.restore(place, &run).map_or_else(|_| Status::of(texts::full()), |()| Status::default())
-            });
+        let (index, run) = state.status.with(|status| status.undo.clone())?;
+        let restore = move |_| {
+            state.restore(index, run.clone());
             browser::focus("kept-name");
         };
         Some(view! {
-            <button id="kept-undo" on:click=back>
+            <button id="kept-undo" on:click=restore>
                 {t(common::UNDO)}
             </button>
         })
     };
+
     view! {
         <div class=move || {
-            if desk.status.with(|status| status.text.is_empty()) { "kept-status wordless" } else { "kept-status" }
+            if state.status.with(|status| status.text.is_empty()) { "kept-status wordless" } else { "kept-status" }
         }>
-            <p role="status">{move || desk.status.with(|status| t(&status.text))}</p>
+            <p role="status">{move || state.status.with(|status| t(&status.text))}</p>
             <Anew view=undo />
         </div>
     }
@@ -248,23 +294,26 @@ fn SavedWorkStatus(desk: SavedWorkDesk) -> impl IntoView {
 
 /// The list of the saved runs.
 #[component]
-fn SavedRunList(desk: SavedWorkDesk) -> impl IntoView {
+fn SavedRunList(state: DialogState) -> impl IntoView {
     let items = move || {
-        let (renames, book) = (desk.renames.get(), desk.book.get());
+        let renaming = state.renaming.get();
+        let book = state.book.get();
         if book.runs.is_empty() {
             return view! { <p>{t(texts::NONE)}</p> }.into_any();
         }
-        let item = |(place, run)| match renames == Some(place) {
+
+        let item = |(index, run)| match renaming == Some(index) {
             true => view! {
                 <li>
-                    <RenameRunForm desk run />
+                    <RenameRunForm state run />
                 </li>
             }
             .into_any(),
-            false => view! { <SavedRunItem desk place run /> }.into_any(),
+            false => view! { <SavedRunItem state index run /> }.into_any(),
         };
         view! { <ul class="kept">{book.runs.into_iter().enumerate().map(item).collect_view()}</ul> }.into_any()
     };
+
     view! {
         <div class="field">
             <h3>{t(texts::LIST)}</h3>
@@ -275,47 +324,44 @@ fn SavedRunList(desk: SavedWorkDesk) -> impl IntoView {
 
 /// A run with the buttons that open, rename, copy and delete it.
 #[component]
-fn SavedRunItem(desk: SavedWorkDesk, place: usize, run: SavedRun) -> impl IntoView {
-    let (page, known) = (use_page(), run.clone());
+fn SavedRunItem(state: DialogState, index: usize, run: SavedRun) -> impl IntoView {
+    let page = use_page();
+
+    let to_open = run.clone();
     let open = move |_| {
-        if page.dispatch(Task::OpenLink(known.own_link())) {
-            page.restore_branches(&known.branch, known.branches.iter().filter_map(SavedBranch::branch));
+        if page.dispatch(Task::OpenLink(to_open.own_link())) {
+            page.restore_branches(&to_open.branch, to_open.branches.iter().filter_map(SavedBranch::branch));
         }
         // An error in the link appears on the page, which the dialog would hide. The click must leave the dialog first.
         page.leave_dialog(|| ());
     };
+
     let rename = move |_| {
-        desk.renames.set(Some(place));
+        state.renaming.set(Some(index));
         browser::focus_soon("kept-rename");
     };
-    let known = run.clone();
+
+    let to_delete = run.clone();
     let delete = move |_| {
-        let known = known.clone();
-        desk.change(move |book| {
-            let Some(place) = book.runs.iter().position(|run| *run == known) else { return Status::of(texts::GONE) };
-            let text = common::deleted(&known.name);
-            Status { text, undo: Some((place, book.runs.remove(place))) }
-        });
+        state.delete(to_delete.clone());
         browser::focus_soon("kept-undo");
     };
-    let known = run.clone();
+
+    let to_copy = run.clone();
     let copy = move |_| {
-        let mut copy = SavedRun { at: Date::now() as u64, ..known.clone() };
-        copy.rename(&t(texts::copy_of(&known.name)));
-        desk.change(move |book| {
-            Status::of(book.add(copy.clone()).map_or_else(|_| texts::full(), |()| texts::saved(0)))
-        });
+        state.copy(&to_copy);
         browser::focus_soon("kept-name");
     };
-    let when = time_of(&run);
-    let others =
+
+    let saved_at = time_of(&run);
+    let other_branches =
         (!run.branches.is_empty()).then(|| view! { <small>{t(common::other_branches(run.branches.len()))}</small> });
     view! {
         <li>
             <button class="kept-open" on:click=open>
                 <bdi>{run.name.clone()}</bdi>
-                <small>{when}</small>
-                {others}
+                <small>{saved_at}</small>
+                {other_branches}
             </button>
             <button aria-label=t(texts::of(texts::RENAME, &run.name)) on:click=rename>
                 {t(texts::RENAME)}
@@ -332,27 +378,23 @@ fn SavedRunItem(desk: SavedWorkDesk, place: usize, run: SavedRun) -> impl IntoVi
 
 /// The field for the new name of a run.
 #[component]
-fn RenameRunForm(desk: SavedWorkDesk, run: SavedRun) -> impl IntoView {
+fn RenameRunForm(state: DialogState, run: SavedRun) -> impl IntoView {
     let name = RwSignal::new(run.name.clone());
+
     let submit = move |event: SubmitEvent| {
         event.prevent_default();
-        let (known, name) = (run.clone(), clean(&name.get_untracked()));
-        desk.change(move |book| {
-            let Some(run) = book.runs.iter_mut().find(|run| **run == known) else { return Status::of(texts::GONE) };
-            if !name.is_empty() {
-                run.rename(&name);
-            }
-            Status::default()
-        });
+        state.rename(run.clone(), clean(&name.get_untracked()));
         browser::focus_soon("kept-name");
     };
-    let leave = move |event: KeyboardEvent| {
+
+    let cancel_on_escape = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             event.prevent_default();
-            desk.renames.set(None);
-            desk.follow();
+            state.renaming.set(None);
+            state.reload();
         }
     };
+
     view! {
         <form class="with" on:submit=submit>
             <input
@@ -362,7 +404,7 @@ fn RenameRunForm(desk: SavedWorkDesk, run: SavedRun) -> impl IntoView {
                 aria-label=t(texts::NEW_NAME)
                 prop:value=name.get_untracked()
                 on:input=move |event| name.set(event_target_value(&event))
-                on:keydown=leave
+                on:keydown=cancel_on_escape
             />
             <button type="submit">{t(texts::DONE)}</button>
         </form>
@@ -371,20 +413,21 @@ fn RenameRunForm(desk: SavedWorkDesk, run: SavedRun) -> impl IntoView {
 
 /// The link that exports all runs, and the field that imports a file.
 #[component]
-fn SavedRunFiles(desk: SavedWorkDesk) -> impl IntoView {
+fn SavedRunFiles(state: DialogState) -> impl IntoView {
     let export = move || {
-        let book = Book { done: desk.done.get(), ..desk.book.get() };
+        let book = Book { done: state.done.get(), ..state.book.get() };
         (book != Book::default()).then(|| {
-            let address = format!("data:application/json,{}", js_sys::encode_uri_component(&book.text()));
+            let url = format!("data:application/json,{}", js_sys::encode_uri_component(&book.text()));
             view! {
-                <a class="button" href=address download="raft-playground-runs.json">
+                <a class="button" href=url download="raft-playground-runs.json">
                     {t(texts::EXPORT)}
                 </a>
             }
         })
     };
+
     view! {
-        <When holds=move || desk.book.with(|book| !book.runs.is_empty())>
+        <When holds=move || state.book.with(|book| !book.runs.is_empty())>
             <p>{t(texts::MAY_BE_CLEARED)}</p>
         </When>
         <div class="with kept-files">
@@ -395,7 +438,7 @@ fn SavedRunFiles(desk: SavedWorkDesk) -> impl IntoView {
                     accept=".json,application/json"
                     class="unseen"
                     id="kept-file"
-                    on:change=on_file(move |file| desk.take_in(file))
+                    on:change=on_file(move |file| state.import(file))
                 />
             </Labelled>
         </div>

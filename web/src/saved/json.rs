@@ -1,0 +1,214 @@
+//! The text form of the saved runs, for the browser's storage and for exported files.
+//!
+//! ```text
+//! {"raftPlayground": 1, "runs": [
+//! {"name": "Figure 8", "at": 1700000000000, "link": "#demo=figure-8"}
+//! ],
+//! "done": ["terms"]}
+//! ```
+//!
+//! The format calls a branch a *future*: a run can have `future`, the name of its visible branch, and `futures`, its
+//! other branches. `stories.rs` adds the fields of a story.
+//!
+//! A file can come from anyone: its size is limited, and it is read completely or refused with the position and the
+//! reason.
+
+use core::fmt;
+
+use raft_sim_engine::share_link;
+use raft_sim_scenario::text::Text;
+use raft_sim_traces::value::Value;
+
+use super::{Book, LONGEST_NAME, MAX_FILE_BYTES, MAX_RUNS, SavedRun, clean, saved_branch};
+use crate::state::progress::Done;
+
+/// The end of the year 9999, in milliseconds since 1970. No real clock is past it.
+const TIMESTAMP_LIMIT: u64 = 253_402_300_800_000;
+
+impl Book {
+    /// Returns the text form: JSON with one line for each run.
+    pub fn text(&self) -> String {
+        let mut out = String::from("{\"raftPlayground\": 1, \"runs\": [");
+        for (index, run) in self.runs.iter().enumerate() {
+            out.push_str(if index == 0 { "\n" } else { ",\n" });
+            write_run(&mut out, run);
+        }
+        out.push_str("\n]");
+
+        let done = self.done.write();
+        for (index, name) in done.split_whitespace().enumerate() {
+            out.push_str(if index == 0 { ",\n\"done\": [" } else { ", " });
+            write_string(&mut out, name);
+        }
+        out.push_str(if done.is_empty() { "}\n" } else { "]}\n" });
+        out
+    }
+
+    /// Parses the text form. Every link in it must be valid.
+    pub fn read(text: &str) -> Result<Book, BookError> {
+        if text.len() > MAX_FILE_BYTES {
+            return Err(BookError::TooLarge);
+        }
+
+        let json = Value::read(text).map_err(BookError::NotJson)?;
+        let version = json.field("raftPlayground").and_then(Value::count);
+        let (Some(1), Some(Value::List(items))) = (version, json.field("runs")) else {
+            return Err(BookError::NotOurs);
+        };
+        if items.len() > MAX_RUNS {
+            return Err(BookError::TooMany(items.len()));
+        }
+
+        let mut runs = Vec::new();
+        for (index, item) in items.iter().enumerate() {
+            runs.push(read_run(item).map_err(|error| BookError::Run(index + 1, error))?);
+        }
+        Ok(Book { runs, done: read_done(json.field("done"))? })
+    }
+}
+
+fn write_run(out: &mut String, run: &SavedRun) {
+    out.push_str("{\"name\": ");
+    write_string(out, &run.name);
+    out.push_str(", \"at\": ");
+    out.push_str(&run.at.to_string());
+    out.push_str(", \"link\": ");
+    write_string(out, &run.link);
+    run.write_story(out);
+
+    if !run.branch.is_empty() {
+        out.push_str(", \"future\": ");
+        write_string(out, &run.branch);
+    }
+    for (index, branch) in run.branches.iter().enumerate() {
+        out.push_str(if index == 0 { ", \"futures\": [" } else { ", " });
+        branch.write(out);
+    }
+    out.push_str(if run.branches.is_empty() { "}" } else { "]}" });
+}
+
+/// Appends a JSON string. Control characters become spaces.
+pub(super) fn write_string(out: &mut String, text: &str) {
+    out.push('"');
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => out.extend(['\\', c]),
+            c if c.is_control() => out.push(' '),
+            c => out.push(c),
+        }
+    }
+    out.push('"');
+}
+
+fn read_run(item: &Value<'_>) -> Result<SavedRun, Wrong> {
+    let string_field = |name: &str| item.field(name).and_then(read_string);
+
+    let raw_name = string_field("name").ok_or(Wrong::Name)?;
+    let name = clean(raw_name);
+    if name.is_empty() || raw_name.chars().count() > LONGEST_NAME {
+        return Err(Wrong::Name);
+    }
+
+    let Some(Value::Number(at)) = item.field("at") else { return Err(Wrong::Time) };
+    let at = u64::try_from(*at).ok().filter(|at| *at < TIMESTAMP_LIMIT).ok_or(Wrong::Time)?;
+
+    let link = string_field("link").unwrap_or_default();
+    if !link.starts_with('#') {
+        return Err(Wrong::Link("it begins with #".into()));
+    }
+    share_link::decode_ignoring_labels(link).map_err(|error| Wrong::Link(error.text()))?;
+
+    let branches = saved_branch::read(link, item.field("futures")).map_err(Wrong::Futures)?;
+    let branch = string_field("future").map(clean).unwrap_or_default();
+
+    let run = SavedRun { name, at, link: link.to_owned(), branch, branches, ..SavedRun::default() };
+    run.with_story_of(item).ok_or(Wrong::Story)
+}
+
+/// Reads the completed scenarios and chapters of a file. It omits unknown names.
+fn read_done(field: Option<&Value<'_>>) -> Result<Done, BookError> {
+    let Some(field) = field else { return Ok(Done::default()) };
+    let Value::List(names) = field else { return Err(BookError::Done) };
+
+    let mut done = Done::default();
+    for name in names {
+        let name = read_string(name).ok_or(BookError::Done)?;
+        done.join(&Done::read(name));
+    }
+    Ok(done)
+}
+
+pub(super) fn read_string<'a>(value: &'a Value<'_>) -> Option<&'a str> {
+    match value {
+        Value::Text(text) => Some(text),
+        _ => None,
+    }
+}
+
+/// The reason why a file is refused.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum BookError {
+    /// The file is too large.
+    TooLarge,
+    /// The file is not valid JSON from this byte on.
+    NotJson(usize),
+    /// The file is JSON of another program.
+    NotOurs,
+    /// The file has too many runs.
+    TooMany(usize),
+    /// This run, counted from 1, has an error.
+    Run(usize, Wrong),
+    /// The completed scenarios are not a list of names.
+    Done,
+}
+
+/// The error in a run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Wrong {
+    /// Its name is missing or too long.
+    Name,
+    /// Its time is missing.
+    Time,
+    /// Its link is missing or invalid.
+    Link(Text),
+    /// Its other branches are invalid.
+    Futures(Text),
+    /// Its id or its draft is invalid.
+    Story,
+}
+
+impl BookError {
+    /// Returns the reason as a clause.
+    pub fn text(&self) -> Text {
+        match self {
+            BookError::TooLarge => {
+                raft_sim_scenario::text!("the file is larger than {n} MiB", n = MAX_FILE_BYTES / 1024 / 1024)
+            }
+            BookError::NotJson(at) => raft_sim_scenario::text!("the file is not valid JSON at byte {n}", n = at),
+            BookError::NotOurs => "the file contains no saved work of this playground".into(),
+            BookError::TooMany(count) => {
+                raft_sim_scenario::text!("the file has {n} runs, but at most {most} fit", n = count, most = MAX_RUNS)
+            }
+            BookError::Done => "the list of finished scenarios is not a list of names".into(),
+            BookError::Run(n, Wrong::Name) => {
+                raft_sim_scenario::text!("run {n} needs a name of at most {most} characters", n, most = LONGEST_NAME)
+            }
+            BookError::Run(n, Wrong::Story) => raft_sim_scenario::text!("the id or the draft of run {n} is damaged", n),
+            BookError::Run(n, Wrong::Time) => {
+                raft_sim_scenario::text!("run {n} needs the time at which it was saved", n)
+            }
+            BookError::Run(n, Wrong::Link(why)) => {
+                raft_sim_scenario::text!("the link of run {n} cannot be opened: {why}", n, why)
+            }
+            BookError::Run(n, Wrong::Futures(why)) => {
+                raft_sim_scenario::text!("the other branches of run {n} cannot be read: {why}", n, why = why.clone())
+            }
+        }
+    }
+}
+
+impl fmt::Display for BookError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text())
+    }
+}
