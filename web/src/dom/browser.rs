@@ -24,8 +24,8 @@ pub fn root() -> Element {
 
 /// All elements that match a selector.
 pub fn all(selector: &str) -> Vec<Element> {
-    let Ok(all) = document().query_selector_all(selector) else { return Vec::new() };
-    (0..all.length()).filter_map(|n| all.get(n)?.dyn_into().ok()).collect()
+    let Ok(nodes) = document().query_selector_all(selector) else { return Vec::new() };
+    (0..nodes.length()).filter_map(|index| nodes.get(index)?.dyn_into().ok()).collect()
 }
 
 /// The first element that matches a selector.
@@ -67,12 +67,20 @@ pub fn focus_soon(id: &'static str) {
 
 /// Scrolls to an element that is about to appear.
 pub fn reveal(selector: &'static str) {
-    scheduler::soon(move || find(selector).iter().for_each(Element::scroll_into_view));
+    scheduler::soon(move || {
+        if let Some(element) = find(selector) {
+            element.scroll_into_view();
+        }
+    });
 }
 
-/// Moves the focus into an element that has just been opened, to the part that is marked as the first.
-pub fn enter(opened: &'static str) {
-    scheduler::soon(move || find(&[opened, " .first"].concat()).iter().for_each(focus_on));
+/// Moves the focus into an element that has just been opened, to its part with the class `first`.
+pub fn enter(selector: &'static str) {
+    scheduler::soon(move || {
+        if let Some(first) = find(&[selector, " .first"].concat()) {
+            focus_on(&first);
+        }
+    });
 }
 
 /// Focuses an element. SVG elements can have the focus, too, but are not `HtmlElement`s.
@@ -96,7 +104,8 @@ pub async fn read_file(file: &File) -> Option<String> {
 
 /// Reads the bytes of a file.
 pub async fn read_bytes(file: &File) -> Option<Vec<u8>> {
-    Some(js_sys::Uint8Array::new(&JsFuture::from(file.array_buffer()).await.ok()?).to_vec())
+    let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
+    Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
 /// Returns the URL of a file that must match this version of the code. A release keeps such files in a hashed folder,
@@ -117,7 +126,10 @@ pub async fn request(name: &str) -> Option<Response> {
 
 /// Returns the text of a response that has no error status.
 pub async fn text_of(response: &Response) -> Option<String> {
-    JsFuture::from(response.ok().then(|| response.text())?.ok()?).await.ok()?.as_string()
+    if !response.ok() {
+        return None;
+    }
+    JsFuture::from(response.text().ok()?).await.ok()?.as_string()
 }
 
 /// Returns a parameter of the query.
@@ -126,31 +138,35 @@ pub fn query(name: &str) -> Option<String> {
     leptos::web_sys::UrlSearchParams::new_with_str(&search).ok()?.get(name)
 }
 
-/// Returns the address of this page without query and fragment.
+/// Returns the URL of this page without query and fragment.
 pub fn here() -> String {
     let location = window().location();
     let href = location.href().unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// Returns true for the page in one file, which has its module at an address of the kind `blob:`.
+/// Returns true for the single-file page, whose module has a `blob:` URL.
 pub fn is_one_file() -> bool {
     find("script[data-wasm^='blob:']").is_some()
 }
 
-/// Returns the address for links to this page. A page in one file can name its copy on the web, which friends can open.
+/// Returns the URL for links to this page. A single-file page can name its copy on the web, which friends can open.
 pub fn published() -> String {
     root().get_attribute("data-address").unwrap_or_else(here)
 }
 
 /// Returns true if the reader's system asks for less motion.
 pub fn reduced_motion() -> bool {
-    window().match_media("(prefers-reduced-motion: reduce)").ok().flatten().is_some_and(|list| list.matches())
+    matches_media("(prefers-reduced-motion: reduce)")
 }
 
 /// Returns true if the reader's main pointer is a finger and not a mouse.
 pub fn coarse() -> bool {
-    window().match_media("(pointer: coarse)").ok().flatten().is_some_and(|list| list.matches())
+    matches_media("(pointer: coarse)")
+}
+
+fn matches_media(query: &str) -> bool {
+    window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
 /// Returns true if the URL asks for an embed.
@@ -182,7 +198,7 @@ pub(super) fn storage_key(name: &str) -> String {
     ["raft-playground.", name].concat()
 }
 
-/// Sets an attribute if its value differs.
+/// Sets an attribute.
 pub fn set(element: &Element, name: &str, value: &str) {
     let _ = element.set_attribute(name, value);
 }
@@ -229,5 +245,6 @@ pub fn is_top() -> bool {
 
 /// Returns false in an embed or another frame without the focus. The page around it would scroll to it.
 pub fn may_take_focus(is_embed: bool) -> bool {
-    is_top() && !is_embed || document().has_focus().unwrap_or(false)
+    let is_standalone = is_top() && !is_embed;
+    is_standalone || document().has_focus().unwrap_or(false)
 }

@@ -11,7 +11,7 @@ use leptos::web_sys::{Element, MutationObserver, MutationObserverInit, Node};
 
 use super::{browser, js};
 
-/// The changes among the children of one element.
+/// The text nodes that one element has lost, and the `<font>` elements that it has gained for them.
 struct Replacement {
     parent: Node,
     texts: Vec<Node>,
@@ -20,38 +20,47 @@ struct Replacement {
 
 /// Starts to watch for translated texts below an element.
 pub fn follow(root: &Element) {
-    // A store lives only as long as a view holds one of its nodes.
+    // Maps each store to the array of its `<font>` elements, for as long as a view holds one of its nodes.
     let fonts_of_store = WeakMap::new();
-    let known = fonts_of_store.clone();
-    let Some(stores) = observer(move |records| {
+
+    if let Some(store_observer) = store_observer(fonts_of_store.clone())
+        && let Some(page_observer) = page_observer(fonts_of_store, store_observer)
+    {
+        let _ = page_observer.observe_with_options(root, &all_children());
+    }
+}
+
+/// Creates the observer that puts the nodes of a store back into the page when one of them changes.
+fn store_observer(fonts_of_store: WeakMap) -> Option<MutationObserver> {
+    observer(move |records| {
         for record in records {
             let changed: Node = js::get(&record, "target").unchecked_into();
-            restore(&changed.get_root_node(), &known);
+            restore(&changed.get_root_node(), &fonts_of_store);
         }
-    }) else {
-        return;
-    };
-    let page = observer(move |records| {
+    })
+}
+
+/// Creates the observer that moves replaced text nodes into stores, and lets `store_observer` watch these.
+fn page_observer(fonts_of_store: WeakMap, store_observer: MutationObserver) -> Option<MutationObserver> {
+    observer(move |records| {
         // The page itself has no such element, so its frames do not pay for reading the records.
         if browser::find("font").is_none() {
             return;
         }
+
         for replacement in replacements(records) {
-            if let Some(store) = store(&replacement) {
-                fonts_of_store.set(&store, &replacement.fonts.iter().collect::<Array>());
-                let options = all_children();
-                options.set_character_data(true);
-                let _ = stores.observe_with_options(&store, &options);
-            }
+            let Some(store) = create_store(&replacement) else { continue };
+            fonts_of_store.set(&store, &replacement.fonts.iter().collect::<Array>());
+
+            let options = all_children();
+            options.set_character_data(true);
+            let _ = store_observer.observe_with_options(&store, &options);
         }
-    });
-    if let Some(page) = page {
-        let _ = page.observe_with_options(root, &all_children());
-    }
+    })
 }
 
-fn observer(call: impl FnMut(Array) + 'static) -> Option<MutationObserver> {
-    MutationObserver::new(Closure::<dyn FnMut(Array)>::new(call).into_js_value().unchecked_ref()).ok()
+fn observer(callback: impl FnMut(Array) + 'static) -> Option<MutationObserver> {
+    MutationObserver::new(Closure::<dyn FnMut(Array)>::new(callback).into_js_value().unchecked_ref()).ok()
 }
 
 fn all_children() -> MutationObserverInit {
@@ -63,7 +72,7 @@ fn all_children() -> MutationObserverInit {
 
 /// Returns the elements that have lost text nodes and gained translations, in one record or in several.
 fn replacements(records: Array) -> Vec<Replacement> {
-    let mut all: Vec<Replacement> = Vec::new();
+    let mut replacements: Vec<Replacement> = Vec::new();
     for record in records {
         let nodes = |list| Array::from(&js::get(&record, list)).into_iter().map(JsCast::unchecked_into::<Node>);
         let is_lost_text = |node: &Node| node.node_type() == Node::TEXT_NODE && node.parent_node().is_none();
@@ -72,24 +81,26 @@ fn replacements(records: Array) -> Vec<Replacement> {
         if texts.is_empty() && fonts.is_empty() {
             continue;
         }
+
         let parent: Node = js::get(&record, "target").unchecked_into();
-        match all.iter_mut().rfind(|known| known.parent == parent) {
-            Some(known) => {
-                known.texts.extend(texts);
-                known.fonts.extend(fonts);
+        match replacements.iter_mut().rfind(|earlier| earlier.parent == parent) {
+            Some(earlier) => {
+                earlier.texts.extend(texts);
+                earlier.fonts.extend(fonts);
             }
-            None => all.push(Replacement { parent, texts, fonts }),
+            None => replacements.push(Replacement { parent, texts, fonts }),
         }
     }
-    all.retain(|found| !found.texts.is_empty() && !found.fonts.is_empty());
-    all
+
+    replacements.retain(|replacement| !replacement.texts.is_empty() && !replacement.fonts.is_empty());
+    replacements
 }
 
 /// Moves the replaced nodes into a new store. If the translation has joined some, they share the last slot.
-fn store(replacement: &Replacement) -> Option<Node> {
+fn create_store(replacement: &Replacement) -> Option<Node> {
     let store: Node = browser::document().create_document_fragment().into();
     for (index, text) in replacement.texts.iter().enumerate() {
-        // Leptos inserts a sibling only if the parent is an element.
+        // A slot is an empty copy of its `<font>`, because Leptos inserts a sibling only if the parent is an element.
         if let Some(font) = replacement.fonts.get(index) {
             store.append_child(&font.clone_node().ok()?).ok()?;
         }
@@ -102,6 +113,7 @@ fn store(replacement: &Replacement) -> Option<Node> {
 fn restore(store: &Node, fonts_of_store: &WeakMap) {
     let Ok(fonts) = fonts_of_store.get(store).dyn_into::<Array>() else { return };
     fonts_of_store.delete(store);
+
     for (font, index) in fonts.into_iter().zip(0..) {
         let content = store.child_nodes().get(index).map(|slot| Array::from(&slot.child_nodes()));
         let _ = font.unchecked_into::<Element>().replace_with_with_node(&content.unwrap_or_default());

@@ -9,10 +9,14 @@ use crate::text::language::t;
 /// A heading and its table, whose rows are the children. `heads` are the names of the columns; a corner has none.
 #[component]
 pub fn NamedTable(name: &'static str, heads: Vec<String>, children: Children) -> impl IntoView {
-    let head = |name: String| match name.is_empty() {
-        true => view! { <td /> }.into_any(),
-        false => view! { <th scope="col">{t(Text::from(name))}</th> }.into_any(),
+    let head = |name: String| {
+        if name.is_empty() {
+            view! { <td /> }.into_any()
+        } else {
+            view! { <th scope="col">{t(Text::from(name))}</th> }.into_any()
+        }
     };
+
     view! {
         <h3>{t(name)}</h3>
         <table class="grid-table" aria-label=t(name)>
@@ -43,7 +47,7 @@ pub fn GridTable<V: IntoView + 'static>(
     }
 }
 
-/// The bars of a histogram, which are buttons, and its axis. Each function gets the place of a bar.
+/// The bars of a histogram, which are buttons, and its axis. The functions about a bar get its index.
 #[component]
 pub fn Histogram(
     bars: usize,
@@ -55,30 +59,34 @@ pub fn Histogram(
     name: impl Fn(usize) -> Text + Copy + Send + Sync + 'static,
     /// Returns its start on the axis.
     from: impl Fn(usize) -> String + Copy + Send + Sync + 'static,
+    /// Runs when it is pressed.
     open: impl Fn(usize) + Copy + 'static,
 ) -> impl IntoView {
-    let most = Memo::new(move |_| (0..bars).map(runs).fold(1, usize::max));
-    let bar = move |place: usize| {
-        let name = move || t(name(place));
+    let max_runs = Memo::new(move |_| (0..bars).map(runs).fold(1, usize::max));
+
+    let bar = move |index: usize| {
+        let name = move || t(name(index));
+        let height = move || format!("{}%", (runs(index) * 100).div_ceil(max_runs.get()));
         view! {
             <button
                 aria-label=name
                 title=name
-                disabled=move || runs(place) == 0
-                style=("--high", move || format!("{}%", (runs(place) * 100).div_ceil(most.get())))
-                on:click=move |_| open(place)
+                disabled=move || runs(index) == 0
+                style=("--high", height)
+                on:click=move |_| open(index)
             >
                 <span aria-hidden="true" />
             </button>
         }
     };
-    let end = move |place: usize| view! { <span>{move || from(place)}</span> };
+    let axis_label = move |index: usize| view! { <span>{move || from(index)}</span> };
+
     view! {
         <div class="runs" role="group" aria-label=move || t(label())>
             {(0..bars).map(bar).collect_view()}
         </div>
         <div class="ends" aria-hidden="true">
-            {[0, bars / 2, bars - 1].map(end).collect_view()}
+            {[0, bars / 2, bars - 1].map(axis_label).collect_view()}
         </div>
     }
 }

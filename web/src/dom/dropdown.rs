@@ -16,6 +16,7 @@ use crate::text::language::t;
 #[component]
 pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: ChildrenFn) -> impl IntoView {
     let root = NodeRef::<html::Div>::new();
+
     let close_outside = move |event: Event| {
         let (Some(root), Some(target)) = (root.get_untracked(), browser::target(&event)) else { return };
         // A click on plain text in the sheet gives the focus to the scrolling element around it.
@@ -26,12 +27,14 @@ pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: Childr
     };
     on_window("pointerdown", close_outside);
     on_window("focusin", close_outside);
-    let escape = move |event: KeyboardEvent| {
+
+    let close_on_escape = move |event: KeyboardEvent| {
         if event.key() == "Escape" && open.get_untracked() {
             event.stop_propagation();
             open.set(false);
         }
     };
+
     let label = t(&name);
     let sheet = move || {
         open.get().then(|| {
@@ -42,8 +45,9 @@ pub fn Dropdown(#[prop(into)] name: Text, open: RwSignal<bool>, children: Childr
             }
         })
     };
+
     view! {
-        <div class="dropdown" node_ref=root on:keydown=escape>
+        <div class="dropdown" node_ref=root on:keydown=close_on_escape>
             <button aria-expanded=move || open.get().to_string() on:click=move |_| open.update(|open| *open = !*open)>
                 {label}
                 <DownIcon />

@@ -1,4 +1,4 @@
-//! The files of a drop, with those in dropped folders.
+//! The files of a drop, with those in dropped folders. An *entry* is the browser's `FileSystemEntry` for either.
 
 use js_sys::{Array, Promise};
 use leptos::wasm_bindgen::{JsCast, JsValue};
@@ -27,27 +27,39 @@ pub async fn files(mut entries: Vec<JsValue>) -> Vec<Located> {
         if files.len() > MAX_FILES {
             break;
         }
+
         if js::get(&entry, "isFile").is_truthy() {
-            let path = js::get(&entry, "fullPath").as_string().unwrap_or_default();
-            let file = ask(&entry, "file").await.and_then(|file| file.dyn_into().ok());
-            files.extend(file.map(|file| (path.trim_start_matches('/').to_owned(), file)));
-            continue;
-        }
-        let reader = js::call(&entry, "createReader", &[]);
-        // A reader returns a part of the folder with each call, and nothing at the end.
-        while let Some(part) = ask(&reader, "readEntries").await.map(|part| Array::from(&part)) {
-            if part.length() == 0 || entries.len() > MAX_FILES {
-                break;
-            }
-            entries.extend(part.iter());
+            files.extend(file_of(&entry).await);
+        } else {
+            push_children(&entry, &mut entries).await;
         }
     }
     files
 }
 
-/// Calls a method that takes two functions: for the result and for an error.
-async fn ask(of: &JsValue, method: &str) -> Option<JsValue> {
-    let method = js::function(of, method)?;
-    let answer = Promise::new(&mut |done, failed| _ = method.call2(of, &done, &failed));
-    JsFuture::from(answer).await.ok()
+async fn file_of(entry: &JsValue) -> Option<Located> {
+    let path = js::get(entry, "fullPath").as_string().unwrap_or_default();
+    let file = call_async(entry, "file").await?.dyn_into().ok()?;
+    Some((path.trim_start_matches('/').to_owned(), file))
+}
+
+/// Adds the content of a folder to the entries, until these are too many.
+async fn push_children(folder: &JsValue, entries: &mut Vec<JsValue>) {
+    let reader = js::call(folder, "createReader", &[]);
+
+    // A reader returns a part of the folder with each call, and nothing at the end.
+    while let Some(batch) = call_async(&reader, "readEntries").await {
+        let batch = Array::from(&batch);
+        if batch.length() == 0 || entries.len() > MAX_FILES {
+            break;
+        }
+        entries.extend(batch.iter());
+    }
+}
+
+/// Calls a method that takes one callback for its result and one for an error, and waits for the result.
+async fn call_async(object: &JsValue, method: &str) -> Option<JsValue> {
+    let method = js::function(object, method)?;
+    let promise = Promise::new(&mut |resolve, reject| _ = method.call2(object, &resolve, &reject));
+    JsFuture::from(promise).await.ok()
 }

@@ -1,4 +1,4 @@
-//! Handlers for events that several views have, and listeners that stand in no view.
+//! Event handlers that several views share, and listeners that no `view!` declares.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -8,43 +8,48 @@ use leptos::web_sys::{Element, Event, EventTarget, HtmlInputElement, KeyboardEve
 use super::browser;
 
 /// Returns a handler for `on:keydown` that calls a function when Enter is pressed.
-pub fn on_enter(mut act: impl FnMut() + 'static) -> impl FnMut(KeyboardEvent) + 'static {
+pub fn on_enter(mut handler: impl FnMut() + 'static) -> impl FnMut(KeyboardEvent) + 'static {
     move |event| {
         if event.key() == "Enter" {
+            // The key would also press a button to which the handler moves the focus.
             event.prevent_default();
-            act();
+            handler();
         }
     }
 }
 
 /// Returns a handler that calls a function with the value of a field, if the value is a whole number.
-pub fn on_number(act: impl Fn(u64) + 'static) -> impl FnMut(Event) + 'static {
-    move |event| event_target_value(&event).trim().parse().into_iter().for_each(&act)
+pub fn on_number(handler: impl Fn(u64) + 'static) -> impl FnMut(Event) + 'static {
+    move |event| {
+        if let Ok(number) = event_target_value(&event).trim().parse() {
+            handler(number);
+        }
+    }
 }
 
 /// Calls a function for each event of the window while the current owner exists.
-pub fn on_window(event: &'static str, act: impl FnMut(Event) + 'static) {
-    listen(&browser::window(), event, Box::new(act));
+pub fn on_window(event: &'static str, handler: impl FnMut(Event) + 'static) {
+    listen(&browser::window(), event, Box::new(handler));
 }
 
 /// Calls a function for each event of a target while the current owner exists.
-pub fn listen(target: &EventTarget, event: &'static str, mut act: Box<dyn FnMut(Event)>) {
+pub fn listen(target: &EventTarget, event: &'static str, mut handler: Box<dyn FnMut(Event)>) {
     // The function does not subscribe to the signals that it reads.
-    let act: Closure<dyn FnMut(Event)> = Closure::new(move |event| untrack(|| act(event)));
-    let _ = target.add_event_listener_with_callback(event, act.as_ref().unchecked_ref());
-    StoredValue::new_local(Listener { target: target.clone(), event, act });
+    let handler: Closure<dyn FnMut(Event)> = Closure::new(move |event| untrack(|| handler(event)));
+    let _ = target.add_event_listener_with_callback(event, handler.as_ref().unchecked_ref());
+    StoredValue::new_local(Listener { target: target.clone(), event, handler });
 }
 
 /// A listener that ends with its owner.
 struct Listener {
     target: EventTarget,
     event: &'static str,
-    act: Closure<dyn FnMut(Event)>,
+    handler: Closure<dyn FnMut(Event)>,
 }
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        let _ = self.target.remove_event_listener_with_callback(self.event, self.act.as_ref().unchecked_ref());
+        let _ = self.target.remove_event_listener_with_callback(self.event, self.handler.as_ref().unchecked_ref());
     }
 }
 
@@ -57,6 +62,7 @@ pub fn select_all(event: leptos::web_sys::FocusEvent) {
 pub fn undo_on_scroll(slider: Element) {
     let before = StoredValue::new(String::new());
     listen(&slider, "pointerdown", Box::new(move |event| before.set_value(event_target_value(&event))));
+
     let undo = move |event: Event| {
         let slider: HtmlInputElement = event_target(&event);
         slider.set_value(&before.get_value());

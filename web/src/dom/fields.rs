@@ -33,10 +33,11 @@ pub fn Choice(#[prop(into)] value: String, #[prop(into)] name: Text, is_chosen: 
     }
 }
 
-/// Makes a field one for a line of code, which the browser does not correct: `<input use:for_code />`.
+/// Sets up a field for a line of code, which the browser must not correct: `<input use:for_code />`.
 pub fn for_code(field: Element) {
-    let off = [("spellcheck", "false"), ("autocapitalize", "off"), ("autocomplete", "off")];
-    for (name, value) in [("type", "text"), ("dir", "ltr")].into_iter().chain(off) {
+    let attributes =
+        [("type", "text"), ("dir", "ltr"), ("spellcheck", "false"), ("autocapitalize", "off"), ("autocomplete", "off")];
+    for (name, value) in attributes {
         browser::set(&field, name, value);
     }
 }
@@ -45,7 +46,10 @@ pub fn for_code(field: Element) {
 pub fn on_file(open: impl Fn(File) + 'static) -> impl FnMut(Event) + 'static {
     move |event| {
         let input: HtmlInputElement = event_target(&event);
-        input.files().and_then(|files| files.get(0)).into_iter().for_each(&open);
+        if let Some(file) = input.files().and_then(|files| files.get(0)) {
+            open(file);
+        }
+
         // The same file can be selected again.
         input.set_value("");
     }
@@ -85,16 +89,18 @@ pub fn PasteField(
     example: &'static str,
     take: impl Fn(String) + 'static,
 ) -> impl IntoView {
-    let (pasted, label) = (RwSignal::new(String::new()), format!("{id}-label"));
+    let pasted = RwSignal::new(String::new());
+    let label_id = format!("{id}-label");
+
     view! {
         <details>
-            <summary id=label.clone()>{t(title)}</summary>
+            <summary id=label_id.clone()>{t(title)}</summary>
             <div class="field">
                 <textarea
                     id=id
                     rows="3"
                     spellcheck="false"
-                    aria-labelledby=label.clone()
+                    aria-labelledby=label_id.clone()
                     placeholder=t(example)
                     on:input=move |event| pasted.set(event_target_value(&event))
                 />

@@ -7,6 +7,8 @@
 //! - `<For>` needs keys, and it moves all rows if two are added before them. A moved row loses the focus.
 //! - A closure that returns elements keeps the old ones and gives them new attributes. A field would keep its focus and
 //!   its scroll position for another thing.
+//!
+//! Each component boxes its arguments for a function that is not generic, so the download has that code only once.
 
 use std::any::Any;
 
@@ -38,10 +40,14 @@ pub fn Anew<V: IntoView + 'static>(view: impl Fn() -> V + 'static) -> impl IntoV
 }
 
 fn anew(view: Box<dyn Fn() -> Option<AnyView>>) -> Rows {
-    let (rows, outer) = (Rows::new(), Owner::current().unwrap_or_default());
+    let rows = Rows::new();
+    let outer = Owner::current().unwrap_or_default();
+
     react(move || {
+        // The old view ends before the new one is built.
         drop(rows.take());
-        rows.show(Row::new(&outer, Box::new(()), &|_| view()).into_iter().collect());
+        let row = Row::new(&outer, Box::new(()), &|_| view());
+        rows.show(row.into_iter().collect());
     });
     rows
 }
@@ -56,7 +62,10 @@ pub fn Each<T: Clone + PartialEq + 'static, V: IntoView + 'static>(
     children: impl Fn(T) -> V + 'static,
 ) -> impl IntoView {
     let items = move || items().into_iter().map(|item| Box::new(item) as Box<dyn Item>).collect();
-    let view = move |item: &dyn Any| Some(sealed(|| item.downcast_ref().cloned().map(&children))?.into_any());
+    let view = move |item: &dyn Any| {
+        let item = item.downcast_ref::<T>()?.clone();
+        Some(sealed(|| children(item)).into_any())
+    };
     each(Box::new(items), Box::new(view))
 }
 
@@ -66,29 +75,39 @@ pub fn Repeat<V: IntoView + 'static>(
     count: impl Fn() -> usize + Send + Sync + 'static,
     children: impl Fn(usize) -> V + 'static,
 ) -> impl IntoView {
-    repeat(Box::new(count), Box::new(move |place| children(place).into_any()))
+    repeat(Box::new(count), Box::new(move |index| children(index).into_any()))
 }
 
 fn repeat(count: Box<dyn Fn() -> usize + Send + Sync>, view: Box<dyn Fn(usize) -> AnyView>) -> Rows {
     let count = Memo::new(move |_| count());
-    let places = move || (0..count.get()).map(|place| Box::new(place) as Box<dyn Item>).collect();
-    each(Box::new(places), Box::new(move |place| place.downcast_ref().copied().map(&view)))
+    let indexes = move || (0..count.get()).map(|index| Box::new(index) as Box<dyn Item>).collect();
+    each(Box::new(indexes), Box::new(move |index| index.downcast_ref().copied().map(&view)))
 }
 
+/// Builds the view of a boxed item; `None` if the item has another type.
 type ItemView = dyn Fn(&dyn Any) -> Option<AnyView>;
 
 fn each(items: Box<dyn Fn() -> Vec<Box<dyn Item>>>, view: Box<ItemView>) -> Rows {
-    let (rows, outer) = (Rows::new(), Owner::current().unwrap_or_default());
+    let rows = Rows::new();
+    let outer = Owner::current().unwrap_or_default();
+
     react(move || {
-        let (items, mut old) = (items(), rows.take());
-        let row = |item: Box<dyn Item>| match old.iter().position(|row| row.shows(&*item)) {
-            Some(at) => Some(old.remove(at)),
-            // A signal in a row must not build the whole list again.
-            None => untrack(|| Row::new(&outer, item, &*view)),
-        };
-        let new = items.into_iter().filter_map(row).collect();
-        drop(old);
-        rows.show(new);
+        let items = items();
+        let mut old_rows = rows.take();
+
+        let mut new_rows = Vec::new();
+        for item in items {
+            let row = match old_rows.iter().position(|row| row.shows(&*item)) {
+                Some(index) => Some(old_rows.remove(index)),
+                // A signal in a row must not build the whole list again.
+                None => untrack(|| Row::new(&outer, item, &*view)),
+            };
+            new_rows.extend(row);
+        }
+
+        // Dropping the rows that are left removes their nodes.
+        drop(old_rows);
+        rows.show(new_rows);
     });
     rows
 }

@@ -5,24 +5,24 @@ use js_sys::{Array, Function, Object, Reflect};
 use leptos::wasm_bindgen::{JsCast, JsValue};
 
 /// Returns a field, or `undefined`.
-pub fn get(of: &JsValue, name: &str) -> JsValue {
-    Reflect::get(of, &name.into()).unwrap_or_default()
+pub fn get(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
 /// Returns a field that is a number, or 0.
-pub fn number(of: &JsValue, name: &str) -> f64 {
-    get(of, name).as_f64().unwrap_or_default()
+pub fn number(object: &JsValue, name: &str) -> f64 {
+    get(object, name).as_f64().unwrap_or_default()
 }
 
 /// Returns a field that is a function.
-pub fn function(of: &JsValue, name: &str) -> Option<Function> {
-    get(of, name).dyn_into().ok()
+pub fn function(object: &JsValue, name: &str) -> Option<Function> {
+    get(object, name).dyn_into().ok()
 }
 
 /// Calls a method. Returns `undefined` if it is missing, or if the browser refuses.
-pub fn call(of: &JsValue, name: &str, with: &[JsValue]) -> JsValue {
-    let with: Array = with.iter().collect();
-    function(of, name).and_then(|function| function.apply(of, &with).ok()).unwrap_or_default()
+pub fn call(object: &JsValue, name: &str, arguments: &[JsValue]) -> JsValue {
+    let arguments: Array = arguments.iter().collect();
+    function(object, name).and_then(|function| function.apply(object, &arguments).ok()).unwrap_or_default()
 }
 
 /// Returns an object with these fields.

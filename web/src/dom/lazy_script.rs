@@ -9,43 +9,56 @@ use leptos::prelude::*;
 use super::{browser, js};
 
 thread_local! {
-    /// The number of scripts that failed to load. A browser remembers a failure by its address, so the next attempt has
+    /// The number of scripts that failed to load. A browser remembers a failure by its URL, so the next attempt has
     /// this number in its query.
     static FAILURES: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Passes the function of a script to `then` after loading; `None` if loading fails. The next call then tries again.
-pub fn with(address: &'static str, name: &'static str, then: impl FnOnce(Option<Function>) + 'static) {
-    if let Some(there) = js::function(&browser::window(), name) {
-        return then(Some(there));
+/// Loads a script if necessary, and passes its function `name` to `then`. After a failure it passes `None`, and the
+/// next call tries again.
+pub fn with(file: &'static str, name: &'static str, then: impl FnOnce(Option<Function>) + 'static) {
+    if let Some(function) = js::function(&browser::window(), name) {
+        return then(Some(function));
     }
-    // The page in one file runs all of its scripts at its start, and can load no others.
+    // The single-file page runs all of its scripts at its start, and can load no others.
     if browser::is_one_file() {
         return then(None);
     }
+
+    // The handlers of `load` and `error` share `then`, which can run only once.
     let then = Rc::new(Cell::new(Some(then)));
-    let arrived = move || {
+    append_script(file, move || {
         let function = js::function(&browser::window(), name);
-        FAILURES.set(FAILURES.get() + u32::from(function.is_none()));
-        then.take().into_iter().for_each(|then| then(function.clone()));
-    };
-    let address = browser::versioned(address);
+        if function.is_none() {
+            FAILURES.set(FAILURES.get() + 1);
+        }
+        if let Some(then) = then.take() {
+            then(function);
+        }
+    });
+}
+
+/// Adds a `<script>` to the document, and calls `on_end` when it has loaded or failed.
+fn append_script(file: &str, on_end: impl Fn() + Clone + 'static) {
+    let url = browser::versioned(file);
     let source = match FAILURES.get() {
-        0 => address,
-        failures => format!("{address}?again={failures}"),
+        0 => url,
+        failures => format!("{url}?again={failures}"),
     };
-    let failed = arrived.clone();
+
+    let on_error = on_end.clone();
     let script = move || {
         view! {
             <script
                 type="module"
                 crossorigin="anonymous"
                 src=source
-                on:load=move |_| arrived()
-                on:error=move |_| failed()
+                on:load=move |_| on_end()
+                on:error=move |_| on_error()
             />
         }
     };
+
     if let Some(head) = browser::document().head() {
         // The script outlives the view that asked for it.
         Owner::default().with(|| leptos::mount::mount_to(head.into(), script).forget());

@@ -46,6 +46,16 @@ impl Chunk {
 /// Declares a table of functions that belong to a chunk, and the static that gives access to it. A table without
 /// its functions gets them from [`split_functions!`].
 ///
+/// ```text
+/// split_points! {
+///     static CARDS: Cards in Details {
+///         open: fn(Page) = cards::open;
+///     }
+/// }
+///
+/// CARDS.with(move |cards| (cards.open)(page));
+/// ```
+///
 /// The table's `link` must be called in `app/chunk_contents.rs`, and nowhere else.
 macro_rules! split_points {
     ($(#[$about:meta])* $vis:vis static $lazy:ident: $table:ident in $chunk:ident {
@@ -94,9 +104,10 @@ impl<T: Sync> Lazy<T> {
         Lazy { chunk, table: OnceLock::new(), arrival: OnceLock::new() }
     }
 
+    /// Hands over the table when its chunk has arrived.
     pub(crate) fn provide(&self, table: &'static T) {
         let is_new = self.table.set(table).is_ok();
-        if let Some(arrival) = self.arrival.get().filter(|_| is_new) {
+        if is_new && let Some(arrival) = self.arrival.get() {
             arrival.notify();
         }
     }
@@ -125,11 +136,12 @@ impl<T: Sync> Lazy<T> {
         if let Some(table) = self.get() {
             return open(table);
         }
+
         self.download(Purpose::OpenRun, Box::new(move |table| _ = open(table)));
         true
     }
 
-    /// Returns a view that is empty until the chunk has arrived.
+    /// Starts the download if necessary, and returns a view that is empty until the chunk has arrived.
     pub fn view(&'static self, view: impl Fn(&'static T) -> AnyView + 'static) -> AnyView {
         self.with(|_| ());
         self.view_once_loaded(view)
@@ -139,7 +151,7 @@ impl<T: Sync> Lazy<T> {
     pub fn prefetch(&self) {
         let name = self.chunk.name();
         if self.get().is_none() {
-            scheduler::soon(move || scheduler::later(0, move || _ = ask("prefetch", &[name.into()])));
+            scheduler::soon(move || scheduler::later(0, move || _ = call_loader("prefetch", &[name.into()])));
         }
     }
 
@@ -148,6 +160,7 @@ impl<T: Sync> Lazy<T> {
         if let Some(table) = self.get() {
             return untrack(|| view(table));
         }
+
         let content = move || {
             self.arrival.get_or_init(ArcTrigger::new).track();
             self.get().map(|table| untrack(|| view(table)))
@@ -176,31 +189,35 @@ pub fn load_chunk(chunk: Chunk, purpose: Purpose, then: Box<dyn FnOnce()>) {
         Purpose::OpenRun => "codeToOpen",
         Purpose::Other => "code",
     };
-    ask(method, &[chunk.name().into(), callback(Box::new(|_| then()))]);
+    call_loader(method, &[chunk.name().into(), callback(Box::new(|_| then()))]);
 }
 
 /// Loads a scenario of the library and its fix, and then calls a function, unless the reader gives up.
 pub fn load_scenario(name: &str, then: impl FnOnce() + 'static) {
-    ask("scenario", &[name.into(), callback(Box::new(|_| then()))]);
+    call_loader("scenario", &[name.into(), callback(Box::new(|_| then()))]);
 }
 
 /// Returns the text of a scenario that was loaded as a file.
 pub fn scenario_text(name: &str) -> Option<String> {
-    ask("text", &[name.into()]).as_string()
+    call_loader("text", &[name.into()]).as_string()
 }
 
 /// Calls a function when no scenario is loading any more: with false if the reader has given up.
 pub fn after_scenarios(then: impl FnOnce(bool) + 'static) {
-    if cfg!(feature = "split") { _ = ask("afterScenarios", &[callback(Box::new(then))]) } else { then(true) }
+    if cfg!(feature = "split") {
+        call_loader("afterScenarios", &[callback(Box::new(then))]);
+    } else {
+        then(true);
+    }
 }
 
 /// Calls a function when no download of [`Lazy::with`] is left: with false if the reader has given up.
 pub fn after_code(then: impl FnOnce(bool) + 'static) {
-    ask("afterCode", &[callback(Box::new(then))]);
+    call_loader("afterCode", &[callback(Box::new(then))]);
 }
 
-fn ask(method: &str, with: &[JsValue]) -> JsValue {
-    js::call(&js::get(&browser::window(), "raftLoader"), method, with)
+fn call_loader(method: &str, arguments: &[JsValue]) -> JsValue {
+    js::call(&js::get(&browser::window(), "raftLoader"), method, arguments)
 }
 
 fn callback(run: Box<dyn FnOnce(bool)>) -> JsValue {

@@ -27,9 +27,11 @@ pub fn LogAdvice(
             </a>
         }
     };
+
     let lists = advice.lists().map(list).collect_view();
     let warning = advice.warning().map(|warning| view! { <div>{t(warning)}</div> });
     let guides = advice.guides.into_iter().flatten().map(guide).collect_view();
+
     view! {
         <div class="log-advice">
             <div>{t(advice.about)}</div>

@@ -1,4 +1,7 @@
-//! A place in a view whose rows come and go. The components of [`super::flow`] fill it.
+//! A part of a view whose content comes and goes. The components of [`super::flow`] fill it.
+//!
+//! A *row* is the built view of one item. The rows have no element around them: they are siblings before an empty
+//! comment node, which keeps their position in the document.
 
 use std::any::Any;
 use std::cell::RefCell;
@@ -55,57 +58,75 @@ impl Drop for Row {
     }
 }
 
-/// The place, as a part of a view.
+/// A handle to the rows, which is also their view.
 #[derive(Clone, Copy)]
 pub struct Rows(StoredValue<ShownRows, LocalStorage>);
 
 /// The rows, and the invisible node after them.
 #[derive(Clone)]
-pub struct ShownRows(Rc<RefCell<Vec<Row>>>, Comment);
+pub struct ShownRows {
+    rows: Rc<RefCell<Vec<Row>>>,
+    end: Comment,
+}
 
 impl Rows {
-    /// Creates an empty place that belongs to the current owner.
+    /// Creates an empty list that belongs to the current owner.
     pub fn new() -> Rows {
-        Rows(StoredValue::new_local(ShownRows(Rc::default(), document().create_comment(""))))
+        Rows(StoredValue::new_local(ShownRows { rows: Rc::default(), end: document().create_comment("") }))
     }
 
-    /// Returns the rows. Their nodes stay until they are dropped.
+    /// Takes the rows out. Their nodes stay in the document until they are dropped.
     pub fn take(self) -> Vec<Row> {
-        self.0.with_value(|shown| shown.0.take())
+        self.0.with_value(|shown| shown.rows.take())
     }
 
     /// Shows rows. Only those at a wrong position are moved, because a moved element loses the focus.
     pub fn show(self, mut rows: Vec<Row>) {
-        let ShownRows(shown, end) = self.0.get_value();
-        let (mut next, mut stayed): (&dyn Mountable, usize) = (&end, usize::MAX);
+        let shown = self.0.get_value();
+
+        // Go from the last row to the first. A row can stay if it was already before all rows that have stayed so far.
+        // Any other row, new or old, is inserted before its successor.
+        let mut successor: &dyn Mountable = &shown.end;
+        let mut first_unmoved = usize::MAX;
         for (position, row) in rows.iter_mut().enumerate().rev() {
-            match row.position.replace(position) {
-                Some(before) if before < stayed => stayed = before,
-                _ => _ = next.insert_before_this(&mut row.nodes),
+            match row.position {
+                Some(old_position) if old_position < first_unmoved => first_unmoved = old_position,
+                _ => _ = successor.insert_before_this(&mut row.nodes),
             }
-            next = &row.nodes;
+            row.position = Some(position);
+            successor = &row.nodes;
         }
-        shown.replace(rows);
+
+        shown.rows.replace(rows);
     }
 }
 
 impl Mountable for ShownRows {
     fn unmount(&mut self) {
-        self.0.borrow_mut().iter_mut().for_each(|row| row.nodes.unmount());
-        self.1.unmount();
+        for row in self.rows.borrow_mut().iter_mut() {
+            row.nodes.unmount();
+        }
+        self.end.unmount();
     }
 
     fn mount(&mut self, parent: &Element, before: Option<&Node>) {
-        self.0.borrow_mut().iter_mut().for_each(|row| row.nodes.mount(parent, before));
-        self.1.mount(parent, before);
+        for row in self.rows.borrow_mut().iter_mut() {
+            row.nodes.mount(parent, before);
+        }
+        self.end.mount(parent, before);
     }
 
     fn insert_before_this(&self, child: &mut dyn Mountable) -> bool {
-        self.0.borrow().iter().any(|row| row.nodes.insert_before_this(child)) || self.1.insert_before_this(child)
+        for row in self.rows.borrow().iter() {
+            if row.nodes.insert_before_this(child) {
+                return true;
+            }
+        }
+        self.end.insert_before_this(child)
     }
 
     fn elements(&self) -> Vec<Element> {
-        self.0.borrow().iter().flat_map(|row| row.nodes.elements()).collect()
+        self.rows.borrow().iter().flat_map(|row| row.nodes.elements()).collect()
     }
 }
 

@@ -10,106 +10,116 @@ use leptos::web_sys::Performance;
 
 use super::browser;
 
-type Each = Closure<dyn FnMut(f64)>;
+type FrameCallback = Closure<dyn FnMut(f64)>;
 
 thread_local! {
-    static EACH: RefCell<Option<Each>> = const { RefCell::new(None) };
-    static AWAKE: Cell<bool> = const { Cell::new(false) };
+    static ON_FRAME: RefCell<Option<FrameCallback>> = const { RefCell::new(None) };
+    static IS_FRAME_REQUESTED: Cell<bool> = const { Cell::new(false) };
     /// A busy frame reads the clock a hundred times.
     static PERFORMANCE: Option<Performance> = browser::window().performance();
 }
 
 /// Calls a function once per frame, with the real microseconds since the previous frame. It stops when the function
 /// returns false, and continues after [`wake`].
-pub fn every_frame(mut call: impl FnMut(u64) -> bool + 'static) {
-    let mut before: Option<f64> = None;
-    let each = Closure::new(move |now: f64| {
-        AWAKE.set(false);
-        let passed = before.map_or(0.0, |before| now - before);
-        let again = call((passed.max(0.0) * 1_000.0) as u64);
-        before = again.then_some(now);
-        if again {
+pub fn every_frame(mut callback: impl FnMut(u64) -> bool + 'static) {
+    // The timestamp in milliseconds. It is `None` after a stop, so that the time of the stop does not count.
+    let mut previous_frame: Option<f64> = None;
+    let on_frame = Closure::new(move |now: f64| {
+        IS_FRAME_REQUESTED.set(false);
+
+        let elapsed_millis = previous_frame.map_or(0.0, |previous| now - previous).max(0.0);
+        let continues = callback((elapsed_millis * 1_000.0) as u64);
+
+        previous_frame = continues.then_some(now);
+        if continues {
             wake();
         }
     });
-    EACH.set(Some(each));
+
+    ON_FRAME.set(Some(on_frame));
     wake();
 }
 
 /// Continues the animation frames.
 pub fn wake() {
-    if AWAKE.get() {
+    if IS_FRAME_REQUESTED.get() {
         return;
     }
-    EACH.with_borrow(|each| {
-        if let Some(each) = each {
-            AWAKE.set(true);
+
+    ON_FRAME.with_borrow(|on_frame| {
+        if let Some(on_frame) = on_frame {
+            IS_FRAME_REQUESTED.set(true);
             // If the window has no animation frames, it shows nothing.
-            let _ = browser::window().request_animation_frame(each.as_ref().unchecked_ref());
+            let _ = browser::window().request_animation_frame(on_frame.as_ref().unchecked_ref());
         }
     });
 }
 
 /// Calls a function once, a little later.
-pub fn later(milliseconds: u64, call: impl FnOnce() + 'static) {
-    leptos::prelude::set_timeout(call, Duration::from_millis(milliseconds));
+pub fn later(milliseconds: u64, callback: impl FnOnce() + 'static) {
+    leptos::prelude::set_timeout(callback, Duration::from_millis(milliseconds));
 }
 
 /// Calls a function after the page has been drawn with the current changes.
-pub fn soon(call: impl FnOnce() + 'static) {
-    leptos::prelude::request_animation_frame(call);
+pub fn soon(callback: impl FnOnce() + 'static) {
+    leptos::prelude::request_animation_frame(callback);
 }
 
 /// Long work that continues in slices after each frame, so that the page always reacts. New work ends the old one.
 pub struct Job {
-    /// Counts the starts and ends. Only the work of the current turn continues.
-    turn: AtomicU32,
+    /// Counts the starts and ends. Only the work of the current generation continues.
+    generation: AtomicU32,
 }
 
 impl Job {
     /// Creates a job without work.
     pub const fn idle() -> Job {
-        Job { turn: AtomicU32::new(0) }
+        Job { generation: AtomicU32::new(0) }
     }
 
     /// Calls `slice` after each frame until it returns true.
     pub fn start(&'static self, slice: impl FnMut() -> bool + 'static) {
         self.end();
-        self.advance(self.turn.load(Ordering::Relaxed), Box::new(slice));
+        self.advance(self.generation.load(Ordering::Relaxed), Box::new(slice));
     }
 
     /// Ends the work.
     pub fn end(&self) {
-        self.turn.fetch_add(1, Ordering::Relaxed);
+        self.generation.fetch_add(1, Ordering::Relaxed);
     }
 
-    fn advance(&'static self, turn: u32, mut slice: Box<dyn FnMut() -> bool>) {
+    fn advance(&'static self, generation: u32, mut slice: Box<dyn FnMut() -> bool>) {
         soon(move || {
-            if self.turn.load(Ordering::Relaxed) == turn && !slice() {
-                self.advance(turn, slice);
+            if self.generation.load(Ordering::Relaxed) != generation {
+                return;
+            }
+
+            let is_done = slice();
+            if !is_done {
+                self.advance(generation, slice);
             }
         });
     }
 }
 
-/// The microseconds of a frame that a search may use.
-const SLICE: u64 = 6_000;
+/// The share of a frame that [`work`] may use.
+const SLICE_MICROS: u64 = 6_000;
 
 /// Repeats a piece of work until its result is final, or until the share of the frame is used up. Returns the last
 /// result.
-pub fn work<T>(mut piece: impl FnMut() -> T, is_open: impl Fn(&T) -> bool) -> T {
-    let mut has_time = time(SLICE);
+pub fn work<T>(mut piece: impl FnMut() -> T, is_unfinished: impl Fn(&T) -> bool) -> T {
+    let mut has_time = time(SLICE_MICROS);
     loop {
-        let found = piece();
-        if !is_open(&found) || !has_time() {
-            return found;
+        let result = piece();
+        if !is_unfinished(&result) || !has_time() {
+            return result;
         }
     }
 }
 
 /// Returns a function that is true until this many real microseconds have passed.
-pub fn time(long: u64) -> impl FnMut() -> bool {
-    let until = clock() + long;
+pub fn time(micros: u64) -> impl FnMut() -> bool {
+    let until = clock() + micros;
     move || clock() < until
 }
 

@@ -1,4 +1,7 @@
-//! Small additions to the signals of Leptos.
+//! Small additions to the signals of Leptos, and a check of the views in lists.
+//!
+//! While the view for an item of a list is built, the run is *sealed*: a debug build panics if the view reads it
+//! outside an effect or a memo.
 
 use std::cell::Cell;
 
@@ -33,9 +36,11 @@ impl<T, S: With<Value = Option<T>>> WithSome<T> for S {
 /// Runs a function now, and again whenever a signal that it has read changes, while the current owner exists. An
 /// `Effect` of Leptos would run for the first time only after the present task.
 pub fn react(run: impl FnMut() + 'static) {
+    // Not generic, so that the download contains the effect's code only once.
     fn erased(mut run: Box<dyn FnMut()>) {
         StoredValue::new_local(RenderEffect::new(move |_| with_seal(false, &mut run)));
     }
+
     erased(Box::new(run));
 }
 
@@ -54,6 +59,7 @@ fn with_seal<T>(is_sealed: bool, run: impl FnOnce() -> T) -> T {
     if !cfg!(debug_assertions) {
         return run();
     }
+
     let before = IS_SEALED.replace(is_sealed);
     let result = run();
     IS_SEALED.set(before);

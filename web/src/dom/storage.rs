@@ -1,8 +1,11 @@
 //! The reader's work in the storage of the browser, which all tabs of the page share.
 //!
 //! A tab never stores its own copy of a value, because the copy can be old. It applies its change to the value that is
-//! stored at this moment, so a tab that has missed an event loses nothing either. Texts cannot be merged: `versions`
-//! has their change. A setting needs none of this, because the last choice counts (`browser::store`).
+//! stored at this moment, so a tab that has missed an event loses nothing either. A change that the browser refuses
+//! stays *pending*, and each later read tries to store it again.
+//!
+//! Two edits of a text cannot be merged, so `versions` keeps both. A setting needs none of this, because the last
+//! choice counts (`browser::store`).
 
 use std::cell::{Cell, RefCell};
 
@@ -32,49 +35,65 @@ pub struct Value {
     pub refusal: Option<Refusal>,
 }
 
-type Change = Box<dyn Fn(&str) -> String>;
+/// A change that the browser has not stored yet.
+struct PendingChange {
+    /// The name of the value.
+    name: String,
+    /// Returns the new text for the old one.
+    apply: Box<dyn Fn(&str) -> String>,
+}
 
 thread_local! {
-    /// The changes that the browser has not stored yet, each with the name of its value.
-    static WAITING: RefCell<Vec<(String, Change)>> = const { RefCell::new(Vec::new()) };
+    static PENDING: RefCell<Vec<PendingChange>> = const { RefCell::new(Vec::new()) };
     static HAS_ASKED_TO_PERSIST: Cell<bool> = const { Cell::new(false) };
     /// The views that read the storage directly, without a signal.
     static READERS: ArcTrigger = ArcTrigger::new();
 }
 
-/// Returns a value. The changes that wait are applied to it, and stored if there is room now.
+/// Returns a value. Its pending changes are applied to it, and stored if there is room now.
 pub fn read(name: &str) -> Value {
-    let mut value = Value { text: browser::stored(name).unwrap_or_default(), refusal: storage().err() };
-    WAITING.with_borrow_mut(|waiting| {
-        let mut waits = false;
-        for (_, change) in waiting.iter().filter(|(of, _)| of == name) {
-            (value.text, waits) = (change(&value.text), true);
+    let mut text = browser::stored(name).unwrap_or_default();
+
+    PENDING.with_borrow_mut(|pending| {
+        if pending.iter().all(|change| change.name != name) {
+            return Value { text, refusal: storage().err() };
         }
-        if waits {
-            value.refusal = set(name, Some(&value.text)).err();
+
+        for change in pending.iter().filter(|change| change.name == name) {
+            text = (change.apply)(&text);
         }
-        waiting.retain(|(of, _)| of != name || value.refusal.is_some());
-    });
-    value
+
+        let refusal = set(name, Some(&text)).err();
+        if refusal.is_none() {
+            pending.retain(|change| change.name != name);
+        }
+        Value { text, refusal }
+    })
 }
 
 /// Changes a value, and returns the result. While the browser refuses it, `change` runs again for each [`read`].
 pub fn change(name: &str, change: impl Fn(&str) -> String + 'static) -> Value {
-    WAITING.with_borrow_mut(|waiting| waiting.push((name.to_owned(), Box::new(change))));
+    PENDING.with_borrow_mut(|pending| pending.push(PendingChange { name: name.to_owned(), apply: Box::new(change) }));
     read(name)
 }
 
 /// Stores a text that follows from the stored one, or removes the value for `None`.
 pub fn set(name: &str, text: Option<&str>) -> Result<(), Refusal> {
-    let (storage, key) = (storage()?, browser::storage_key(name));
-    text.map_or_else(|| storage.remove_item(&key), |text| storage.set_item(&key, text)).map_err(|_| Refusal::Full)
+    let storage = storage()?;
+    let key = browser::storage_key(name);
+
+    let result = match text {
+        Some(text) => storage.set_item(&key, text),
+        None => storage.remove_item(&key),
+    };
+    result.map_err(|_| Refusal::Full)
 }
 
 /// Calls a function whenever another tab may have changed a value, while the current owner exists.
-pub fn watch(look: impl Fn() + Copy + 'static) {
+pub fn watch(on_change: impl Fn() + Copy + 'static) {
     // A tab that is frozen or in the back/forward cache misses `storage`. It comes back with one of the other events.
     for event in ["storage", "pageshow", "visibilitychange", "focus"] {
-        on_window(event, move |_| look());
+        on_window(event, move |_| on_change());
     }
 }
 
@@ -96,6 +115,7 @@ pub fn ask_to_persist() {
     if storage().is_err() || HAS_ASKED_TO_PERSIST.replace(true) {
         return;
     }
+
     let manager = js::get(&js::get(&browser::window(), "navigator"), "storage");
     let answer = JsFuture::from(Promise::resolve(&js::call(&manager, "persist", &[])));
     // The list of saved runs advises an export whatever the answer is, but a rejection must be handled.

@@ -3,8 +3,9 @@
 use leptos::html;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
-use leptos::web_sys::{Clipboard, FocusEvent, HtmlInputElement, HtmlTextAreaElement};
+use leptos::web_sys::{Clipboard, HtmlInputElement, HtmlTextAreaElement};
 
+use super::events::select_all;
 use super::{browser, js, scheduler};
 use crate::text::language::t;
 
@@ -13,63 +14,76 @@ pub fn save_file(name: &str, text: &str) {
     download(name, &url_of("text/plain", text));
 }
 
-/// Returns an address that contains a text of this media type.
-pub fn url_of(kind: &str, text: &str) -> String {
-    format!("data:{kind};charset=utf-8,{}", js_sys::encode_uri_component(text))
+/// Returns a `data:` URL that contains a text.
+pub fn url_of(media_type: &str, text: &str) -> String {
+    format!("data:{media_type};charset=utf-8,{}", js_sys::encode_uri_component(text))
 }
 
-/// Saves the content of an address as a file.
-pub fn download(name: &str, address: &str) {
+/// Saves the content of a URL as a file.
+pub fn download(name: &str, url: &str) {
     let link = NodeRef::<html::A>::new();
-    view! { <a node_ref=link href=address.to_owned() download=name.to_owned() /> }.build();
-    link.get_untracked().iter().for_each(|link| link.click());
+    view! { <a node_ref=link href=url.to_owned() download=name.to_owned() /> }.build();
+    if let Some(link) = link.get_untracked() {
+        link.click();
+    }
 }
 
 /// The text of a button that has copied something.
 pub const COPIED: &str = "Copied";
 
-/// Copies a text. If the browser refuses, selects the text, so that the reader can copy it.
-pub fn copy(id: &'static str, text: String, said: RwSignal<&'static str>) {
+/// The time for which a button shows [`COPIED`].
+const COPIED_MILLIS: u64 = 2_000;
+
+/// Copies a text. If the browser refuses, selects it in its field, so that the reader can copy it. `feedback` gets the
+/// message about either outcome.
+pub fn copy(field_id: &'static str, text: String, feedback: RwSignal<&'static str>) {
     // The field can be gone when the browser answers.
-    let say = move |words| _ = said.try_set(words);
-    let select = move || {
-        if let Some(field) = browser::by_id(id) {
-            let _ = field.focus();
-            if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
-                input.select();
-            } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>() {
-                area.select();
-            }
-        }
-        say("Selected: press Ctrl+C");
+    let report = move |message| _ = feedback.try_set(message);
+    let select_instead = move || {
+        select_field(field_id);
+        report("Selected: press Ctrl+C");
     };
+
     // Without a secure context, the browser has no clipboard, and its getter returns `undefined`.
     let clipboard = js::get(&browser::window().navigator(), "clipboard");
-    let Some(clipboard) = clipboard.dyn_ref::<Clipboard>().cloned() else { return select() };
+    let Some(clipboard) = clipboard.dyn_ref::<Clipboard>().cloned() else { return select_instead() };
+
     leptos::task::spawn_local(async move {
         match wasm_bindgen_futures::JsFuture::from(clipboard.write_text(&text)).await {
             Ok(_) => {
-                say(COPIED);
-                scheduler::later(2_000, move || say(""));
+                report(COPIED);
+                scheduler::later(COPIED_MILLIS, move || report(""));
             }
-            Err(_) => select(),
+            Err(_) => select_instead(),
         }
     });
+}
+
+fn select_field(id: &str) {
+    let Some(field) = browser::by_id(id) else { return };
+
+    let _ = field.focus();
+    if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
+        input.select();
+    } else if let Some(area) = field.dyn_ref::<HtmlTextAreaElement>() {
+        area.select();
+    }
 }
 
 /// The main button of a task, which copies the text of the field with this id.
 #[component]
 pub fn CopyButton(field: &'static str, words: &'static str) -> impl IntoView {
-    let said = RwSignal::new("");
+    let feedback = RwSignal::new("");
     let text = move || browser::by_id(field).and_then(|field| js::get(&field, "value").as_string()).unwrap_or_default();
+
     view! {
-        <button class="primary" aria-live="polite" on:click=move |_| copy(field, text(), said)>
-            {move || t(if said.get().is_empty() { words } else { said.get() })}
+        <button class="primary" aria-live="polite" on:click=move |_| copy(field, text(), feedback)>
+            {move || t(if feedback.get().is_empty() { words } else { feedback.get() })}
         </button>
     }
 }
 
-/// A field with a text to copy. Its children stand between its name and the text.
+/// A field with a text to copy. Its children appear between its name and the text.
 #[component]
 pub fn CopyField(
     id: &'static str,
@@ -84,35 +98,48 @@ pub fn CopyField(
     notes: ViewFn,
 ) -> impl IntoView {
     let text = Memo::new(move |_| text());
-    let (said, label) = (RwSignal::new(""), format!("{id}-label"));
+    let feedback = RwSignal::new("");
+
+    let copy_text = move |_| copy(id, text.get_untracked(), feedback);
+
+    let label_id = format!("{id}-label");
     let value = move || text.get();
-    let select_all = |event: FocusEvent| event_target::<HtmlInputElement>(&event).select();
-    let field = match rows {
-        0 => view! { <input type="text" id=id autofocus readonly aria-labelledby=label.clone() value=value on:focus=select_all /> }.into_any(),
-        _ => view! {
+    let field = if rows == 0 {
+        view! {
+            <input
+                type="text"
+                id=id
+                autofocus
+                readonly
+                aria-labelledby=label_id.clone()
+                value=value
+                on:focus=select_all
+            />
+        }
+        .into_any()
+    } else {
+        view! {
             <textarea
                 id=id
                 rows=rows.to_string()
                 spellcheck="false"
                 readonly
-                aria-labelledby=label.clone()
+                aria-labelledby=label_id.clone()
                 prop:value=value
             />
-        }.into_any(),
+        }
+        .into_any()
     };
+
     view! {
         <div class="field">
-            <h3 id=label>{t(name)}</h3>
+            <h3 id=label_id>{t(name)}</h3>
             {children.map(|children| children())}
             <div class="with">
                 {field}
-                <button on:click=move |_| copy(
-                    id,
-                    text.get_untracked(),
-                    said,
-                )>{move || t(if said.get() == COPIED { COPIED } else { "Copy" })}</button>
+                <button on:click=copy_text>{move || t(if feedback.get() == COPIED { COPIED } else { "Copy" })}</button>
             </div>
-            <small role="status">{move || t(said.get())}</small>
+            <small role="status">{move || t(feedback.get())}</small>
             {notes.run()}
         </div>
     }

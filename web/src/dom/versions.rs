@@ -30,8 +30,12 @@ pub struct Versions {
 impl Versions {
     /// Creates the versions of a text. The tab edits none of them yet.
     pub fn new(name: &'static str) -> Versions {
-        let (own, refused) = (RwSignal::new(String::new()), RwSignal::new(None));
-        Versions { name, all: RwSignal::new(Vec::new()), own, refused }
+        Versions {
+            name,
+            own: RwSignal::new(String::new()),
+            refused: RwSignal::new(None),
+            all: RwSignal::new(Vec::new()),
+        }
     }
 
     /// Returns the latest version.
@@ -64,23 +68,32 @@ impl Versions {
 
     /// Returns the latest version if another tab has replaced the version of this tab, and subscribes to this.
     pub fn successor(self) -> Option<String> {
-        let (own, is_stored) = (self.own.get(), self.refused.with(Option::is_none));
+        let own = self.own.get();
+        let has_unsaved_text = self.refused.with(Option::is_some);
+
         self.all.with(|all| {
             let (latest, others) = all.split_first()?;
+            if has_unsaved_text || all.contains(&own) {
+                return None;
+            }
+
             // While another tab has written only the first of the two keys, the latest version is also among the
             // others.
-            (is_stored && !all.contains(&own) && !others.contains(latest)).then(|| latest.clone())
+            let is_half_written = others.contains(latest);
+            if is_half_written { None } else { Some(latest.clone()) }
         })
     }
 
+    /// Stores `new` as the latest version instead of `old`, and drops the other versions that are blank.
     fn replace(self, old: &str, new: &str) {
         let mut all = self.stored();
         // An equal version of another tab stays.
-        if let Some(place) = all.iter().position(|text| text == old) {
-            all.remove(place);
+        if let Some(index) = all.iter().position(|text| text == old) {
+            all.remove(index);
         }
         all.retain(|text| !text.trim().is_empty());
         all.insert(0, new.to_owned());
+
         let refusal = self.store(all).err();
         if refusal.is_none() {
             self.own.set_if_new(new.to_owned());
@@ -91,30 +104,39 @@ impl Versions {
     fn discard(self, old: &str) {
         // If the browser refuses, the card stays.
         let _ = self.store(self.stored().into_iter().filter(|text| text != old).collect());
+
+        // There may be room for a refused text now.
         if let Some((text, _)) = self.refused.get_untracked() {
             self.write(&text);
         }
     }
 
+    /// Reads all versions from the storage, the latest first.
     fn stored(self) -> Vec<String> {
-        let others = browser::stored(&self.others()).and_then(|list| JSON::parse(&list).ok()?.dyn_into::<Array>().ok());
-        self.latest().into_iter().chain(others.unwrap_or_default().iter().filter_map(|text| text.as_string())).collect()
+        let json = browser::stored(&self.others_key());
+        let others: Array = json.and_then(|json| JSON::parse(&json).ok()?.dyn_into().ok()).unwrap_or_default();
+        self.latest().into_iter().chain(others.iter().filter_map(|text| text.as_string())).collect()
     }
 
     /// Stores all versions, or changes nothing.
     fn store(self, all: Vec<String>) -> Result<(), Refusal> {
         let others: Array = all.iter().skip(1).map(JsValue::from).collect();
-        let others = JSON::stringify(&others).ok().filter(|_| all.len() > 1).map(String::from);
-        let before = browser::stored(&self.others());
-        storage::set(&self.others(), others.as_deref())?;
-        if let Err(why) = storage::set(self.name, all.first().map(String::as_str)) {
-            return storage::set(&self.others(), before.as_deref()).and(Err(why));
+        let new_json = if all.len() > 1 { JSON::stringify(&others).ok().map(String::from) } else { None };
+        let others_key = self.others_key();
+        let old_json = browser::stored(&others_key);
+
+        // If the second write fails, roll back the first.
+        storage::set(&others_key, new_json.as_deref())?;
+        if let Err(refusal) = storage::set(self.name, all.first().map(String::as_str)) {
+            storage::set(&others_key, old_json.as_deref())?;
+            return Err(refusal);
         }
+
         self.all.set(all);
         Ok(())
     }
 
-    fn others(self) -> String {
+    fn others_key(self) -> String {
         [self.name, ".others"].concat()
     }
 }
@@ -132,28 +154,35 @@ pub fn VersionCards(
     /// Replaces the text of this tab.
     show: impl Fn(&str) + Copy + 'static,
 ) -> impl IntoView {
-    let look = move || versions.all.set_if_new(versions.stored());
-    look();
-    storage::watch(look);
+    let reload = move || versions.all.set_if_new(versions.stored());
+    reload();
+    storage::watch(reload);
+
     let others = Memo::new(move |_| {
         let is_other = |text: &&String| !text.trim().is_empty() && versions.own.with(|own| own != *text);
         versions.all.with(|all| all.iter().filter(is_other).cloned().collect::<Vec<_>>())
     });
-    let offer = move || {
-        let (others, shown) = (others.get(), untrack(&shown));
+
+    let card = move || {
+        let others = others.get();
+        let shown = untrack(&shown);
         let mut rows = others.iter().map(|text| {
             let line = distinctive_line(text, &shown, &others).to_owned();
             view! { <VersionRow versions text=text.clone() line field show /> }
         });
-        let (first, count) = (rows.next()?, rows.len());
-        let older = (count > 0).then(|| {
+
+        // The latest of them is in view, and the older ones are folded.
+        let first = rows.next()?;
+        let older_count = rows.len();
+        let older = (older_count > 0).then(|| {
             view! {
                 <details>
-                    <summary>{t(texts::older(count))}</summary>
+                    <summary>{t(texts::older(older_count))}</summary>
                     {rows.collect_view()}
                 </details>
             }
         });
+
         Some(view! {
             <div class="editor-card" role="status">
                 <p>{t(about)}</p>
@@ -162,9 +191,10 @@ pub fn VersionCards(
             </div>
         })
     };
+
     view! {
         <div class="versions">
-            <Anew view=offer />
+            <Anew view=card />
             <StorageWarning refusal=move || versions.refused.with_some(|(_, why)| Some(*why)) />
         </div>
     }
@@ -189,6 +219,7 @@ fn VersionRow(
         versions.discard(&text);
         browser::focus_soon(field);
     };
+
     view! {
         <div class="with">
             <code dir="ltr">{line}</code>
@@ -202,6 +233,8 @@ fn VersionRow(
 fn distinctive_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
     let shown: BTreeSet<&str> = shown.lines().collect();
     let elsewhere: BTreeSet<&str> = all.iter().filter(|other| *other != text).flat_map(|other| other.lines()).collect();
+
+    // `false` sorts before `true`, and the first of equal lines wins.
     let lines = text.lines().filter(|line| !line.trim().is_empty());
     lines.min_by_key(|line| (shown.contains(line), elsewhere.contains(line))).unwrap_or_default()
 }
@@ -210,7 +243,8 @@ fn distinctive_line<'a>(text: &'a str, shown: &str, all: &[String]) -> &'a str {
 #[component]
 pub fn StorageWarning(refusal: impl Fn() -> Option<Refusal> + Send + Sync + 'static) -> impl IntoView {
     let is_embed = browser::root().has_attribute("data-embed");
-    let why = Memo::new(move |_| refusal().filter(|_| !is_embed));
+    let why = Memo::new(move |_| if is_embed { None } else { refusal() });
+
     let card = |why| {
         view! {
             <p class="editor-card warm" role="alert">
@@ -218,6 +252,7 @@ pub fn StorageWarning(refusal: impl Fn() -> Option<Refusal> + Send + Sync + 'sta
             </p>
         }
     };
+
     view! {
         <div class="versions">
             <Anew view=move || why.get().map(card) />

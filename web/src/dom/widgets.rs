@@ -12,10 +12,12 @@ use crate::text::language::t;
 /// A text that has code between backticks.
 #[component]
 pub fn Prose(#[prop(into)] words: Text) -> impl IntoView {
-    let part = |(place, part): (usize, &str)| match (place % 2, part.to_owned()) {
-        (0, part) => part.into_any(),
-        (_, part) => view! { <code>{part}</code> }.into_any(),
+    let part = |(index, part): (usize, &str)| {
+        let is_code = index % 2 == 1;
+        let part = part.to_owned();
+        if is_code { view! { <code>{part}</code> }.into_any() } else { part.into_any() }
     };
+
     t(words).split('`').enumerate().map(part).collect_view()
 }
 
@@ -23,6 +25,7 @@ pub fn Prose(#[prop(into)] words: Text) -> impl IntoView {
 #[component]
 pub fn NotLoaded(#[prop(into)] file: String, mut again: impl FnMut() + 'static) -> impl IntoView {
     let is_final = browser::is_one_file();
+
     view! {
         <div class="not-loaded" role="alert">
             <p>{t(if is_final { common::NOT_CONTAINED } else { common::NOT_LOADED })} " " <code>{file}</code></p>
@@ -75,16 +78,18 @@ pub fn TabButton(
     #[prop(optional)]
     controls: Option<&'static str>,
 ) -> impl IntoView {
-    let key = move |event: KeyboardEvent| {
+    let turn_on_arrow = move |event: KeyboardEvent| {
         let step = match event.key().as_str() {
             "ArrowRight" => 1,
             "ArrowLeft" => -1,
             _ => return,
         };
+
         event.prevent_default();
         event.stop_propagation();
         turn(step);
     };
+
     view! {
         <button
             class="tab"
@@ -93,7 +98,7 @@ pub fn TabButton(
             aria-controls=controls
             aria-selected=move || is_on.get().to_string()
             tabindex=move || if is_on.get() { "0" } else { "-1" }
-            on:keydown=key
+            on:keydown=turn_on_arrow
             on:click=move |_| choose()
         >
             {t(name)}
