@@ -58,7 +58,8 @@ pub fn other_branches(n: usize) -> Text {
 pub fn rules_edited(edited: &[EditedRule]) -> Option<Text> {
     let first = edited.first()?;
     let row = first.rule.row();
-    let (rule, paper) = (Text::verbatim(first), Text::verbatim(row.paper));
+    let rule = Text::verbatim(first);
+    let paper = Text::verbatim(row.paper);
     Some(text!("This run has its own rule: {rule} (paper: {paper}, {section})", rule, paper, section = row.section))
 }
 
@@ -67,6 +68,7 @@ pub fn rules_off(bugs: &[Bug]) -> Option<Text> {
     let (first, more) = bugs.split_first()?;
     let row = first.row();
     let (rule, instead, section) = (row.rule, row.instead, row.section);
+
     Some(match more.len() {
         _ if first.is_of_paxos() => text!("This rule of Multi-Paxos is off: {rule} Instead: {instead}", rule, instead),
         0 => text!("One rule of Raft is off: {rule} Instead: {instead} ({section})", rule, instead, section),
@@ -91,31 +93,36 @@ pub fn deleted(name: &str) -> Text {
     text!("“{name}” is deleted.", name = Text::verbatim(name))
 }
 
+/// A millisecond and a second in microseconds, the unit of [`Time`].
+const MILLISECOND: u64 = 1_000;
+const SECOND: u64 = 1_000_000;
+
 /// Returns a time as the clock shows it: `820.0 ms`, from ten seconds on `12.345 s`.
 pub fn moment(at: Time) -> String {
-    if at.0 < 10_000_000 {
-        format!("{}.{} ms", at.0 / 1_000, at.0 % 1_000 / 100)
+    if at.0 < 10 * SECOND {
+        let tenths = at.0 % MILLISECOND * 10 / MILLISECOND;
+        format!("{}.{} ms", at.0 / MILLISECOND, tenths)
     } else {
-        format!("{}.{:03} s", at.0 / 1_000_000, at.0 % 1_000_000 / 1_000)
+        format!("{}.{:03} s", at.0 / SECOND, at.0 % SECOND / MILLISECOND)
     }
 }
 
-/// Returns a time in the column of the story: milliseconds without a unit.
+/// Returns a time in the column of the event list: like [`moment`], but milliseconds have no unit.
 pub fn stamp(at: Time) -> String {
-    without(&moment(at), " ms").to_owned()
+    let moment = moment(at);
+    moment.strip_suffix(" ms").unwrap_or(&moment).to_owned()
 }
 
-/// Returns a number on the time axis, with the unit that fits its step.
+/// Returns a number on the time axis, with the unit that fits its step in microseconds.
 pub fn tick(at: Time, step: u64) -> String {
-    if step >= 1_000_000 || at.0 >= 100_000_000 {
-        let tenths = at.0 % 1_000_000 / 100_000;
-        return if tenths == 0 {
-            format!("{} s", at.0 / 1_000_000)
-        } else {
-            format!("{}.{tenths} s", at.0 / 1_000_000)
-        };
+    if step < SECOND && at.0 < 100 * SECOND {
+        return format!("{} ms", at.0 / MILLISECOND);
     }
-    format!("{} ms", at.0 / 1_000)
+
+    match at.0 % SECOND * 10 / SECOND {
+        0 => format!("{} s", at.0 / SECOND),
+        tenths => format!("{}.{tenths} s", at.0 / SECOND),
+    }
 }
 
 /// Returns a number of servers: `1 server`, `5 servers`.
@@ -137,8 +144,10 @@ pub fn role(role: RoleName, condition: Condition) -> &'static str {
 
 /// Returns what a picture of logs shows of a server, for screen readers.
 pub fn server_with_log(name: &str, server: &ServerState<'_>) -> Text {
-    let (name, role) = (Text::verbatim(name), role(server.role, server.condition));
+    let name = Text::verbatim(name);
+    let role = role(server.role, server.condition);
     let state = text!("{name}: {role}, term {term}", name, role, term = server.term);
+
     let Some(last) = server.log.map(|log| log.last_index()) else { return state };
     text!("{state}, last index {last}, commit index {commit}", state, last, commit = server.commit)
 }
@@ -164,21 +173,18 @@ pub fn letter(role: RoleName, condition: Condition) -> &'static str {
     }
 }
 
-fn without<'t>(text: &'t str, sign: &str) -> &'t str {
-    text.strip_suffix(sign).unwrap_or(text)
-}
-
-/// Cuts a text that has more letters than there is room for.
-pub fn cut(text: &str, most: usize) -> String {
-    match text.chars().count() > most {
-        true => text.chars().take(most.saturating_sub(1)).chain(['…']).collect(),
-        false => text.to_owned(),
+/// Cuts a text to a number of characters, of which the last is then an ellipsis.
+pub fn cut(text: &str, max_chars: usize) -> String {
+    if text.chars().count() <= max_chars {
+        return text.to_owned();
     }
+    text.chars().take(max_chars.saturating_sub(1)).chain(['…']).collect()
 }
 
 /// Returns the name of an original as a part of its copy's name. It is short enough that the saved name keeps its end.
 pub fn original_name(name: &str) -> Text {
-    Text::verbatim(cut(name, 60))
+    const MAX_CHARS: usize = 60;
+    Text::verbatim(cut(name, MAX_CHARS))
 }
 
 /// Returns the name of a kind of message.
@@ -250,7 +256,10 @@ pub fn bytes(n: u64) -> String {
         n if n < 1_000_000_000 => (1_000_000, "MB"),
         _ => (1_000_000_000, "GB"),
     };
-    if n / unit < 10 { format!("{}.{} {name}", n / unit, n % unit * 10 / unit) } else { format!("{} {name}", n / unit) }
+
+    let whole = n / unit;
+    let tenths = n % unit * 10 / unit;
+    if whole < 10 { format!("{}.{} {name}", whole, tenths) } else { format!("{} {name}", whole) }
 }
 
 /// Returns the latest of several lines with the number of the others.
@@ -273,9 +282,9 @@ pub fn with_commas(texts: &mut dyn Iterator<Item = Text>) -> Text {
     texts.reduce(|list, s| text!("{list}, {s}", list, s)).unwrap_or_default()
 }
 
-/// Returns a mistake in a text without its place.
-pub fn mistake(wrong: &ParseError) -> Text {
-    error(wrong.text())
+/// Returns a parse error without its position.
+pub fn mistake(parse_error: &ParseError) -> Text {
+    error(parse_error.text())
 }
 
 /// Returns sections of the paper and the thesis, such as `§5.2, thesis §4.1`.
@@ -293,10 +302,10 @@ pub fn error(text: Text) -> Text {
     if sentence.ends_with('?') { sentence } else { text!("{sentence}.", sentence) }
 }
 
-/// Returns a mistake in a text with its place.
-pub fn mistake_there(wrong: &ParseError) -> Text {
-    let ParseError { line, column, .. } = *wrong;
-    text!("Line {line}, column {column}: {error}", line, column, error = mistake(wrong))
+/// Returns a parse error with its position.
+pub fn mistake_there(parse_error: &ParseError) -> Text {
+    let ParseError { line, column, .. } = *parse_error;
+    text!("Line {line}, column {column}: {error}", line, column, error = mistake(parse_error))
 }
 
 /// Returns the number of clients without a line in the space-time diagram.
@@ -309,9 +318,9 @@ pub fn link(a: ServerId, b: ServerId) -> Text {
     text!("Link {a} – {b}", a, b)
 }
 
-/// Returns a question; `so` is true if its assumption still holds.
-pub fn question(question: Question, so: bool) -> Text {
-    match (question, so) {
+/// Returns a question, in other words if its assumption no longer holds.
+pub fn question(question: Question, assumption_holds: bool) -> Text {
+    match (question, assumption_holds) {
         (Question::NotLeader(server), false) => text!("Why is {server} the leader?", server),
         (Question::NoLeader, false) => "Which server is the leader?".into(),
         (Question::NotCommitted(index), false) => text!("Is entry {index} committed?", index),
@@ -325,18 +334,18 @@ pub fn question(question: Question, so: bool) -> Text {
 }
 
 /// Returns the steps of a solution as instructions. The length of a wait counts from the previous step.
-pub fn steps(way: &[Step], world: &World) -> Vec<Text> {
+pub fn steps(solution: &[Step], world: &World) -> Vec<Text> {
+    let mut instructions = Vec::new();
     let mut now = world.now();
-    let order = |step: &Step| match step {
-        Step::Wait(until) => wait(core::mem::replace(&mut now, *until), *until),
-        step => narration::why::step(world, step),
-    };
-    way.iter().map(order).collect()
-}
-
-/// Returns the instruction to wait.
-fn wait(from: Time, until: Time) -> Text {
-    text!("Let the cluster run for {time}.", time = length(until.since(from)))
+    for step in solution {
+        if let Step::Wait(until) = *step {
+            instructions.push(text!("Let the cluster run for {time}.", time = length(until.since(now))));
+            now = until;
+        } else {
+            instructions.push(narration::why::step(world, step));
+        }
+    }
+    instructions
 }
 
 #[cfg(test)]

@@ -8,6 +8,8 @@ const MAX_CHARACTERS: usize = 56;
 pub fn file_name(title: &str, ending: &str) -> String {
     let title = title.to_lowercase().replace(['\'', '’'], "");
     let mut words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+
+    // Only the first word is cut. The others are added while they fit whole.
     let mut stem: String = words.next().unwrap_or("raft-run").chars().take(MAX_CHARACTERS).collect();
     for word in words {
         if stem.chars().count() + 1 + word.chars().count() > MAX_CHARACTERS {

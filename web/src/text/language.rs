@@ -19,16 +19,17 @@ pub const LANGUAGES: [(&str, &str); 2] = [("en", "English"), ("zh-Hans", "简体
 /// A right-to-left language for tests.
 const MIRRORED: &str = "ar-XB";
 
-/// The maximum number of stored translations. A stored translation is not looked up again.
-const KEPT: usize = 4_000;
+/// The number of cached translations at which the cache is emptied.
+const MAX_CACHED: usize = 4_000;
 
 /// The write of an entry that was drawn without a value. The JSON and trace exports keep it in their sentences, so the
 /// page replaces it here.
 const FILLER: &str = "_=_";
 
 thread_local! {
-    static FOREIGN: Cell<bool> = const { Cell::new(false) };
-    static SPOKEN: RefCell<Spoken> = RefCell::default();
+    /// False while the page is in English.
+    static IS_TRANSLATED: Cell<bool> = const { Cell::new(false) };
+    static TRANSLATOR: RefCell<Translator> = RefCell::default();
     /// The names with which [`t`] calls the servers. Like the language, they apply to every sentence of the page.
     static LABELS: RefCell<Arc<Labels>> = RefCell::default();
     /// The tag of the wanted language and its table that did not load.
@@ -36,10 +37,11 @@ thread_local! {
 }
 
 #[derive(Default)]
-struct Spoken {
+struct Translator {
     /// The table of the language; `None` for the test language.
     table: Option<Table>,
-    said: HashMap<String, String>,
+    /// The translation of each English text that was needed lately.
+    cache: HashMap<String, String>,
 }
 
 /// A text that can be translated: a literal, or a [`Text`] with its template. A `String` is none, because no table has
@@ -98,8 +100,9 @@ pub fn verbatim(text: impl Into<String>) -> String {
 pub fn in_language(text: Text) -> String {
     // An author's own words and a quoted statement keep their spelling.
     let has_filler = text.contains(FILLER) && !matches!(text.form(), Form::Words) && !text.contains("\"write ");
-    let said = if FOREIGN.get() { translated(&text) } else { text.into() };
-    if has_filler { said.replace(FILLER, &in_language(text!("a write"))) } else { said }
+
+    let translation = if IS_TRANSLATED.get() { translated(&text) } else { text.into() };
+    if has_filler { translation.replace(FILLER, &in_language(text!("a write"))) } else { translation }
 }
 
 /// Lets all sentences from now on call the servers by these names. Only `Page::follow_run` calls it.
@@ -122,19 +125,21 @@ pub fn is_read(attribute: &str) -> bool {
 }
 
 fn translated(text: &Text) -> String {
-    SPOKEN.with_borrow_mut(|Spoken { table, said }| {
-        if let Some(known) = said.get(text.as_str()) {
-            return known.clone();
+    TRANSLATOR.with_borrow_mut(|Translator { table, cache }| {
+        if let Some(cached) = cache.get(text.as_str()) {
+            return cached.clone();
         }
-        let new = match table {
+
+        let translation = match table {
             Some(table) => table.say(text),
             None => mirrored(text),
         };
-        if said.len() >= KEPT {
-            said.clear();
+
+        if cache.len() >= MAX_CACHED {
+            cache.clear();
         }
-        said.insert(text.as_str().to_owned(), new.clone());
-        new
+        cache.insert(text.as_str().to_owned(), translation.clone());
+        translation
     })
 }
 
@@ -148,7 +153,7 @@ pub fn begin() {
     let tag = tag();
     if tag != "en" {
         let table = js::get(&browser::window(), "raftWords").as_string();
-        speak(&tag, table.as_deref());
+        activate(&tag, table.as_deref());
         MISSING.set(js::get(&browser::window(), "raftMissingTable").as_string().map(|file| (tag, file)));
     }
 }
@@ -167,15 +172,16 @@ pub fn forget_missing() {
 pub async fn choose(tag: &str) {
     browser::store("language", tag);
     forget_missing();
+
     let table = match tag {
         "en" | MIRRORED => None,
-        tag => tables(tag).await,
+        tag => load_tables(tag).await,
     };
-    speak(tag, table.as_deref());
+    activate(tag, table.as_deref());
 }
 
 /// Loads the tables of the page and of its scenarios. Without the second table, only the scenarios stay in English.
-async fn tables(tag: &str) -> Option<String> {
+async fn load_tables(tag: &str) -> Option<String> {
     let load = async |file: String| {
         let table = browser::fetch(&browser::versioned(&file)).await;
         if table.is_none() {
@@ -183,19 +189,22 @@ async fn tables(tag: &str) -> Option<String> {
         }
         table
     };
+
     let page = load(format!("lang/{tag}.txt")).await?;
     let scenarios = load(format!("lang/{tag}.scenarios.txt")).await.unwrap_or_default();
     Some([page, scenarios].join("\n"))
 }
 
-fn speak(tag: &str, table: Option<&str>) {
+/// Switches to a language with the text of its table. One that lacks a valid table falls back to English.
+fn activate(tag: &str, table: Option<&str>) {
     let table = table.and_then(|text| Table::read(text, Some(plural)).ok());
-    let foreign = table.is_some() || tag == MIRRORED;
-    FOREIGN.set(foreign);
-    SPOKEN.set(Spoken { table, ..Spoken::default() });
+    let is_translated = table.is_some() || tag == MIRRORED;
+    IS_TRANSLATED.set(is_translated);
+    TRANSLATOR.set(Translator { table, ..Translator::default() });
+
     let root = browser::root();
-    browser::set(&root, "lang", if foreign { tag } else { "en" });
-    browser::set(&root, "dir", if foreign && tag == MIRRORED { "rtl" } else { "ltr" });
+    browser::set(&root, "lang", if is_translated { tag } else { "en" });
+    browser::set(&root, "dir", if tag == MIRRORED { "rtl" } else { "ltr" });
 }
 
 /// Returns the plural category of a number in the language of the page, as the browser knows it.

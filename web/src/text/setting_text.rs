@@ -49,20 +49,27 @@ pub fn label(setting: &Setting) -> &'static str {
 pub fn change(change: &Change) -> Text {
     let setting = change.setting();
     let name = label(setting);
-    let word = (0..setting.words.len()).find(|word| setting.choice(*word).as_ref() == Some(change));
-    match (setting.takes, word) {
-        (Takes::Switch(_), _) if setting.choice(1).as_ref() == Some(change) => text!("{name} on", name),
-        (Takes::Switch(_), _) => text!("{name} off", name),
-        (_, Some(word)) if setting.name == "replication" => REPLICATION_MODES[word].into(),
-        (_, Some(word)) => text!("{name} {value}", name, value = setting.label(word)),
-        (_, None) => text!("{name} {value}", name, value = value(change)),
+    if let Takes::Switch(_) = setting.takes {
+        let is_on = setting.choice(1).as_ref() == Some(change);
+        return if is_on { text!("{name} on", name) } else { text!("{name} off", name) };
+    }
+
+    // Only a setting with a fixed list of values has words.
+    let word_index = (0..setting.words.len()).find(|index| setting.choice(*index).as_ref() == Some(change));
+    match word_index {
+        Some(index) if setting.name == "replication" => REPLICATION_MODES[index].into(),
+        Some(index) => text!("{name} {value}", name, value = setting.label(index)),
+        None => text!("{name} {value}", name, value = value(change)),
     }
 }
 
 /// Reads the words in the record of a changed setting, such as `fsync 2ms on S1`. Returns the change and its scope.
 pub fn read_recorded(words: &str) -> Option<(Change, Option<&str>)> {
     let (name, rest) = words.split_once(' ')?;
-    let (value, scope) = rest.split_once(" on ").map_or((rest, None), |(value, scope)| (value, Some(scope)));
+    let (value, scope) = match rest.split_once(" on ") {
+        Some((value, scope)) => (value, Some(scope)),
+        None => (rest, None),
+    };
     Some((Setting::find(name)?.read(value).ok()?, scope))
 }
 
@@ -79,17 +86,22 @@ pub fn event_line(statement: &str) -> Option<Text> {
 /// Returns an exact value: `10 to 20 ms`, `3,000`, `64 KiB`. Times are always in milliseconds, which is also the unit
 /// of a typed number.
 pub fn value(change: &Change) -> Text {
-    let written = change.to_string();
+    // A half-open range of one microsecond is a single time.
     if let Change::Latency(range) | Change::ElectionTimeout(range) = change
         && range.end > range.start + Time(1)
     {
         return text!("{low} to {high} ms", low = milliseconds(range.start), high = milliseconds(range.end));
     }
+
+    // The value as a scenario has it, such as `2ms` or `64KiB`.
+    let written = change.to_string();
     if let Some(time) = raft_sim_scenario::parse_time(&written) {
         return Text::verbatim([&milliseconds(time), "ms"].join(" "));
     }
+
     let unit = written.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    let number = grouped(written[..written.len() - unit.len()].parse().unwrap_or(0));
+    let digits = &written[..written.len() - unit.len()];
+    let number = grouped(digits.parse().unwrap_or(0));
     match change.setting().takes {
         Takes::Rate(_) if *change == Change::Bandwidth(0) => text!("unlimited"),
         Takes::Load(_) | Takes::Count(..) => Text::verbatim(number),
@@ -98,6 +110,7 @@ pub fn value(change: &Change) -> Text {
     }
 }
 
+/// Returns a number of milliseconds without trailing zeros: `0.25`, `1,500`.
 fn milliseconds(time: Time) -> String {
     let exact = format!("{}.{:03}", grouped(time.0 / 1_000), time.0 % 1_000);
     exact.trim_end_matches('0').trim_end_matches('.').to_owned()

@@ -18,7 +18,9 @@ use raft_sim_scenario::text::{Form, Piece, Text, argument, capital, pieces};
 /// The translations of one language.
 #[derive(Debug, Default)]
 pub struct Table {
+    /// The translation of each English text or template.
     rows: HashMap<String, String>,
+    /// Returns the plural category of a number, such as `one` or `other`.
     plural: Option<fn(u64) -> String>,
 }
 
@@ -26,24 +28,24 @@ impl Table {
     /// Parses a table. An error contains its line. Of two rows for one text, the last one counts.
     pub fn read(text: &str, plural: Option<fn(u64) -> String>) -> Result<Table, String> {
         let mut rows = HashMap::new();
-        let mut english: Option<&str> = None;
-        for (number, line) in text.lines().enumerate() {
-            let wrong = |what: &str| Err(format!("line {}: {what}: {line}", number + 1));
-            match (english, line) {
-                (None, line) if line.is_empty() || line.starts_with("# ") => {}
-                (None, line) => english = Some(line),
-                (Some(_), "") => return wrong("a translation is missing above"),
-                (Some(known), line) => {
-                    if !has_gaps_of(line, known) {
-                        return wrong("it has a gap that the line above does not have");
-                    }
-                    rows.insert(known.to_owned(), line.to_owned());
-                    english = None;
-                }
+        let mut lines = text.lines().enumerate();
+        while let Some((_, english)) = lines.next() {
+            if english.is_empty() || english.starts_with("# ") {
+                continue;
             }
-        }
-        if let Some(english) = english {
-            return Err(format!("at the end: a translation is missing: {english}"));
+
+            let Some((index, line)) = lines.next() else {
+                return Err(format!("at the end: a translation is missing: {english}"));
+            };
+            let error = |what: &str| Err(format!("line {}: {what}: {line}", index + 1));
+            if line.is_empty() {
+                return error("a translation is missing above");
+            }
+            if !uses_only_gaps_of(line, english) {
+                return error("it has a gap that the line above does not have");
+            }
+
+            rows.insert(english.to_owned(), line.to_owned());
         }
         Ok(Table { rows, plural })
     }
@@ -52,7 +54,7 @@ impl Table {
     pub fn say(&self, text: &Text) -> String {
         match text.form() {
             Form::Verbatim => text.as_str().to_owned(),
-            Form::Words => self.words(text),
+            Form::Words => self.look_up(text),
             // A template without a row stays in English with all its arguments, except if it only joins them.
             Form::Template(template, _) if !self.rows.contains_key(*template) && has_words(template) => {
                 text.as_str().to_owned()
@@ -60,24 +62,28 @@ impl Table {
             Form::Template(template, arguments) => self.fill(template, arguments),
             Form::Sentences(sentences) => sentences.iter().map(|sentence| self.say(sentence)).fold(String::new(), join),
             Form::Capital(clause) => {
-                let said = self.say(clause);
-                capital(&said).unwrap_or(said)
+                let translation = self.say(clause);
+                capital(&translation).unwrap_or(translation)
             }
         }
     }
 
-    fn words(&self, text: &str) -> String {
-        let inside = text.trim();
-        let Some(said) = self.rows.get(inside) else {
+    /// Translates a text without gaps, and keeps the whitespace around it.
+    fn look_up(&self, text: &str) -> String {
+        let trimmed = text.trim();
+        let Some(translation) = self.rows.get(trimmed) else {
             return text.to_owned();
         };
+
         let start = text.len() - text.trim_start().len();
-        [&text[..start], said, &text[start + inside.len()..]].concat()
+        [&text[..start], translation, &text[start + trimmed.len()..]].concat()
     }
 
+    /// Translates a template, and fills its gaps with the translated arguments.
     fn fill(&self, template: &str, arguments: &[Text]) -> String {
         let argument = |name: &str| argument(template, arguments, name);
         let row = self.rows.get(template).map_or(template, String::as_str);
+
         let say = |piece| match piece {
             Piece::Words(words) => words.to_owned(),
             Piece::Gap(gap) => match gap.split_once('|') {
@@ -88,12 +94,17 @@ impl Table {
         pieces(row).map(say).collect()
     }
 
-    /// Returns the form for a number: `one:server|other:servers`.
+    /// Picks the form for a number from `one:server|other:servers`. The last form is the fallback.
     fn plural(&self, number: &str, forms: &str) -> String {
-        let form = self.plural.map_or_else(|| "other".to_owned(), |plural| plural(number.parse().unwrap_or(0)));
+        let category = match self.plural {
+            Some(category_of) => category_of(number.parse().unwrap_or(0)),
+            None => "other".to_owned(),
+        };
+
         let mut forms = forms.split('|').filter_map(|form| form.split_once(':'));
-        let last = forms.clone().next_back();
-        forms.find(|(name, _)| *name == form).or(last).map_or_else(String::new, |(_, words)| words.to_owned())
+        let fallback = forms.clone().next_back();
+        let (_, words) = forms.find(|(name, _)| *name == category).or(fallback).unwrap_or_default();
+        words.to_owned()
     }
 }
 
@@ -114,7 +125,7 @@ fn gaps(template: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-fn has_gaps_of(translation: &str, english: &str) -> bool {
+fn uses_only_gaps_of(translation: &str, english: &str) -> bool {
     gaps(translation).all(|gap| {
         let name = gap.split_once('|').map_or(gap, |(name, _)| name);
         gaps(english).any(|known| known == name)
@@ -127,6 +138,8 @@ pub fn mirrored(text: &str) -> String {
     if !text.chars().any(char::is_alphabetic) {
         return text.to_owned();
     }
+
+    // U+202E overrides the direction to right-to-left, and U+202C ends that.
     ["\u{202e}⟦", text, "⟧\u{202c}"].concat()
 }
 

@@ -72,39 +72,58 @@ pub struct TermMark {
     pub range: Range<usize>,
 }
 
-/// Returns the first use of the most special terms in a caption.
-pub fn marks(said: &str, translate: fn(Text) -> String, is_allowed: &dyn Fn(&Word) -> bool) -> Vec<TermMark> {
-    let said = said.to_ascii_lowercase();
-    let mut all = Vec::new();
-    for (term, word) in WORDS.iter().enumerate().rev() {
-        for form in spellings(word.forms, translate).split('|') {
-            all.extend(uses(&said, form).into_iter().map(|range| TermMark { term, range }));
+/// Returns the first use of each term in a caption, for the few most specialized terms that are allowed.
+pub fn marks(caption: &str, translate: fn(Text) -> String, is_allowed: &dyn Fn(&Word) -> bool) -> Vec<TermMark> {
+    let uses = all_uses(&caption.to_ascii_lowercase(), translate);
+
+    let mut marks = Vec::new();
+    for uses_of_term in uses.chunk_by(|a, b| a.term == b.term) {
+        // "commit index" is neither "commit" nor "index".
+        let whole_uses = uses_of_term.iter().filter(|mark| !overlaps_longer(mark, &uses));
+        let Some(first) = whole_uses.min_by_key(|mark| mark.range.start) else { continue };
+
+        if is_allowed(&WORDS[first.term]) {
+            marks.push(first.clone());
+        }
+        if marks.len() == MAX_MARKS {
+            break;
         }
     }
-    // "commit index" is neither "commit" nor "index".
-    let is_whole = |mark: &&TermMark| {
-        let overlaps = |other: &TermMark| other.range.start < mark.range.end && mark.range.start < other.range.end;
-        !all.iter().any(|other| overlaps(other) && other.range.len() > mark.range.len())
-    };
-    all.chunk_by(|a, b| a.term == b.term)
-        .filter_map(|same| same.iter().filter(is_whole).min_by_key(|mark| mark.range.start))
-        .filter(|mark| is_allowed(&WORDS[mark.term]))
-        .take(MAX_MARKS)
-        .cloned()
-        .collect()
+    marks
+}
+
+/// Returns each use of a term in a lowercase text, grouped by term, with the most specialized term first.
+fn all_uses(text: &str, translate: fn(Text) -> String) -> Vec<TermMark> {
+    let mut uses = Vec::new();
+    for (term, word) in WORDS.iter().enumerate().rev() {
+        for form in spellings(word.forms, translate).split('|') {
+            uses.extend(find_word(text, form).into_iter().map(|range| TermMark { term, range }));
+        }
+    }
+    uses
+}
+
+fn overlaps_longer(mark: &TermMark, others: &[TermMark]) -> bool {
+    others.iter().any(|other| {
+        let overlaps = other.range.start < mark.range.end && mark.range.start < other.range.end;
+        overlaps && other.range.len() > mark.range.len()
+    })
 }
 
 /// Returns the definition for a query that is only a term, or that asks what one means.
 pub fn look_up(query: &str, translate: fn(Text) -> String) -> Option<&'static Definition> {
     let mark = marks(query, translate, &|_| true).into_iter().next()?;
+
+    // Blank out the term and the words of a question. Nothing else may be left.
     let mut rest = query.to_ascii_lowercase();
     rest.replace_range(mark.range, " ");
     // From the end, so that "what's" goes before "what".
     for word in spellings(QUESTION_WORDS, translate).rsplit('|') {
-        for range in uses(&rest, word).into_iter().rev() {
+        for range in find_word(&rest, word).into_iter().rev() {
             rest.replace_range(range, " ");
         }
     }
+
     if rest.contains(char::is_alphanumeric) { None } else { Some(&DEFINITIONS[mark.term]) }
 }
 
@@ -113,12 +132,17 @@ fn spellings(forms: &'static str, translate: fn(Text) -> String) -> String {
     [forms, "|", &translate(forms.into())].concat().to_ascii_lowercase()
 }
 
-/// Returns the places of a form as a whole word. Chinese has no spaces, so there each place counts.
-fn uses(said: &str, form: &str) -> Vec<Range<usize>> {
+/// Returns the byte ranges at which a text has a whole word. Chinese has no spaces, so there each match counts.
+fn find_word(text: &str, word: &str) -> Vec<Range<usize>> {
     let continues_word = |c: char| c.is_ascii_alphanumeric() || matches!(c, '-' | '=' | '_');
-    let is_word = |range: &Range<usize>| {
-        !form.is_ascii()
-            || !(said[..range.start].ends_with(continues_word) || said[range.end..].starts_with(continues_word))
-    };
-    said.match_indices(form).map(|(start, _)| start..start + form.len()).filter(is_word).collect()
+
+    let mut ranges = Vec::new();
+    for (start, _) in text.match_indices(word) {
+        let end = start + word.len();
+        let is_whole = !text[..start].ends_with(continues_word) && !text[end..].starts_with(continues_word);
+        if is_whole || !word.is_ascii() {
+            ranges.push(start..end);
+        }
+    }
+    ranges
 }
