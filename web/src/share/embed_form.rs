@@ -85,7 +85,8 @@ impl EmbedForm {
         self.is_component && !self.is_block
     }
 
-    /// Returns true if a code block can stand for the run. It lacks the card of a trial and the other runs of a chapter.
+    /// Returns true if a code block can stand for the run. It lacks the card of a trial and the other runs of a
+    /// chapter.
     pub fn takes_block(&self) -> bool {
         self.is_component && !self.is_slide && matches!(self.source, Source::Run | Source::Sandbox | Source::Whiteboard)
     }
@@ -100,7 +101,8 @@ impl EmbedForm {
         }
     }
 
-    /// Returns the moment of the preview, given the time and the exact place of the chosen one.
+    /// Returns the moment of the preview. `at` is the time of the chosen moment, and `exact` its position among the
+    /// events of that time.
     pub fn preview_until(&self, at: Time, exact: Until, story: &Labelled) -> Until {
         match self.opening() {
             Opening::Story if story.is_drawn() || story.opens_at_first_stop() => Until::FirstStop,
@@ -118,6 +120,7 @@ impl EmbedForm {
         let has_logs = self.has_logs || self.is_staged();
         let trial = if let Source::Trial(trial) = self.source { Some(trial) } else { None };
         let dashboard = Dashboard { has_charts: self.has_charts, trial, settings: self.settings.clone() };
+
         Run {
             has_logs,
             has_actions: is_sandbox && self.has_actions,
@@ -135,7 +138,8 @@ impl EmbedForm {
         if !self.is_component {
             run.frame(if self.is_staged() { STAGED_HEIGHT as i32 } else { run.height() })
         } else if self.is_block {
-            run.code_block(text, (!self.is_story && at > Time::ZERO).then(|| at.to_string()))
+            let opens_after_start = !self.is_story && at > Time::ZERO;
+            run.code_block(text, opens_after_start.then(|| at.to_string()))
         } else {
             run.component()
         }

@@ -1,4 +1,4 @@
-//! The code that puts a run into another page: as a frame, a component, a code block or a picture.
+//! The code that puts a run into another page: as an iframe, a component, a code block or a picture.
 
 use raft_sim_picture::Arrangement;
 use raft_sim_picture::stop::Surface;
@@ -11,7 +11,7 @@ use crate::state::embed_options::{EmbedOptions, TALL_STORY};
 /// The data of a run for a snippet.
 #[derive(Clone, Debug)]
 pub struct Run {
-    /// The address of the page, without query and fragment.
+    /// The URL of the page, without query and fragment.
     pub page: String,
     /// The part of its link after `#`.
     pub fragment: String,
@@ -64,34 +64,29 @@ const WITH_LOGS: &str = "rows,legend";
 /// The controls of an embed with the action buttons.
 const WITH_ACTIONS: &str = "step,play,clock,scrub,faults";
 
-/// The width for which a frame has its height.
+/// The width at which the height of an iframe is computed.
 const WIDTH: i32 = 640;
 
-/// The height that a frame keeps for a question or a text, so that these hide no row of the logs.
+/// The height that an iframe keeps for a question or a text, so that these hide no row of the logs.
 const ROOM_FOR_TEXT: i32 = 100;
 
-/// The permissions of a frame: scripts, the HTTP cache (which needs an origin), and the link to the full page.
+/// The permissions of an iframe: scripts, the HTTP cache (which needs an origin), and the link to the full page.
 const SANDBOX: &str = "sandbox=\"allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox\"";
 
 impl Run {
-    /// Returns a scenario of the library at its start, on the page of this address.
+    /// Returns a scenario of the library at its start, on the page with this URL.
     pub fn of_shipped(page: String, name: &str, scenario: &Scenario) -> Run {
+        let is_of_library = true;
+        let arrangement = Surface::Embed.arrangement(&Labelled::plain(scenario.clone()), is_of_library);
         Run {
-            page,
             fragment: ["demo=", name].concat(),
-            title: scenario.title.clone(),
-            has_logs: Surface::Embed.arrangement(&Labelled::plain(scenario.clone()), true) == Arrangement::Rows,
-            has_actions: false,
+            has_logs: arrangement == Arrangement::Rows,
             is_story: true,
-            names_view: false,
-            theme: Theme::Light,
-            is_slide: false,
-            picture: None,
-            dashboard: Dashboard::default(),
+            ..Run::of_link(page, "", scenario.title.clone())
         }
     }
 
-    /// Returns the run of a link, without logs, on the page of this address.
+    /// Returns the run of a link, without logs, on the page with this URL.
     pub fn of_link(page: String, link: &str, title: String) -> Run {
         let fragment = link.split_once('#').map_or("", |(_, fragment)| fragment).to_owned();
         Run {
@@ -109,7 +104,7 @@ impl Run {
         }
     }
 
-    /// Returns the address of the run as an embed.
+    /// Returns the URL of the run as an embed.
     pub fn embed_url(&self) -> String {
         format!("{}?embed=1{}#{}", self.page, self.options("&", ""), self.fragment)
     }
@@ -122,9 +117,10 @@ impl Run {
         embed.height(WIDTH) + room_for_text + self.dashboard.height()
     }
 
-    /// Returns one frame for all tools. MDX refuses a `style` that is a text, and LiaScript does not read `&amp;`.
+    /// Returns one iframe for all tools. MDX refuses a `style` that is a text, and LiaScript does not read `&amp;`.
     pub fn frame(&self, height: i32) -> String {
-        let (src, title) = (escaped(&self.embed_url()).replace("&amp;", "&"), escaped(&self.title));
+        let src = escape_attribute(&self.embed_url()).replace("&amp;", "&");
+        let title = escape_attribute(&self.title);
         format!(
             "<iframe src=\"{src}\" title=\"{title}\" width=\"100%\" height=\"{height}\" frameborder=\"0\" loading=\"lazy\" {SANDBOX}></iframe>"
         )
@@ -132,54 +128,63 @@ impl Run {
 
     /// Returns the script and the element `<raft-playground>`.
     pub fn component(&self) -> String {
-        let link = escaped(&self.fragment);
-        let title = escaped(&self.title);
+        let link = escape_attribute(&self.fragment);
+        let title = escape_attribute(&self.title);
         let options = self.options(" ", "\"");
         let clicker = if self.is_slide { " clicker=\"1\"" } else { "" };
+
         // The default height is that of pages which are already published, and squeezes the logs of a story.
         let needs_height = self.is_story && self.has_logs && !self.is_slide;
         let height = if needs_height { format!(" height=\"{TALL_STORY}\"") } else { String::new() };
+
         let attributes = format!("title=\"{title}\"{options}{height}{clicker} same-origin=\"1\" link=\"#{link}\"");
         format!("{}\n<raft-playground {attributes}>{}</raft-playground>", self.script(""), self.fallback())
     }
 
     /// Returns the content of the element, for print and for readers without JavaScript.
     fn fallback(&self) -> String {
-        let url = escaped(&format!("{}#{}", self.page, self.fragment));
-        let link = format!("<a href=\"{url}\">{}</a>", inline_text(&self.title));
+        let url = escape_attribute(&format!("{}#{}", self.page, self.fragment));
+        let link = format!("<a href=\"{url}\">{}</a>", escape_content(&self.title));
         let Some(name) = self.picture else { return link };
+
         // Outside `noscript`, the picture would load before the script hides it. MDX needs the closing slash.
         format!("{link}<noscript><img src=\"{}/s/{name}.png\" alt=\"\" width=\"100%\" /></noscript>", self.folder())
     }
 
     /// Returns the script for code blocks, and the text of the scenario as one. `at` is the time of the embed.
     pub fn code_block(&self, text: &str, at: Option<String>) -> String {
-        let options = self.options(" ", "") + &at.map(|at| [" at=", &at].concat()).unwrap_or_default();
-        let comment = if options.is_empty() { options } else { format!("# embed:{options}\n") };
+        let mut options = self.options(" ", "");
+        if let Some(at) = at {
+            options.extend([" at=", &at]);
+        }
+
+        let comment = if options.is_empty() { String::new() } else { format!("# embed:{options}\n") };
         format!("{}\n\n```raft\n{comment}{text}```", self.script(" data-code-blocks data-same-origin=\"1\""))
     }
 
     /// Returns the Markdown of a picture in this file, which links to the run.
     pub fn picture(&self, file: &str) -> String {
-        format!("[![{}]({file})]({}#{})", plain(&self.title), self.page, self.fragment)
+        format!("[![{}]({file})]({}#{})", escape_markdown(&self.title), self.page, self.fragment)
     }
 
     /// Returns the options that differ from their defaults, each after a separator and with its value in quotes.
     fn options(&self, separator: &str, quote: &str) -> String {
-        let mut options = self.dashboard.options();
-        if self.has_actions {
-            options.insert(0, ("controls", WITH_ACTIONS.into()));
+        let mut options = Vec::new();
+        if let Some(theme) = self.theme.option() {
+            options.push(("theme", String::from(theme)));
         }
         if self.names_view {
             let parts = if self.has_logs { WITH_LOGS } else { "ring,legend" };
-            options.insert(0, ("view", parts.into()));
+            options.push(("view", parts.into()));
         }
-        if let Some(theme) = self.theme.option() {
-            options.insert(0, ("theme", theme.into()));
+        if self.has_actions {
+            options.push(("controls", WITH_ACTIONS.into()));
         }
+        options.append(&mut self.dashboard.options());
         if self.is_slide {
             options.push(("slide", "1".into()));
         }
+
         options.iter().flat_map(|(name, value)| [separator, name, "=", quote, value, quote]).collect()
     }
 
@@ -189,20 +194,20 @@ impl Run {
 
     /// Returns the escaped URL of the page's folder, without its last slash.
     fn folder(&self) -> String {
-        escaped(self.page.rsplit_once('/').map_or("", |(folder, _)| folder))
+        escape_attribute(self.page.rsplit_once('/').map_or("", |(folder, _)| folder))
     }
 }
 
 /// Returns a text that is escaped for an attribute. A brace starts an expression in MDX, and `@` a macro in LiaScript.
-fn escaped(text: &str) -> String {
+fn escape_attribute(text: &str) -> String {
     let text = html_escape::encode_double_quoted_attribute(text);
     text.replace('{', "&#123;").replace('}', "&#125;").replace('@', "&#64;")
 }
 
 /// Returns a text that is escaped for the content of an element, where Markdown would still format it.
-fn inline_text(text: &str) -> String {
+fn escape_content(text: &str) -> String {
     let mut out = String::new();
-    for c in escaped(text).chars() {
+    for c in escape_attribute(text).chars() {
         if "[]*_`\\$~".contains(c) {
             out += &format!("&#{};", u32::from(c));
         } else {
@@ -213,7 +218,7 @@ fn inline_text(text: &str) -> String {
 }
 
 /// Returns a text in which Markdown has no special characters.
-fn plain(text: &str) -> String {
+fn escape_markdown(text: &str) -> String {
     let mut out = String::new();
     for c in text.chars() {
         if c.is_ascii_punctuation() && !matches!(c, '.' | ',' | ':' | '\'' | '-' | '?' | '/' | ';' | '"') {

@@ -25,10 +25,10 @@ use crate::text::language::t;
 pub const MAX_EVENTS: usize = 300_000;
 
 /// The factor by which an animation is slower than the run.
-pub const SLOWER: u64 = 20;
+pub const SLOWDOWN: u64 = 20;
 
-/// The kind of an export.
-enum Make {
+/// The kind of an export, with the function that renders it.
+enum Kind {
     /// A picture, which can also be saved as PNG.
     Picture(fn(&Excerpt) -> String),
     /// A text for programs, which has all events and no names.
@@ -38,52 +38,71 @@ enum Make {
     /// An export of the run from its start.
     Whole(fn(&labels::Labelled, Option<Time>, usize) -> String),
     /// An animation as GIF.
-    Film,
+    Gif,
 }
 
-/// An export: its label, the ending of its file name, its kind.
-type Format = (&'static str, &'static str, Make);
+struct Format {
+    label: &'static str,
+    file_suffix: &'static str,
+    kind: Kind,
+}
+
+impl Format {
+    const fn new(label: &'static str, file_suffix: &'static str, kind: Kind) -> Format {
+        Format { label, file_suffix, kind }
+    }
+}
+
+/// The texts for people leave out routine events, such as heartbeats.
+const WITH_ROUTINE: bool = false;
 
 const FORMATS: [Format; 16] = [
-    (texts::SPACE_TIME, "-space-time.svg", Make::Picture(export::space_time)),
-    (texts::LOGS, "-logs.svg", Make::Picture(export::log)),
-    (texts::RING, "-ring.svg", Make::Picture(export::ring)),
-    (texts::ROWS, "-rows.svg", Make::Picture(export::rows)),
-    (texts::HISTORY, "-history.svg", Make::Picture(export::history)),
-    (texts::METRICS, "-metrics.svg", Make::Picture(export::metrics)),
-    (texts::MOVING, "-moving.svg", Make::Picture(|excerpt| export::moving(excerpt, SLOWER))),
-    (texts::MOVING_ROWS, "-moving-rows.svg", Make::Picture(|excerpt| export::moving_rows(excerpt, SLOWER))),
-    (texts::GIF, "-moving.gif", Make::Film),
-    (texts::MERMAID, ".mmd", Make::Text(|excerpt| export::mermaid(excerpt, false))),
-    (texts::PLANTUML, ".puml", Make::Text(|excerpt| export::plantuml(excerpt, false))),
-    (texts::SHIVIZ, ".log", Make::Data(export::shiviz)),
-    (texts::TRANSCRIPT, ".txt", Make::Text(|excerpt| export::transcript(excerpt, false))),
-    (texts::JSON, ".json", Make::Data(export::json)),
-    (
+    Format::new(texts::SPACE_TIME, "-space-time.svg", Kind::Picture(export::space_time)),
+    Format::new(texts::LOGS, "-logs.svg", Kind::Picture(export::log)),
+    Format::new(texts::RING, "-ring.svg", Kind::Picture(export::ring)),
+    Format::new(texts::ROWS, "-rows.svg", Kind::Picture(export::rows)),
+    Format::new(texts::HISTORY, "-history.svg", Kind::Picture(export::history)),
+    Format::new(texts::METRICS, "-metrics.svg", Kind::Picture(export::metrics)),
+    Format::new(texts::MOVING, "-moving.svg", Kind::Picture(|excerpt| export::moving(excerpt, SLOWDOWN))),
+    Format::new(
+        texts::MOVING_ROWS,
+        "-moving-rows.svg",
+        Kind::Picture(|excerpt| export::moving_rows(excerpt, SLOWDOWN)),
+    ),
+    Format::new(texts::GIF, "-moving.gif", Kind::Gif),
+    Format::new(texts::MERMAID, ".mmd", Kind::Text(|excerpt| export::mermaid(excerpt, WITH_ROUTINE))),
+    Format::new(texts::PLANTUML, ".puml", Kind::Text(|excerpt| export::plantuml(excerpt, WITH_ROUTINE))),
+    Format::new(texts::SHIVIZ, ".log", Kind::Data(export::shiviz)),
+    Format::new(texts::TRANSCRIPT, ".txt", Kind::Text(|excerpt| export::transcript(excerpt, WITH_ROUTINE))),
+    Format::new(texts::JSON, ".json", Kind::Data(export::json)),
+    Format::new(
         texts::TRACE,
         ".jsonl",
-        Make::Whole(|story, to, budget| foreign_traces::write(story.scenario.clone(), to, budget)),
+        Kind::Whole(|story, to, budget| foreign_traces::write(story.scenario.clone(), to, budget)),
     ),
-    (texts::REPORT, "-report.html", Make::Whole(export::story_report)),
+    Format::new(texts::REPORT, "-report.html", Kind::Whole(export::story_report)),
 ];
 
 /// The choice of a format and a time range, and the export.
 #[component]
 pub fn ExportForm() -> impl IntoView {
-    let made: RwSignal<Option<usize>> = RwSignal::new(None);
+    let format_index: RwSignal<Option<usize>> = RwSignal::new(None);
     let page = use_page();
-    let last = last_time(page);
+    let default_end = default_end(page);
     let from = RwSignal::new(Ok(None));
-    let to = RwSignal::new(Ok(last));
-    let pick = move |event| made.set(event_target_value(&event).parse().ok());
+    let to = RwSignal::new(Ok(default_end));
+
+    let pick = move |event| format_index.set(event_target_value(&event).parse().ok());
     let formats = FORMATS
         .iter()
         .enumerate()
-        .map(|(n, &(name, ..))| view! { <Choice value=n.to_string() name is_chosen=false /> });
-    let shown = move || {
-        let format = made.get().and_then(|n| FORMATS.get(n))?;
+        .map(|(index, format)| view! { <Choice value=index.to_string() name=format.label is_chosen=false /> });
+
+    let result = move || {
+        let format = format_index.get().and_then(|index| FORMATS.get(index))?;
         page.title.track();
         link_base::track();
+
         Some(match (from.get(), to.get()) {
             (Ok(from), Ok(to)) if from.zip(to).is_none_or(|(from, to)| from < to) => {
                 view! { <ExportResult format from to /> }.into_any()
@@ -96,6 +115,7 @@ pub fn ExportForm() -> impl IntoView {
             .into_any(),
         })
     };
+
     view! {
         <div class="field exporting">
             <h3 id="share-tools-label">{t(texts::HEAD)}</h3>
@@ -104,20 +124,21 @@ pub fn ExportForm() -> impl IntoView {
                     <Choice value="" name=texts::CHOOSE is_chosen=false />
                     {formats.collect_view()}
                 </select>
-                <TimeField name=texts::FROM time=from first=None empty=texts::FROM_START />
-                <TimeField name=texts::TO time=to first=last empty=texts::TO_END />
+                <TimeField name=texts::FROM time=from initial=None empty=texts::FROM_START />
+                <TimeField name=texts::TO time=to initial=default_end empty=texts::TO_END />
             </div>
-            <Anew view=shown />
+            <Anew view=result />
         </div>
     }
 }
 
 /// Returns the time at which an export ends at first; `None` for the end of the story.
-fn last_time(page: Page) -> Option<Time> {
+fn default_end(page: Page) -> Option<Time> {
     let story = page.labelled();
     if story.is_drawn() || !stops_in(&story).is_empty() {
         return None;
     }
+
     // Any other run has no end of its own, so its reader decides how far it goes.
     match page.now() {
         Time::ZERO => story.scenario.steps.is_empty().then_some(Time::seconds(1)),
@@ -125,21 +146,21 @@ fn last_time(page: Page) -> Option<Time> {
     }
 }
 
-/// The content of a time field that is no time.
 #[derive(Clone, Copy)]
-struct NoTime;
+struct InvalidTime;
 
 /// A field for a time in milliseconds. An empty field has the initial value, or else the meaning `empty`.
 #[component]
 fn TimeField(
     name: &'static str,
-    time: RwSignal<Result<Option<Time>, NoTime>>,
-    first: Option<Time>,
+    time: RwSignal<Result<Option<Time>, InvalidTime>>,
+    initial: Option<Time>,
     empty: &'static str,
 ) -> impl IntoView {
-    let set = move |event| time.set(read(&event_target_value(&event)).map(|typed| typed.or(first)));
-    let value = first.map(milliseconds);
+    let set = move |event| time.set(parse_field(&event_target_value(&event)).map(|typed| typed.or(initial)));
+    let value = initial.map(milliseconds);
     let hint = value.as_ref().map_or(empty.into(), Text::verbatim);
+
     view! {
         <Labelled name>
             <input
@@ -160,38 +181,41 @@ fn milliseconds(time: Time) -> String {
     if part == 0 { whole.to_string() } else { format!("{whole}.{part:03}") }
 }
 
-fn read(typed: &str) -> Result<Option<Time>, NoTime> {
+fn parse_field(typed: &str) -> Result<Option<Time>, InvalidTime> {
     let typed = typed.trim();
     if typed.is_empty() {
         return Ok(None);
     }
+
     let typed = typed.replace(',', ".");
     // A number without a unit is in milliseconds.
-    parse_time(&[&typed, "ms"].concat()).or_else(|| parse_time(&typed)).map(Some).ok_or(NoTime)
+    parse_time(&[&typed, "ms"].concat()).or_else(|| parse_time(&typed)).map(Some).ok_or(InvalidTime)
 }
 
 /// The export of a time range in a format, with the buttons that save it.
 #[component]
 fn ExportResult(format: &'static Format, from: Option<Time>, to: Option<Time>) -> impl IntoView {
     let page = use_page();
-    let &(words, ending, ref make) = format;
-    let file = untrack(|| page.file_name(ending));
+    let file = untrack(|| page.file_name(format.file_suffix));
     let story = page.labelled();
-    let told = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MAX_EVENTS);
-    let saved_text = |text| view! { <SavedText text words file=file.clone() /> }.into_any();
-    let made = match make {
-        Make::Film => told().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
-        Make::Picture(make) => told().map(|excerpt| {
-            view! { <SavedPicture svg=make(&excerpt) link=link_to_view(page, excerpt.view()) file /> }.into_any()
+
+    let story_excerpt = || Excerpt::of_story(&story, from, to.map_or(Until::End, Until::Time), MAX_EVENTS);
+    let saved_text = |text| view! { <SavedText text words=format.label file=file.clone() /> }.into_any();
+
+    // There is no excerpt if the run has too many events.
+    let result = match &format.kind {
+        Kind::Gif => story_excerpt().map(|excerpt| view! { <GifMaker excerpt file /> }.into_any()),
+        Kind::Picture(render) => story_excerpt().map(|excerpt| {
+            view! { <SavedPicture svg=render(&excerpt) link=link_to_view(page, excerpt.view()) file /> }.into_any()
         }),
-        Make::Text(make) => told().as_ref().map(make).map(saved_text),
-        Make::Data(make) => {
+        Kind::Text(render) => story_excerpt().as_ref().map(render).map(saved_text),
+        Kind::Data(render) => {
             let excerpt = Excerpt::of(story.scenario.clone(), from.unwrap_or_default(), to, MAX_EVENTS);
-            excerpt.as_ref().map(make).map(saved_text)
+            excerpt.as_ref().map(render).map(saved_text)
         }
-        Make::Whole(make) => Some(saved_text(make(&story, to, MAX_EVENTS))),
+        Kind::Whole(render) => Some(saved_text(render(&story, to, MAX_EVENTS))),
     };
-    made.unwrap_or_else(|| view! { <TooLong /> }.into_any())
+    result.unwrap_or_else(|| view! { <TooLong /> }.into_any())
 }
 
 /// The message in place of an export with too many events.
@@ -203,12 +227,12 @@ pub fn TooLong() -> impl IntoView {
 /// A text, with the buttons that copy and save it.
 #[component]
 fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
-    let address = url_of("text/plain", &text);
+    let url = url_of("text/plain", &text);
     view! {
         <div class="field">
             <CopyField id="share-export" name=words rows=5 text=move || text.clone() />
             <div class="with">
-                <a class="button" href=address download=file>
+                <a class="button" href=url download=file>
                     {t(texts::SAVE)}
                 </a>
             </div>
@@ -220,13 +244,14 @@ fn SavedText(text: String, words: &'static str, file: String) -> impl IntoView {
 #[component]
 pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
     let svg = export::linked(&svg, &link);
-    let address = url_of("image/svg+xml", &svg);
+    let url = url_of("image/svg+xml", &svg);
+
     view! {
         <div class="form-preview">
-            <img src=address.clone() alt=t(texts::PREVIEW) />
+            <img src=url.clone() alt=t(texts::PREVIEW) />
         </div>
         <div class="with">
-            <a class="button" href=address download=file.clone()>
+            <a class="button" href=url download=file.clone()>
                 {t(texts::SAVE_SVG)}
             </a>
             <PngMaker svg file />
@@ -238,8 +263,10 @@ pub fn SavedPicture(svg: String, link: String, file: String) -> impl IntoView {
 pub fn link_to_view(page: Page, view: View) -> String {
     // The bare run of a lesson has rules that only its captions explain.
     if page.has_lesson() {
-        return subject_view::link(page, false);
+        let is_story = false;
+        return subject_view::link(page, is_story);
     }
+
     let story = page.labelled();
     let needs_program = story.scenario.programs.are_needed();
     link_base::get() + &Route { view, needs_program, ..Place::of_run(&story).into() }.to_string()
@@ -248,5 +275,6 @@ pub fn link_to_view(page: Page, view: View) -> String {
 /// Returns the picture of the cluster and its moment, unless the run is too long for the page.
 pub fn cluster_picture(story: &labels::Labelled, until: Until, has_logs: bool) -> Option<(String, View)> {
     let excerpt = Excerpt::of_story(story, None, until, MAX_EVENTS)?;
-    Some((if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) }, excerpt.view()))
+    let svg = if has_logs { export::rows(&excerpt) } else { export::ring(&excerpt) };
+    Some((svg, excerpt.view()))
 }

@@ -1,4 +1,6 @@
-//! The forms of a run for course material: a frame, a component, a picture and slides, each with its preview.
+//! The forms of a run for course material: an iframe, a component, a picture and slides, each with its preview.
+//!
+//! The first two are embeds. They share their fields, which edit an [`EmbedForm`].
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::route::{Place, Route};
@@ -42,22 +44,30 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
     let ChosenForm(chosen) = *page.state::<ChosenForm>();
     on_cleanup(move || chosen.set(None));
     let has_logs = RwSignal::new(source(page) == Source::Sandbox || page.embeds_logs_of(&page.labelled()));
-    let button = move |(form, name, used)| {
+
+    let button = move |(form, name, purpose)| {
         view! {
             <button
                 aria-pressed=move || (chosen.get() == Some(form)).to_string()
                 on:click=move |_| chosen.set(Some(form))
             >
                 <b>{t(name)}</b>
-                <small>{t(used)}</small>
+                <small>{t(purpose)}</small>
             </button>
         }
     };
-    let shown = move || {
+
+    let chosen_form = move || {
         let form = chosen.get()?;
+
         // Another part of the page can open the dialog at a form.
-        scheduler::soon(|| browser::find(".forms [aria-pressed=true]").iter().for_each(browser::focus_on));
+        scheduler::soon(|| {
+            if let Some(button) = browser::find(".forms [aria-pressed=true]") {
+                browser::focus_on(&button);
+            }
+        });
         browser::reveal(".forms");
+
         Some(match form {
             Form::Slides => {
                 let slides = slides.clone();
@@ -75,9 +85,10 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
                 };
                 view! { <Anew view=picture /> }.into_any()
             }
-            _ => view! { <EmbedFields form has_logs is_story /> }.into_any(),
+            _ => view! { <EmbedFields is_component=form == Form::Component has_logs is_story /> }.into_any(),
         })
     };
+
     view! {
         <section class="field forms" aria-labelledby="forms-label">
             <h3 id="forms-label">{t(texts::FORMS)}</h3>
@@ -85,31 +96,33 @@ pub fn Forms(slides: ViewFn, is_story: RwSignal<bool>) -> impl IntoView {
             <When holds=move || chosen.get().is_some()>
                 <subject_view::CaptionWarning />
             </When>
-            <Anew view=shown />
+            <Anew view=chosen_form />
         </section>
     }
 }
 
 /// A form that embeds the run, with the choice of its first moment and of its parts.
 #[component]
-fn EmbedFields(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
+fn EmbedFields(is_component: bool, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let moments = moments(page);
     let choices: Vec<_> = moments.iter().map(|moment| moment.name.clone()).collect();
     let source = source(page);
     let form = RwSignal::new(EmbedForm {
         source,
-        is_component: form == Form::Component,
+        is_component,
         has_logs_by_default: page.embeds_logs_of(&page.labelled()),
         has_charts: page.layout.get_untracked() == Layout::Tools && page.read(Playback::has_load_series),
         has_actions: true,
         restarts_trial: true,
         ..EmbedForm::default()
     });
+
     // The other parts of the dialog share these two choices.
     react(move || {
         form.set_if_new(EmbedForm { has_logs: has_logs.get(), is_story: is_story.get(), ..form.get_untracked() })
     });
+
     view! {
         <div class="with">
             <span class="with" hidden=form.with_untracked(EmbedForm::is_staged)>
@@ -143,11 +156,14 @@ fn EmbedFields(form: Form, has_logs: RwSignal<bool>, is_story: RwSignal<bool>) -
 }
 
 /// Returns the signal through which a control edits one choice of the form.
-fn field<T: Clone + Send + Sync + 'static>(form: RwSignal<EmbedForm>, of: fn(&mut EmbedForm) -> &mut T) -> RwSignal<T> {
-    let value = RwSignal::new(of(&mut form.get_untracked()).clone());
+fn field<T: Clone + Send + Sync + 'static>(
+    form: RwSignal<EmbedForm>,
+    select: fn(&mut EmbedForm) -> &mut T,
+) -> RwSignal<T> {
+    let value = RwSignal::new(select(&mut form.get_untracked()).clone());
     react(move || {
         let mut changed = form.get_untracked();
-        *of(&mut changed) = value.get();
+        *select(&mut changed) = value.get();
         form.set_if_new(changed);
     });
     value
@@ -174,6 +190,8 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
         Opening::Trial(trial) => Route::from(Place::Trial(trial.name.into())).to_string(),
         Opening::Moment => page.link_at(moment.at, moment.digest),
     };
+
+    // The preview draws this story at this position.
     let (story, until) = match page.lesson.get_untracked() {
         Some(lesson) => {
             let stop = if form.is_story { lesson.script.stops().first()? } else { lesson.stop() };
@@ -181,9 +199,11 @@ fn preview_and_code(page: Page, form: &EmbedForm, moments: &[Moment]) -> Option<
         }
         None => (page.labelled(), form.preview_until(moment.at, moment.until, &page.labelled())),
     };
+
     let linked = Run::of_link(link_base::get(), &link, page.shared_title(common::NAME));
     let run = form.applied_to(Run { picture: hosted_picture(page), ..linked });
     let code = form.code(&run, &page.text(), moment.at);
+
     let lacks_script = form.is_component && link_base::is_single_file(&run.page);
     let rows = if form.is_block { 5 } else { 2 };
     let parts = view! {
@@ -206,10 +226,12 @@ fn hosted_picture(page: Page) -> Option<&'static str> {
 fn ThemeField(theme: RwSignal<Theme>) -> impl IntoView {
     const THEMES: [(Theme, &str); 3] =
         [(Theme::Light, "light"), (Theme::Dark, "dark"), (Theme::System, texts::READERS_THEME)];
+
     let choice = |(index, (_, name)): (usize, (Theme, &'static str))| {
         view! { <Choice value=index.to_string() name is_chosen=index == 0 /> }
     };
     let choices = THEMES.into_iter().enumerate().map(choice).collect_view();
+
     view! {
         <Labelled name="Theme">
             <select on:change=on_number(move |index| theme.set(THEMES[index as usize].0))>{choices}</select>

@@ -10,46 +10,61 @@ use super::text as texts;
 use crate::dom::events::on_number;
 use crate::dom::fields::{Choice, Labelled};
 use crate::state::app_state::Page;
+use crate::state::playback::Playback;
 use crate::text::language::t;
 
-/// The most marks among the moments of a run.
-const MARKS: usize = 20;
+/// The maximum number of a run's `mark` actions that become moments.
+const MAX_MARKS: usize = 20;
 
 /// The maximum number of events for a look at the end of a run, which nobody has asked for.
-const EVENTS_AHEAD: usize = 20_000;
+const MAX_EVENTS_AHEAD: usize = 20_000;
 
 /// A moment of the run.
 pub struct Moment {
     pub name: Text,
     pub at: Time,
-    /// Its place among the events of this time.
+    /// Its position among the events of this time.
     pub until: Until,
     /// The digest of the world, for the present moment.
     pub digest: Option<u64>,
 }
 
-/// Returns the present moment, the start of the run, its marks, and its end.
-pub fn moments(page: Page) -> Vec<Moment> {
-    let whole = Excerpt::of_story(&page.labelled(), Some(Time::ZERO), Until::End, EVENTS_AHEAD);
-    page.read(|playback| {
+impl Moment {
+    fn present(playback: &Playback) -> Moment {
         let world = playback.world();
         let now = playback.now();
-        let moment = |name, at, until| Moment { name, at, until, digest: None };
-        let mark = |record: &Record| match &record.what {
-            What::Marks(name) => Some(moment(texts::mark(name, record.at), record.at, Until::Event(record.event))),
-            _ => None,
-        };
+        let is_after_all_events_of_now = playback.run().has_reached(Some(now));
+        let until = if is_after_all_events_of_now { Until::Time(now) } else { Until::Event(world.events()) };
+        Moment { name: texts::present(now), at: now, until, digest: Some(world.digest()) }
+    }
+
+    fn of_mark(record: &Record) -> Option<Moment> {
+        let What::Marks(name) = &record.what else { return None };
+        let name = texts::mark(name, record.at);
+        Some(Moment { name, at: record.at, until: Until::Event(record.event), digest: None })
+    }
+}
+
+/// Returns the present moment, the start of the run, its marks, and its end. Only the start is always there.
+pub fn moments(page: Page) -> Vec<Moment> {
+    let whole_run = Excerpt::of_story(&page.labelled(), Some(Time::ZERO), Until::End, MAX_EVENTS_AHEAD);
+
+    page.read(|playback| {
         let mut moments = Vec::new();
-        if now > Time::ZERO || playback.is_by_hand() {
-            let is_last = playback.run().has_reached(Some(now));
-            let until = if is_last { Until::Time(now) } else { Until::Event(world.events()) };
-            moments.push(Moment { name: texts::present(now), at: now, until, digest: Some(world.digest()) });
+        if playback.now() > Time::ZERO || playback.is_by_hand() {
+            moments.push(Moment::present(playback));
         }
-        moments.push(moment(texts::START.into(), Time::ZERO, Until::Event(0)));
-        let records = whole.as_ref().map_or(playback.all_records(), |whole| &whole.records[..]);
-        moments.extend(records.iter().filter_map(mark).take(MARKS));
-        let end = whole.as_ref().filter(|whole| !whole.records.is_empty()).map(|whole| whole.to);
-        moments.extend(end.map(|end| moment(texts::END.into(), end, Until::End)));
+        moments.push(Moment { name: texts::START.into(), at: Time::ZERO, until: Until::Event(0), digest: None });
+
+        // A run that is too long for the look ahead offers the marks that the page has recorded.
+        let records = whole_run.as_ref().map_or(playback.all_records(), |run| &run.records[..]);
+        moments.extend(records.iter().filter_map(Moment::of_mark).take(MAX_MARKS));
+
+        if let Some(run) = &whole_run
+            && !run.records.is_empty()
+        {
+            moments.push(Moment { name: texts::END.into(), at: run.to, until: Until::End, digest: None });
+        }
         moments
     })
 }
@@ -61,6 +76,7 @@ pub fn MomentField(name: &'static str, choices: Vec<Text>, chosen: RwSignal<usiz
         view! { <Choice value=index.to_string() name is_chosen=index == chosen.get_untracked() /> }
     };
     let choices = choices.into_iter().enumerate().map(choice).collect_view();
+
     view! {
         <Labelled name>
             <select on:change=on_number(move |index| chosen.set(index as usize))>{choices}</select>

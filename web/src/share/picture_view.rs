@@ -24,20 +24,27 @@ use crate::text::language::t;
 pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let story = page.labelled();
-    let board = (!stops_in(&story).is_empty()).then(|| Arc::new(Storyboard::of(&story)));
-    let board = board.filter(|board| !board.stops.is_empty());
-    let has_stops = board.is_some();
+    let storyboard = (!stops_in(&story).is_empty()).then(|| Arc::new(Storyboard::of(&story)));
+    let storyboard = storyboard.filter(|storyboard| !storyboard.stops.is_empty());
+    let has_stops = storyboard.is_some();
+
+    // The choices are the stops, if there are any, and then the moments.
     let moments = moments(page);
-    let names = moments.iter().map(|moment| moment.name.clone());
-    let choices: Vec<Text> = has_stops.then(|| texts::STOPS.into()).into_iter().chain(names).collect();
-    // At the start of a run, a picture has nothing to show.
+    let mut choices: Vec<Text> = moments.iter().map(|moment| moment.name.clone()).collect();
+    if has_stops {
+        choices.insert(0, texts::STOPS.into());
+    }
+
+    // At the start of a run, a picture has nothing to show. The list then lacks the present moment with its digest.
     let is_at_start = moments[0].digest.is_none();
     let chosen = RwSignal::new(if is_at_start && !has_stops { moments.len() - 1 } else { 0 });
-    let moment = move || chosen.get().checked_sub(usize::from(has_stops));
+    let moment_index = move || chosen.get().checked_sub(usize::from(has_stops));
+
     let result = move || {
-        let Some(index) = moment() else {
-            return board.clone().map(|board| view! { <StopsFigure board /> }.into_any());
+        let Some(index) = moment_index() else {
+            return storyboard.clone().map(|storyboard| view! { <StopsFigure storyboard /> }.into_any());
         };
+
         let file = page.file_name(if has_logs.get() { "-rows.svg" } else { "-ring.svg" });
         link_base::track();
         Some(match cluster_picture(&story, moments.get(index)?.until, has_logs.get()) {
@@ -45,10 +52,11 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
             None => view! { <TooLong /> }.into_any(),
         })
     };
+
     view! {
         <div class="with">
             <MomentField name=texts::SHOWS choices chosen />
-            <span class="with" hidden=move || moment().is_none()>
+            <span class="with" hidden=move || moment_index().is_none()>
                 <TickBox name=texts::WITH_LOGS is_on=has_logs />
             </span>
         </div>
@@ -58,37 +66,43 @@ pub fn PictureForm(has_logs: RwSignal<bool>) -> impl IntoView {
 
 /// A tick box for each stop, and the figure of the ticked ones.
 #[component]
-fn StopsFigure(board: Arc<Storyboard>) -> impl IntoView {
+fn StopsFigure(storyboard: Arc<Storyboard>) -> impl IntoView {
     let page = use_page();
-    let ticks: Vec<RwSignal<bool>> = board.stops.iter().map(|_| RwSignal::new(true)).collect();
+    let ticks: Vec<RwSignal<bool>> = storyboard.stops.iter().map(|_| RwSignal::new(true)).collect();
     let tick_box = |(index, stop): (usize, &Stop)| {
         view! { <TickBox name=texts::stop(index + 1, export::stop_caption(&stop.text)) is_on=ticks[index] /> }
     };
-    let boxes = board.stops.iter().enumerate().map(tick_box).collect_view();
+    let boxes = storyboard.stops.iter().enumerate().map(tick_box).collect_view();
     let ticks = StoredValue::new(ticks);
-    let has_all = move || ticks.get_value().iter().all(|tick| tick.get());
-    let switch_all = move |_| {
-        let is_on = !untrack(has_all);
-        ticks.get_value().iter().for_each(|tick| tick.set(is_on));
+
+    let are_all_ticked = move || ticks.get_value().iter().all(|tick| tick.get());
+    let toggle_all = move |_| {
+        let is_on = !untrack(are_all_ticked);
+        for tick in ticks.get_value() {
+            tick.set(is_on);
+        }
     };
+
     let figure = move || {
-        let ticked = board.stops.iter().zip(ticks.get_value()).filter(|(_, tick)| tick.get());
+        let ticked = storyboard.stops.iter().zip(ticks.get_value()).filter(|(_, tick)| tick.get());
         let stops: Vec<&Stop> = ticked.map(|(stop, _)| stop).collect();
         if stops.is_empty() {
             return view! { <p role="status">{t(texts::NO_STOP)}</p> }.into_any();
         }
+
         link_base::track();
-        let svg = export::figure(&board, &stops, t);
+        let svg = export::figure(&storyboard, &stops, t);
         view! { <PictureResult svg opens=View::default() file=page.file_name(".svg") /> }.into_any()
     };
+
     view! {
         <div class="field stops-figure">
             <div class="stop-ticks" role="group" aria-label=t(texts::STOPS)>
                 {boxes}
             </div>
             <div class="with">
-                <button on:click=switch_all>
-                    {move || t(if has_all() { texts::NO_STOPS } else { texts::ALL_STOPS })}
+                <button on:click=toggle_all>
+                    {move || t(if are_all_ticked() { texts::NO_STOPS } else { texts::ALL_STOPS })}
                 </button>
             </div>
             <Anew view=figure />
@@ -103,6 +117,7 @@ fn PictureResult(svg: String, opens: View, file: String) -> impl IntoView {
     let link = link_to_view(page, opens);
     let run = Run::of_link(link_base::get(), &link, untrack(|| page.shared_title(common::NAME)));
     let markdown = run.picture(&file);
+
     view! {
         <SavedPicture svg link file />
         <CopyField id="share-embed" name=texts::MARKDOWN rows=2 text=move || markdown.clone() />

@@ -32,10 +32,12 @@ impl Preview {
     pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
         let position = self.excerpt.end();
         let stop = position.stop_picture(self.arrangement, translate);
+
         let mut moment = position.moment();
         if stop.has_open_question {
             moment.hide_verdicts();
         }
+
         let mut view = stop.view(&moment, Surface::Embed, (width, HEIGHT));
         view.height = Seating::of(&moment, &view).height;
         raft_sim_picture::picture(&moment, &view)

@@ -30,6 +30,7 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
     let min_width = if is_thumbnail { THUMBNAIL_WIDTH } else { MIN_WIDTH };
     let href = run.embed_url();
     let Run { has_logs, theme, dashboard, .. } = run;
+
     let preview = Preview::of(&story, until, has_logs, MAX_EVENTS);
     let charts = match &preview {
         Some(preview) if dashboard.has_charts => {
@@ -37,13 +38,16 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
         }
         _ => None,
     };
+
     let picture = preview.map(|preview| {
-        let shown = StoredValue::new_local(preview);
-        let picture =
-            Box::new(move |width: f64| shown.with_value(|preview| preview.picture(width.max(min_width), in_language)));
+        let preview = StoredValue::new_local(preview);
+        let picture = Box::new(move |width: f64| {
+            preview.with_value(|preview| preview.picture(width.max(min_width), in_language))
+        });
         view! { <WidePicture picture sentences=Box::new(|| vec![texts::PREVIEW.into()]) /> }
     });
-    let question = |trial: &'static Trial| {
+
+    let question_of = |trial: &'static Trial| {
         view! {
             <p>
                 <b>{t(trial.title)}</b>
@@ -52,12 +56,15 @@ pub fn EmbedPreview(story: Labelled, until: Until, run: Run, #[prop(optional)] i
             </p>
         }
     };
+
     let control = |setting: &'static Setting| {
         view! { <p>{t(text!("Readers can change “{setting}”.", setting = setting_text::label(setting)))}</p> }
     };
     let controls = dashboard.settings.into_iter().filter_map(Setting::find).map(control).collect_view();
-    let question = dashboard.trial.map(question);
+
+    let question = dashboard.trial.map(question_of);
     let (charts_above, charts_below) = if question.is_some() { (charts, None) } else { (None, charts) };
+
     view! {
         <OuterLink href class="form-preview">
             <div class="embed-preview" data-theme=theme.option()>

@@ -8,18 +8,21 @@ use qrcodegen::{QrCode, QrCodeEcc};
 /// long for a QR code.
 pub fn outline(text: &str) -> Option<(i32, String)> {
     let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
-    let mut d = String::new();
+
+    // Each horizontal run of dark modules is one rectangle.
+    let mut path = String::new();
     for y in 0..code.size() {
         let mut x = 0;
         while x < code.size() {
             let wide = (x..code.size()).take_while(|&x| code.get_module(x, y)).count();
             if wide > 0 {
-                write!(d, "M{x} {y}h{wide}v1h-{wide}z").expect("a string takes all");
+                write!(path, "M{x} {y}h{wide}v1h-{wide}z").expect("a string takes all");
             }
+            // The module after the run is light.
             x += wide as i32 + 1;
         }
     }
-    Some((code.size(), d))
+    Some((code.size(), path))
 }
 
 #[cfg(test)]

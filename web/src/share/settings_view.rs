@@ -26,6 +26,7 @@ pub fn SettingsChoice(chosen: RwSignal<Vec<&'static str>>) -> impl IntoView {
             </label>
         }
     };
+
     view! {
         <details class="settings-choice">
             <summary>{move || t(text!("Settings that readers can change: {n}", n = chosen.with(Vec::len)))}</summary>

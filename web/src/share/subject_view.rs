@@ -20,21 +20,24 @@ use crate::state::playback::{self, Playback};
 use crate::text::common;
 use crate::text::language::{authored, t};
 
+const PREVIEW_WIDTH: f64 = 440.0;
+const PREVIEW_HEIGHT: f64 = 280.0;
+
 /// Returns the stops of the open run; none if its link cannot tell a story.
 pub fn stops(page: Page) -> Vec<StopText> {
-    let is_told = playback::is_story(&page.labelled()) && !page.has_lesson() && !page.has_level();
-    if is_told { stops_in(&page.labelled()) } else { Vec::new() }
+    let tells_story = playback::is_story(&page.labelled()) && !page.has_lesson() && !page.has_level();
+    if tells_story { stops_in(&page.labelled()) } else { Vec::new() }
 }
 
 /// Returns true if the dialog opens with the story. Whoever only explores a run shares a moment.
 pub fn begins_with_story(page: Page) -> bool {
-    let is_usual = match page.layout.get_untracked() {
+    let prefers_story = match page.layout.get_untracked() {
         Layout::Tools => untrack(|| page.shows_story_editor() || page.saved_story().is_some()),
         Layout::Answer | Layout::Present => false,
         Layout::Whiteboard => page.story_route().view.at.is_none(),
         _ => true,
     };
-    page.has_lesson() || (is_usual && !stops(page).is_empty())
+    page.has_lesson() || (prefers_story && !stops(page).is_empty())
 }
 
 /// Returns the name of the open run in the library, if it is an unchanged story from there.
@@ -43,6 +46,7 @@ pub fn library_story(page: Page) -> Option<&'static str> {
     if page.has_lesson() || !run.scenario.goals.is_empty() {
         return None;
     }
+
     let story = recognise(&run.scenario)?;
     (story.likeness == Likeness::Identical && run.labels.is_empty()).then_some(story.name)
 }
@@ -85,22 +89,26 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
     let lesson = page.lesson.get_untracked();
     let count = lesson.as_ref().map_or_else(|| stops(page).len(), |lesson| lesson.script.stops().len());
-    let button = move |value: bool, name: Text, detail: Text| {
+
+    let button = move |selects_story: bool, name: Text, detail: Text| {
         view! {
-            <button aria-pressed=move || (is_story.get() == value).to_string() on:click=move |_| is_story.set(value)>
+            <button aria-pressed=move || (is_story.get() == selects_story).to_string() on:click=move |_| is_story.set(selects_story)>
                 <b>{t(name)}</b>
                 <small>{t(detail)}</small>
             </button>
         }
     };
+
     let length =
         if count == 1 { text!("1 stop, from the start") } else { text!("{count} stops, from the start", count) };
     let story = button(true, if lesson.is_some() { text!("The chapter") } else { text!("The story") }, length);
+
     let position = match lesson {
         Some(lesson) => text!("Stop {number}", number = count.min(lesson.stop_index + 1)),
         None => Text::verbatim(common::moment(page.now())),
     };
     let moment = button(false, text!("This moment"), position);
+
     (count > 0).then(|| {
         view! {
             <div class="doors subjects" role="group" aria-label=t("What to share")>
@@ -115,11 +123,13 @@ pub fn SubjectChoice(is_story: RwSignal<bool>) -> impl IntoView {
 #[component]
 pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
     let page = use_page();
-    let (shown, words) = if is_story { beginning(page) } else { page.read(|playback| present(page, playback)) };
+    let (picture, words) =
+        if is_story { preview_of_story(page) } else { page.read(|playback| preview_of_moment(page, playback)) };
     let title = untrack(|| page.title_or(common::NAME));
+
     view! {
         <div class="link-preview" role="group" aria-label=t("What the recipient gets")>
-            <StillPicture picture=Box::new(move || shown.clone()) />
+            <StillPicture picture=Box::new(move || picture.clone()) />
             <div>
                 <b>{directed(authored(title))}</b>
                 <p>{directed(t(words))}</p>
@@ -129,11 +139,15 @@ pub fn LinkPreview(is_story: bool, link: String) -> impl IntoView {
     }
 }
 
-fn beginning(page: Page) -> (Picture, Text) {
+fn preview_of_story(page: Page) -> (Picture, Text) {
     let story = page.labelled();
     let mut walk = Walk::new(&story);
     let words = if story.opens_at_first_stop() {
-        walk.find(|made| made.stop.is_some());
+        for step in walk.by_ref() {
+            if step.stop.is_some() {
+                break;
+            }
+        }
         walk.stops().first().map(StopText::caption).unwrap_or_default()
     } else {
         Text::sentences(story.scenario.about.iter().cloned().map(Text::from))
@@ -141,7 +155,7 @@ fn beginning(page: Page) -> (Picture, Text) {
     (draw(page, &walk.moment()), words)
 }
 
-fn present(page: Page, playback: &Playback) -> (Picture, Text) {
+fn preview_of_moment(page: Page, playback: &Playback) -> (Picture, Text) {
     // Only the sandbox shows the automatic caption.
     let words = if page.layout.get_untracked() == Layout::Tools { playback.caption().text } else { Text::default() };
     (draw(page, &playback.moment()), words)
@@ -149,11 +163,11 @@ fn present(page: Page, playback: &Playback) -> (Picture, Text) {
 
 fn draw(page: Page, moment: &Moment<'_>) -> Picture {
     let labels = page.labels();
-    let mut view = View::new(440.0, 280.0, Arrangement::Rows).with_eight_hues();
+    let mut view = View::new(PREVIEW_WIDTH, PREVIEW_HEIGHT, Arrangement::Rows).with_eight_hues();
     view.labels = &labels;
     view.translate = translated;
     view.has_key = false;
-    // They could answer a question that is still open.
+    // The facts could answer a question that is still open.
     view.has_facts = false;
     picture(moment, &view)
 }
@@ -163,6 +177,11 @@ fn draw(page: Page, moment: &Moment<'_>) -> Picture {
 pub fn CaptionWarning() -> impl IntoView {
     let page = use_page();
     let is_author = untrack(|| page.layout.get() == Layout::Whiteboard || page.shows_story_editor()) && !page.is_embed;
-    let warning = page.state::<ByHand>().caption_warning.get().filter(|_| is_author);
-    untrack(|| warning?(page)).map(|words| view! { <p class="warm">{t(words)}</p> })
+    let find_warning = page.state::<ByHand>().caption_warning.get()?;
+    if !is_author {
+        return None;
+    }
+
+    let warning = untrack(|| find_warning(page))?;
+    Some(view! { <p class="warm">{t(warning)}</p> })
 }

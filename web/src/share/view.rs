@@ -6,8 +6,8 @@ use raft_sim_engine::share_link::MAX_LINK;
 
 use super::export::ExportForm;
 use super::forms_view::Forms;
-use super::qr_code;
 use super::subject_view::{self, CaptionWarning, LinkPreview, SubjectChoice};
+use super::{qr_code, text as texts};
 use crate::components::link_notice::LinkNotice;
 use crate::components::modal::{DialogButton, Modal};
 use crate::components::one_file::{OneFile, OneFileButton};
@@ -25,75 +25,57 @@ use crate::text::language::t;
 pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) -> impl IntoView {
     let page = use_page();
     page.pause();
+
     let is_story = RwSignal::new(subject_view::begins_with_story(page));
     let link = Memo::new(move |_| {
         // A new title replays the run, which can take several frames.
         page.moment.track();
         subject_view::link(page, is_story.get())
     });
+
     let text = move || {
         page.title.track();
         page.text()
     };
-    let says = move || {
+    let description = move || {
         link.track();
         subject_view::description(page, is_story.get())
     };
-    let is_too_long = move || link.with(String::len) > MAX_LINK;
-    let is_exercise = page.exercise_link().is_some();
-    // With steps of the reader, the link is a solution.
-    let is_solution = is_exercise && !is_as_in_library(page);
-    let name = if is_solution { super::text::SOLUTION } else { "Link" };
+
+    // With steps of the reader, the link to an exercise is a solution.
+    let is_solution = page.exercise_link().is_some() && !is_as_in_library(page);
+    let link_label = if is_solution { texts::SOLUTION } else { "Link" };
     let students_link = move || if is_solution { None } else { page.exercise_link() };
-    let for_students = students_link().is_some().then(|| {
-        view! { <CopyField id="students-link" name=super::text::STUDENTS text=move || students_link().unwrap_or_default() /> }
+    let students_field = students_link().is_some().then(|| {
+        view! { <CopyField id="students-link" name=texts::STUDENTS text=move || students_link().unwrap_or_default() /> }
     });
+
     let file = Callback::new(move |()| OneFile {
         title: page.shared_title(""),
         link: students_link().unwrap_or_else(|| link.get()),
     });
     let notice = move || {
         view! {
-            <When holds=move || !is_too_long()>
+            <When holds=move || !is_too_long(link)>
                 <LinkNotice file is_hand_in=is_solution />
             </When>
         }
     };
-    // The sandbox of an embed refuses downloads, and with local links the notice has the button.
-    let offers_file = move || !page.is_embed && !is_too_long() && !link_base::is_local();
-    let notes = move || {
-        view! {
-            <When holds=is_too_long>
-                <p class="warm" role="alert">
-                    {t(super::text::TOO_LONG_LINK)}
-                </p>
-            </When>
-            {lacks.map(|words| view! { <small>{t(words)}</small> })}
-        }
-    };
-    // The preview has the picture and the words of a story or a sandbox.
-    let has_preview = move || !is_too_long() && !page.has_lesson();
-    let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
+
     view! {
         <Modal title="Share this run" has_fields=true notice>
             <CaptionWarning />
             <TitleField name="Title" />
             <SubjectChoice is_story />
-            <p>{move || t(says())}</p>
-            {for_students}
+            <p>{move || t(description())}</p>
+            {students_field}
             <div class="with">
-                <DialogButton dialog=Dialog::SavedWork words=super::text::KEEP />
+                <DialogButton dialog=Dialog::SavedWork words=texts::KEEP />
             </div>
-            <CopyField id="share-link" name text=move || link.get() notes />
-            <Anew view=preview />
+            {link_with_preview(page, link_label, link, is_story, lacks)}
             <QrCodeField link />
             <Forms slides is_story />
-            <When holds=offers_file>
-                <div class="field one-file">
-                    <OneFileButton file />
-                    <small>{t(super::text::ONE_FILE_USE)}</small>
-                </div>
-            </When>
+            {one_file_field(page, link, file)}
             <CopyField
                 id="share-text"
                 name=if page.has_lesson() { "The run of this stop, as text" } else { "The same as text" }
@@ -105,11 +87,59 @@ pub fn ShareDialog(lacks: Option<&'static str>, #[prop(into)] slides: ViewFn) ->
     }
 }
 
+fn is_too_long(link: Memo<String>) -> bool {
+    link.with(String::len) > MAX_LINK
+}
+
+/// Returns the field with the link and its warnings, followed by what the recipient gets.
+fn link_with_preview(
+    page: Page,
+    name: &'static str,
+    link: Memo<String>,
+    is_story: RwSignal<bool>,
+    lacks: Option<&'static str>,
+) -> impl IntoView {
+    let notes = move || {
+        view! {
+            <When holds=move || is_too_long(link)>
+                <p class="warm" role="alert">
+                    {t(texts::TOO_LONG_LINK)}
+                </p>
+            </When>
+            {lacks.map(|words| view! { <small>{t(words)}</small> })}
+        }
+    };
+
+    // The preview has the picture and the words of a story or a sandbox.
+    let has_preview = move || !is_too_long(link) && !page.has_lesson();
+    let preview = move || has_preview().then(|| view! { <LinkPreview is_story=is_story.get() link=link.get() /> });
+
+    view! {
+        <CopyField id="share-link" name text=move || link.get() notes />
+        <Anew view=preview />
+    }
+}
+
+/// Returns the button that saves the page with this run as one HTML file.
+fn one_file_field(page: Page, link: Memo<String>, file: Callback<(), OneFile>) -> impl IntoView {
+    // The sandbox of an embed refuses downloads, and with local links the notice has the button.
+    let offers_file = move || !page.is_embed && !is_too_long(link) && !link_base::is_local();
+
+    view! {
+        <When holds=offers_file>
+            <div class="field one-file">
+                <OneFileButton file />
+                <small>{t(texts::ONE_FILE_USE)}</small>
+            </div>
+        </When>
+    }
+}
+
 /// Returns true if the open run comes from the library, and the user has not changed it.
 fn is_as_in_library(page: Page) -> bool {
     let original = page.library_scenario.get_untracked().and_then(|name| page.shipped(name));
     let recognised = original.and_then(|original| recognise_as(&page.scenario(), original));
-    recognised.is_some_and(|it| it.likeness == Likeness::Identical)
+    recognised.is_some_and(|recognised| recognised.likeness == Likeness::Identical)
 }
 
 /// The button that shows the link as a QR code.
@@ -134,6 +164,8 @@ fn QrCodePicture(link: String) -> impl IntoView {
     let Some((size, d)) = qr_code::outline(&link) else {
         return view! { <p class="empty">{t("This link is too long for a QR code. Share it as text.")}</p> }.into_any();
     };
+
+    // The view box adds the margin that a QR code needs: 4 modules on each side.
     view! {
         <div class="qr">
             <svg
