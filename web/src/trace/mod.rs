@@ -1,6 +1,11 @@
 //! The replay of another implementation's log: the state of its servers at a line, in the types that the page draws its
 //! own runs from.
+//!
+//! A line of the log causes *steps*, each of which changes one server. A *position* is the number of steps that are
+//! done. A *recording* is a trace with messages and simulated times, so it can play. In any other trace, the number of
+//! a step serves as its time.
 
+mod diagram;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod view;
 #[cfg(target_arch = "wasm32")]
@@ -13,8 +18,7 @@ pub mod text;
 
 use std::collections::BTreeMap;
 
-use raft_core::{Cause, Note, RoleName, ServerId, StepDown, Term, Time};
-use raft_sim_engine::world::event_log::{Record, What};
+use raft_core::{RoleName, ServerId, Term, Time};
 use raft_sim_engine::world::network::Place;
 use raft_sim_engine::world::node_host::Condition;
 use raft_sim_picture::moment::{MessageState, ServerState};
@@ -23,9 +27,7 @@ use raft_sim_scenario::MessageKind;
 use raft_sim_scenario::text::Text;
 use raft_sim_traces::{Change, Failure, Message, Replay, Report, Server, Step, value};
 
-use crate::drawing::geometry::draw;
 use crate::drawing::history::History;
-use crate::drawing::spacetime::{Drawing, Frame, Stroke};
 use crate::text::common;
 
 /// An imported trace, and the reader's position in it.
@@ -37,7 +39,7 @@ pub struct Walk {
     /// The positions at which a server becomes leader.
     elections: Vec<usize>,
     /// The time of each step: its simulated time in a recording, and otherwise its number.
-    clock: Vec<Time>,
+    step_times: Vec<Time>,
     /// The number of steps before the current position.
     here: usize,
     /// The current time. While a recording plays, it is between two steps.
@@ -82,35 +84,41 @@ pub struct Said {
     pub wrong: bool,
 }
 
-/// The height of a server's row in the picture: of a few servers, and of more than [`FEW`].
-const ROW: (f64, f64) = (52.0, 26.0);
-const FEW: usize = 9;
+/// The end of a message's flight, which the page invents if the message never arrives.
+struct Flight {
+    end: Time,
+    is_lost: bool,
+}
 
-/// The height of the picture without its rows.
-const AROUND_ROWS: f64 = 100.0;
+/// The height of a server's row in the picture. A cluster with more than [`MAX_TALL_ROWS`] servers has short rows.
+const TALL_ROW_HEIGHT: f64 = 52.0;
+const SHORT_ROW_HEIGHT: f64 = 26.0;
+const MAX_TALL_ROWS: usize = 9;
+
+const HEIGHT_WITHOUT_ROWS: f64 = 100.0;
 
 /// The number of letters for which the picture has room in a server.
-const LETTERS: usize = 7;
+const MAX_NAME_LETTERS: usize = 7;
+
+/// The width of `…`, in letters.
+const ELLIPSIS_WIDTH: usize = 2;
 
 /// The time for which a lost message is visible.
-const LOST: Time = Time::millis(8);
-
-/// The progress at which a lost message disappears.
-const LOST_AT: f64 = 0.6;
+const LOST_FLIGHT_TIME: Time = Time::millis(8);
 
 /// A message that was sent in this time before the end, and did not arrive, is still in flight.
-const IN_FLIGHT: Time = Time::millis(100);
+const MAX_FLIGHT_TIME: Time = Time::millis(100);
 
 /// The maximum number of messages, from the last one back, that can be in flight.
-const FLYING: usize = 500;
+const MAX_IN_FLIGHT: usize = 500;
 
 /// The time before the problem of a recording at which it starts to play.
-const BEFORE: Time = Time::millis(250);
+const LEAD_IN: Time = Time::millis(250);
 
 /// Returns a line of a log. `line` is its number in the merged log.
 pub fn quote<T: AsRef<str>>(report: &Report, files: &[T], line: u64) -> Option<String> {
-    let (file, n) = report.place(line);
-    files.get(file)?.as_ref().lines().nth(n.checked_sub(1)? as usize).map(str::to_owned)
+    let (file, number) = report.place(line);
+    files.get(file)?.as_ref().lines().nth(number.checked_sub(1)? as usize).map(str::to_owned)
 }
 
 impl Walk {
@@ -119,18 +127,30 @@ impl Walk {
         let journal = replay.journal();
         let is_recording = !journal.messages.is_empty();
         let time = |(step, nth): (&Step, u64)| if is_recording { journal.time(step.line) } else { Time(nth) };
-        let clock: Vec<Time> = replay.steps().iter().zip(1..).map(time).collect();
-        let (history, elections) = history(&replay, &clock);
-        let first = report.all().next().map(|finding| replay.up_to(finding.line));
-        let here = first.unwrap_or(clock.len());
+        let step_times: Vec<Time> = replay.steps().iter().zip(1..).map(time).collect();
+        let (history, elections) = diagram::history(&replay, &step_times);
+
+        let first_finding = report.all().next().map(|finding| replay.up_to(finding.line));
+        let here = first_finding.unwrap_or(step_times.len());
         let has_logs =
             replay.steps().iter().any(|step| matches!(step.change, Change::Stores(..) | Change::Snapshot(_)));
-        let (now, servers, short_names) = Default::default();
-        let mut walk = Walk { report, replay, history, elections, clock, here, now, servers, short_names, has_logs };
+
+        let mut walk = Walk {
+            report,
+            replay,
+            history,
+            elections,
+            step_times,
+            here,
+            now: Time::ZERO,
+            servers: BTreeMap::new(),
+            short_names: BTreeMap::new(),
+            has_logs,
+        };
         walk.go(here);
-        walk.short_names = walk.servers.keys().copied().zip(walk.names(LETTERS)).collect();
+        walk.short_names = walk.servers.keys().copied().zip(walk.names(MAX_NAME_LETTERS)).collect();
         if is_recording {
-            walk.go_to_time(walk.end().since(BEFORE));
+            walk.go_to_time(walk.end().since(LEAD_IN));
         }
         walk
     }
@@ -157,10 +177,10 @@ impl Walk {
 
     /// Returns the number of steps up to a time.
     pub fn at_time(&self, time: Time) -> usize {
-        self.clock.partition_point(|step| *step <= time)
+        self.step_times.partition_point(|step| *step <= time)
     }
 
-    /// Goes to a time. Returns true if other steps happened by then.
+    /// Goes to a time. Returns true if this changes the position.
     pub fn go_to_time(&mut self, time: Time) -> bool {
         let before = self.here;
         let here = self.at_time(time);
@@ -171,25 +191,33 @@ impl Walk {
         here != before
     }
 
-    /// Returns the end of a message's way, and its progress there.
-    fn way(&self, message: &Message) -> (Time, f64) {
+    fn flight(&self, message: &Message) -> Flight {
         match message.arrived {
-            Some(arrived) => (arrived, 1.0),
-            None if message.sent + IN_FLIGHT > self.end() => (message.sent + IN_FLIGHT, 1.0),
-            None => (message.sent + LOST, LOST_AT),
+            Some(arrived) => Flight { end: arrived, is_lost: false },
+            None if message.sent + MAX_FLIGHT_TIME > self.end() => {
+                Flight { end: message.sent + MAX_FLIGHT_TIME, is_lost: false }
+            }
+            None => Flight { end: message.sent + LOST_FLIGHT_TIME, is_lost: true },
         }
     }
 
     /// Returns the messages in flight, in the order of sending.
     fn flying(&self) -> impl Iterator<Item = MessageState<'_>> {
         let messages = &self.replay.journal().messages;
-        let sent = messages.partition_point(|message| message.sent <= self.now);
-        messages[..sent].iter().zip(0..).skip(sent.saturating_sub(FLYING)).filter_map(|(message, id)| {
-            let (end, last) = Some(self.way(message)).filter(|(end, _)| self.now < *end)?;
+        let sent_count = messages.partition_point(|message| message.sent <= self.now);
+        let recent = messages[..sent_count].iter().zip(0..).skip(sent_count.saturating_sub(MAX_IN_FLIGHT));
+
+        recent.filter_map(|(message, id)| {
+            let flight = self.flight(message);
+            if flight.end <= self.now {
+                return None;
+            }
+
             let (from, to) = (Place::Server(message.from), Place::Server(message.to));
             let mut state = MessageState::new(id, MessageKind::like(&message.kind), from, to);
-            state.share = self.now.since(message.sent).0 as f64 / end.since(message.sent).0.max(1) as f64;
-            (state.body, state.is_lost) = (Some(message.kind.as_str()), last < 1.0);
+            state.share = self.now.since(message.sent).0 as f64 / flight.end.since(message.sent).0.max(1) as f64;
+            state.body = Some(message.kind.as_str());
+            state.is_lost = flight.is_lost;
             Some(state)
         })
     }
@@ -219,17 +247,17 @@ impl Walk {
         self.here = step.min(self.len());
         self.now = match self.here.checked_sub(1) {
             None => Time::ZERO,
-            Some(last) if self.here < self.len() => self.clock[last],
+            Some(last) if self.here < self.len() => self.step_times[last],
             Some(_) => self.end(),
         };
         self.servers = self.replay.after(self.here);
     }
 
-    fn place(&self, line: u64) -> String {
+    fn line_label(&self, line: u64) -> String {
         let (file, number) = self.report.place(line);
-        match self.report.files.get(file).filter(|_| self.report.files.len() > 1) {
-            Some(file) => format!("{file}:{number}"),
-            None => number.to_string(),
+        match self.report.files.get(file) {
+            Some(file) if self.report.files.len() > 1 => format!("{file}:{number}"),
+            _ => number.to_string(),
         }
     }
 
@@ -248,23 +276,31 @@ impl Walk {
         self.report.all().map(|finding| self.at_line(finding.line)).find(|step| *step > self.here)
     }
 
-    /// Returns the servers.
+    /// Returns the servers at the current position.
     pub fn traced_servers(&self) -> Vec<TracedServer> {
-        let led = |term: Term| self.servers.values().any(|other| other.leads == Some(term));
-        let stand = |(id, server): (&ServerId, &Server)| {
-            let stood = server.vote == Some(*id) && !server.is_new() && !led(server.term);
-            let role = match () {
-                () if server.is_leader() => RoleName::Leader,
-                () if stood => RoleName::Candidate,
-                () => RoleName::Follower,
-            };
-            let condition = if server.up { Condition::Up } else { Condition::Down };
-            TracedServer { id: *id, name: self.replay.name(*id).to_owned(), role, condition, term: server.term }
+        let traced = |(&id, server): (&ServerId, &Server)| TracedServer {
+            id,
+            name: self.replay.name(id).to_owned(),
+            role: self.role_of(id, server),
+            condition: if server.up { Condition::Up } else { Condition::Down },
+            term: server.term,
         };
-        self.servers.iter().map(stand).collect()
+        self.servers.iter().map(traced).collect()
     }
 
-    /// Returns the names of the servers for a place that shows only their first letters.
+    /// Infers a role. A server counts as a candidate from its vote for itself until its term has a leader.
+    fn role_of(&self, id: ServerId, server: &Server) -> RoleName {
+        let term_has_leader = || self.servers.values().any(|other| other.leads == Some(server.term));
+        if server.is_leader() {
+            RoleName::Leader
+        } else if server.vote == Some(id) && !server.is_new() && !term_has_leader() {
+            RoleName::Candidate
+        } else {
+            RoleName::Follower
+        }
+    }
+
+    /// Returns the names of the servers for a label that shows only their first letters.
     pub fn names(&self, letters: usize) -> Vec<String> {
         shortened(&self.servers.keys().map(|id| self.replay.name(*id)).collect::<Vec<_>>(), letters)
     }
@@ -272,12 +308,17 @@ impl Walk {
     /// Returns the current moment. It has only what the trace says: no values, and no facts of the cluster.
     fn moment(&self) -> Moment<'_> {
         let state = |traced: TracedServer| {
-            let (mut state, server) = (ServerState::new(traced.id), &self.servers[&traced.id]);
+            let server = &self.servers[&traced.id];
+            let mut state = ServerState::new(traced.id);
             state.name = Some(self.short_names.get(&traced.id).map_or(self.replay.name(traced.id), String::as_str));
-            (state.role, state.condition, state.term) = (traced.role, traced.condition, traced.term);
-            (state.log, state.commit) = (self.has_logs.then_some(&server.log), server.commit);
+            state.role = traced.role;
+            state.condition = traced.condition;
+            state.term = traced.term;
+            state.log = self.has_logs.then_some(&server.log);
+            state.commit = server.commit;
             state
         };
+
         let mut moment = Moment::default();
         moment.servers = self.traced_servers().into_iter().map(state).collect();
         moment.messages = self.flying().collect();
@@ -287,9 +328,11 @@ impl Walk {
 
     /// Returns the picture of the servers and their logs, with the messages of a recording.
     pub fn picture(&self, width: f64, translate: fn(Text) -> String) -> Picture {
-        let rows = self.servers.len() as f64 * if self.servers.len() <= FEW { ROW.0 } else { ROW.1 };
+        let row_height = if self.servers.len() <= MAX_TALL_ROWS { TALL_ROW_HEIGHT } else { SHORT_ROW_HEIGHT };
+        let height = HEIGHT_WITHOUT_ROWS + self.servers.len() as f64 * row_height;
         let arrangement = if self.is_recording() { Arrangement::Rows } else { Arrangement::Logs };
-        let mut view = View::new(width, AROUND_ROWS + rows, arrangement).with_eight_hues();
+
+        let mut view = View::new(width, height, arrangement).with_eight_hues();
         view.translate = translate;
         picture(&self.moment(), &view)
     }
@@ -307,126 +350,47 @@ impl Walk {
     pub fn said(&self, around: usize) -> Vec<Said> {
         let from = self.here.saturating_sub(around);
         let to = (from + 2 * around).min(self.len());
-        let said = |(place, step): (usize, &Step)| Said {
-            step: place + 1,
+
+        let said = |(index, step): (usize, &Step)| Said {
+            step: index + 1,
             line: step.line,
-            place: self.place(step.line),
+            place: self.line_label(step.line),
             words: self.replay.sentence(step),
-            now: place + 1 == self.here,
+            now: index + 1 == self.here,
             wrong: self.report.all().any(|finding| finding.line == step.line),
         };
         (from..).zip(&self.replay.steps()[from..to]).map(said).collect()
     }
-
-    /// Returns the space-time diagram. If the trace is no recording, its horizontal axis shows steps in place of time.
-    pub fn diagram(&self, frame: &Frame) -> Drawing {
-        let now = self.now;
-        let mut drawing = Drawing::of_states(frame, &self.history.lanes, &self.history.leaders, now);
-        // These texts would show steps as microseconds.
-        drawing.gaps.clear();
-        self.messages(frame, &mut drawing);
-        let first = self.clock.partition_point(|time| *time < frame.window.start);
-        let window = first..self.at_time(frame.window.end).min(self.here).max(first);
-        for (time, step) in self.clock[window.clone()].iter().zip(&self.replay.steps()[window]) {
-            let Some(y) = frame.place(Place::Server(step.server)) else { continue };
-            let x = frame.x(*time);
-            match step.change {
-                Change::Votes(term, to) if to != step.server && !self.is_recording() => {
-                    if let Some(other) = frame.place(Place::Server(to)) {
-                        let (arrows, ends) = drawing.paths(Stroke::Vote, term);
-                        draw(arrows, &[("M", x), (" ", y), ("V", other)], "");
-                        draw(ends, &[("M", x), (" ", other)], "h0");
-                    }
-                }
-                Change::Stores(..) | Change::Snapshot(_) => {
-                    draw(&mut drawing.ends[0], &[("M", x), (" ", y)], "h0");
-                }
-                Change::Truncates(_) => draw(&mut drawing.lost, &[("M", x - 3.0), (" ", y - 3.0)], "l6 6m0 -6l-6 6"),
-                _ => {}
-            }
-        }
-        drawing
-    }
-
-    /// Draws the messages of a recording as arrows.
-    fn messages(&self, frame: &Frame, drawing: &mut Drawing) {
-        for message in &self.replay.journal().messages {
-            let (end, last) = self.way(message);
-            if message.sent > self.now || message.sent > frame.window.end || end <= frame.window.start {
-                continue;
-            }
-            let places = frame.place(Place::Server(message.from)).zip(frame.place(Place::Server(message.to)));
-            let Some((from, to)) = places else { continue };
-            let way = end.since(message.sent).0.max(1) as f64;
-            // The part of the way between two times.
-            let at = |time: Time| {
-                let share = last * time.since(message.sent).0 as f64 / way;
-                (frame.x(time), from + (to - from) * share)
-            };
-            let (left, right) = (at(message.sent.max(frame.window.start)), at(end.min(self.now).min(frame.window.end)));
-            // A recording does not know the term of a message.
-            let (arrows, ends) = drawing.paths(Stroke::of(MessageKind::like(&message.kind)), Term(0));
-            draw(arrows, &[("M", left.0), (" ", left.1), ("L", right.0), (" ", right.1)], "");
-            match message.arrived {
-                Some(arrived) if arrived <= self.now => draw(ends, &[("M", right.0), (" ", right.1)], "h0"),
-                None if end <= self.now => {
-                    draw(&mut drawing.lost, &[("M", right.0 - 3.0), (" ", right.1 - 3.0)], "l6 6m0 -6l-6 6");
-                }
-                _ => {}
-            }
-        }
-    }
 }
 
-/// Returns names whose first letters tell them apart, if a start that they all share is in the way.
+/// Replaces the start that all names share by `…`, if their first `letters` would hardly tell them apart.
+///
+/// With 7 letters, `10.0.0.1:8300` and `10.0.0.2:8300` become `…1:8300` and `…2:8300`.
 fn shortened(names: &[&str], letters: usize) -> Vec<String> {
-    let first = names.first().copied().unwrap_or_default();
-    let shared = |name: &&str| name.chars().zip(first.chars()).take_while(|(own, other)| own == other).count();
-    let shared = names.iter().map(shared).min().filter(|_| names.len() > 1).unwrap_or(0);
+    let prefix = common_prefix_length(names);
     let longest = names.iter().map(|name| name.chars().count()).max().unwrap_or(0);
-    // The sign for the missing start takes the room of two letters.
-    let dropped = if shared + 2 > letters { shared.min((longest + 2).saturating_sub(letters)) } else { 0 };
-    let short = |name: &&str| ['…'].into_iter().chain(name.chars().skip(dropped)).collect();
-    names.iter().map(|name| if dropped > 2 { short(name) } else { (*name).to_owned() }).collect()
+
+    // Drop only as much of the prefix as the longest name needs to fit.
+    let overflow = (longest + ELLIPSIS_WIDTH).saturating_sub(letters);
+    let dropped = prefix.min(overflow);
+
+    let prefix_fills_label = prefix + ELLIPSIS_WIDTH > letters;
+    let saves_room = dropped > ELLIPSIS_WIDTH;
+    let shorten = |name: &&str| {
+        if prefix_fills_label && saves_room {
+            ['…'].into_iter().chain(name.chars().skip(dropped)).collect()
+        } else {
+            (*name).to_owned()
+        }
+    };
+    names.iter().map(shorten).collect()
 }
 
-/// Returns the history of leaders, elections and crashes, and the steps at which a server becomes leader.
-fn history(replay: &Replay, clock: &[Time]) -> (History, Vec<usize>) {
-    let mut all = History::default();
-    let mut elections = Vec::new();
-    let mut leads: BTreeMap<ServerId, Term> = BTreeMap::new();
-    let mut records = Vec::new();
-    for ((step, at), past) in replay.steps().iter().zip(clock).zip(1usize..) {
-        let id = step.server;
-        let mut add_record = |what: What| records.push(Record { at: *at, event: past as u64, what });
-        match &step.change {
-            Change::Leads(term) => {
-                leads.insert(id, *term);
-                elections.push(past);
-                add_record(What::Decided(id, Note::Leads { term: *term, votes: Vec::new() }));
-            }
-            Change::Term(term) => {
-                let (led, reason) = (leads.remove(&id).is_some(), StepDown::HigherTerm { term: *term, from: id });
-                add_record(What::Decided(id, Note::StepsDown { reason, led }));
-            }
-            Change::Votes(term, to) if *to == id => {
-                add_record(What::Decided(id, Note::Campaigns { term: *term, cause: Cause::Timeout }));
-            }
-            Change::Crashes => {
-                leads.remove(&id);
-                add_record(What::Crashed(id, 0));
-            }
-            Change::Restarts => {
-                if leads.remove(&id).is_some() {
-                    add_record(What::Crashed(id, 0));
-                }
-                add_record(What::Restarted(id));
-            }
-            _ => {}
-        }
-    }
-    all.read(0, &records);
-    (all, elections)
+/// Returns the number of characters with which all names begin; 0 for a single name.
+fn common_prefix_length(names: &[&str]) -> usize {
+    let [first, others @ ..] = names else { return 0 };
+    let shared_with_first = |name: &&str| name.chars().zip(first.chars()).take_while(|(a, b)| a == b).count();
+    others.iter().map(shared_with_first).min().unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -435,6 +399,7 @@ mod tests {
     use raft_sim_traces::Reading;
 
     use super::*;
+    use crate::drawing::spacetime::{Frame, Stroke};
 
     const TRACE: &str = r#"{"server":"a1","event":"vote","term":1,"for":"a1"}
 {"server":"b2","event":"vote","term":1,"for":"a1"}

@@ -20,25 +20,31 @@ use crate::drawing::translated;
 use crate::text::language::t;
 
 /// The number of visible lines before the current position, and after it.
-const AROUND: usize = 40;
+const CONTEXT_LINES: usize = 40;
 /// The number of steps in the diagram.
-const WIDE: u64 = 120;
+const WINDOW_STEPS: u64 = 120;
 /// The time in the diagram of a recording.
-const WIDE_TIME: Time = Time::millis(400);
+const WINDOW_TIME: Time = Time::millis(400);
 /// The number of letters of a name that fit before its line in the diagram.
-const LETTERS: usize = 4;
-/// The height of a line in the diagram, which is as wide as its box.
-const LINE: f64 = 24.0;
+const MAX_NAME_LETTERS: usize = 4;
+/// The height of a server's line in the diagram.
+const LINE_HEIGHT: f64 = 24.0;
+/// The height that the diagram adds to its lines.
+const PADDING: f64 = 8.0;
+/// The distance from a line down to the baseline of its name.
+const NAME_BASELINE: f64 = 4.0;
+/// The width of the diagram's view box. On screen, the diagram is as wide as its container.
 const WIDTH: f64 = 900.0;
 
 /// The controls of the position, and all views that follow it.
 #[component]
 pub fn TraceReplay(desk: TraceDesk) -> impl IntoView {
-    let lines = move || desk.read(|walk| walk.said(AROUND)).map(|said| view! { <TraceLines desk said /> });
+    let lines = move || desk.read(|walk| walk.said(CONTEXT_LINES)).map(|lines| view! { <TraceLines desk lines /> });
     let diagram = move || {
-        desk.changed.track();
+        desk.position_changed.track();
         view! { <TraceDiagram desk /> }
     };
+
     view! {
         <TracePosition desk />
         <div class="trace-views">
@@ -63,18 +69,20 @@ type Destination = fn(&Walk) -> Option<usize>;
 /// The slider and the buttons that change the position.
 #[component]
 fn TracePosition(desk: TraceDesk) -> impl IntoView {
-    let line = |walk: &Walk| {
+    let describe = |walk: &Walk| {
         let line = texts::line(&walk.report, walk.line());
         if walk.is_recording() { texts::moment(line, walk.now()) } else { line }
     };
-    let line = move || t(desk.read(line).unwrap_or_default());
+    let position = move || t(desk.read(describe).unwrap_or_default());
+
     let play = (desk.peek(Walk::is_recording) == Some(true)).then(|| {
         view! {
-            <button id="trace-play" on:click=move |_| desk.play()>
-                {move || t(if desk.plays.get() { "Pause" } else { "Play" })}
+            <button id="trace-play" on:click=move |_| desk.toggle_play()>
+                {move || t(if desk.is_playing.get() { "Pause" } else { "Play" })}
             </button>
         }
     });
+
     view! {
         <div class="compare-time">
             {play} <StepButton desk name=texts::TO_START sign="⇤" to=|_| Some(0) />
@@ -85,12 +93,12 @@ fn TracePosition(desk: TraceDesk) -> impl IntoView {
                 min="0"
                 max=desk.peek(Walk::len).unwrap_or_default().to_string()
                 aria-label=t(texts::PLACE)
-                aria-valuetext=line
+                aria-valuetext=position
                 prop:value=move || desk.read(Walk::here).unwrap_or_default().to_string()
                 on:input=on_number(move |step| desk.seek(|_| Some(step as usize)))
             /> <StepButton desk name=texts::ON sign="›" to=|walk| Some(walk.here() + 1) />
             <StepButton desk name=texts::TO_END sign="⇥" to=|walk| Some(walk.len()) />
-            <span class="mono">{line}</span> <NextButton desk words=texts::NEXT_LEADER to=Walk::next_leader />
+            <span class="mono">{position}</span> <NextButton desk words=texts::NEXT_LEADER to=Walk::next_leader />
             <NextButton desk words=texts::NEXT_FINDING to=Walk::next_finding />
         </div>
     }
@@ -120,7 +128,7 @@ fn NextButton(desk: TraceDesk, words: &'static str, to: Destination) -> impl Int
 #[component]
 fn TracedCluster(desk: TraceDesk) -> impl IntoView {
     let picture = move |width| {
-        desk.frame.track();
+        desk.frame_played.track();
         desk.read(|walk| walk.picture(width, translated)).unwrap_or_default()
     };
     let sentences = move || desk.read(Walk::described).unwrap_or_default();
@@ -129,34 +137,38 @@ fn TracedCluster(desk: TraceDesk) -> impl IntoView {
 
 /// The lines around the position, with the current one in the middle.
 #[component]
-fn TraceLines(desk: TraceDesk, said: Vec<Said>) -> impl IntoView {
+fn TraceLines(desk: TraceDesk, lines: Vec<Said>) -> impl IntoView {
     let list = NodeRef::<html::Ol>::new();
     scheduler::soon(move || {
         let Some(list) = list.try_get_untracked().flatten() else { return };
         let Ok(Some(current)) = list.query_selector("li:has([aria-current=true])") else { return };
+
         // Only the list scrolls, and not the dialog.
-        let (item, all) = (current.get_bounding_client_rect(), list.get_bounding_client_rect());
-        let middle = item.top() - all.top() - (all.height() - item.height()) / 2.0;
-        list.set_scroll_top(list.scroll_top() + middle as i32);
+        let item_box = current.get_bounding_client_rect();
+        let list_box = list.get_bounding_client_rect();
+        let offset_from_middle = item_box.top() - list_box.top() - (list_box.height() - item_box.height()) / 2.0;
+        list.set_scroll_top(list.scroll_top() + offset_from_middle as i32);
     });
-    let item = |Said { step, place, words, now, wrong, .. }| {
+
+    let item = |Said { step, place: label, words, now: is_current, wrong: is_violation, .. }| {
         view! {
             <li>
                 <button
-                    class=if wrong { "quiet wrong" } else { "quiet" }
-                    aria-current=now.to_string()
+                    class=if is_violation { "quiet wrong" } else { "quiet" }
+                    aria-current=is_current.to_string()
                     on:click=move |_| desk.seek(|_| Some(step))
                 >
-                    <small class="mono">{place}</small>
+                    <small class="mono">{label}</small>
                     " "
                     {t(words)}
                 </button>
             </li>
         }
     };
+
     view! {
         <ol class="trace-lines" tabindex="0" role="list" aria-label=t(texts::LINES) node_ref=list>
-            {said.into_iter().map(item).collect_view()}
+            {lines.into_iter().map(item).collect_view()}
         </ol>
     }
 }
@@ -165,44 +177,48 @@ fn TraceLines(desk: TraceDesk, said: Vec<Said>) -> impl IntoView {
 #[component]
 fn TraceDiagram(desk: TraceDesk) -> impl IntoView {
     desk.peek(|walk| {
-        let ids: Vec<_> = walk.traced_servers().iter().map(|stand| stand.id).collect();
-        let height = LINE * ids.len() as f64 + 8.0;
-        let wide = if walk.is_recording() { WIDE_TIME } else { Time(WIDE) };
-        let frame = Frame::new(window(walk.now(), walk.end(), wide), &ids, &[], WIDTH, height);
-        let all = walk.diagram(&frame);
-        let hand = format!("M{} 0V{}", tenths(frame.x(walk.now())), tenths(height));
-        let names = frame.lines.iter().zip(walk.names(LETTERS)).map(|((_, y), name)| {
-            let name: String = name.chars().take(LETTERS).collect();
+        let ids: Vec<_> = walk.traced_servers().iter().map(|server| server.id).collect();
+        let height = LINE_HEIGHT * ids.len() as f64 + PADDING;
+        let span = if walk.is_recording() { WINDOW_TIME } else { Time(WINDOW_STEPS) };
+        let frame = Frame::new(window(walk.now(), walk.end(), span), &ids, &[], WIDTH, height);
+        let drawing = walk.diagram(&frame);
+        let playhead = format!("M{} 0V{}", tenths(frame.x(walk.now())), tenths(height));
+
+        let names = frame.lines.iter().zip(walk.names(MAX_NAME_LETTERS)).map(|((_, y), name)| {
+            let name: String = name.chars().take(MAX_NAME_LETTERS).collect();
             view! {
-                <text class="line-name" x="16" y=tenths(y + 4.0)>
+                <text class="line-name" x="16" y=tenths(y + NAME_BASELINE)>
                     {name}
                 </text>
             }
         });
         let names = names.collect_view();
-        let tinted = all.tinted().filter(|(.., d)| !d.is_empty());
+
+        let tinted = drawing.tinted().filter(|(.., d)| !d.is_empty());
         let tinted =
             tinted.map(|(class, tint, d)| view! { <path class=format!("{class} hue{tint}") d=d.to_owned() /> });
         let tinted = tinted.collect_view();
-        let go = move |event: MouseEvent| {
+
+        let seek = move |event: MouseEvent| {
             let svg: Element = event.current_target().map(JsCast::unchecked_into).expect("a listener has a target");
             let at = point_in(&svg, event.client_x(), event.client_y());
             if at.x >= frame.across.start {
                 desk.seek(|walk| Some(walk.at_time(frame.time(at.x))));
             }
         };
+
         view! {
             <div class="space-time trace-time">
-                <svg viewBox=format!("0 0 {WIDTH} {height}") role="img" aria-label=t(texts::SPACE_TIME) on:click=go>
-                    <path class="empty-time" d=all.empty />
-                    <path class="line" d=all.lines />
-                    <path class="silent" d=all.silent />
-                    <path class="stands-line" d=all.candidates />
+                <svg viewBox=format!("0 0 {WIDTH} {height}") role="img" aria-label=t(texts::SPACE_TIME) on:click=seek>
+                    <path class="empty-time" d=drawing.empty />
+                    <path class="line" d=drawing.lines />
+                    <path class="silent" d=drawing.silent />
+                    <path class="stands-line" d=drawing.candidates />
                     {tinted}
-                    <path class="lost" d=all.lost />
-                    <path class="crashed" d=all.crashes />
+                    <path class="lost" d=drawing.lost />
+                    <path class="crashed" d=drawing.crashes />
                     {names}
-                    <path class="hand" d=hand />
+                    <path class="hand" d=playhead />
                 </svg>
             </div>
         }

@@ -13,10 +13,8 @@ use crate::state::app_state::use_page;
 use crate::state::tasks::Task;
 use crate::text::language::{t, verbatim};
 
-/// The maximum number of listed findings.
-const FINDINGS: usize = 8;
-/// The maximum number of listed leaders.
-const LEADERS: usize = 100;
+const MAX_LISTED_FINDINGS: usize = 8;
+const MAX_LISTED_LEADERS: usize = 100;
 
 /// A part of the dialog under its heading.
 #[component]
@@ -33,19 +31,20 @@ pub fn TitledSection(title: &'static str, children: Children) -> impl IntoView {
 #[component]
 pub fn KnownProblems(problems: Vec<(Text, Advice)>) -> impl IntoView {
     let page = use_page();
-    let item = move |(nth, (problem, advice)): (usize, (Text, Advice))| {
+    let item = move |(index, (problem, advice)): (usize, (Text, Advice))| {
         let mechanism = advice.scenario.map(|name| {
             let open = move |_| page.leave_dialog(move || _ = page.dispatch(Task::OpenLink(format!("#demo={name}"))));
             view! { <button on:click=open>{t("See the mechanism")}</button> }
         });
         view! {
-            <details class="log-problem" open=nth == 0>
+            <details class="log-problem" open=index == 0>
                 <summary>{t(problem)}</summary>
                 <LogAdvice advice has_links=true />
                 {mechanism}
             </details>
         }
     };
+
     view! {
         <TitledSection title=texts::PROBLEMS>{problems.into_iter().enumerate().map(item).collect_view()}</TitledSection>
     }
@@ -55,16 +54,19 @@ pub fn KnownProblems(problems: Vec<(Text, Advice)>) -> impl IntoView {
 #[component]
 pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
     desk.peek(|walk| {
-        let (report, failure) = (&walk.report, walk.failure());
-        let is_wrong = !report.findings.is_empty() || failure.is_some();
+        let report = &walk.report;
+        let failure = walk.failure();
+        let has_violation = !report.findings.is_empty() || failure.is_some();
+
         let verdict = failure.map_or_else(|| texts::verdict(report), |failure| Text::verbatim(&failure.text));
         let verdict = view! {
             <p role="status">
-                <b class=if is_wrong { "warm" } else { "" }>{t(verdict)}</b>
+                <b class=if has_violation { "warm" } else { "" }>{t(verdict)}</b>
                 " "
                 <span>{t(texts::size(report))}</span>
             </p>
         };
+
         let cause = desk.cause.get_value().map(|(cause, line)| {
             view! {
                 <div class="trace-cause">
@@ -75,22 +77,21 @@ pub fn TraceVerdict(desk: TraceDesk) -> impl IntoView {
                 </div>
             }
         });
-        let raft = failure.map(|failure| &failure.raft).filter(|raft| !raft.is_empty());
+
+        let correct_behaviour = failure.map(|failure| &failure.raft).filter(|text| !text.is_empty());
+        let notes = report.notes.iter().map(|note| {
+            view! {
+                <p>
+                    <small>{t(note)}</small>
+                </p>
+            }
+        });
+
         view! {
             // A violation explains more than a slow disk.
-            {if is_wrong { (verdict, cause).into_any() } else { (cause, verdict).into_any() }}
-            {raft.map(|raft| view! { <p>{t(texts::raft(raft))}</p> })}
-            {report
-                .notes
-                .iter()
-                .map(|note| {
-                    view! {
-                        <p>
-                            <small>{t(note)}</small>
-                        </p>
-                    }
-                })
-                .collect_view()}
+            {if has_violation { (verdict, cause).into_any() } else { (cause, verdict).into_any() }}
+            {correct_behaviour.map(|text| view! { <p>{t(texts::raft(text))}</p> })}
+            {notes.collect_view()}
         }
     })
 }
@@ -110,12 +111,13 @@ pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
                         {t(texts::finding(&walk.report, finding))}
                     </button>
                     " "
-                    {finding.certainty.text().map(|sure| view! { <small>{t(sure)}</small> })}
+                    {finding.certainty.text().map(|certainty| view! { <small>{t(certainty)}</small> })}
                 </li>
             }
         };
-        walk.report.all().take(FINDINGS).map(item).collect::<Vec<_>>()
+        walk.report.all().take(MAX_LISTED_FINDINGS).map(item).collect::<Vec<_>>()
     });
+
     items.filter(|items| !items.is_empty()).map(|items| {
         view! {
             <TitledSection title=texts::FINDINGS>
@@ -129,31 +131,34 @@ pub fn TraceFindings(desk: TraceDesk) -> impl IntoView {
 #[component]
 pub fn TraceLeaders(desk: TraceDesk) -> impl IntoView {
     let rows = desk.peek(|walk| {
-        let row = |reign: &LeaderInterval| {
-            let step = walk.at_line(reign.line);
-            let term = reign.term.map_or(String::from("?"), |term| term.to_string());
-            let without = walk.report.ending(reign).and_then(|ending| ending.gap).map(Gap::text).unwrap_or_default();
+        let row = |interval: &LeaderInterval| {
+            let step = walk.at_line(interval.line);
+            let term = interval.term.map_or(String::from("?"), |term| term.to_string());
+            let leaderless_time =
+                walk.report.ending(interval).and_then(|ending| ending.gap).map(Gap::text).unwrap_or_default();
             view! {
                 <tr>
                     <td>{term}</td>
-                    <td>{reign.leader.to_string()}</td>
+                    <td>{interval.leader.to_string()}</td>
                     <td>
                         <button class="quiet" on:click=move |_| desk.seek(|_| Some(step))>
-                            {reign.from.to_string()}
+                            {interval.from.to_string()}
                         </button>
                     </td>
-                    <td>{t(without)}</td>
+                    <td>{t(leaderless_time)}</td>
                 </tr>
             }
         };
-        Some(walk.report.leadership.first()?.leaders.iter().take(LEADERS).map(row).collect_view())
+        Some(walk.report.leadership.first()?.leaders.iter().take(MAX_LISTED_LEADERS).map(row).collect_view())
     });
+
     let play = move |_| {
         if let Some(scenario) = desk.peek(|walk| walk.report.rerun()).flatten() {
             desk.open_run(scenario, Time::ZERO);
         }
     };
     let head = |name| view! { <th scope="col">{t(name)}</th> };
+
     rows.flatten().map(|rows| {
         view! {
             <TitledSection title=texts::LEADERS>

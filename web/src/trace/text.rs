@@ -64,7 +64,7 @@ pub fn moment(line: Text, time: Time) -> Text {
     text!("{line}, {time}", line, time = Text::verbatim(time))
 }
 
-/// Returns the progress in thousandths.
+/// Returns the progress in percent, from `progress` in thousandths.
 pub fn reading(progress: u64) -> Text {
     text!("Reading: {n} %", n = progress / 10)
 }
@@ -90,15 +90,17 @@ pub fn line(report: &Report, line: u64) -> Text {
 }
 
 fn line_of(files: &[String], file: usize, n: u64) -> Text {
-    match files.get(file).filter(|_| files.len() > 1) {
-        Some(file) => text!("line {n} of {file}", n, file = Text::verbatim(file)),
-        None => text!("line {n}", n),
+    match files.get(file) {
+        Some(file) if files.len() > 1 => text!("line {n} of {file}", n, file = Text::verbatim(file)),
+        _ => text!("line {n}", n),
     }
 }
 
 /// Returns the line that explains why a server lost its leadership.
 pub fn cause(report: &Report, cause: &Cause) -> Text {
-    let (leader, what, place) = (Text::verbatim(&cause.leader), &cause.line.meaning, line(report, cause.line.line));
+    let leader = Text::verbatim(&cause.leader);
+    let what = &cause.line.meaning;
+    let place = line(report, cause.line.line);
     text!("{leader} loses its leadership: {what} ({place}).", leader, what, place)
 }
 
@@ -125,7 +127,8 @@ pub fn verdict(report: &Report) -> Text {
 
 /// Returns a violation with its lines.
 pub fn finding(report: &Report, finding: &Finding) -> Text {
-    let (place, what) = (line(report, finding.line), &finding.sentence);
+    let place = line(report, finding.line);
+    let what = &finding.sentence;
     match finding.earlier {
         Some(earlier) => text!("{place}: {what} (see {earlier})", place, what, earlier = line(report, earlier)),
         None => text!("{place}: {what}", place, what),
@@ -133,6 +136,6 @@ pub fn finding(report: &Report, finding: &Finding) -> Text {
 }
 
 /// Returns the error for a log that is too large.
-pub fn too_large(most: usize) -> Text {
-    text!("This file is too large. An event log may have up to {n} MiB.", n = most / 1024 / 1024)
+pub fn too_large(max_bytes: usize) -> Text {
+    text!("This file is too large. An event log may have up to {n} MiB.", n = max_bytes / 1024 / 1024)
 }

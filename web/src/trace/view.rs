@@ -19,7 +19,7 @@ use crate::state::app_state::{Dialog, Page, use_page};
 use crate::text::language::t;
 
 /// The maximum number of events that are taken from the page's own run.
-const EVENTS: usize = 50_000;
+const MAX_EVENTS: usize = 50_000;
 
 /// The dropped files that the dialog opens.
 #[derive(Default)]
@@ -43,14 +43,16 @@ pub fn TraceDialog() -> impl IntoView {
     let page = use_page();
     page.pause_behind_dialog();
     let desk = TraceDesk::new(page);
-    desk.take_files(page.state::<DroppedLogs>().0.take());
+    desk.open_files(page.state::<DroppedLogs>().0.take());
+
     let problems = move || {
         let problems = desk.problems.get();
         (!problems.is_empty()).then(|| view! { <KnownProblems problems /> })
     };
     let result = move || {
-        desk.there.track();
-        (desk.peek(Walk::is_empty) == Some(false)).then(|| {
+        desk.log_changed.track();
+        let has_steps = desk.peek(Walk::is_empty) == Some(false);
+        has_steps.then(|| {
             view! {
                 <div class="compare-both">
                     <TraceVerdict desk />
@@ -61,6 +63,7 @@ pub fn TraceDialog() -> impl IntoView {
             }
         })
     };
+
     view! {
         <Modal title=texts::TITLE>
             <div class="compare trace">
@@ -68,10 +71,10 @@ pub fn TraceDialog() -> impl IntoView {
                     <Prose words=texts::ABOUT />
                 </p>
                 <TraceSource desk />
-                <p role="status">{move || t(desk.reading.get().map(texts::reading).unwrap_or_default())}</p>
+                <p role="status">{move || t(desk.progress.get().map(texts::reading).unwrap_or_default())}</p>
                 <Anew view=problems />
                 <p class="warm" role="alert">
-                    {move || t(desk.wrong.get())}
+                    {move || t(desk.error.get())}
                 </p>
                 <Anew view=result />
             </div>
@@ -83,23 +86,25 @@ pub fn TraceDialog() -> impl IntoView {
 #[component]
 fn TraceSource(desk: TraceDesk) -> impl IntoView {
     let page = use_page();
-    let take = move |event: Event| {
-        let files = event_target::<HtmlInputElement>(&event).files();
-        let files = files.map(|files| (0..files.length()).filter_map(|n| files.get(n)).collect());
-        desk.take_files(files.unwrap_or_default());
+
+    let open_files = move |event: Event| {
+        if let Some(files) = event_target::<HtmlInputElement>(&event).files() {
+            desk.open_files((0..files.length()).filter_map(|index| files.get(index)).collect());
+        }
     };
-    let this_run = move |_| desk.take_text(foreign_traces::write(page.scenario(), Some(page.now()), EVENTS));
+    let open_this_run = move |_| desk.open_text(foreign_traces::write(page.scenario(), Some(page.now()), MAX_EVENTS));
+
     let example = "{\"server\":\"S2\",\"event\":\"vote\",\"term\":5,\"for\":\"S1\"}";
     view! {
         <div class="trace-source">
-            <Labelled name=texts::FILE>" " <input type="file" multiple id="trace-file" on:change=take /></Labelled>
-            <button on:click=this_run>{t(texts::THIS_RUN)}</button>
+            <Labelled name=texts::FILE>" " <input type="file" multiple id="trace-file" on:change=open_files /></Labelled>
+            <button on:click=open_this_run>{t(texts::THIS_RUN)}</button>
             <PasteField
                 id="trace-text"
                 title=texts::PASTE
                 button=texts::READ
                 example
-                take=move |text| desk.take_text(text)
+                take=move |text| desk.open_text(text)
             />
         </div>
     }
