@@ -3,8 +3,7 @@
 //! The code has one folder per feature, in layers: `dom, text < drawing < state < components < features < app`. A
 //! module imports only from layers to its left and from its own feature; `tests/it/tidy.rs` checks this.
 //!
-//! In each folder, the file with the feature's name contains plain data and is tested without a browser. Views are
-//! compiled only for WebAssembly.
+//! A folder's plain data and logic are tested without a browser. Its views are compiled only for WebAssembly.
 //!
 //! - `dom`: basic widgets, animation frames, storage. [`text`]: shared sentences and their translation.
 //! - [`drawing`]: the data and the painting of pictures.
@@ -36,7 +35,7 @@
 //!   view shows it with `t(…)`. A gettext catalog in `www/lang` has the same template in another language, and the
 //!   build turns it into the tables that the page loads. A text without a translation stays in English. `?lang=ar-XB`
 //!   is an artificial right-to-left language for tests.
-//! - **Embeds** are the same page with fewer parts. `www/embed/v1.js` gives the frame all attributes, so new
+//! - **Embeds** are the same page with fewer parts. `www/embed/v1.js` gives the iframe all attributes, so new
 //!   options of the page need no new version of this file.
 //! - **Storage.** All tabs share it, so a tab never stores its own copy of the reader's work: it applies its change to
 //!   the value that is stored at this moment (`dom/storage.rs`). A text is a list of versions, in which a tab replaces
@@ -55,7 +54,7 @@
 //!   new dialog, card, panel or task is in the tools chunk by itself; any other entry point needs a row in a table of
 //!   `app/chunks.rs`. The texts of scenarios come from `Page::shipped`.
 //! - **Files that load late** report a failure in the place of their part, with `<NotLoaded>`: the name of the
-//!   file, and *Try again*. A browser remembers a failed module by its address, so the next attempt adds a query.
+//!   file, and *Try again*. A browser remembers a failed module by its URL, so the next attempt adds a query.
 //!   `boot.js` has a card of its own for `later.css`.
 //! - **Two editors.** Programs have CodeMirror, and scenarios a text field of our own (`web/src/editor`). CodeMirror
 //!   with completion and error marks has 339 KB (109 KB compressed), and would replace only `field.rs` and
@@ -71,7 +70,7 @@
 //! - After any actions, steps back and branches, the page shows the same as a fresh load of its link.
 //!   `tests/e2e/timeline-fresh-load.test.mjs` checks this with random moves.
 //! - The work per frame is limited. A very large scenario can play slowly, but it cannot freeze the browser tab.
-//! - The page also works in a sandboxed frame and with the policy `default-src 'none'`, where storage, clipboard,
+//! - The page also works in a sandboxed iframe and with the policy `default-src 'none'`, where storage, clipboard,
 //!   history, workers and requests to other sites are forbidden.
 
 pub mod dom;

@@ -1,4 +1,6 @@
-//! Puts the cards together from their features. All their content loads on demand, except for a server's actions.
+//! Assembles the *cards*, which explain the selected server, entry, message, client or link, from their features.
+//!
+//! All their content loads on demand, except for a server's actions.
 
 use leptos::prelude::*;
 use raft_core::ServerId;
@@ -47,18 +49,15 @@ pub fn CardPlace() -> impl IntoView {
     view! { <SelectionCard in_panel=false /> }
 }
 
-/// The open card, if its place is inside the side panel or outside it.
+/// The open card. It can appear inside the side panel or outside it, and `in_panel` says which of the two this is.
 #[component]
 pub fn SelectionCard(in_panel: bool) -> impl IntoView {
     let page = use_page();
-    // The card of a message goes on to its reply, and keeps its buttons.
-    let is_other_card = |old: Option<&Option<Selection>>, new: Option<&Option<Selection>>| {
-        old != new && !matches!((old, new), (Some(Some(Selection::Message(_))), Some(Some(Selection::Message(_)))))
-    };
     let shown = Memo::new_with_compare(
         move |_| if page.has_card_in_panel() == in_panel { page.card() } else { None },
         is_other_card,
     );
+
     let card = move || {
         let content = match shown.get()? {
             Selection::Server(id) => view! { <ServerCard id /> }.into_any(),
@@ -70,7 +69,15 @@ pub fn SelectionCard(in_panel: bool) -> impl IntoView {
             </div>
         })
     };
+
     view! { <Anew view=card /> }
+}
+
+/// Returns true if a change of the selection needs a new card. The card of a message stays for another message, such
+/// as its reply, and so keeps its buttons.
+fn is_other_card(old: Option<&Option<Selection>>, new: Option<&Option<Selection>>) -> bool {
+    let is_message = |selection| matches!(selection, Some(&Some(Selection::Message(_))));
+    old != new && !(is_message(old) && is_message(new))
 }
 
 #[component]
@@ -78,8 +85,10 @@ fn ServerCard(id: ServerId) -> impl IntoView {
     let page = use_page();
     let server = Memo::new(move |_| page.cluster.with(|cluster| cluster.server(id).cloned()));
     let detail = Memo::new(move |_| server.with_some(heading::of_server));
-    // Everywhere else, the server's menu has them.
+
+    // Outside the workspace, the server's menu has its actions.
     let actions = page.is_in_workspace().then(|| view! { <CardActions id /> }).into_any();
+
     view! {
         <CardFrame name=id detail actions>
             {DETAILS.view(move |details| (details.card)(Some(Selection::Server(id))))}

@@ -108,6 +108,7 @@ macro_rules! chunks {
                     Ok(())
                 }
             )*
+
             match name.as_str() {
                 $(stringify!($chunk) => $chunk().await.is_ok(),)*
                 _ => false,

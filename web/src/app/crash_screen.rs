@@ -49,14 +49,18 @@ fn last_good() -> Option<(Labelled, Time)> {
 fn show(message: &str) {
     // Otherwise `boot.js` would cover this screen with its own message.
     browser::set(&browser::root(), "data-boot", "stopped");
+
     let message = message.to_owned();
     let link = last_good().map(|(run, now)| link_to(&run, now, None));
+
     // An open dialog would cover this screen.
     if let Some(dialog) = browser::find("dialog[open]") {
         js::call(&dialog, "close", &[]);
     }
+
     let Some(body) = browser::document().body() else { return };
     mount_to(body, move || view! { <CrashCard message link /> }).forget();
+
     // These parts can panic again, so they are added once the card is visible.
     if let Some(card) = browser::find(".wreck > div") {
         mount_to(card.unchecked_into(), || {
@@ -72,19 +76,20 @@ fn show(message: &str) {
 /// The card. It has no signals: the panic may have left them in use.
 #[component]
 fn CrashCard(message: String, link: Option<String>) -> impl IntoView {
-    let open = |href: String| {
+    let open_button = |href: String| {
         view! {
             <OuterLink href class="button primary">
                 {t("Open the last valid state")}
             </OuterLink>
         }
     };
+
     view! {
         <div class="wreck">
             <div role="alert">
                 <h1>{t("The playground stopped")}</h1>
                 <p>{t("An internal error occurred. Your run is not lost: this link opens its last valid state.")}</p>
-                {link.map(open)}
+                {link.map(open_button)}
                 <pre tabindex="0">{message}</pre>
             </div>
         </div>
@@ -94,8 +99,9 @@ fn CrashCard(message: String, link: Option<String>) -> impl IntoView {
 /// The links to the other branches.
 #[component]
 fn OtherBranches() -> impl IntoView {
-    let stored = BRANCHES.try_with(|all| all.try_borrow().ok().map(|all| all.clone())).ok().flatten()?;
+    let branches = BRANCHES.try_with(|all| all.try_borrow().ok().map(|all| all.clone())).ok().flatten()?;
     let (run, _) = last_good()?;
+
     let item = |branch: &Branch| {
         // The name comes from the user and is not translated.
         let name = if branch.name.is_empty() {
@@ -110,10 +116,11 @@ fn OtherBranches() -> impl IntoView {
             </li>
         }
     };
-    (!stored.is_empty()).then(|| {
+
+    (!branches.is_empty()).then(|| {
         view! {
             <p>{t("Other branches")}</p>
-            <ul>{stored.iter().map(item).collect_view()}</ul>
+            <ul>{branches.iter().map(item).collect_view()}</ul>
         }
     })
 }

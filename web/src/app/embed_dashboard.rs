@@ -28,7 +28,9 @@ pub fn EmbedDashboard() -> impl IntoView {
             watch_box(&content, move |_, _| embedded_page::report_height(page));
         }
     });
+
     let has_charts = move || page.embed_options.charts.unwrap_or(page.trial().is_some_and(|trial| trial.has_load()));
+
     view! {
         <section class="dashboard" aria-label=t("Settings") tabindex="0">
             <div class="dashboard-content" node_ref=content>

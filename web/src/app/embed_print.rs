@@ -1,6 +1,7 @@
 //! The sheet that an embed prints in place of a story that its reader has not begun.
 //!
-//! It exists only while the browser prints, and leaves the open run alone.
+//! The sheet has the story's title, one picture, and the captions of all its stops. It exists only while the browser
+//! prints, and leaves the open run alone.
 
 use leptos::prelude::*;
 use raft_sim_explain::storyboard::StopText;
@@ -26,14 +27,17 @@ const FONT_SIZES: [&str; 5] = ["15px", "13px", "12px", "10px", "8px"];
 
 /// Adds the sheet whenever the page is printed.
 pub fn follow(page: Page) {
+    // Dropping the handle removes the sheet.
     let mounted = StoredValue::new_local(None);
     on_window("afterprint", move |_| mounted.set_value(None));
+
     on_window("beforeprint", move |_| {
         mounted.set_value(None);
         let Some(printout) = printout(page) else { return };
         let Some(app) = browser::by_id("app") else { return };
-        let items = printout.stops().iter().zip(1..).map(|(stop, number)| item(&printout, stop, number));
+        let items = printout.stops().iter().zip(1..).map(|(stop, number)| stop_item(&printout, stop, number));
         let items: Vec<AnyView> = items.collect();
+
         // The browser prints right after this event, so nothing here can wait for an effect or a frame.
         mounted.set_value(Some(leptos::mount::mount_to(app, move || {
             provide_context(page);
@@ -46,25 +50,34 @@ pub fn follow(page: Page) {
 
 /// Returns the printed story, unless the author or the reader has chosen what the embed shows.
 fn printout(page: Page) -> Option<Printout> {
-    let names_moment = page.with(|model| {
+    let link_names_moment = page.with(|model| {
         model.origin.as_ref().is_none_or(|origin| origin.route.stop.is_some() || has_moment(&origin.route.view))
     });
+    if link_names_moment || !is_untouched(page) || !page.embed_options.has_caption {
+        return None;
+    }
+
+    let story = page.labelled();
+    if !is_story(&story) {
+        return None;
+    }
+    Printout::of(&story, &mut scheduler::time(SIMULATION_BUDGET))
+}
+
+/// Returns true if the reader has neither begun nor changed the run.
+fn is_untouched(page: Page) -> bool {
     let is_at_start = match page.bookmark.get_untracked() {
         Some(bookmark) => bookmark.is_first,
         None => page.layout.get_untracked() == Layout::Tools && page.world(|world| world.events() == 0),
     };
-    let is_untouched = (is_at_start || page.poster.get_untracked()) && !page.is_edited();
-    let story = page.labelled();
-    if names_moment || !is_untouched || !page.embed_options.has_caption || !is_story(&story) {
-        return None;
-    }
-    Printout::of(&story, &mut scheduler::time(SIMULATION_BUDGET))
+    (is_at_start || page.poster.get_untracked()) && !page.is_edited()
 }
 
 /// The title, the introduction, the place of the picture, and the list of stops.
 #[component]
 fn StorySheet(items: Vec<AnyView>) -> impl IntoView {
     let about = use_page().about.get_untracked().into_iter().map(authored).collect::<Vec<_>>().join(" ");
+
     view! {
         <div id="story-sheet">
             <StoryHead />
@@ -80,7 +93,7 @@ fn StorySheet(items: Vec<AnyView>) -> impl IntoView {
 }
 
 /// Returns the caption of a stop, its question with the answers to choose from, and the result of its message.
-fn item(printout: &Printout, stop: &StopText, number: usize) -> AnyView {
+fn stop_item(printout: &Printout, stop: &StopText, number: usize) -> AnyView {
     let is_pictured = number == printout.pictured_stop();
     let card = printout.followed_card(number).map(|card| {
         view! {
@@ -91,6 +104,7 @@ fn item(printout: &Printout, stop: &StopText, number: usize) -> AnyView {
             </p>
         }
     });
+
     let mut question = String::new();
     let mut answers = Vec::new();
     if let Some(quiz) = &stop.question {
@@ -99,6 +113,7 @@ fn item(printout: &Printout, stop: &StopText, number: usize) -> AnyView {
         answers.push(t(asked.instruction()));
         answers.extend(asked.answers().into_iter().map(|answer| ["☐\u{a0}", &authored(answer)].concat()));
     }
+
     view! {
         <li class=if is_pictured { "pictured" } else { "" }>
             <i>{if is_pictured { t("In the picture:") } else { String::new() }}</i>
@@ -129,11 +144,13 @@ fn draw(page: Page, printout: &Printout) {
     let (Some(frame), Some(group)) = (browser::find("#sheet-picture"), browser::find("#sheet-picture g")) else {
         return;
     };
+
     let mut screen = Screen::new(group, Access::Nothing);
     screen.resize(f64::from(frame.client_width()), f64::from(frame.client_height()), false);
     if !screen.is_visible() {
         return;
     }
+
     printout.draw(page.arrangement(), screen.size, translated, |moment, mut view| {
         view.has_key = page.embed_options.shows(Part::Legend);
         screen.shrink_to_fit(moment, &mut view);

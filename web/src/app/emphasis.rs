@@ -25,8 +25,8 @@ pub fn find(model: &mut Model, page: Page, recomputes: bool) {
     let fact = page.focus.get_untracked().shown();
     let playback = &model.playback;
     if recomputes || model.emphasis.fact != fact {
-        let of = |fact| Emphasis::of(fact, playback.world(), playback.all_records(), playback.records().len());
-        model.emphasis = fact.map(of).unwrap_or_default();
+        let emphasis_of = |fact| Emphasis::of(fact, playback.world(), playback.all_records(), playback.records().len());
+        model.emphasis = fact.map(emphasis_of).unwrap_or_default();
         observe_side_column(page);
     }
 }
@@ -58,13 +58,16 @@ fn mark_elements(emphasis: &Emphasis) {
 pub fn observe_side_column(page: Page) {
     #[derive(Default)]
     struct Observer(OnceCell<Option<MutationObserver>>);
+
     let Some(side) = browser::find(".side") else { return };
     let Some(observer) = page.state::<Observer>().0.get_or_init(|| marking_observer(page)) else { return };
+
     let options = MutationObserverInit::new();
     options.set_child_list(true);
     options.set_subtree(true);
     // The page reuses an element for another fact.
     options.set_attribute_filter(&js_sys::Array::of1(&"data-fact".into()));
+
     // Each opening of the panel makes a new column. Observing the same one again changes nothing.
     let _ = observer.observe_with_options(&side, &options);
 }

@@ -27,6 +27,7 @@ pub fn HelpDialog() -> impl IntoView {
             </li>
         }
     };
+
     view! {
         <Modal title="Legend and keys">
             <Preferences />
@@ -77,19 +78,22 @@ fn DiagramSigns() -> impl IntoView {
             </li>
         }
     };
+
     let mark = |kind: Kind| {
-        let mut d = String::new();
-        kind.press(&mut d, 15.0, 15.0);
+        let mut path = String::new();
+        // The centre of the `viewBox`.
+        kind.press(&mut path, 15.0, 15.0);
         view! {
             <li>
                 <svg viewBox="0 0 30 30" aria-hidden="true">
                     <path class="line" d="M1 15h28" />
-                    <path class=kind.class() d=d />
+                    <path class=kind.class() d=path />
                 </svg>
                 {t(kind.words())}
             </li>
         }
     };
+
     view! {
         <ul class="signs space-time-signs">
             {Stroke::ALL.map(arrow).collect_view()} {Kind::ALL.map(mark).collect_view()}
@@ -100,17 +104,14 @@ fn DiagramSigns() -> impl IntoView {
 /// The keys with their effects.
 #[component]
 fn KeyList() -> impl IntoView {
+    let key_cap = |label| {
+        view! {
+            <kbd>{t(label)}</kbd>
+            " "
+        }
+    };
     let rows = keys(use_page().embed_options.raftscope).map(|key| {
-        let shown = key
-            .shown
-            .iter()
-            .map(|shown| {
-                view! {
-                    <kbd>{t(shown)}</kbd>
-                    " "
-                }
-            })
-            .collect_view();
+        let shown = key.shown.iter().map(key_cap).collect_view();
         view! {
             <div>
                 <dt>{shown}</dt>
@@ -118,5 +119,6 @@ fn KeyList() -> impl IntoView {
             </div>
         }
     });
+
     view! { <dl class="keys">{rows.collect_view()}</dl> }
 }

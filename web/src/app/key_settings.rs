@@ -56,6 +56,7 @@ pub fn ShortcutSwitch() -> impl IntoView {
         page.state::<Shortcuts>().set_off(!is_on);
         browser::store(STORAGE_KEY, if is_on { "on" } else { "off" });
     };
+
     view! {
         <div class="shortcuts">
             <label>

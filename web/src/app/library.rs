@@ -24,6 +24,7 @@ use crate::trace;
 pub fn LibraryParts() -> impl IntoView {
     let page = use_page();
     let log_button = || view! { <DialogButton dialog=Dialog::Trace words=trace::text::OPEN class="primary" /> };
+
     view! {
         <header class="top">
             <Brand />
@@ -70,6 +71,7 @@ const EXAMPLE: &str = "raft 1\nat 500ms crash leader";
 fn ScenarioPasteField() -> impl IntoView {
     let page = use_page();
     let text = RwSignal::new(String::new());
+
     view! {
         <div class="field">
             <h3 id="paste-label">{t("Or paste a scenario or a link")}</h3>

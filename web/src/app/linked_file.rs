@@ -15,6 +15,7 @@ pub async fn fetch(url: &str) -> Result<String, Text> {
     let message_of = |error: JsValue| -> Text {
         error.dyn_ref::<js_sys::Error>().map_or_else(Text::default, |e| Text::verbatim(e.message()))
     };
+
     let init: RequestInit = js::object(&[("credentials", "omit".into())]).unchecked_into();
     let response = JsFuture::from(browser::window().fetch_with_str_and_init(url, &init))
         .await
@@ -23,12 +24,15 @@ pub async fn fetch(url: &str) -> Result<String, Text> {
     if !response.ok() {
         return Err(text!("The server responds with status {status}.", status = response.status()));
     }
+
+    // The header only saves a download. It can be missing or wrong, so `read` checks the size again.
     let too_big = || text!("The file is larger than {n} KiB.", n = MAX_BYTES / 1024);
     let headers: Headers = response.headers();
     let announced = headers.get("content-length").ok().flatten().and_then(|length| length.parse::<usize>().ok());
     if announced.is_some_and(|length| length > MAX_BYTES) {
         return Err(too_big());
     }
+
     let bytes = read(&response).await.map_err(message_of)?.ok_or_else(too_big)?;
     Ok(decode(&bytes).0.into_owned())
 }
@@ -39,11 +43,12 @@ async fn read(response: &Response) -> Result<Option<Vec<u8>>, JsValue> {
     let mut bytes = Vec::new();
     loop {
         let promise: Promise = js::call(&reader, "read", &[]).dyn_into()?;
-        let piece = JsFuture::from(promise).await?;
-        if js::get(&piece, "done").is_truthy() {
+        let chunk = JsFuture::from(promise).await?;
+        if js::get(&chunk, "done").is_truthy() {
             return Ok(Some(bytes));
         }
-        let value: Uint8Array = js::get(&piece, "value").dyn_into()?;
+
+        let value: Uint8Array = js::get(&chunk, "value").dyn_into()?;
         if bytes.len() + value.length() as usize > MAX_BYTES {
             js::call(&reader, "cancel", &[]);
             return Ok(None);

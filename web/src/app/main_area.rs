@@ -52,6 +52,7 @@ pub fn PictureArea() -> impl IntoView {
     let layout = page.layout.get_untracked();
     // With all tools, the controls of the logs are in the side panel.
     let has_log_tools = layout == Layout::Answer || (page.is_embed && layout == Layout::Tools);
+
     view! {
         <ClusterPicture>
             <When holds=move || has_log_tools && page.arrangement() != Arrangement::Ring>
@@ -75,17 +76,18 @@ pub fn PictureArea() -> impl IntoView {
 fn PaxosSign() -> impl IntoView {
     let page = use_page();
     let compare = move |_| _ = page.dispatch(Task::CompareWithPaxos);
+    let compare_button = (!page.is_embed).then(|| {
+        view! {
+            <button class="small" on:click=compare>
+                {t("Beside Raft …")}
+            </button>
+        }
+    });
+
     view! {
         <div class="protocol">
             <b>{t(Protocol::MultiPaxos.title())}</b>
-            {(!page.is_embed)
-                .then(|| {
-                    view! {
-                        <button class="small" on:click=compare>
-                            {t("Beside Raft …")}
-                        </button>
-                    }
-                })}
+            {compare_button}
         </div>
     }
 }
@@ -131,6 +133,7 @@ pub fn StartWarning() -> impl IntoView {
         });
         !scenario.starts.is_empty() && !is_shipped && !page.embed_options.exam
     };
+
     view! { <When holds=has_own_start>{DETAILS.view(|details| (details.impossible_start)())}</When> }
 }
 
@@ -140,18 +143,21 @@ pub fn StartWarning() -> impl IntoView {
 pub fn EmbedHalt() -> impl IntoView {
     let page = use_page();
     // `None` while the run is not halted.
-    let is_violated = Memo::new(move |_| page.halt.with(|waits| Some(*waits.as_ref()? == Halt::Violated)));
+    let is_violated = Memo::new(move |_| page.halt.with(|halt| halt.as_ref().map(|halt| *halt == Halt::Violated)));
+
     let card = move || match is_violated.get() {
         None => page.embed_options.has_caption.then(|| view! { <CaptionLine /> }.into_any()),
         _ if page.embed_options.exam => Some(view! { <ExamHalt /> }.into_any()),
         Some(false) => Some(view! { <HaltCard /> }.into_any()),
-        // The picture has this card under it.
+        // An embed with a picture has this card in `EmbedNotes`.
         Some(true) => (!page.embed_options.has_picture()).then(|| view! { <ViolationCard /> }.into_any()),
     };
+
     react(move || {
         page.halt.track();
         scheduler::later(0, move || embedded_page::report_height(page));
     });
+
     view! {
         // A run can halt at its start. A click here then removes the poster, the play button above the picture.
         <section class="notes halt" aria-label=t("What happens") tabindex="0" on:click=move |_| page.poster.set(false)>

@@ -51,7 +51,7 @@ pub fn MissingParts() -> impl IntoView {
     let message = move || {
         let Activity::Missing(route) = page.activity() else { return None };
         let Explanation { heading, advice } = explain(&route);
-        let (step, route) = match route.place {
+        let (link_label, route) = match route.place {
             Place::Large(_) => (text!("Paste a scenario"), Section::SavedWork.place().into()),
             Place::Recording(_) => (trace::text::OPEN.into(), Overlay::ServerLogs.into()),
             _ => (
@@ -59,14 +59,16 @@ pub fn MissingParts() -> impl IntoView {
                 Route { needs_program: false, overlay: None, ..*route },
             ),
         };
+
         Some(view! {
             <h2>{t(heading)}</h2>
             <p>{t(advice)}</p>
             <PlaceLink route class="button primary">
-                {t(step)}
+                {t(link_label)}
             </PlaceLink>
         })
     };
+
     view! {
         <header class="top">
             <Brand />

@@ -38,20 +38,18 @@ pub fn Notices() -> impl IntoView {
 fn NoticeCard(notice: Notice) -> impl IntoView {
     let page = use_page();
     let Notice { head, text, quote, is_info } = notice;
+    let quote = (!quote.is_empty()).then(|| {
+        view! {
+            " "
+            <code>{quote}</code>
+        }
+    });
+
     view! {
         <div class=if is_info { "notice calm" } else { "notice" } role=if is_info { "status" } else { "alert" }>
             <b>{t(head)}</b>
             <CloseButton name="Dismiss" close=move || page.notice.set(None) />
-            <p>
-                {t(text)}
-                {(!quote.is_empty())
-                    .then(|| {
-                        view! {
-                            " "
-                            <code>{quote}</code>
-                        }
-                    })}
-            </p>
+            <p>{t(text)} {quote}</p>
         </div>
     }
 }

@@ -37,12 +37,13 @@ pub fn PanelTools() -> impl IntoView {
 #[component]
 fn AllEventsButton() -> impl IntoView {
     let page = use_page();
-    let turn = move |_| {
+    let toggle = move |_| {
         page.shows_routine_events.update(|shows_routine| *shows_routine = !*shows_routine);
         page.refresh();
     };
+
     view! {
-        <button class="small" aria-pressed=move || page.shows_routine_events.get().to_string() on:click=turn>
+        <button class="small" aria-pressed=move || page.shows_routine_events.get().to_string() on:click=toggle>
             {t("All events")}
         </button>
     }
@@ -55,7 +56,7 @@ pub fn PanelNotes() -> impl IntoView {
     view! {
         <div class="notes panel-notes" tabindex="0">
             <ToolResults />
-            // The stall itself has the caption's place.
+            // During a stall, its own card replaces the caption, so this one moves here.
             <When holds=move || page.watch(|playback| playback.world().stall().is_some())>
                 <UnstableCard />
             </When>
@@ -63,7 +64,7 @@ pub fn PanelNotes() -> impl IntoView {
     }
 }
 
-/// The button that gives the sheet more height, and takes it back.
+/// The button that toggles the height of the side panel where it is a bottom sheet.
 #[component]
 pub fn EnlargeButton() -> impl IntoView {
     let page = use_page();

@@ -2,6 +2,8 @@
 //!
 //! A `Fact` is a thing of the run, such as a server, an entry or a message. Pointing at it emphasizes it everywhere,
 //! and a click pins the emphasis. A drag across the cluster draws a wall, which partitions the network.
+//!
+//! The selectors: `.picture` is the cluster, `.matrix` the grid of the logs, and `#st` the space-time diagram.
 
 use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast;
@@ -21,6 +23,9 @@ use crate::state::app_state::{Model, Page, Selection};
 
 /// The greatest distance between a click and its link. The target is 24 px wide.
 const NEAR_LINK: f64 = 12.0;
+
+/// The value of `MouseEvent::button` for the left button, a finger or a pen.
+const PRIMARY_BUTTON: i16 = 0;
 
 /// The browser events for emphasizing a fact, and for drawing a line across the picture.
 const EVENT_TYPES: [&str; 9] = [
@@ -44,6 +49,7 @@ pub fn listen(page: Page, root: &Element) {
             handle_event(page, &event);
         }
     };
+
     for event_type in EVENT_TYPES {
         events::listen(root, event_type, Box::new(listener));
     }
@@ -54,39 +60,10 @@ fn handle_event(page: Page, event: &Event) {
     if matches!(event.type_().as_str(), "pointerup" | "pointercancel" | "pointerleave" | "keydown") {
         release_message(page);
     }
+
     match event.type_().as_str() {
-        "pointermove" => {
-            let event: &PointerEvent = event.unchecked_ref();
-            // A hand that chases a message still moves during its click, and means no wall.
-            if stays_on_pressed_message(page, &target, event) {
-                return;
-            }
-            release_message(page);
-            if wall_gesture::advance(page, event) {
-                return;
-            }
-            // A finger emphasizes by tapping, because its movement scrolls the page.
-            if event.pointer_type() == "mouse" || event.pointer_type() == "pen" {
-                let fact = fact_under(page, &target, event, NEAR_MESSAGE / 2.0);
-                let link = if fact.is_none() { link_under(page, &target, event) } else { None };
-                point_at_link(page, link);
-                page.point(fact);
-                if let Some(picture) = closest(&target, ".picture") {
-                    let is_on_refusal = refusal_under(page, &picture, event).is_some();
-                    browser::set_or_remove(&picture, "data-on-refusal", is_on_refusal.then_some(""));
-                }
-            }
-        }
-        "pointerdown" => {
-            let event: &PointerEvent = event.unchecked_ref();
-            if let (Some(picture), 0) = (closest(&target, ".picture"), event.button()) {
-                let message = message_under(page, &picture, event);
-                page.update(|model| model.pressed_message = message);
-            }
-            if let Some(picture) = picture_outside_servers(&target) {
-                wall_gesture::begin(page, &picture, event);
-            }
-        }
+        "pointermove" => move_pointer(page, &target, event.unchecked_ref()),
+        "pointerdown" => press(page, &target, event.unchecked_ref()),
         "pointerup" | "pointercancel" => wall_gesture::end(page, event.unchecked_ref()),
         // A click has already emphasized its fact.
         "focusin" if !target.matches(":focus-visible").unwrap_or(true) => {}
@@ -111,6 +88,45 @@ fn handle_event(page: Page, event: &Event) {
     }
 }
 
+/// Continues a wall, or else emphasizes what is under the pointer.
+fn move_pointer(page: Page, target: &Element, event: &PointerEvent) {
+    // A hand that chases a message still moves during its click, and means no wall.
+    if stays_on_pressed_message(page, target, event) {
+        return;
+    }
+    release_message(page);
+
+    let is_drawing_wall = wall_gesture::advance(page, event);
+    // A finger emphasizes by tapping, because its movement scrolls the page.
+    if is_drawing_wall || !matches!(event.pointer_type().as_str(), "mouse" | "pen") {
+        return;
+    }
+
+    let fact = fact_under(page, target, event, NEAR_MESSAGE / 2.0);
+    let link = if fact.is_none() { link_under(page, target, event) } else { None };
+    point_at_link(page, link);
+    page.point(fact);
+
+    if let Some(picture) = closest(target, ".picture") {
+        let is_on_refusal = refusal_under(page, &picture, event).is_some();
+        browser::set_or_remove(&picture, "data-on-refusal", is_on_refusal.then_some(""));
+    }
+}
+
+/// Prepares for both gestures that a press can begin: a click on a message, and a wall.
+fn press(page: Page, target: &Element, event: &PointerEvent) {
+    if let Some(picture) = closest(target, ".picture")
+        && event.button() == PRIMARY_BUTTON
+    {
+        let message = message_under(page, &picture, event);
+        page.update(|model| model.pressed_message = message);
+    }
+
+    if let Some(picture) = picture_outside_servers(target) {
+        wall_gesture::begin(page, &picture, event);
+    }
+}
+
 fn stays_on_pressed_message(page: Page, target: &Element, event: &MouseEvent) -> bool {
     let Some(pressed) = page.with(|model| model.pressed_message) else { return false };
     closest(target, ".picture").is_some_and(|picture| message_under(page, &picture, event) == Some(pressed))
@@ -126,37 +142,43 @@ fn click(page: Page, target: &Element, event: &MouseEvent) {
     if wall_gesture::take_drawn(page) {
         return;
     }
-    let found = fact_under(page, target, event, NEAR_MESSAGE);
-    if found.is_none() && closest(target, ".picture, .logs-picture, .space-time svg").is_none() {
+
+    let fact = fact_under(page, target, event, NEAR_MESSAGE);
+    if fact.is_none() && closest(target, ".picture, .logs-picture, .space-time svg").is_none() {
         return;
     }
+
     // An open question takes a clicked server or entry as its answer.
-    if closest(target, ".matrix, .log-owner").is_some()
-        && let Some(Fact::Server(id)) = found
-    {
-        if page.answer_by(&id.to_string()) {
-            return;
+    match fact {
+        Some(Fact::Server(id)) if closest(target, ".matrix, .log-owner").is_some() => {
+            if page.answer_by(&id.to_string()) {
+                return;
+            }
+            page.select(Selection::Server(id));
         }
-        page.select(Selection::Server(id));
+        Some(Fact::Entry(entry)) => {
+            if closest(target, ".matrix, .pending").is_some() {
+                return page.press_entry(entry);
+            }
+            if page.answer_by(&entry.to_string()) {
+                return;
+            }
+        }
+        _ => {}
     }
-    if let Some(Fact::Entry(at)) = found {
-        if closest(target, ".matrix, .pending").is_some() {
-            return page.press_entry(at);
-        }
-        if page.answer_by(&at.to_string()) {
-            return;
-        }
-    }
-    if found.is_none()
+
+    if fact.is_none()
         && let Some((a, b)) = link_under(page, target, event)
     {
         page.select(Selection::Link(a, b));
     }
+
     // All clients share one listener.
     if let Some(Fact::Client(id)) = fact_of_element(target) {
         page.select(Selection::Client(id));
     }
-    page.pin(found);
+
+    page.pin(fact);
 }
 
 fn select_client_by_key(page: Page, target: &Element, event: &KeyboardEvent) {
@@ -180,6 +202,7 @@ fn picture_outside_servers(target: &Element) -> Option<Element> {
 fn fact_under(page: Page, target: &Element, event: &MouseEvent, reach: f64) -> Option<Fact> {
     let of_element = fact_of_element(target);
     let pointer_in = |svg: Element| point_in(&svg, event.client_x(), event.client_y());
+
     if let Some(picture) = picture_outside_servers(target) {
         let message = page.with(|model| model.cluster_screen.picture.message_at(pointer_in(picture), reach));
         return message.map(Fact::Message).or(of_element);
@@ -195,6 +218,7 @@ fn link_under(page: Page, target: &Element, event: &MouseEvent) -> Option<Link> 
     if page.layout.get_untracked() != Layout::Tools {
         return None;
     }
+
     let picture = closest(target, ".picture")?;
     let at = point_in(&picture, event.client_x(), event.client_y());
     page.with(|model| link_at(&model.cluster_screen.picture.seating, model.playback.world().leader(), at, NEAR_LINK))

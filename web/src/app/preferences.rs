@@ -9,7 +9,10 @@ use crate::dom::{browser, scheduler};
 use crate::state::app_state::{Page, use_page};
 use crate::text::language::{self, LANGUAGES};
 
-/// Both choices.
+/// The time that a change of the language gets to rebuild the views, before its field takes the focus again.
+const REFOCUS_MILLIS: u64 = 300;
+
+/// The fields for the language and the theme.
 #[component]
 pub fn Preferences() -> impl IntoView {
     view! {
@@ -34,11 +37,13 @@ fn LanguageChoice() -> impl IntoView {
             </option>
         }
     });
+
     let pick = move |event| {
         switch_language(page, event_target_value(&event));
         // Another language rebuilds all views, so this field loses the focus.
-        scheduler::later(300, || browser::focus("language"));
+        scheduler::later(REFOCUS_MILLIS, || browser::focus("language"));
     };
+
     view! {
         <Labelled name="Language">
             <select id="language" on:change=pick>
@@ -76,6 +81,7 @@ pub fn LanguageNotice() -> impl IntoView {
         language::forget_missing();
         rebuild_views(page);
     };
+
     view! {
         <div class="notice">
             <MissingTranslations />
@@ -99,6 +105,7 @@ fn ThemeChoice() -> impl IntoView {
     let page = use_page();
     let current = browser::root().get_attribute("data-theme").unwrap_or(SYSTEM.into());
     let options = THEMES.map(|(value, name)| view! { <Choice value name is_chosen=value == current /> });
+
     let pick = move |event| {
         let name = event_target_value(&event);
         browser::set_or_remove(&browser::root(), "data-theme", (name != SYSTEM).then_some(&name));
@@ -107,6 +114,7 @@ fn ThemeChoice() -> impl IntoView {
         page.measure_window();
         scheduler::soon(move || page.repaint());
     };
+
     view! {
         <Labelled name="Theme">
             <select id="theme" on:change=pick>

@@ -27,8 +27,12 @@ use crate::timeline::text as timeline_text;
 /// The simulated time in which the next section must start.
 const MAX_SECTION_DISTANCE: Time = Time::seconds(600);
 
-/// The width and the height at which a presentation is laid out. The zoom enlarges it until it fills the screen.
-const LAYOUT_SIZE: (f64, f64) = (960.0, 540.0);
+/// The size at which a presentation is laid out. The zoom enlarges it until it fills the screen.
+const LAYOUT_WIDTH: f64 = 960.0;
+const LAYOUT_HEIGHT: f64 = 540.0;
+
+/// The zoom is rounded down to this many steps per unit, which a float represents exactly.
+const ZOOM_STEPS: f64 = 64.0;
 
 /// The theme to which the page returns after the presentation.
 #[derive(Default)]
@@ -51,7 +55,7 @@ pub enum Direction {
 pub fn go_to_section(page: Page, direction: Direction) -> bool {
     let forward = direction == Direction::Forward;
     page.pause();
-    let what = timeline_text::kind(Stop::Section);
+
     let is_last = forward && !page.read(|playback| sections_ahead(playback.run()));
     let is_first = !forward && page.now() == Time::ZERO;
     if page.is_embed && (is_last || is_first) {
@@ -62,9 +66,11 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
         page.inform(texts::NO_SECTION, texts::SECTIONS_ARE);
         return false;
     }
+
     let goal = if forward { Goal::Next(Stop::Section) } else { Goal::Previous(Stop::Section) };
     // A search that finds nothing ahead returns to this event.
     let back = forward.then(|| page.world(World::events));
+    let what = timeline_text::kind(Stop::Section);
     let failing = timeline_text::none_after(what.into(), timeline_text::limit(MAX_SECTION_DISTANCE.0 / 1_000_000));
     start_search(page, goal, MAX_SECTION_DISTANCE, Find::Looks { what: what.into(), failing, back });
     true
@@ -73,16 +79,9 @@ pub fn go_to_section(page: Page, direction: Direction) -> bool {
 /// Starts or ends presentation mode. A run with stops is presented in the viewer, unless it is an experiment.
 pub fn toggle(page: Page) {
     let starts = page.layout.get_untracked() != Layout::Present;
-    let activity = untrack(|| page.activity());
     let afterwards = &page.state::<SandboxAfterwards>().0;
-    // An experiment has a link back to where it began. The author's own run can have one too, to its saved version.
-    let is_own_version = |back: &Route| back.saved_story.is_some() && back.frame == Some(Frame::Tools);
-    let is_plain_sandbox = activity
-        .sandbox()
-        .is_some_and(|sandbox| !sandbox.is_in_viewer() && sandbox.back.as_deref().is_none_or(is_own_version));
-    // The viewer would go back to the previous stop.
-    let waits_at_violation = page.halt.get_untracked() == Some(Halt::Violated);
-    if starts && is_plain_sandbox && !waits_at_violation && page.can_open_in_viewer() {
+
+    if starts && presents_as_story(page) {
         open_viewer(page, page.read(|playback| playback.stops_passed()));
     } else if let Some((sandbox, visit)) = afterwards.take()
         && visit == page.visit.get_untracked()
@@ -90,6 +89,20 @@ pub fn toggle(page: Page) {
         page.leave_viewer_for(sandbox);
     }
     page.present(starts);
+}
+
+/// Returns true if a presentation has to move the sandbox's run into the viewer.
+fn presents_as_story(page: Page) -> bool {
+    let activity = untrack(|| page.activity());
+    let Some(sandbox) = activity.sandbox() else { return false };
+
+    // An experiment has a link back to where it began. The author's own run can have one too, to its saved version.
+    let is_own_version = |back: &Route| back.saved_story.is_some() && back.frame == Some(Frame::Tools);
+    let is_experiment = sandbox.back.as_deref().is_some_and(|back| !is_own_version(back));
+    // The viewer would go back to the previous stop.
+    let waits_at_violation = page.halt.get_untracked() == Some(Halt::Violated);
+
+    !sandbox.is_in_viewer() && !is_experiment && !waits_at_violation && page.can_open_in_viewer()
 }
 
 /// Presents the story of the editor from its beginning.
@@ -112,20 +125,27 @@ pub fn follow(page: Page) {
             set_zoom(workspace.width, workspace.height);
         }
     });
+
     react(move || {
         let root = browser::root();
-        let starts = page.layout.get() == Layout::Present;
-        if starts == root.has_attribute("data-present") {
+        let is_presenting = page.layout.get() == Layout::Present;
+        if is_presenting == root.has_attribute("data-present") {
             return;
         }
+
         // At the start this saves the user's theme, and at the end it returns the saved one.
         let afterwards = page.state::<ThemeAfterwards>().0.replace(root.get_attribute("data-theme"));
-        browser::set_or_remove(&root, "data-present", starts.then_some(""));
-        browser::set_or_remove(&root, "data-theme", if starts { Some("projector") } else { afterwards.as_deref() });
-        if starts && !is_full_screen() {
+        browser::set_or_remove(&root, "data-present", is_presenting.then_some(""));
+        browser::set_or_remove(
+            &root,
+            "data-theme",
+            if is_presenting { Some("projector") } else { afterwards.as_deref() },
+        );
+
+        if is_presenting && !is_full_screen() {
             // A presentation also works in a window, so a refusal needs no notice.
             enter_full_screen(None);
-        } else if !starts && is_full_screen() {
+        } else if !is_presenting && is_full_screen() {
             exit_full_screen();
         }
         scheduler::soon(move || page.repaint());
@@ -134,9 +154,9 @@ pub fn follow(page: Page) {
 
 /// Gives `www/styles/presentation.css` the zoom for a window.
 fn set_zoom(width: f64, height: f64) {
-    let fitting = (width / LAYOUT_SIZE.0).min(height / LAYOUT_SIZE.1);
+    let fitting = (width / LAYOUT_WIDTH).min(height / LAYOUT_HEIGHT);
     // A rounding error must not leave the layout a fraction of a pixel less than its size.
-    let zoom = ((fitting * 64.0).floor() / 64.0).max(1.0);
+    let zoom = ((fitting * ZOOM_STEPS).floor() / ZOOM_STEPS).max(1.0);
     js::call(&js::get(&browser::root(), "style"), "setProperty", &["--present-zoom".into(), zoom.into()]);
 }
 
@@ -161,6 +181,7 @@ pub fn PresentButton() -> impl IntoView {
             toggle(page);
         }
     };
+
     view! {
         <button class="quiet start-presentation" on:click=present>
             {t(texts::PRESENT)}
@@ -174,20 +195,22 @@ pub fn PresentationButtons() -> impl IntoView {
     let page = use_page();
     // `leave_dialog` removes the dialog only after this click has been handled.
     let close = move || page.leave_dialog(|| ());
-    let presents = browser::root().has_attribute("data-present");
+
+    let is_presenting = browser::root().has_attribute("data-present");
     let present = move |_| {
         close();
         toggle(page);
     };
-    let full = move |_| {
+    let switch_full_screen = move |_| {
         close();
         toggle_full_screen(page);
     };
+
     view! {
-        <button aria-pressed=presents.to_string() on:click=present>
+        <button aria-pressed=is_presenting.to_string() on:click=present>
             {t(texts::PRESENT)}
         </button>
-        <button aria-pressed=is_full_screen().to_string() on:click=full>
+        <button aria-pressed=is_full_screen().to_string() on:click=switch_full_screen>
             {t(texts::FULL_SCREEN)}
         </button>
     }

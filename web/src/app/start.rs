@@ -45,6 +45,7 @@ fn Purpose() -> impl IntoView {
 fn Demonstration() -> impl IntoView {
     let page = use_page();
     let hint = next_step_view::present(page);
+
     view! {
         <main class="stage" aria-label=t(texts::CLUSTER)>
             <PictureArea />
@@ -89,6 +90,7 @@ fn HomeLink(words: &'static str, route: Route, #[prop(optional)] open: Option<fn
     let (name, about) = words.split_once([':', '：']).unwrap_or((&words, ""));
     let name = name.to_owned();
     let about = about.to_owned();
+
     view! {
         <PlaceLink route open class="way-on">
             <b>{name}</b>

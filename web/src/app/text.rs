@@ -6,10 +6,12 @@ pub const PURPOSE: &str = "Raft keeps your data when servers fail.";
 pub const AGREE: &str = "Five servers agree on the value of x.";
 /// The claim that the user can try out.
 pub const SURVIVE: &str = "It survives any two crashes.";
+
 /// The name of the part with the picture.
 pub const CLUSTER: &str = "The cluster";
 /// The text of an embed in an exam while its run waits.
 pub const PAUSES: &str = "The run pauses here.";
+
 /// The name of the home page's list of links.
 pub const NEXT_STEPS: &str = "Next steps";
 /// The link to the course. Each of these links has the form "Name: description".
@@ -24,6 +26,7 @@ pub const TEACH: &str = "Teach: Slides, exams";
 pub const LIBRARY: &str = "Library: Stories, troubleshooting";
 /// The link to the sandbox.
 pub const SANDBOX: &str = "Sandbox: Faults, rules, code";
+
 /// The message in the check of server logs after its URL was opened.
 pub const NO_SERVER_LOGS: &str = "A link never contains server logs. Paste or open them here.";
 /// The same for the grading of a class.

@@ -23,11 +23,13 @@ pub fn VariantNotice() -> impl IntoView {
         let is_wanted = !page.embed_options.exam && dismissed_visit.get() != Some(page.visit.get());
         (is_open && is_wanted).then_some((variant.name, variant.is_cut))
     });
+
     let notice = move || {
         // The notice changes the height that the iframe needs, both when it appears and when it goes.
         if page.is_embed {
             scheduler::later(0, move || embedded_page::report_height(page));
         }
+
         let (name, is_cut) = shown.get()?;
         Some(view! {
             <div class="notice calm variant-notice" role="status">
@@ -40,6 +42,7 @@ pub fn VariantNotice() -> impl IntoView {
             </div>
         })
     };
+
     view! { <Anew view=notice /> }
 }
 
@@ -48,6 +51,7 @@ pub fn VariantNotice() -> impl IntoView {
 fn OriginalLink(name: &'static str) -> impl IntoView {
     let route = Route::from(Place::Demo(name.into()));
     let label = t("Open the original story");
+
     if use_page().is_embed {
         let href = browser::published() + &route.to_string();
         view! { <OuterLink href>{label}</OuterLink> }.into_any()

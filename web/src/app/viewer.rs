@@ -48,11 +48,13 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
         }
         .into_any(),
     };
+
     let header = if page.is_embed || layout == Layout::Present {
         view! { <SlimHeader /> }.into_any()
     } else {
         view! { <ViewerHeader has_search=layout == Layout::Answer /> }.into_any()
     };
+
     view! {
         {header}
         <main class="viewer" aria-label=t(texts::CLUSTER)>
@@ -71,7 +73,7 @@ pub fn ViewerParts(layout: Layout) -> impl IntoView {
 #[component]
 fn ViewerHeader(has_search: bool) -> impl IntoView {
     let page = use_page();
-    let edit = move || {
+    let edit_button = move || {
         page.version.track();
         (page.is_in_viewer() && page.can_edit_story()).then(|| {
             view! {
@@ -81,6 +83,7 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
             }
         })
     };
+
     view! {
         <header class="top viewer-top">
             <Brand />
@@ -88,7 +91,7 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
             <ScenarioChooser />
             <span class="space" />
             {has_search.then(|| view! { <SearchField id="question" resting=search_text::ASK /> })}
-            <Anew view=edit />
+            <Anew view=edit_button />
             <button class="experiment" aria-label=t("Experiment from here") on:click=move |_| page.experiment_here()>
                 <span>{t("Experiment from here")}</span>
                 <span>{t("Experiment")}</span>
@@ -103,11 +106,12 @@ fn ViewerHeader(has_search: bool) -> impl IntoView {
 fn SlimHeader() -> impl IntoView {
     let page = use_page();
     let end = move || presentation::toggle(page);
+    let hides_title = !page.embed_options.has_story_title;
+    let title = move || directed(authored(page.title_or(common::UNTITLED_STORY)));
+
     view! {
         <header class="viewer-title">
-            <h1 class:unseen=!page
-                .embed_options
-                .has_story_title>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h1>
+            <h1 class:unseen=hides_title>{title}</h1>
             {(page.is_embed && page.embed_options.links).then(|| view! { <PlaygroundLink /> })}
             {(!page.is_embed).then(|| view! { <CloseButton name="End the presentation" close=end /> })}
         </header>

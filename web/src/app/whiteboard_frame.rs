@@ -18,7 +18,7 @@ use crate::dom::icons::DownIcon;
 use crate::exercise::view::ExerciseCard;
 use crate::saved::store;
 use crate::saved::stories_view::RecentStories;
-use crate::state::app_state::use_page;
+use crate::state::app_state::{Page, use_page};
 use crate::state::keymap::Command;
 use crate::state::popover::Popover;
 use crate::state::story_editor::StoryEditor;
@@ -38,43 +38,16 @@ const STORE: StoryStore = StoryStore { load: store::load_story, save: store::sav
 pub fn WhiteboardParts() -> impl IntoView {
     let page = use_page();
     story::follow(page, STORE);
-    let is_exercise = move || page.watch(|playback| !playback.scenario().goals.is_empty());
-    let card = move || page.popover.get().map(|popover| TOOLS.view(move |tools| (tools.card)(popover)));
+
     view! {
-        <header class="top">
-            <div>
-                {if page.is_embed {
-                    view! { <h1 class="unseen">{t(common::NAME)}</h1> }.into_any()
-                } else {
-                    view! { <Brand /> }.into_any()
-                }} <BackLink /> {(!page.is_embed).then(|| view! { <StoryTitle /> })} <ReadButton />
-            </div>
-            {(!page.embed_options.readonly).then(|| view! { <ModeSwitch /> })}
-            <div>
-                <When holds=move || !page.is_embed && !is_exercise()>
-                    <SavedWorkButton />
-                </When>
-                {(!page.embed_options.exam).then(|| view! { <SafetySign has_chip=false /> })}
-                <div class="pops">
-                    <When holds=move || page.embed_options.allows(Command::Rules) && !is_exercise()>
-                        <RulesButton />
-                    </When>
-                    <Anew view=card />
-                </div>
-                {if page.is_embed {
-                    page.embed_options.links.then(|| view! { <PlaygroundLink /> }).into_any()
-                } else {
-                    view! { <HelpAndShare /> }.into_any()
-                }}
-            </div>
-        </header>
-        <When holds=is_exercise>
+        <WhiteboardHeader />
+        <When holds=move || is_exercise(page)>
             <section class="notes exercise-task" aria-label=t("Your task") tabindex="0">
                 <ExerciseCard />
             </section>
         </When>
         // A narrow header has no room for these.
-        <When holds=move || !page.is_embed && !is_exercise()>
+        <When holds=move || offers_saved_work(page)>
             <nav class="story-tools" aria-label=t("Saved work")>
                 <StoryTitle />
                 <ReadButton />
@@ -84,6 +57,54 @@ pub fn WhiteboardParts() -> impl IntoView {
         <Whiteboard picture=PictureArea tools=NetworkTools stories=RecentStories />
         <StoryStrip present=present_story />
     }
+}
+
+#[component]
+fn WhiteboardHeader() -> impl IntoView {
+    let page = use_page();
+    let offers_rules = move || page.embed_options.allows(Command::Rules) && !is_exercise(page);
+    let card = move || page.popover.get().map(|popover| TOOLS.view(move |tools| (tools.card)(popover)));
+
+    let brand = if page.is_embed {
+        view! { <h1 class="unseen">{t(common::NAME)}</h1> }.into_any()
+    } else {
+        view! { <Brand /> }.into_any()
+    };
+    let links = || {
+        if page.is_embed {
+            page.embed_options.links.then(|| view! { <PlaygroundLink /> }).into_any()
+        } else {
+            view! { <HelpAndShare /> }.into_any()
+        }
+    };
+
+    view! {
+        <header class="top">
+            <div>{brand} <BackLink /> {(!page.is_embed).then(|| view! { <StoryTitle /> })} <ReadButton /></div>
+            {(!page.embed_options.readonly).then(|| view! { <ModeSwitch /> })}
+            <div>
+                <When holds=move || offers_saved_work(page)>
+                    <SavedWorkButton />
+                </When>
+                {(!page.embed_options.exam).then(|| view! { <SafetySign has_chip=false /> })}
+                <div class="pops">
+                    <When holds=offers_rules>
+                        <RulesButton />
+                    </When>
+                    <Anew view=card />
+                </div>
+                {links()}
+            </div>
+        </header>
+    }
+}
+
+fn is_exercise(page: Page) -> bool {
+    page.watch(|playback| !playback.scenario().goals.is_empty())
+}
+
+fn offers_saved_work(page: Page) -> bool {
+    !page.is_embed && !is_exercise(page)
 }
 
 /// Saves each change of the sandbox's story, also while the editor is closed. It shows nothing.

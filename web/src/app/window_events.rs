@@ -17,8 +17,10 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     if event.alt_key() || event.default_prevented() {
         return;
     }
+
     let pressed = name_of_key(event);
     let Some(command) = keymap::command(&pressed, page.embed_options.raftscope) else { return };
+
     // An open dialog handles its own keys, including Escape.
     if browser::find("dialog[open]").is_some() {
         return;
@@ -26,27 +28,34 @@ pub fn handle_key(page: Page, event: &KeyboardEvent) {
     // The browser reports a closed dialog only with the next frame. Until then, the focus can still be in it.
     page.dialog.set_if_new(None);
     let target = browser::target(event).filter(|element| browser::closest(element, "dialog").is_none());
-    let tag = target.as_ref().map(|element| element.tag_name().to_ascii_lowercase()).unwrap_or_default();
-    let is_typing = target.is_some_and(|element| match command {
-        // A text field has the browser's own undo. A slider or a confirmed value has changed the run instead.
-        Command::Undo | Command::Redo => browser::closest(&element, TEXT_FIELDS).is_some() && !is_confirmed(&element),
-        _ => browser::closest(&element, "input, textarea, select").is_some(),
-    });
+
     // A presenter's clicker must go on to the next slide, whichever control of an embed has the focus.
     let is_clicker = page.is_embed && matches!(command, Command::NextSection | Command::PreviousSection);
-    if is_typing && pressed != "Escape" && !is_clicker {
+    let works_in_fields = is_clicker || pressed == "Escape";
+    let is_typing = !works_in_fields && target.as_ref().is_some_and(|target| is_for_field(target, command));
+    let activates_control = pressed == " " && target.as_ref().is_some_and(is_activated_by_space);
+    if is_typing || key_settings::is_off(page, &pressed) || activates_control {
         return;
     }
-    if key_settings::is_off(page, &pressed) {
-        return;
-    }
-    // Space activates the focused control. In a picture, that is an SVG element.
-    if pressed == " " && matches!(tag.as_str(), "button" | "a" | "summary" | "g" | "circle") {
-        return;
-    }
-    if page.command(command) || is_clicker {
+
+    let has_effect = page.command(command);
+    if has_effect || is_clicker {
         event.prevent_default();
     }
+}
+
+/// Returns true if the target is a form field that needs the key of this command itself.
+fn is_for_field(target: &Element, command: Command) -> bool {
+    match command {
+        // A text field has the browser's own undo. A slider or a confirmed value has changed the run instead.
+        Command::Undo | Command::Redo => browser::closest(target, TEXT_FIELDS).is_some() && !is_confirmed(target),
+        _ => browser::closest(target, "input, textarea, select").is_some(),
+    }
+}
+
+fn is_activated_by_space(target: &Element) -> bool {
+    // The controls in a picture are SVG elements.
+    matches!(target.tag_name().to_ascii_lowercase().as_str(), "button" | "a" | "summary" | "g" | "circle")
 }
 
 /// Returns true for the field of a setting that shows the run's own value.

@@ -35,7 +35,7 @@ const RUNS: [&str; 8] = [
 ];
 
 /// The id of the field with the code.
-const CODE: &str = "teach-figure";
+const CODE_FIELD: &str = "teach-figure";
 
 /// Returns a scenario of the library.
 pub fn shipped_run(page: Page, name: &str) -> Option<Scenario> {
@@ -54,8 +54,11 @@ pub fn RunChoices() -> impl IntoView {
 #[component]
 pub fn EmbedTask() -> impl IntoView {
     let chosen = RwSignal::new(RUNS[0]);
-    let choose =
-        move |event| chosen.set(RUNS.into_iter().find(|name| *name == event_target_value(&event)).unwrap_or(RUNS[0]));
+
+    let choose = move |event| {
+        let value = event_target_value(&event);
+        chosen.set(RUNS.into_iter().find(|name| *name == value).unwrap_or(RUNS[0]));
+    };
     let choice = move || {
         view! {
             <select aria-label=t(texts::EMBED_OF) on:change=choose>
@@ -63,6 +66,7 @@ pub fn EmbedTask() -> impl IntoView {
             </select>
         }
     };
+
     view! {
         <TaskCard words=texts::EMBED choice>
             <Anew view=move || view! { <EmbedOffer name=chosen.get() base=link_base::get() /> } />
@@ -77,33 +81,39 @@ fn EmbedOffer(name: &'static str, base: String) -> impl IntoView {
     let scenario = shipped_run(page, name)?;
     let mut run = Run::of_shipped(base, name, &scenario);
     let mut height = run.height();
+
     // Figure 8 has two endings, which takes a lesson instead of the library's single run.
     if name == "figure-8" {
         run.fragment = Route::from(Place::Text(FIGURE_8.into())).to_string().replace('#', "");
         run.names_view = true;
         height = STAGED_HEIGHT as i32;
     }
+
     let is_dark = RwSignal::new(false);
     let run = StoredValue::new(run);
     let themed = move || Run { theme: if is_dark.get() { Theme::Dark } else { Theme::Light }, ..run.get_value() };
     let code = move || themed().frame(height);
+
     let story = labels::Labelled::plain(scenario);
-    let preview = move || view! { <EmbedPreview story=story.clone() until=Until::Time(Time::ZERO) run=themed() is_thumbnail=true /> };
-    let open = move || {
+    let preview = move || {
+        view! { <EmbedPreview story=story.clone() until=Until::Time(Time::ZERO) run=themed() is_thumbnail=true /> }
+    };
+    let open_share_dialog = move || {
         page.go(answer_link::moment_route(name, Time::ZERO));
         scheduler::soon(move || page.share_as(Form::Frame));
     };
+
     Some(view! {
         <div class="offer">
             <Anew view=preview />
             <div class="offer-buttons">
-                <CopyButton field=CODE words=texts::COPY_CODE />
-                <input type="text" id=CODE readonly aria-label=t(texts::CODE) value=code />
+                <CopyButton field=CODE_FIELD words=texts::COPY_CODE />
+                <input type="text" id=CODE_FIELD readonly aria-label=t(texts::CODE) value=code />
                 <label>
                     <input type="checkbox" on:change=move |event| is_dark.set(event_target_checked(&event)) />
                     {t("For a dark page")}
                 </label>
-                <button aria-haspopup="dialog" on:click=move |_| page.leave_dialog(open)>
+                <button aria-haspopup="dialog" on:click=move |_| page.leave_dialog(open_share_dialog)>
                     {t(texts::OTHER_FORMS)}
                 </button>
             </div>

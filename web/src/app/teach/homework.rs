@@ -17,7 +17,7 @@ use crate::text::language::{authored, t};
 use crate::{game, grade};
 
 /// The id of the field with the task.
-const TASK: &str = "teach-homework";
+const TASK_FIELD: &str = "teach-homework";
 
 /// The levels until the instructor names others.
 const FIRST_LEVELS: &str = "1-6";
@@ -31,7 +31,10 @@ pub fn HomeworkTask() -> impl IntoView {
     if list.with_untracked(|list| list.trim().is_empty()) {
         list.set(FIRST_LEVELS.into());
     }
-    let task = Memo::new(move |_| list.with(|list| levels::homework(list)).map(|homework| task(&homework)));
+    let task = Memo::new(move |_| list.with(|list| levels::homework(list)).map(|homework| task_text(&homework)));
+
+    let open_exercises = move |_| page.leave_dialog(move || _ = page.go(Section::Exercises.place()));
+    let error = move || t(task.get().err().map(common::error).unwrap_or_default());
     let choice = move || {
         view! {
             <Labelled name=texts::LEVELS>
@@ -45,24 +48,23 @@ pub fn HomeworkTask() -> impl IntoView {
             </Labelled>
         }
     };
+
     view! {
         <TaskCard words=texts::HOMEWORK choice>
             <div class="offer">
                 <textarea
-                    id=TASK
+                    id=TASK_FIELD
                     class="paper-preview"
                     readonly
                     aria-label=t(texts::TASK)
                     prop:value=move || task.get().unwrap_or_default()
                 />
                 <div class="offer-buttons">
-                    <CopyButton field=TASK words=texts::COPY_TASK />
+                    <CopyButton field=TASK_FIELD words=texts::COPY_TASK />
                     <DialogButton dialog=Dialog::Grade words=grade::text::OPEN />
-                    <button on:click=move |_| {
-                        page.leave_dialog(move || _ = page.go(Section::Exercises.place()))
-                    }>{t(texts::EXERCISES)}</button>
+                    <button on:click=open_exercises>{t(texts::EXERCISES)}</button>
                     <small class="warm" role="alert">
-                        {move || t(task.get().err().map(common::error).unwrap_or_default())}
+                        {error}
                     </small>
                 </div>
             </div>
@@ -71,13 +73,15 @@ pub fn HomeworkTask() -> impl IntoView {
 }
 
 /// Returns the text for the students, with a link to each level.
-fn task(homework: &Homework) -> String {
+fn task_text(homework: &Homework) -> String {
     let page = link_base::get();
+
     let mut lines = vec![t(texts::win(game::text::NAME)), String::new()];
     for (_, level) in homework.levels() {
         let number = levels::number(level.name()).unwrap_or_default();
         lines.push(format!("{number}. {}: {page}#level={number}", authored(level.title())));
     }
+
     lines.extend([
         String::new(),
         format!("{} {page}{}", t(texts::hand_in(game::text::SOLUTIONS)), Route::from(Overlay::Map)),

@@ -27,6 +27,7 @@ pub fn TeachDialog() -> impl IntoView {
     use_page().pause_behind_dialog();
     // The home page leads to the chapters, stories and levels of all tasks.
     let file = || OneFile { title: common::NAME.into(), link: String::new() };
+
     view! {
         <Modal title=text::TITLE notice=move || view! { <LinkNotice file /> }>
             <p class="own-story">
@@ -79,6 +80,7 @@ fn ExamTask() -> impl IntoView {
             page.state::<WantsPaste>().0.set(true);
         });
     };
+
     view! {
         <TaskCard words=text::EXAM>
             <div class="offer">

@@ -8,6 +8,8 @@ use raft_sim_classroom::lesson::{LessonScript, LessonStop};
 use raft_sim_classroom::slides::Deck;
 use raft_sim_engine::share_link::route::{Place, Route};
 use raft_sim_engine::share_link::{self, View};
+use raft_sim_scenario::Scenario;
+use raft_sim_scenario::text::Text;
 
 use super::embed::{RunChoices, shipped_run};
 use super::{TaskCard, text as texts};
@@ -37,6 +39,7 @@ pub(super) const FIGURE_8: &str = include_str!("../../../../www/course/slides/fi
 pub fn SlidesTask() -> impl IntoView {
     let page = use_page();
     let chosen = RwSignal::new(COURSE.to_owned());
+
     let choice = move || {
         let course = Course::first();
         let chapter = |number: usize| {
@@ -56,13 +59,15 @@ pub fn SlidesTask() -> impl IntoView {
             </select>
         }
     };
+    let deck = move || {
+        let chosen = chosen.get();
+        link_base::track();
+        untrack(|| slides(page, &chosen))
+    };
+
     view! {
         <TaskCard words=texts::SLIDES choice>
-            <Anew view=move || {
-                let chosen = chosen.get();
-                link_base::track();
-                untrack(|| slides(page, &chosen))
-            } />
+            <Anew view=deck />
         </TaskCard>
     }
 }
@@ -75,52 +80,73 @@ pub fn of_page() -> AnyView {
 /// Returns the slides of a choice.
 fn slides(page: Page, chosen: &str) -> AnyView {
     let mut deck = Deck::new(translated);
+    let title = authored(add_choice(page, &mut deck, chosen));
+    let name = file_name(&title, "");
+    view! { <SlideDeck deck title name /> }.into_any()
+}
+
+/// Adds the slides of a choice to the deck, and returns their title.
+fn add_choice(page: Page, deck: &mut Deck, chosen: &str) -> String {
     let page_url = link_base::get();
     let course = Course::first();
     let open_lesson = if chosen == THIS_RUN { page.lesson.get() } else { None };
+
     // An open chapter of the course gets the same slides as if it were chosen from the list.
     let chapter_number = chosen.parse().ok().or(open_lesson.as_ref().and_then(|lesson| lesson.number));
+    if let Some(number) = chapter_number
+        && let Some(chapter) = course.chapter(number)
+    {
+        lecture::add_chapter(deck, number, &page_url);
+        return chapter.title.clone();
+    }
+
+    if let Some((part, _)) = course.parts.iter().zip([COURSE, PART_TWO]).find(|(_, value)| *value == chosen) {
+        lecture::add_part(deck, part, &page_url);
+        return part.title.clone();
+    }
+
+    if let Some(scenario) = shipped_run(page, chosen) {
+        let title = scenario.title.clone();
+        add_library_story(deck, chosen, scenario, &page_url);
+        return title;
+    }
+
+    let title = page.shared_title(common::UNTITLED);
+    match open_lesson {
+        Some(lesson) => add_lesson(deck, title.clone().into(), &lesson.script, &page_url),
+        None => add_open_run(page, deck, &page_url),
+    }
+    title
+}
+
+fn add_library_story(deck: &mut Deck, name: &str, scenario: Scenario, page_url: &str) {
+    if name == "figure-8" {
+        let panels = LessonScript::read(FIGURE_8).expect("a test reads this lesson");
+        // The whole title would answer the question of panel (c).
+        add_lesson(deck, "Figure 8".into(), &panels, page_url);
+    } else {
+        deck.set_library_story(true);
+        deck.add_run(Arc::new(scenario), Time::ZERO, &[page_url, "#demo=", name].concat());
+    }
+}
+
+/// Adds a lesson whose slides link to the run and the event of their stop.
+fn add_lesson(deck: &mut Deck, title: Text, script: &LessonScript, page_url: &str) {
     let link_of_stop = |_, stop: &LessonStop| {
         let view = View { event: Some(stop.event), ..View::default() };
-        [page_url.clone(), share_link::encode(stop.run.scenario(), &view)].concat()
+        [page_url, &share_link::encode(stop.run.scenario(), &view)].concat()
     };
-    let title = if let Some(number) = chapter_number
-        && let Some(lesson) = course.chapter(number)
-    {
-        lecture::add_chapter(&mut deck, number, &page_url);
-        lesson.title.clone()
-    } else if let Some((part, _)) = course.parts.iter().zip([COURSE, PART_TWO]).find(|(_, value)| *value == chosen) {
-        lecture::add_part(&mut deck, part, &page_url);
-        part.title.clone()
-    } else if let Some(scenario) = shipped_run(page, chosen) {
-        let title = scenario.title.clone();
-        if chosen == "figure-8" {
-            let panels = LessonScript::read(FIGURE_8).expect("a test reads this lesson");
-            // The whole title would answer the question of panel (c).
-            deck.add_lesson("Figure 8".into(), &panels, &link_of_stop);
-        } else {
-            deck.set_library_story(true);
-            deck.add_run(Arc::new(scenario), Time::ZERO, &[&page_url, "#demo=", chosen].concat());
-        }
-        title
+    deck.add_lesson(title, script, &link_of_stop);
+}
+
+fn add_open_run(page: Page, deck: &mut Deck, page_url: &str) {
+    let run = page.labelled();
+    deck.set_library_story(page.is_library_story(&run));
+
+    let link = if page.can_open_in_viewer() {
+        format!("{page_url}{}", Route::from(Place::of_run(&run)))
     } else {
-        let title = page.shared_title(common::UNTITLED);
-        match open_lesson {
-            Some(lesson) => deck.add_lesson(title.clone().into(), &lesson.script, &link_of_stop),
-            None => {
-                let run = page.labelled();
-                deck.set_library_story(page.is_library_story(&run));
-                let link = if page.can_open_in_viewer() {
-                    format!("{page_url}{}", Route::from(Place::of_run(&run)))
-                } else {
-                    page.link_at(Time::ZERO, None)
-                };
-                deck.add_story(&run, page.now(), &link);
-            }
-        }
-        title
+        page.link_at(Time::ZERO, None)
     };
-    let title = authored(title);
-    let name = file_name(&title, "");
-    view! { <SlideDeck deck title name /> }.into_any()
+    deck.add_story(&run, page.now(), &link);
 }

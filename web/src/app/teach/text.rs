@@ -12,6 +12,7 @@ pub struct TaskWords {
 
 /// The title of the dialog.
 pub const TITLE: &str = "Teach Raft";
+
 pub const SLIDES: TaskWords =
     TaskWords { title: "Slides", result: "One slide for each step, with the reasons in the speaker's notes." };
 pub const EMBED: TaskWords =
@@ -22,6 +23,7 @@ pub const HOMEWORK: TaskWords = TaskWords {
 };
 pub const EXAM: TaskWords =
     TaskWords { title: "An exam", result: "Questions with a key: to print, as links, or for Moodle." };
+
 /// The name of the list of runs for slides.
 pub const SLIDES_OF: &str = "Slide topic";
 /// The name of the list of runs for an embed.
@@ -36,12 +38,14 @@ pub const THIS_RUN: &str = "The run on the page";
 pub const CHAPTERS: &str = "Chapters";
 /// The group of the scenarios.
 pub const RUNS: &str = "Runs";
+
 /// The button that copies the code of an embed.
 pub const COPY_CODE: &str = "Copy the HTML";
 /// The name of this code.
 pub const CODE: &str = "Embed HTML";
 /// The button that opens the run with all forms of an embed.
 pub const OTHER_FORMS: &str = "More options …";
+
 /// The field for the numbers of the levels.
 pub const LEVELS: &str = "Levels";
 /// The name of the text for the students.
@@ -50,6 +54,7 @@ pub const TASK: &str = "Task for your students";
 pub const COPY_TASK: &str = "Copy the task";
 /// The button that leads to the exercises.
 pub const EXERCISES: &str = "Choose an exercise …";
+
 /// The name of the preview of an exam.
 pub const SAMPLE: &str = "A sample question";
 /// The button that opens the check of logs.

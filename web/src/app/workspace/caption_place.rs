@@ -17,7 +17,7 @@ use crate::text::language::t;
 
 /// The main content of the place, in the order of precedence.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Line {
+enum Content {
     HowToDraw,
     /// A text or question of the scenario.
     Halt,
@@ -35,41 +35,45 @@ enum Line {
 #[component]
 pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
     let page = use_page();
-    let line = Memo::new(move |_| choose_line(page, is_violation_new.get()));
-    let holds = move || {
+    let shown = Memo::new(move |_| choose_content(page, is_violation_new.get()));
+
+    // The style sheet sizes the place by this attribute.
+    let content_kind = move || {
         if has_task(page) {
             "task"
-        } else if line.get() == Line::Halt || is_at_script_end(page) {
+        } else if shown.get() == Content::Halt || is_at_script_end(page) {
             "question"
-        } else if matches!(line.get(), Line::Caption | Line::Stall | Line::Unstable) {
+        } else if matches!(shown.get(), Content::Caption | Content::Stall | Content::Unstable) {
             "caption"
         } else {
             "notice"
         }
     };
-    let content = move || match line.get() {
-        Line::HowToDraw => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
-        Line::Halt => view! { <HaltCard /> }.into_any(),
+
+    let content = move || match shown.get() {
+        Content::HowToDraw => view! { <p class="hint says">{t(DRAW_NOW)}</p> }.into_any(),
+        Content::Halt => view! { <HaltCard /> }.into_any(),
         // The caption still stresses the things that it names.
-        Line::Field => view! {
+        Content::Field => view! {
             <div hidden>
                 <CaptionLine />
             </div>
         }
         .into_any(),
-        Line::Violation => view! { <ViolationLine /> }.into_any(),
-        Line::Stall => view! { <StallCard /> }.into_any(),
-        Line::Unstable => view! { <UnstableCard /> }.into_any(),
-        Line::Task => view! { <StartWarning /> }.into_any(),
-        Line::Caption => view! {
+        Content::Violation => view! { <ViolationLine /> }.into_any(),
+        Content::Stall => view! { <StallCard /> }.into_any(),
+        Content::Unstable => view! { <UnstableCard /> }.into_any(),
+        Content::Task => view! { <StartWarning /> }.into_any(),
+        Content::Caption => view! {
             <StartWarning />
             <CaptionLine />
         }
         .into_any(),
     };
+
     view! {
         // Long texts scroll here, also by keyboard.
-        <div class="notes caption-place" data-holds=holds tabindex="0">
+        <div class="notes caption-place" data-holds=content_kind tabindex="0">
             <RulesOffBanner />
             <ExerciseCard />
             <Anew view=content />
@@ -79,23 +83,23 @@ pub fn CaptionPlace(is_violation_new: RwSignal<bool>) -> impl IntoView {
     }
 }
 
-fn choose_line(page: Page, is_violation_new: bool) -> Line {
+fn choose_content(page: Page, is_violation_new: bool) -> Content {
     if page.is_drawing.get() {
-        Line::HowToDraw
+        Content::HowToDraw
     } else if waits_at_text(page) {
-        Line::Halt
+        Content::Halt
     } else if page.shows_story_editor() {
-        Line::Field
+        Content::Field
     } else if is_violation_new {
-        Line::Violation
+        Content::Violation
     } else if page.watch(|playback| playback.world().stall().is_some()) {
-        Line::Stall
+        Content::Stall
     } else if page.watch(|playback| playback.world().unstable().is_some()) {
-        Line::Unstable
+        Content::Unstable
     } else if has_task(page) {
-        Line::Task
+        Content::Task
     } else {
-        Line::Caption
+        Content::Caption
     }
 }
 

@@ -28,6 +28,7 @@ pub fn WorkspaceParts() -> impl IntoView {
     follow_run(page);
     DETAILS.prefetch();
     let is_violation_new = violation::follow(page);
+
     view! {
         <PageHeader layout=Layout::Tools />
         <MainArea>
@@ -53,6 +54,7 @@ pub fn write_attributes(root: &Element, workspace: Workspace) {
         PanelPlace::Sheet => "sheet",
         PanelPlace::TallSheet => "tall sheet",
     };
+
     browser::set(root, "data-window", window);
     browser::set(root, "data-panel", panel);
     browser::set_or_remove(root, "data-charts", workspace.shows_charts().then_some(""));

@@ -16,15 +16,15 @@ use crate::timeline::scrubber::ScrubBar;
 #[component]
 pub fn TimePlace() -> impl IntoView {
     let page = use_page();
+    let shows_charts = move || page.workspace.get().shows_charts();
+
     view! {
         <section class="time" aria-label=t("Time")>
             <div class="time-grid">
                 <When holds=move || page.workspace.get().shows_diagram()>
                     <SpaceTimeDiagram />
                 </When>
-                <When holds=move || {
-                    page.workspace.get().shows_charts()
-                }>{DETAILS.view(|details| (details.load_charts)())}</When>
+                <When holds=shows_charts>{DETAILS.view(|details| (details.load_charts)())}</When>
                 <DiagramButton />
                 <ScrubBar />
                 <div class="time-tools">

@@ -1,4 +1,4 @@
-//! The room of a violation in the workspace: it has the caption's place and a card until the run goes on.
+//! Shows a new violation in the sandbox: it replaces the caption and opens a card, until the run plays again.
 
 use leptos::prelude::*;
 
@@ -12,11 +12,13 @@ use crate::state::workspace::Card;
 pub fn follow(page: Page) -> RwSignal<bool> {
     let is_new = RwSignal::new(false);
     let is_violated = Memo::new(move |_| page.cluster.with(|cluster| !cluster.broken.is_empty()));
+
     let mut was_violated = false;
     react(move || {
         let has_begun = is_violated.get() && !was_violated;
         was_violated = is_violated.get();
         let is_halted = page.halt.with(|halt| *halt == Some(Halt::Violated));
+
         if !is_violated.get() || page.playing.get() {
             is_new.set_if_new(false);
             page.arrange(|workspace| workspace.close_card(Card::Violation));
@@ -32,7 +34,8 @@ pub fn follow(page: Page) -> RwSignal<bool> {
 fn offer_card(page: Page) {
     let is_tab_in_use = browser::find("#pane:focus-within").is_some();
     page.arrange(|workspace| {
-        if workspace.shows_tab(workspace.tab) && !workspace.tab.is_tool() && !is_tab_in_use {
+        let has_room = workspace.shows_tab(workspace.tab) && !workspace.tab.is_tool();
+        if has_room && !is_tab_in_use {
             workspace.card = Some(Card::Violation);
         }
     });
