@@ -1,6 +1,7 @@
 //! The commands of an embedding page. The messages are untrusted: they are parsed completely before anything happens.
 //!
 //! `docs/embed.md` has the table of commands. [`super::post_message`] receives the messages and executes the commands.
+//! The parser reads a message through `field`, which looks a field up by its name, so it needs no browser.
 
 use raft_core::Time;
 use raft_sim_scenario::MAX_BYTES;
@@ -54,6 +55,9 @@ pub const OURS: [&str; 6] = ["ready", "reply", "state", "event", "resize", "erro
 /// The maximum number of events in one step.
 const MAX_STEPS: f64 = 4_000.0;
 
+/// A round number below 2^53, up to which JavaScript represents each integer exactly.
+const MAX_EXACT_INTEGER: f64 = 9e15;
+
 /// Returns the type of a message, if it is a command of this protocol in its first version.
 pub fn kind(field: &dyn Fn(&str) -> Field) -> Option<String> {
     if field("raftPlayground") != Field::Number(1.0) {
@@ -76,12 +80,13 @@ pub fn read(kind: &str, field: &dyn Fn(&str) -> Field) -> Result<Request, String
         "step" => match field("n") {
             Field::Missing => Ok(Request::Step(1)),
             n => {
-                let n = whole(&n).ok_or("step: n must be a whole number")?;
+                let n = integer(&n).ok_or("step: n must be a whole number")?;
                 Ok(Request::Step(n.clamp(-MAX_STEPS, MAX_STEPS) as i64))
             }
         },
         "seek" => {
-            let t = whole(&field("t")).filter(|t| *t >= 0.0).ok_or("seek: t must be whole microseconds, 0 or more")?;
+            let t =
+                integer(&field("t")).filter(|t| *t >= 0.0).ok_or("seek: t must be whole microseconds, 0 or more")?;
             Ok(Request::Seek(Time(t as u64)))
         }
         "speed" => {
@@ -103,9 +108,9 @@ fn load(field: &dyn Fn(&str) -> Field) -> Result<Request, String> {
 }
 
 /// Returns a whole number that JavaScript represents exactly.
-fn whole(field: &Field) -> Option<f64> {
+fn integer(field: &Field) -> Option<f64> {
     match *field {
-        Field::Number(n) if n.is_finite() && n.fract() == 0.0 && n.abs() <= 9e15 => Some(n),
+        Field::Number(n) if n.is_finite() && n.fract() == 0.0 && n.abs() <= MAX_EXACT_INTEGER => Some(n),
         _ => None,
     }
 }

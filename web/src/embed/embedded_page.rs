@@ -15,6 +15,12 @@ use crate::state::app_state::Page;
 use crate::state::embed_options::{STAGED_HEIGHT, story_height};
 use crate::text::common;
 
+/// The height of the strip with a caption. `styles/embed.css` has the same value.
+const CAPTION_HEIGHT: i32 = 72;
+
+/// The width from which an embed has room for its caption without growing.
+const MIN_WIDE_WIDTH: f64 = 600.0;
+
 /// Sends the preferred height to the embedding page, and watches whether the embed is visible.
 pub fn begin(page: Page) {
     let root = browser::root();
@@ -25,17 +31,20 @@ pub fn begin(page: Page) {
         // Buttons name the keys of the page, which this embed does not have.
         browser::set(&root, "data-like", "raftscope");
     }
+
     react(move || {
         page.layout.track();
         browser::set(&root, "data-view", &page.fitted_embed_options().view());
         scheduler::later(0, move || report_height(page));
     });
     on_window("resize", move |_| report_height(page));
+
     // A browser without this observer may pause invisible frames itself.
-    let _ = watch_view(page);
+    let _ = watch_visibility(page);
 }
 
-/// Starts an embed that still waits behind its poster when the reader changes the run, so that the change has an effect.
+/// Starts an embed that still waits behind its poster (the play button) when the reader changes the run, so that the
+/// change has an effect.
 pub fn start_at_first_change(page: Page) {
     Effect::new(move || {
         page.version.track();
@@ -51,50 +60,60 @@ pub fn show_mistake(page: Page, text: &str, mistake: &ParseError) {
     page.show_error("This scenario cannot be read.", common::mistake_there(mistake), line.trim());
 }
 
-/// `styles/embed.css` has the same value.
-const CAPTION_HEIGHT: i32 = 72;
-
-/// Lets the notice stand in place of an embed whose own text did not open.
+/// Marks an embed whose own text did not open, so that it shows the notice instead of a run.
 pub fn set_unread(page: Page, is_unread: bool) {
     browser::set_or_remove(&browser::root(), "data-unread", (page.is_embed && is_unread).then_some(""));
 }
 
-/// Sends the preferred height. The strip with the reason for a pause adds to it, so that the picture stays whole. A
-/// wide embed has room for its caption, and keeps the height of the frames that other pages have.
+/// Sends the preferred height to the embedding page.
 pub fn report_height(page: Page) {
     let width = browser::width();
-    if width > 0.0 && browser::root().has_attribute("data-slide") {
-        post_message::resize(page, width as i32 * 9 / 16);
-    } else if width > 0.0 {
-        let is_staged = page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Whiteboard;
-        let strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
-        let strip =
-            if page.embed_options.has_caption && width >= 600.0 { (strip - CAPTION_HEIGHT).max(0) } else { strip };
-        let notices = browser::all(".variant-notice, .view-error");
-        let notices: i32 = notices.iter().map(|notice| js::number(notice, "offsetHeight") as i32).sum();
-        let dashboard = browser::find(".dashboard-content").map_or(0, |content| content.scroll_height());
-        let height = if is_staged {
-            STAGED_HEIGHT as i32
-        } else if page.is_in_viewer() {
-            story_height(width as i32)
-        } else {
-            untrack(|| page.fitted_embed_options()).height(width as i32) + strip + notices + dashboard
-        };
-        post_message::resize(page, height);
+    if width > 0.0 {
+        post_message::resize(page, preferred_height(page, width));
     }
 }
 
+fn preferred_height(page: Page, width: f64) -> i32 {
+    if browser::root().has_attribute("data-slide") {
+        // A slide has the aspect ratio 16:9.
+        width as i32 * 9 / 16
+    } else if page.has_lesson() || page.has_level() || page.layout.get_untracked() == Layout::Whiteboard {
+        STAGED_HEIGHT as i32
+    } else if page.is_in_viewer() {
+        story_height(width as i32)
+    } else {
+        untrack(|| page.fitted_embed_options()).height(width as i32) + extra_height(page, width)
+    }
+}
+
+/// Measures the parts whose height depends on their text. They add to the embed, so that the picture stays whole.
+fn extra_height(page: Page, width: f64) -> i32 {
+    // The strip has the caption, or the reason for a pause.
+    let mut strip = browser::find(".halt").map_or(0, |strip| js::number(&strip, "scrollHeight") as i32);
+    if page.embed_options.has_caption && width >= MIN_WIDE_WIDTH {
+        // A wide embed keeps the height that other pages have given to its iframe.
+        strip = (strip - CAPTION_HEIGHT).max(0);
+    }
+
+    let notices = browser::all(".variant-notice, .view-error");
+    let notices: i32 = notices.iter().map(|notice| js::number(notice, "offsetHeight") as i32).sum();
+    let dashboard = browser::find(".dashboard-content").map_or(0, |content| content.scroll_height());
+    strip + notices + dashboard
+}
+
 /// Pauses an embed that is scrolled out of view. `IntersectionObserver` is called by name, without its binding.
-fn watch_view(page: Page) -> Result<(), JsValue> {
-    let look: Closure<dyn FnMut(Array)> = Closure::new(move |seen: Array| {
-        let last = seen.get(seen.length().saturating_sub(1));
+fn watch_visibility(page: Page) -> Result<(), JsValue> {
+    let callback: Closure<dyn FnMut(Array)> = Closure::new(move |entries: Array| {
+        let last = entries.get(entries.length().saturating_sub(1));
         set_away(page, !js::get(&last, "isIntersecting").is_truthy());
     });
-    let make: Function = Reflect::get(&browser::window(), &"IntersectionObserver".into())?.dyn_into()?;
-    let observer = Reflect::construct(&make, &Array::of1(look.as_ref()))?;
+
+    let constructor: Function = Reflect::get(&browser::window(), &"IntersectionObserver".into())?.dyn_into()?;
+    let observer = Reflect::construct(&constructor, &Array::of1(callback.as_ref()))?;
     js::call(&observer, "observe", &[browser::root().into()]);
+
     // The observer must live as long as the page.
-    look.forget();
+    callback.forget();
     Ok(())
 }
 

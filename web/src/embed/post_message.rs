@@ -11,6 +11,7 @@ use js_sys::Object;
 use leptos::prelude::*;
 use leptos::wasm_bindgen::{JsCast, JsValue};
 use leptos::web_sys::{MessageEvent, Window};
+use raft_core::Time;
 use raft_sim_engine::share_link::View;
 use raft_sim_explain::narration::line_at;
 use raft_sim_explain::state::State;
@@ -27,26 +28,41 @@ use crate::state::keymap::Command;
 use crate::state::tasks::Task;
 use crate::text::common;
 
+/// The real time between two updates that no action of the reader has caused.
+const UPDATE_INTERVAL_MICROS: u64 = 250_000;
+
+/// The maximum number of lines of the event list in one update.
+const MAX_EVENTS: usize = 20;
+
 /// The state of the conversation with the embedding page.
 #[derive(Default)]
 struct Conversation {
     /// The name of the channel in the last command that had one. Until then, the URL names it.
     channel: RefCell<Option<String>>,
-    /// The last sent state: playing, time, version.
-    sent: Cell<Option<(bool, u64, u64)>>,
-    due: Cell<u64>,
-    /// The number of sent lines of the event list.
-    events: Cell<usize>,
-    height: Cell<i32>,
+    sent_state: Cell<Option<StateKey>>,
+    /// The number of records of the run at the last update. Later ones are news.
+    sent_records: Cell<usize>,
+    sent_height: Cell<i32>,
+    next_update_micros: Cell<u64>,
+}
+
+/// The values by which an update notices that the state has changed.
+#[derive(Clone, Copy, PartialEq)]
+struct StateKey {
+    is_playing: bool,
+    now: Time,
+    version: u64,
 }
 
 /// Starts to listen, and reports that the page is ready.
 pub fn listen(page: Page) {
     on_window("message", move |event| receive(page, event.unchecked_ref()));
+
     // `boot.js` reports it for an iframe that starts late.
     if browser::root().has_attribute("data-announced") {
         return;
     }
+
     // This does not wait for a frame, because an invisible page has none.
     scheduler::later(0, move || post(page, "ready", &[("version", JsValue::from(env!("CARGO_PKG_VERSION")))]));
 }
@@ -64,31 +80,34 @@ fn receive(page: Page, event: &MessageEvent) {
         return;
     }
     let value = |name: &str| js::get(&data, name);
-    let field = |name: &str| plain(&value(name));
+    let field = |name: &str| to_field(&value(name));
     let Some(kind) = commands::kind(&field) else { return };
+
     let Some(source) = event.source() else { return };
-    let window = browser::window();
-    if !partner().map_or_else(|| Object::is(&source, &window), |partner| Object::is(&source, &partner)) {
+    let trusted = partner().unwrap_or_else(browser::window);
+    if !Object::is(&source, &trusted) {
         return;
     }
+
     if let Field::Text(channel) = field("channel") {
         page.state::<Conversation>().channel.replace(Some(channel));
     }
-    let mut answer = vec![("id", value("id"))];
+
+    let mut fields = vec![("id", value("id"))];
     let mut reply = move |outcome: Result<JsValue, String>| {
         match outcome {
-            Ok(value) => answer.extend([("ok", JsValue::TRUE), ("value", value)]),
-            Err(why) => answer.extend([("ok", JsValue::FALSE), ("error", JsValue::from(why))]),
+            Ok(value) => fields.extend([("ok", JsValue::TRUE), ("value", value)]),
+            Err(why) => fields.extend([("ok", JsValue::FALSE), ("error", JsValue::from(why))]),
         }
-        send(page, source.unchecked_ref(), "reply", &answer);
+        send(page, source.unchecked_ref(), "reply", &fields);
     };
     match commands::read(&kind, &field) {
-        Ok(request) => obey(page, request, Box::new(reply)),
+        Ok(request) => execute(page, request, Box::new(reply)),
         Err(why) => reply(Err(why)),
     }
 }
 
-fn plain(value: &JsValue) -> Field {
+fn to_field(value: &JsValue) -> Field {
     if value.is_undefined() {
         return Field::Missing;
     }
@@ -98,7 +117,7 @@ fn plain(value: &JsValue) -> Field {
 /// The function that sends the reply to a command.
 type Reply = Box<dyn FnOnce(Result<JsValue, String>)>;
 
-fn obey(page: Page, request: Request, reply: Reply) {
+fn execute(page: Page, request: Request, reply: Reply) {
     match request {
         Request::LoadText(text) => return load(page, Task::OpenText(text, View::default()), reply),
         Request::LoadLink(link) => return load(page, Task::OpenLink(link), reply),
@@ -122,6 +141,7 @@ fn play(page: Page) {
     if page.read(|playback| playback.reader().is_some_and(|reader| reader.is_at_end())) {
         page.unfold_story();
     }
+
     if page.layout.get_untracked() == Layout::Whiteboard {
         if page.dispatch(Task::Command(Command::Play)) {
             return;
@@ -129,6 +149,7 @@ fn play(page: Page) {
         // A story stays as it was drawn. Another run is here because the reader has stopped its messages.
         if page.labelled().is_drawn() { page.show_tools() } else { page.go_auto() }
     }
+
     page.play();
 }
 
@@ -136,14 +157,16 @@ fn play(page: Page) {
 fn load(page: Page, task: Task, reply: Reply) {
     page.notice.set(None);
     embedded_page::set_unread(page, false);
-    let is_taken = page.dispatch(task);
+    let is_accepted = page.dispatch(task);
+
     // A scenario of the library opens when its file has come. The loader holds later commands back until then.
     loading::after_scenarios(move |is_loaded| {
         let refusal =
             page.notice.get_untracked().filter(|notice| !notice.is_info).map(|notice| notice.text.to_string());
-        if !is_taken || refusal.is_some() {
+        if !is_accepted || refusal.is_some() {
             return reply(Err(refusal.unwrap_or_default()));
         }
+
         page.pause();
         reply(if is_loaded { Ok(state(page)) } else { Err(common::NOT_LOADED.to_owned()) });
     });
@@ -151,50 +174,60 @@ fn load(page: Page, task: Task, reply: Reply) {
 
 fn state(page: Page) -> JsValue {
     let state = page.read(|playback| State::of(playback.world(), playback.is_playing()));
-    let plain = serde_wasm_bindgen::Serializer::json_compatible();
-    state.serialize(&plain).unwrap_or_default()
+    let serializer = serde_wasm_bindgen::Serializer::json_compatible();
+    state.serialize(&serializer).unwrap_or_default()
 }
 
 /// Sends the changes to the embedding page: at once after an action of the reader, otherwise a few times per second.
-pub fn send_changes(page: &Page, now: bool) {
+pub fn send_changes(page: &Page, is_forced: bool) {
     if partner().is_none() {
         return;
     }
-    let real = scheduler::clock();
-    let (key, place) =
-        page.read(|playback| ((playback.is_playing(), playback.now().0, playback.version()), playback.record_count()));
-    let Conversation { sent, due, events, .. } = page.state();
-    // The stops of a drawn story all have the same time.
-    if sent.get() == Some(key) && events.get() == place || (!now && real < due.get()) {
+
+    let conversation = page.state::<Conversation>();
+    let real_micros = scheduler::clock();
+    let (key, record_count) = page.read(|playback| {
+        let key = StateKey { is_playing: playback.is_playing(), now: playback.now(), version: playback.version() };
+        (key, playback.record_count())
+    });
+
+    // The records count too, because the stops of a drawn story all have the same time.
+    let has_changed = conversation.sent_state.get() != Some(key) || conversation.sent_records.get() != record_count;
+    let is_due = is_forced || real_micros >= conversation.next_update_micros.get();
+    if !has_changed || !is_due {
         return;
     }
-    sent.set(Some(key));
-    due.set(real + 250_000);
+
+    conversation.sent_state.set(Some(key));
+    conversation.next_update_micros.set(real_micros + UPDATE_INTERVAL_MICROS);
     post(*page, "state", &[("state", state(*page))]);
-    let from = events.replace(place);
-    if from < place {
-        send_events(page, from, place);
+
+    let sent_records = conversation.sent_records.replace(record_count);
+    if sent_records < record_count {
+        send_events(page, sent_records, record_count);
     }
 }
 
-/// The maximum number of lines of the event list in one update.
-const MAX_EVENTS: usize = 20;
-
+/// Sends the last lines of the event list for the records `from..to`, oldest first.
 fn send_events(page: &Page, from: usize, to: usize) {
-    let lines: Vec<(u64, String)> = page.read(|playback| {
+    let newest_first: Vec<(u64, String)> = page.read(|playback| {
         let listed = &playback.history.listed;
-        let new = &listed[listed.partition_point(|t| t.place < from)..listed.partition_point(|t| t.place < to)];
-        let told = main_records(new).rev().take(MAX_EVENTS);
-        told.filter_map(|(n, item)| Some((item.record.at.0, line_at(new, n)?.text.into()))).collect()
+        let start = listed.partition_point(|item| item.place < from);
+        let end = listed.partition_point(|item| item.place < to);
+        let new = &listed[start..end];
+
+        let newest = main_records(new).rev().take(MAX_EVENTS);
+        newest.filter_map(|(index, item)| Some((item.record.at.0, line_at(new, index)?.text.into()))).collect()
     });
-    for (t, text) in lines.into_iter().rev() {
-        post(*page, "event", &[("t", JsValue::from(t as f64)), ("text", JsValue::from(text))]);
+
+    for (micros, text) in newest_first.into_iter().rev() {
+        post(*page, "event", &[("t", JsValue::from(micros as f64)), ("text", JsValue::from(text))]);
     }
 }
 
 /// Sends the preferred height to the embedding page.
 pub fn resize(page: Page, height: i32) {
-    if page.state::<Conversation>().height.replace(height) != height {
+    if page.state::<Conversation>().sent_height.replace(height) != height {
         post(page, "resize", &[("height", JsValue::from(height))]);
         if let Some(partner) = partner() {
             send_height(&partner, height);
@@ -207,21 +240,23 @@ pub fn resize(page: Page, height: i32) {
 fn send_height(to: &Window, height: i32) {
     let address = browser::window().location().href().unwrap_or_default();
     let address = js_sys::JSON::stringify(&address.into()).map_or_else(|_| "null".to_owned(), String::from);
-    for words in [
+    for message in [
         format!("{{\"subject\":\"lti.frameResize\",\"height\":{height}}}"),
         format!("{{\"context\":\"iframe.resize\",\"height\":{height},\"src\":{address}}}"),
     ] {
-        let _ = to.post_message(&words.into(), "*");
+        let _ = to.post_message(&message.into(), "*");
     }
 }
 
 /// Hands a key of a clicker to the deck around an embed that has no further section. The message is that of reveal.js.
 /// Other decks get the focus, and so the next key.
 pub fn turn_slide(page: Page, is_forward: bool) {
-    if let Some(deck) = partner().filter(|_| page.is_embed) {
+    if page.is_embed
+        && let Some(deck) = partner()
+    {
+        let method = if is_forward { "next" } else { "prev" };
         let _ = deck.focus();
-        let _ =
-            deck.post_message(&format!("{{\"method\":\"{}\"}}", if is_forward { "next" } else { "prev" }).into(), "*");
+        let _ = deck.post_message(&format!("{{\"method\":\"{}\"}}", method).into(), "*");
     }
 }
 
@@ -241,6 +276,7 @@ fn send(page: Page, to: &Window, kind: &str, fields: &[(&str, JsValue)]) {
     let channel = JsValue::from(channel.or_else(|| browser::query("channel")).unwrap_or_default());
     let envelope = [("raftPlayground", 1.into()), ("channel", channel), ("type", kind.into())];
     let message = js::object(&[&envelope, fields].concat());
+
     // The messages contain no secret, and a sandboxed page has no origin that could be named.
     let _ = to.post_message(&message, "*");
 }

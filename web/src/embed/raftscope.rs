@@ -1,4 +1,4 @@
-//! The runs of an embed that replaces a frame of RaftScope. They have the times of RaftScope.
+//! The runs of an embed that replaces an iframe of RaftScope, an earlier visualization of Raft. They use its timing.
 
 use raft_core::compact;
 use raft_core::{ServerId, Time};
@@ -46,10 +46,16 @@ pub fn next_candidates(world: &World, count: usize) -> Vec<ServerId> {
     if world.leader().is_some() {
         return Vec::new();
     }
-    let up = world.servers().iter().filter(|server| server.condition() == Condition::Up);
-    let mut timers: Vec<_> = up.filter_map(|server| Some((server.election_timer()?.1, server.id))).collect();
-    compact::sort(&mut timers);
-    timers.into_iter().take(count).map(|(_, id)| id).collect()
+
+    let mut deadlines = Vec::new();
+    for server in world.servers().iter().filter(|server| server.condition() == Condition::Up) {
+        if let Some((_, deadline)) = server.election_timer() {
+            deadlines.push((deadline, server.id));
+        }
+    }
+
+    compact::sort(&mut deadlines);
+    deadlines.into_iter().take(count).map(|(_, id)| id).collect()
 }
 
 #[cfg(test)]

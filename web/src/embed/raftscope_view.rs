@@ -1,4 +1,4 @@
-//! The first run and the keys of an embed that replaces a frame of RaftScope.
+//! The first run and the keys of an embed that replaces an iframe of RaftScope, an earlier visualization of Raft.
 
 use leptos::prelude::*;
 use raft_sim_engine::share_link::View;
@@ -21,16 +21,19 @@ pub fn command(page: Page, command: Command) -> bool {
     let leader = page.world(World::leader);
     match command {
         Command::Request => {
-            leader.into_iter().for_each(|id| page.write_next(Some(id)));
-            leader.is_some()
+            let Some(id) = leader else { return false };
+            page.write_next(Some(id));
+            true
         }
         Command::RestartLeader => leader.is_some_and(|id| page.restart(id)),
-        Command::OneElection => elections(page, 1),
-        Command::TwoElections => elections(page, 2),
+        Command::OneElection => start_elections(page, 1),
+        Command::TwoElections => start_elections(page, 2),
         Command::RestartAll => {
             let servers = page.roster.get_untracked().servers;
             let stopped: Vec<_> = servers.into_iter().filter(|id| page.condition(*id) != Some(Condition::Up)).collect();
-            stopped.iter().for_each(|id| _ = page.restart(*id));
+            for id in &stopped {
+                page.restart(*id);
+            }
             !stopped.is_empty()
         }
         Command::ForgetLater => {
@@ -45,9 +48,11 @@ pub fn command(page: Page, command: Command) -> bool {
     }
 }
 
-/// Lets these servers start elections now.
-fn elections(page: Page, count: usize) -> bool {
+/// Expires the next `count` election timers now. Returns false if there are none, as under a leader.
+fn start_elections(page: Page, count: usize) -> bool {
     let candidates = page.world(|world| raftscope::next_candidates(world, count));
-    candidates.iter().for_each(|id| _ = page.act(Action::Timeout(Who::Server(*id))));
+    for id in &candidates {
+        page.act(Action::Timeout(Who::Server(*id)));
+    }
     !candidates.is_empty()
 }
