@@ -1,4 +1,7 @@
 //! One caption of the story, and its edits.
+//!
+//! While the author types, the text is a *draft*, which only the session's editor has. To *keep* it writes it into the
+//! run.
 
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::Editor;
@@ -28,10 +31,14 @@ impl Caption {
     pub fn all(playback: &Playback) -> Vec<Caption> {
         let of_line = |(line, text): (Line, String)| {
             let actions = &playback.scenario().steps[line.step].actions;
-            if actions.iter().position(|action| matches!(action, Action::Stop(_))) == Some(line.action) {
-                return Some(Caption::Stop(line, text));
+            let first_stop = actions.iter().position(|action| matches!(action, Action::Stop(_)));
+            if first_stop == Some(line.action) {
+                Some(Caption::Stop(line, text))
+            } else if playback.is_by_hand() {
+                None
+            } else {
+                Some(Caption::Note(line, text))
             }
-            (!playback.is_by_hand()).then_some(Caption::Note(line, text))
         };
         playback.captions().into_iter().filter_map(of_line).collect()
     }
@@ -77,9 +84,11 @@ impl Caption {
     pub fn keep(&self, page: Page, typed: &str, selected: Option<&Pointer>) {
         let now = page.now();
         let is_by_hand = page.read(Playback::is_by_hand);
+
         edit(page, |editor| {
-            let mut before = page.read(Checkpoint::of);
-            before.story = Some(editor.drawing().clone());
+            let mut checkpoint = page.read(Checkpoint::of);
+            checkpoint.story = Some(editor.drawing().clone());
+
             let result = page.change(|playback| match self.line() {
                 None => playback.add_stop(typed),
                 Some(_) if is_by_hand => playback.keep_stop(typed),
@@ -88,13 +97,16 @@ impl Caption {
             if let Err(why) = result {
                 return page.refuse(why);
             }
-            undo::remember(page, before);
+            undo::remember(page, checkpoint);
+
+            // The editor takes over the changed run.
             let story = page.labelled();
             let cursor = session::cursor(page);
             match self {
                 Caption::New => editor.keep_stop(story, cursor, selected.cloned()),
                 Caption::Stop(line, _) if is_by_hand => {
-                    editor.keep_stop(story, cursor, editor.story().pointer(line.step).cloned());
+                    let pointer = editor.story().pointer(line.step).cloned();
+                    editor.keep_stop(story, cursor, pointer);
                 }
                 Caption::Stop(line, _) => editor.record_run(story, cursor, Some(line.step)),
                 Caption::Note(_, text) => {
@@ -104,7 +116,8 @@ impl Caption {
             }
             session::ask_to_persist(page);
         });
-        // A very long run returns only part of the way at once.
+
+        // After an edit, a very long run replays only part of the way back to the present at once.
         if page.now() < now {
             page.seek(now);
         }
@@ -122,7 +135,9 @@ impl Caption {
 
 fn edit(page: Page, change: impl FnMut(&mut Editor)) {
     session::edit_caption(page, change);
-    // Whoever captions a timed run by hand goes on with it in Auto. Of a drawn story, Auto only plays a copy.
+
+    // The sandbox (*Auto*) goes on editing a timed run that was captioned by hand. Of a drawn story, it only plays a
+    // copy.
     if !page.labelled().is_drawn() && page.scenario().goals.is_empty() {
         page.set_edits_story(true);
     }

@@ -1,4 +1,8 @@
-//! The table of the start: when it is open, and what it shows. The start itself belongs to the editor.
+//! The table of the start: when it is open, and what it shows.
+//!
+//! The *start* of a story is a [`Setup`]: the servers with their roles, terms and logs before the first move. It
+//! belongs to the session's editor, and the [`Draft`] has a copy for the table. The author can draw a start that no
+//! scenario can have. The table then stays open and shows the problem.
 
 use std::cell::{Cell, RefCell};
 
@@ -17,7 +21,7 @@ use crate::state::activity::Layout;
 use crate::state::app_state::Page;
 use crate::text::common;
 
-/// The drawn start.
+/// The state of the table.
 #[derive(Default)]
 pub(super) struct Draft {
     /// True while the table of the start takes the place of the picture.
@@ -31,8 +35,13 @@ pub(super) struct Draft {
     pub is_asked: RwSignal<bool>,
     /// True if the answers are unfolded, because the link was about them.
     pub shows_answers: Cell<bool>,
-    /// The setup of a link that is about to open, and true if it is a question.
-    linked: RefCell<Option<(Setup, bool)>>,
+    /// The logs of a link that is about to open.
+    linked: RefCell<Option<LinkedLogs>>,
+}
+
+struct LinkedLogs {
+    setup: Setup,
+    is_question: bool,
 }
 
 pub(super) fn draft(page: Page) -> &'static Draft {
@@ -48,9 +57,12 @@ pub fn template(name: &str) -> Option<Labelled> {
 pub fn linked_logs(page: Page, link: &str) -> Option<Labelled> {
     let mut setup = Setup::of_table(&LogTable::from_link(link)?);
     setup.labels.says_drawn = true;
+
     let (_, empty) = Setup::template("")?;
     let run = Labelled::new(setup.applied_to(&empty).unwrap_or(empty), setup.labels.clone());
-    draft(page).linked.replace(Some((setup, link.trim().ends_with(QUESTION))));
+
+    let is_question = link.trim().ends_with(QUESTION);
+    draft(page).linked.replace(Some(LinkedLogs { setup, is_question }));
     Some(run)
 }
 
@@ -69,40 +81,48 @@ pub(super) fn is_drawable(page: Page) -> bool {
 /// Shows the editor's start, and subscribes to it. A refused one stays on the screen, because the run has another.
 fn read_editor(page: Page) {
     let Draft { is_open, setup, problem, .. } = draft(page);
-    problem.set_if_new(session::read(page, |it| it.editor.drawing().refusal.clone()));
+    problem.set_if_new(session::read(page, |session| session.editor.drawing().refusal.clone()));
     if problem.with_untracked(Option::is_some) {
         is_open.set_if_new(true);
     }
+
     if is_open.get() {
-        setup.set_if_new(session::read(page, |it| it.editor.start()).unwrap_or_default());
+        setup.set_if_new(session::read(page, |session| session.editor.start()).unwrap_or_default());
     }
 }
 
 /// Begins the session of each visit. Opens the table for a story that has only its start, and closes it with a move.
 pub(super) fn follow(page: Page, store: StoryStore) {
-    let Draft { is_open, is_asked, shows_answers, linked, refusal, .. } = draft(page);
     react(move || {
         page.visit.track();
-        if session::is_current(page) || page.layout.get_untracked() != Layout::Whiteboard {
-            return;
+        if !session::is_current(page) && page.layout.get_untracked() == Layout::Whiteboard {
+            untrack(|| begin_visit(page, store));
         }
-        untrack(|| {
-            let link = linked.take();
-            is_asked.set(link.as_ref().is_some_and(|(_, is_question)| *is_question));
-            shows_answers.set(link.is_some());
-            refusal.set(None);
-            session::begin(page, store, link.map(|(setup, _)| setup));
-            let scenario = page.scenario();
-            let is_new = page.now() == Time::ZERO && scenario.steps.len() == Setup::steps_in(&scenario);
-            is_open.set(is_drawable(page) && is_new && (!page.is_embed || shows_answers.get()));
-        });
     });
+
     react(move || {
         read_editor(page);
-        if page.watch(|playback| playback.run().steps_done() > steps_before_moves(playback.scenario())) {
+        let has_moved = page.watch(|playback| playback.run().steps_done() > steps_before_moves(playback.scenario()));
+        if has_moved {
             close(page);
         }
     });
+}
+
+fn begin_visit(page: Page, store: StoryStore) {
+    let Draft { is_open, is_asked, shows_answers, linked, refusal, .. } = draft(page);
+
+    let logs = linked.take();
+    is_asked.set(logs.as_ref().is_some_and(|logs| logs.is_question));
+    shows_answers.set(logs.is_some());
+    refusal.set(None);
+    session::begin(page, store, logs.map(|logs| logs.setup));
+
+    let scenario = page.scenario();
+    let has_only_start = page.now() == Time::ZERO && scenario.steps.len() == Setup::steps_in(&scenario);
+    // An embed opens with the table only for a `#logs=` link.
+    let may_open = !page.is_embed || shows_answers.get();
+    is_open.set(is_drawable(page) && has_only_start && may_open);
 }
 
 /// Goes to the start, and opens its table.
@@ -111,26 +131,36 @@ pub(super) fn open(page: Page) {
     let steps = steps_before_moves(&scenario);
     page.is_menu_open.set(false);
     page.change(|playback| playback.show_steps(scenario, steps));
+
     draft(page).is_open.set(true);
     untrack(|| read_editor(page));
-    scheduler::soon(|| browser::find(".setup:not(:focus-within) .setup-row").iter().for_each(browser::focus_on));
+    scheduler::soon(|| {
+        if let Some(first_row) = browser::find(".setup:not(:focus-within) .setup-row") {
+            browser::focus_on(&first_row);
+        }
+    });
 }
 
 /// Shows the picture again, unless the start is refused.
 pub(super) fn close(page: Page) {
-    draft(page).is_open.set_if_new(draft(page).problem.with_untracked(Option::is_some));
+    let has_problem = draft(page).problem.with_untracked(Option::is_some);
+    draft(page).is_open.set_if_new(has_problem);
 }
 
-/// Changes the start, and replays the story from it. If `change` refuses, everything stays as it is.
+/// Changes the start, and replays the story from it. If `change` refuses, shows its reason and returns false.
 pub(super) fn edit(page: Page, change: impl FnOnce(&mut Setup) -> Result<(), Text>) -> bool {
     let Draft { setup, refusal, .. } = draft(page);
     let mut changed = setup.get_untracked();
-    let refused = change(&mut changed).err().map(common::error);
-    refusal.set_if_new(refused.clone());
-    if refused.is_none() && setup.with_untracked(|shown| *shown != changed) {
+    if let Err(why) = change(&mut changed) {
+        refusal.set_if_new(Some(common::error(why)));
+        return false;
+    }
+
+    refusal.set_if_new(None);
+    if setup.with_untracked(|shown| *shown != changed) {
         set_start(page, &changed);
     }
-    refused.is_none()
+    true
 }
 
 /// Replaces the start.
@@ -145,8 +175,18 @@ pub(super) fn with_row<T: Default>(page: Page, row: usize, read: impl FnOnce(&Se
 }
 
 /// Reads a whole number within limits; `None` for an empty field.
-pub(super) fn number(typed: &str, least: u64, most: u64) -> Result<Option<u64>, Text> {
-    let wrong = || text!("“{typed}” is not a number from {least} to {most}", typed = typed.to_owned(), least, most);
-    let number = || typed.trim().parse().ok().filter(|number| (least..=most).contains(number)).ok_or_else(wrong);
-    if typed.trim().is_empty() { Ok(None) } else { number().map(Some) }
+pub(super) fn parse_number(typed: &str, min: u64, max: u64) -> Result<Option<u64>, Text> {
+    if typed.trim().is_empty() {
+        return Ok(None);
+    }
+
+    match typed.trim().parse() {
+        Ok(number) if (min..=max).contains(&number) => Ok(Some(number)),
+        _ => Err(text!(
+            "“{typed}” is not a number from {least} to {most}",
+            typed = typed.to_owned(),
+            least = min,
+            most = max
+        )),
+    }
 }

@@ -14,13 +14,17 @@ use crate::dom::flow::{Anew, When};
 use crate::state::app_state::{Selection, use_page};
 use crate::text::language::{t, verbatim};
 
-const ALL: Select = Select { link: None, kind: None, which: Which::All };
+const ALL_MESSAGES: Select = Select { link: None, kind: None, which: Which::All };
 
 /// The most frequent moves of a server, and the button for its menu.
 #[component]
 pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
-    let (page, who) = (use_page(), Who::Server(id));
-    let state = Memo::new(move |_| page.watch(|it| it.world().server(id).map(|it| (it.condition(), it.leads()))));
+    let page = use_page();
+    let who = Who::Server(id);
+    let state = Memo::new(move |_| {
+        page.watch(|playback| playback.world().server(id).map(|server| (server.condition(), server.leads())))
+    });
+
     let button = move |words: &'static str, act: Box<dyn Fn()>| {
         view! {
             <button aria-label=move || page.watch(|_| t(of_server(words, id))) on:click=move |_| act()>
@@ -28,24 +32,30 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
             </button>
         }
     };
-    let acting = move |action: Action| Box::new(move || _ = page.act(action.clone()));
+    let handler_for = move |action: Action| Box::new(move || _ = page.act(action.clone()));
     let buttons = move || {
-        let all = match state.get().filter(|_| !page.embed_options.readonly)? {
-            (Condition::Down, _) => vec![button("Restart", acting(Action::Restart(who)))],
-            (Condition::Paused, _) => vec![button("Resume", acting(Action::Resume(who)))],
-            (_, true) => vec![
+        let (condition, is_leader) = state.get()?;
+        if page.embed_options.readonly {
+            return None;
+        }
+
+        Some(match condition {
+            Condition::Down => vec![button("Restart", handler_for(Action::Restart(who)))],
+            Condition::Paused => vec![button("Resume", handler_for(Action::Resume(who)))],
+            _ if is_leader => vec![
                 button("Write", Box::new(move || page.write_next(Some(id)))),
-                button("Heartbeat", acting(Action::Heartbeat(who))),
+                button("Heartbeat", handler_for(Action::Heartbeat(who))),
             ],
-            _ => vec![button("Time out", acting(Action::Timeout(who)))],
-        };
-        Some(all)
+            _ => vec![button("Time out", handler_for(Action::Timeout(who)))],
+        })
     };
+
     let open_menu = move |_| {
         page.activate(Selection::Server(id));
         browser::enter(".menu");
     };
-    let name = move || page.watch(|_| t(of_server("More moves", id)));
+    let menu_label = move || page.watch(|_| t(of_server("More moves", id)));
+
     view! {
         <div>
             <Anew view=buttons />
@@ -53,7 +63,7 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
         {(has_menu && !page.embed_options.readonly)
             .then(|| {
                 view! {
-                    <button class="more" aria-haspopup="dialog" aria-label=name on:click=open_menu>
+                    <button class="more" aria-haspopup="dialog" aria-label=menu_label on:click=open_menu>
                         {verbatim("⋯")}
                     </button>
                 }
@@ -65,31 +75,39 @@ pub(super) fn ServerButtons(id: ServerId, has_menu: bool) -> impl IntoView {
 #[component]
 pub(super) fn WhiteboardMoves(children: Children) -> impl IntoView {
     let page = use_page();
+
     let is_quiet = Memo::new(move |_| page.watch(|playback| !WaitingPile::any(playback.world())));
     let button = move |words: &'static str, action: Action| {
-        let act = move |_| _ = !is_quiet.get_untracked() && page.act(action.clone());
+        let act = move |_| {
+            if !is_quiet.get_untracked() {
+                page.act(action.clone());
+            }
+        };
         view! {
             <button aria-disabled=move || is_quiet.get().to_string() on:click=act>
                 {t(words)}
             </button>
         }
     };
+
     let wait = Memo::new(move |_| page.watch(|playback| Wait::of(playback.world())));
-    let let_pass = move |_| {
-        if let Some(Wait { until, .. }) = wait.get_untracked() {
-            page.make_move(&|playback| playback.wait_until(until)).unwrap_or_else(|why| page.refuse(why));
+    let let_time_pass = move |_| {
+        let Some(Wait { until, .. }) = wait.get_untracked() else { return };
+        if let Err(why) = page.make_move(&|playback| playback.wait_until(until)) {
+            page.refuse(why);
         }
     };
+
     view! {
         <div class="board-moves" role="group" aria-label=t("Moves for the whole whiteboard")>
-            {button(texts::DELIVER_ROUND, Action::Deliver(ALL))}
+            {button(texts::DELIVER_ROUND, Action::Deliver(ALL_MESSAGES))}
             {button(texts::DELIVER_ALL, Action::Settle(Vec::new()))}
-            {button("Drop all", Action::Drop(ALL))}
+            {button("Drop all", Action::Drop(ALL_MESSAGES))}
             <span class="space" />
             {children()}
             <When holds=move || wait.with(Option::is_some)>
                 <p>
-                    <button on:click=let_pass>{t("Let time pass")}</button>
+                    <button on:click=let_time_pass>{t("Let time pass")}</button>
                     {move || t(wait.get().map_or_else(Text::default, |wait| wait.says))}
                 </p>
             </When>

@@ -12,29 +12,41 @@ use crate::state::app_state::{Page, use_page};
 use crate::state::mode::ByHand;
 use crate::text::language::t;
 
+#[component]
+pub(super) fn StoryNotes() -> impl IntoView {
+    let page = use_page();
+    view! {
+        {unsaved_note(page)}
+        {failed_move_note(page)}
+        {changed_picture_note(page)}
+        {played_copy_note(page)}
+    }
+}
+
 /// Returns true if the picture of the stop in a step has changed under its typed caption, and subscribes to this.
 pub(super) fn is_flagged(page: Page, step: usize) -> bool {
-    let has_flag = session::read(page, |it| {
-        it.editor.strip().stops.iter().any(|stop| stop.step == step && it.editor.drawing().is_flagged(stop))
+    let has_flag = session::read(page, |session| {
+        session.editor.strip().stops.iter().any(|stop| stop.step == step && session.editor.drawing().is_flagged(stop))
     });
     has_flag && !page.is_embed
 }
 
-/// The warning about a story that is not saved.
-#[component]
-fn UnsavedNote() -> impl IntoView {
-    let page = use_page();
+/// Returns the warning about a story that is not saved.
+fn unsaved_note(page: Page) -> impl IntoView {
     let failure = Memo::new(move |_| session::read(page, session::Session::why_unsaved));
-    let unsaved = move || {
+
+    let note = move || {
         let why = failure.get()?;
         let download = move |_| {
-            save_file(&page.file_name(".raft"), &untrack(|| session::read(page, |it| it.editor.drawing().as_file())))
+            let name = page.file_name(".raft");
+            let content = untrack(|| session::read(page, |session| session.editor.drawing().as_file()));
+            save_file(&name, &content)
         };
         Some(view! {
             <p class="board-note" role="alert">
                 <span>{t("This story is not saved.")} " " {t(why)}</span>
                 <button
-                    hidden=move || !session::read(page, |it| it.is_deleted)
+                    hidden=move || !session::read(page, |session| session.is_deleted)
                     on:click=move |_| session::save_again(page)
                 >
                     {t("Save it again")}
@@ -43,25 +55,24 @@ fn UnsavedNote() -> impl IntoView {
             </p>
         })
     };
-    view! { <Anew view=unsaved /> }
+    view! { <Anew view=note /> }
 }
 
-/// All such lines.
-#[component]
-pub(super) fn StoryNotes() -> impl IntoView {
-    let page = use_page();
+/// Returns the warning about a move that the story cannot replay.
+fn failed_move_note(page: Page) -> impl IntoView {
     // A refused start is the cause, and has its own message. So has a failed step in the sandbox.
     let failed_move = Memo::new(move |_| {
         if sandbox::is_open(page) || draft::draft(page).problem.with(Option::is_some) {
             return None;
         }
-        session::read(page, |it| it.editor.strip().impossible.clone())
+        session::read(page, |session| session.editor.strip().impossible.clone())
     });
-    let impossible = move || {
-        let (step, says) = failed_move.get()?;
+
+    let note = move || {
+        let (step, why) = failed_move.get()?;
         Some(view! {
             <p class="board-note" role="alert">
-                <span>{t(says)}</span>
+                <span>{t(why)}</span>
                 <button hidden=move || steps_done(page) == step on:click=move |_| story::show_steps(page, step)>
                     {t("Go to this move")}
                 </button>
@@ -71,12 +82,18 @@ pub(super) fn StoryNotes() -> impl IntoView {
             </p>
         })
     };
+    view! { <Anew view=note /> }
+}
+
+/// Returns the request to check the caption of the present stop.
+fn changed_picture_note(page: Page) -> impl IntoView {
     let flagged_stop = Memo::new(move |_| {
-        let step = page.watch(|playback| Some(playback.caption_here()?.0));
+        let step = page.watch(|playback| playback.caption_here().map(|(step, _)| step));
         let shows_picture = sandbox::is_open(page) || !draft::draft(page).is_open.get();
         step.filter(|step| is_flagged(page, *step) && shows_picture)
     });
-    let flagged = move || {
+
+    let note = move || {
         let step = flagged_stop.get()?;
         let confirm = move |_| {
             session::edit(page, |editor| editor.confirm_caption(step));
@@ -89,23 +106,26 @@ pub(super) fn StoryNotes() -> impl IntoView {
             </p>
         })
     };
-    let reached = move || {
-        let route = page.state::<ByHand>().reached.get().filter(|reached| reached.visit == page.visit.get())?.route;
-        (!page.is_embed).then(|| {
-            view! {
-                <p class="board-note" role="status">
-                    <span>{t("Auto has played a copy, so the story is unchanged.")}</span>
-                    <PlaceLink route class="button">
-                        {t("Continue that copy by hand")}
-                    </PlaceLink>
-                </p>
-            }
+    view! { <Anew view=note /> }
+}
+
+/// Returns the offer to continue the copy of the story that the sandbox (*Auto*) has played.
+fn played_copy_note(page: Page) -> impl IntoView {
+    let note = move || {
+        let reached = page.state::<ByHand>().reached.get()?;
+        if reached.visit != page.visit.get() || page.is_embed {
+            return None;
+        }
+
+        let route = reached.route;
+        Some(view! {
+            <p class="board-note" role="status">
+                <span>{t("Auto has played a copy, so the story is unchanged.")}</span>
+                <PlaceLink route class="button">
+                    {t("Continue that copy by hand")}
+                </PlaceLink>
+            </p>
         })
     };
-    view! {
-        <UnsavedNote />
-        <Anew view=impossible />
-        <Anew view=flagged />
-        <Anew view=reached />
-    }
+    view! { <Anew view=note /> }
 }

@@ -1,4 +1,8 @@
-//! The selection on the board, and the button that makes it the pointer of a stop.
+//! The selection on the whiteboard, and the button that makes it the *pointer* of a stop: the message, entry or server
+//! that the stop points at.
+//!
+//! The author can select in three ways: open the card of a waiting message, pin a fact with a click, or select a
+//! server. The way that has changed last decides.
 
 use leptos::prelude::*;
 use raft_sim_scenario::pointer::Pointer;
@@ -13,61 +17,90 @@ use crate::drawing::emphasis::Fact;
 use crate::state::app_state::{Page, Selection, use_page};
 use crate::text::language::t;
 
+/// The signals from which the selection follows, at one time.
+#[derive(Clone, Copy)]
+struct Inputs {
+    position: (u64, u64),
+    selection: Option<Selection>,
+    pinned: Option<Fact>,
+    card: OpenCard,
+}
+
 /// Returns the thing that the author has selected last at the present moment.
 pub(super) fn selection(page: Page) -> RwSignal<Option<Pointer>> {
     let selected = RwSignal::new(None);
     let position = position(page);
     let pinned = Memo::new(move |_| page.focus.with(|focus| focus.pinned));
-    let mut before = untrack(|| (position.get(), page.selection.get(), pinned.get(), story(page).card.get()));
+    let read_inputs = move || Inputs {
+        position: position.get(),
+        selection: page.selection.get(),
+        pinned: pinned.get(),
+        card: story(page).card.get(),
+    };
+
+    let mut latest = untrack(read_inputs);
     react(move || {
-        let now = (position.get(), page.selection.get(), pinned.get(), story(page).card.get());
-        let (old_position, old_chosen, old_pinned, old_card) = std::mem::replace(&mut before, now);
-        selected.set_if_new(match now {
+        let new = read_inputs();
+        let old = std::mem::replace(&mut latest, new);
+
+        if new.position != old.position {
             // A server stays selected after a move from its menu, which does not mean to point at it.
-            (position, ..) if position != old_position => {
-                if now.2.is_some() {
-                    untrack(|| page.pin(None));
-                }
-                before.2 = None;
-                None
+            if new.pinned.is_some() {
+                untrack(|| page.pin(None));
             }
-            (.., OpenCard::Waiting(id)) if now.3 != old_card => page.world(|it| it.select(id)).map(Pointer::Message),
-            (_, _, Some(Fact::Entry(at)), _) if now.2 != old_pinned => Some(Pointer::Entry(at)),
-            (_, _, Some(Fact::Server(id)), _) if now.2 != old_pinned => Some(Pointer::Server(id)),
-            (_, _, pinned, card) if pinned != old_pinned || card != old_card => None,
-            (_, Some(Selection::Server(id)), ..) if now.1 != old_chosen => Some(Pointer::Server(id)),
-            _ => return,
-        });
+            latest.pinned = None;
+            selected.set_if_new(None);
+        } else if new.card != old.card || new.pinned != old.pinned {
+            selected.set_if_new(newly_opened_or_pinned(page, old, new));
+        } else if new.selection != old.selection
+            && let Some(Selection::Server(id)) = new.selection
+        {
+            selected.set_if_new(Some(Pointer::Server(id)));
+        }
     });
     selected
+}
+
+fn newly_opened_or_pinned(page: Page, old: Inputs, new: Inputs) -> Option<Pointer> {
+    match (new.card, new.pinned) {
+        (OpenCard::Waiting(id), _) if new.card != old.card => {
+            page.world(|world| world.select(id)).map(Pointer::Message)
+        }
+        (_, Some(Fact::Entry(at))) if new.pinned != old.pinned => Some(Pointer::Entry(at)),
+        (_, Some(Fact::Server(id))) if new.pinned != old.pinned => Some(Pointer::Server(id)),
+        _ => None,
+    }
 }
 
 /// The switch for the pointer of a stop. A new stop takes the selection by itself, and a note cannot point.
 #[component]
 pub(super) fn PointerButton(caption: Memo<Caption>, selected: RwSignal<Option<Pointer>>) -> impl IntoView {
     let page = use_page();
-    let kept = Memo::new(move |_| match caption.with(Caption::stop) {
-        Some(step) => session::read(page, |it| it.editor.story().pointer(step).cloned()),
+    let stop_pointer = Memo::new(move |_| match caption.with(Caption::stop) {
+        Some(step) => session::read(page, |session| session.editor.story().pointer(step).cloned()),
         None => selected.get(),
     });
-    let target = move || selected.get().or_else(|| kept.get());
-    let is_set = move || target() == kept.get();
+    let target = move || selected.get().or_else(|| stop_pointer.get());
+    let points_at_target = move || target() == stop_pointer.get();
+
     let toggle = move |_| {
-        let pointer = untrack(|| target().filter(|_| !is_set()));
+        let pointer = untrack(|| if points_at_target() { None } else { target() });
         selected.set(None);
         if let Some(step) = caption.with_untracked(Caption::stop) {
             session::edit(page, |editor| editor.point(step, pointer.clone()));
         }
     };
+
     let words = move || match target() {
         Some(Pointer::Server(server)) => text!("Point at {server}", server),
         Some(Pointer::Entry(at)) => text!("Point at entry {index}", index = at.index),
         _ => text!("Point at the message"),
     };
     let is_note = move || matches!(caption.get(), Caption::Note(..));
+
     view! {
         <When holds=move || target().is_some() && !is_note() && session::can_save(page)>
-            <button class="point" aria-pressed=move || is_set().to_string() on:click=toggle>
+            <button class="point" aria-pressed=move || points_at_target().to_string() on:click=toggle>
                 {move || t(words())}
             </button>
         </When>

@@ -4,8 +4,9 @@ use leptos::prelude::*;
 use leptos::wasm_bindgen::JsCast as _;
 use leptos::web_sys::{HtmlElement, KeyboardEvent};
 use raft_sim_classroom::whiteboard::{Editor, Setup, caption_of, move_in_words};
+use raft_sim_scenario::labels::Labelled;
 use raft_sim_scenario::text::Text;
-use raft_sim_scenario::{Trigger, text};
+use raft_sim_scenario::{Step, Trigger, text};
 
 use super::story::{self, steps_done};
 use super::{draft, session};
@@ -20,83 +21,103 @@ use crate::text::language::t;
 /// The fields whose text is part of the story. All others keep the browser's own undo.
 const STORY_FIELDS: &str = ".whiteboard input, .story-title, #caption";
 
-/// A step in the row.
+/// A button in the row. `step` is an index into the scenario's steps, and `number` counts the moves or stops from 1.
 #[derive(Clone, PartialEq)]
 enum Chip {
-    /// The moment before the first move, with its number of steps. A stop there takes its place.
-    Start(usize),
-    /// A move with its step, its number and its name.
-    Move(usize, usize, String),
-    /// A stop with its step and its number.
-    Stop(usize, usize),
+    /// The moment before the first move. A stop there takes its place.
+    Start {
+        steps: usize,
+    },
+    Move {
+        step: usize,
+        number: usize,
+        name: String,
+    },
+    Stop {
+        step: usize,
+        number: usize,
+    },
 }
 
-/// Returns the steps from the previous stop to the next one.
+/// Returns the chips from the previous stop to the next one; none if the story has no move up to there.
 fn chips(page: Page) -> Vec<Chip> {
     page.version.track();
-    let done = steps_done(page);
+    let steps_done = steps_done(page);
     let story = page.labelled();
     let scenario = &story.scenario;
     let is_drawn = story.is_drawn();
+    let is_exercise = !scenario.goals.is_empty();
+
     let mut chips = Vec::new();
-    let (mut moves, mut stops) = (0, 0);
+    let mut move_count = 0;
+    let mut stop_count = 0;
     for (index, step) in scenario.steps.iter().enumerate().skip(Setup::steps_in(scenario)) {
-        let name = match step.actions.iter().rfind(|action| !action.is_remark()) {
-            Some(action) => Some(move_in_words(action, &story.labels)),
-            None => step.actions.is_empty().then(|| text!("Let time pass")),
-        };
-        let is_by_hand = scenario.goals.is_empty() && (is_drawn || step.trigger == Trigger::At(page.now()));
-        if let Some(name) = name.filter(|_| is_by_hand) {
-            moves += 1;
-            chips.push(Chip::Move(index, moves, t(name)));
+        let is_by_hand = !is_exercise && (is_drawn || step.trigger == Trigger::At(page.now()));
+        if is_by_hand && let Some(name) = move_name(step, &story) {
+            move_count += 1;
+            chips.push(Chip::Move { step: index, number: move_count, name: t(name) });
         }
+
         if caption_of(step).is_some() {
-            stops += 1;
-            if index + 1 < done {
+            stop_count += 1;
+            // The row begins again at each past stop, and ends at the first future one.
+            let is_past = index + 1 < steps_done;
+            let is_future = index >= steps_done;
+            if is_past {
                 chips.clear();
             }
-            chips.push(Chip::Stop(index, stops));
-            if index >= done {
+            chips.push(Chip::Stop { step: index, number: stop_count });
+            if is_future {
                 break;
             }
         }
     }
-    if let Some(&Chip::Move(step, 1, _)) = chips.first().filter(|_| is_drawn) {
-        chips.insert(0, Chip::Start(step));
+
+    if is_drawn && let Some(&Chip::Move { step, number: 1, .. }) = chips.first() {
+        chips.insert(0, Chip::Start { steps: step });
     }
-    if moves == 0 { Vec::new() } else { chips }
+    if move_count == 0 { Vec::new() } else { chips }
+}
+
+/// Returns the name of the move in a step; `None` if the step has only remarks, such as a caption.
+fn move_name(step: &Step, story: &Labelled) -> Option<Text> {
+    if step.actions.is_empty() {
+        return Some(text!("Let time pass"));
+    }
+    let action = step.actions.iter().rfind(|action| !action.is_remark())?;
+    Some(move_in_words(action, &story.labels))
 }
 
 /// Keeps the current item of a list in its middle.
-pub(super) fn centre_current(page: Page, list: &'static str) {
+pub(super) fn centre_current(page: Page, list_selector: &'static str) {
     react(move || {
         page.moment.track();
         scheduler::soon(move || {
-            let item = browser::find(&[list, " :is([aria-current], .now)"].concat());
-            if let Some((list, item)) = browser::find(list).zip(item) {
-                let margin = f64::from(list.client_width() - item.client_width()) / 2.0;
-                list.set_scroll_left((js::number(&item, "offsetLeft") - margin) as i32);
-                let margin = f64::from(list.client_height() - item.client_height()) / 2.0;
-                list.set_scroll_top((js::number(&item, "offsetTop") - margin) as i32);
-            }
+            let Some(item) = browser::find(&[list_selector, " :is([aria-current], .now)"].concat()) else { return };
+            let Some(list) = browser::find(list_selector) else { return };
+
+            let left_margin = f64::from(list.client_width() - item.client_width()) / 2.0;
+            list.set_scroll_left((js::number(&item, "offsetLeft") - left_margin) as i32);
+            let top_margin = f64::from(list.client_height() - item.client_height()) / 2.0;
+            list.set_scroll_top((js::number(&item, "offsetTop") - top_margin) as i32);
         });
     });
 }
 
-/// The row.
 #[component]
 pub(super) fn ReviseRow() -> impl IntoView {
     let page = use_page();
     centre_current(page, ".move-list");
-    let current = move |steps: usize| move || (steps_done(page) == steps).then_some("step");
+
+    let current_after = move |steps: usize| move || (steps_done(page) == steps).then_some("step");
     let chip = move |chip| match chip {
-        Chip::Start(steps) => view! {
-            <button aria-current=current(steps) on:click=move |_| story::show_steps(page, steps)>
+        Chip::Start { steps } => view! {
+            <button aria-current=current_after(steps) on:click=move |_| story::show_steps(page, steps)>
                 {t("Beginning")}
             </button>
         }
         .into_any(),
-        Chip::Move(step, number, name) => {
+        Chip::Move { step, number, name } => {
             let name = Text::verbatim(name);
             let label = t(text!("Move {number}: {name}", number, name = &name));
             let removal = text!("Remove move {number}: {name}", number, name = &name);
@@ -104,7 +125,7 @@ pub(super) fn ReviseRow() -> impl IntoView {
                 <span class="move-chip">
                     <button
                         aria-label=label
-                        aria-current=current(step + 1)
+                        aria-current=current_after(step + 1)
                         on:click=move |_| story::show_steps(page, step + 1)
                     >
                         {t(name)}
@@ -114,11 +135,11 @@ pub(super) fn ReviseRow() -> impl IntoView {
             }
             .into_any()
         }
-        Chip::Stop(step, number) => view! {
+        Chip::Stop { step, number } => view! {
             <button
                 class="stop-chip"
                 aria-label=t(text!("Go to stop {number}", number))
-                aria-current=current(step + 1)
+                aria-current=current_after(step + 1)
                 on:click=move |_| story::show_steps(page, step + 1)
             >
                 {number}
@@ -126,7 +147,9 @@ pub(super) fn ReviseRow() -> impl IntoView {
         }
         .into_any(),
     };
-    let is_inside = move || steps_done(page) < page.scenario().steps.len() && session::can_save(page);
+
+    let can_branch = move || steps_done(page) < page.scenario().steps.len() && session::can_save(page);
+
     view! {
         <div class="revise-row">
             <div class="move-list" role="group" aria-label=t("Moves of the story")>
@@ -134,7 +157,7 @@ pub(super) fn ReviseRow() -> impl IntoView {
                     {t("Edit the start")}
                 </button>
                 <Each items=move || chips(page) children=chip />
-                <button class="quiet" hidden=move || !is_inside() on:click=move |_| session::begin_other_ending(page)>
+                <button class="quiet" hidden=move || !can_branch() on:click=move |_| session::begin_other_ending(page)>
                     {t("Another ending")}
                 </button>
             </div>
@@ -146,49 +169,65 @@ pub(super) fn ReviseRow() -> impl IntoView {
 /// Takes the focus from a field of the story, so that its text counts. Returns the field.
 pub(super) fn leave_field() -> Option<HtmlElement> {
     let field = browser::closest(&browser::document().active_element()?, STORY_FIELDS)?;
-    field.dyn_into::<HtmlElement>().ok().filter(|field| field.blur().is_ok())
+    let field = field.dyn_into::<HtmlElement>().ok()?;
+    field.blur().ok()?;
+    Some(field)
 }
 
 /// Undoes or redoes an edit.
-fn travel(page: Page, way: fn(&mut Editor)) {
+fn step_history(page: Page, undo_or_redo: fn(&mut Editor)) {
     let field = leave_field();
     page.is_menu_open.set(false);
     draft::draft(page).refusal.set(None);
-    session::edit(page, way);
-    scheduler::soon(move || field.iter().for_each(|field| browser::focus_in_place(field)));
+    session::edit(page, undo_or_redo);
+
+    scheduler::soon(move || {
+        if let Some(field) = &field {
+            browser::focus_in_place(field);
+        }
+    });
 }
 
 /// Undo and Redo, with their keys.
 #[component]
 pub(super) fn HistoryButtons() -> impl IntoView {
     let page = use_page();
+
     on_window("keydown", move |event| {
         let key: &KeyboardEvent = event.unchecked_ref();
-        let is_in = |selector| browser::target(&event).is_some_and(|it| browser::closest(&it, selector).is_some());
-        let is_elsewhere = is_in("dialog, textarea, input:not([type=checkbox])") && !is_in(STORY_FIELDS);
-        if !(key.ctrl_key() || key.meta_key()) || key.alt_key() || is_elsewhere {
+        let is_in =
+            |selector| browser::target(&event).is_some_and(|target| browser::closest(&target, selector).is_some());
+        let keeps_browser_undo = is_in("dialog, textarea, input:not([type=checkbox])") && !is_in(STORY_FIELDS);
+        let is_shortcut = (key.ctrl_key() || key.meta_key()) && !key.alt_key();
+        if !is_shortcut || keeps_browser_undo {
             return;
         }
+
         match key.key().as_str() {
-            "z" | "Z" if key.shift_key() => travel(page, Editor::redo),
-            "z" | "Z" => travel(page, Editor::undo),
-            "y" | "Y" if key.ctrl_key() => travel(page, Editor::redo),
+            "z" | "Z" if key.shift_key() => step_history(page, Editor::redo),
+            "z" | "Z" => step_history(page, Editor::undo),
+            "y" | "Y" if key.ctrl_key() => step_history(page, Editor::redo),
             _ => return,
         }
         event.prevent_default();
     });
-    let button = move |words: &'static str, keys: &'static str, can: fn(&Editor) -> bool, way: fn(&mut Editor)| {
+
+    let button = move |words: &'static str,
+                       keys: &'static str,
+                       is_enabled: fn(&Editor) -> bool,
+                       undo_or_redo: fn(&mut Editor)| {
         view! {
             <button
                 class="undo"
                 aria-keyshortcuts=keys
-                aria-disabled=move || session::read(page, |it| !can(&it.editor)).to_string()
-                on:click=move |_| travel(page, way)
+                aria-disabled=move || session::read(page, |session| !is_enabled(&session.editor)).to_string()
+                on:click=move |_| step_history(page, undo_or_redo)
             >
                 {t(words)}
             </button>
         }
     };
+
     view! {
         {button("Undo", "Control+Z", Editor::can_undo, Editor::undo)}
         {button("Redo", "Control+Shift+Z", Editor::can_redo, Editor::redo)}

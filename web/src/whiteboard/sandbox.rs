@@ -17,7 +17,8 @@ use crate::state::workspace::STOPS;
 /// Undoes or redoes the last change of the sandbox. The session notices any other change by itself, but would take a
 /// missing caption for a loss, and could not bring its draft back.
 pub fn travel(page: Page, travel: Travel) {
-    match page.read(|playback| playback.undo.next(travel)?.story.clone()) {
+    let story_to_restore = page.read(|playback| playback.undo.next(travel)?.story.clone());
+    match story_to_restore {
         Some(story) if session::is_current(page) => session::edit_caption(page, |editor| {
             undo::travel(page, travel, Some(editor.drawing().clone()));
             editor.restore(story.clone(), session::cursor(page));
@@ -28,7 +29,8 @@ pub fn travel(page: Page, travel: Travel) {
 
 /// Returns true in the sandbox, also during a presentation, and subscribes to this.
 pub(super) fn is_open(page: Page) -> bool {
-    !page.is_embed && page.activity().layout(false) == Layout::Tools
+    let is_presenting = false;
+    !page.is_embed && page.activity().layout(is_presenting) == Layout::Tools
 }
 
 /// Returns true if the run of the sandbox is a story, a branch of one, or about to become one. Subscribes to this.
@@ -47,11 +49,15 @@ pub fn follow(page: Page, store: StoryStore) {
         }
     });
     session::follow(page);
+    warn_while_unsaved(page);
+}
+
+fn warn_while_unsaved(page: Page) {
     let why_unsaved = Memo::new(move |_| session::read(page, Session::why_unsaved));
     react(move || {
         let head = text!("This story is not saved.");
         match why_unsaved.get() {
-            // That tab has the same warning.
+            // The tab with the stops has the same warning.
             Some(_) if page.shows_panel(STOPS) => {}
             Some(why) => page.inform(head, why),
             None => page.notice.update(|notice| _ = notice.take_if(|notice| notice.head == head)),
@@ -61,11 +67,15 @@ pub fn follow(page: Page, store: StoryStore) {
 
 /// Returns true if the run lacks captions of the editor's story. Rewording one in the Text tab is no loss.
 pub(super) fn loses_captions(page: Page, editor: &Editor) -> bool {
-    let old: Vec<&str> = editor.drawing().captions().collect();
-    let new = page.read(Playback::captions);
-    let missing = old.iter().filter(|old| new.iter().all(|(_, new)| new != *old)).count();
+    let in_story: Vec<&str> = editor.drawing().captions().collect();
+    let in_run = page.read(Playback::captions);
+    let is_in_run = |caption: &str| in_run.iter().any(|(_, text)| text == caption);
+    let missing = in_story.iter().filter(|caption| !is_in_run(caption)).count();
+
+    // A rewording changes exactly one caption, keeps the number of steps, and leaves no branch behind.
     let story = &editor.story().scenario;
     let is_other_branch = page.read(|playback| playback.branches().iter().any(|branch| branch.scenario == *story));
     let is_reworded = missing == 1 && story.steps.len() == page.scenario().steps.len() && !is_other_branch;
-    new.len() < old.len() || (missing > 0 && !is_reworded)
+
+    in_run.len() < in_story.len() || (missing > 0 && !is_reworded)
 }

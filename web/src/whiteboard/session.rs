@@ -1,6 +1,12 @@
-//! The editor of the open story. It follows the run, the run follows its edits, and each edit is saved.
+//! The editing session of the open story, which keeps three copies of the story in step.
 //!
-//! The whiteboard and the sandbox share it, so a story keeps its id, drafts and history from one to the other.
+//! ```text
+//! run on the page ── follow_run ──▶ Editor ──── save ────▶ store
+//!                 ◀──── show ──────        ◀── catch_up ──
+//! ```
+//!
+//! The whiteboard and the sandbox share the session, so a story keeps its id, drafts and history from one to the other.
+//! When the author turns to another story, a session with an id is *parked* with its undo history until they return.
 //! If another tab has changed the saved story, this tab goes on with a new id.
 
 use std::cell::{Cell, RefCell};
@@ -29,6 +35,9 @@ const UNSAVED: &str = "-unsaved";
 /// The same after the story was deleted. A reload keeps the warning, and does not save the story again.
 const DELETED: &str = "-deleted";
 
+/// The number of values from which a random id is drawn.
+const ID_RANGE: f64 = 1e14;
+
 /// The access to the saved runs, which are another feature.
 #[derive(Clone, Copy)]
 pub struct StoryStore {
@@ -42,7 +51,7 @@ pub struct StoryStore {
 pub(super) struct Session {
     pub editor: Editor,
     /// The reason why the last edit is not saved.
-    failure: Option<Text>,
+    save_error: Option<Text>,
     /// True if the store no longer has the story. The next edit saves it again.
     pub is_deleted: bool,
     /// The version that this tab has last loaded or saved.
@@ -56,11 +65,17 @@ pub(super) struct Session {
 #[derive(Default)]
 struct Sessions {
     open: RwSignal<Option<Session>>,
-    /// The stories that this tab has left, with their histories.
-    left: RefCell<Vec<Session>>,
+    parked: RefCell<Vec<Session>>,
     /// The value of `Page::visit` to which the open one belongs.
     visit: Cell<Option<u32>>,
     store: Cell<Option<StoryStore>>,
+}
+
+/// The kind of an edit. An edit of a caption is always worth saving.
+#[derive(Clone, Copy)]
+enum EditKind {
+    Caption,
+    Other,
 }
 
 fn sessions(page: Page) -> &'static Sessions {
@@ -69,7 +84,7 @@ fn sessions(page: Page) -> &'static Sessions {
 
 impl Session {
     fn of(editor: Editor) -> Session {
-        Session { editor, failure: None, is_deleted: false, is_branch: false, stored: None, id: None }
+        Session { editor, save_error: None, is_deleted: false, is_branch: false, stored: None, id: None }
     }
 
     /// Returns true if the store has the story with its last edit.
@@ -79,33 +94,40 @@ impl Session {
 
     /// Returns the reason why the store lacks a story that is worth saving.
     pub fn why_unsaved(&self) -> Option<Text> {
-        if self.is_deleted { Some(text!("It was deleted from this browser.")) } else { self.failure.clone() }
+        if self.is_deleted { Some(text!("It was deleted from this browser.")) } else { self.save_error.clone() }
     }
 
     /// Returns the version that is stored at this moment.
     fn load(&self, page: Page) -> Option<StoredStory> {
-        (sessions(page).store.get()?.load)(page, self.id.as_ref()?)
+        let store = sessions(page).store.get()?;
+        (store.load)(page, self.id.as_ref()?)
     }
 
     fn save(&mut self, page: Page) {
-        let Some(store) = sessions(page).store.get().filter(|_| can_save(page)) else { return };
-        if self.load(page).is_some_and(|found| Some(found) != self.stored) {
+        let Some(store) = sessions(page).store.get() else { return };
+        if !can_save(page) {
+            return;
+        }
+
+        let has_conflict = self.load(page).is_some_and(|found| Some(found) != self.stored);
+        if has_conflict {
             self.id = None;
             page.inform(text!("Another tab has changed this story."), text!("Both versions are under “Saved work”."));
         }
+
         let name = name_of(&self.editor);
         let version = if is_on_whiteboard(page) { self.editor.stored() } else { self.editor.stored_for_sandbox() };
         self.is_deleted = false;
         let id = self.id.get_or_insert_with(new_id);
-        self.failure = (store.save)(page, id, &name, &version).err();
-        if self.failure.is_none() {
+        self.save_error = (store.save)(page, id, &name, &version).err();
+        if self.save_error.is_none() {
             self.stored = Some(version);
         }
     }
 
     /// Notes a deletion by another tab, or tries again to save, because that tab may have made room.
     fn check_store(&mut self, page: Page) {
-        if self.failure.is_some() {
+        if self.save_error.is_some() {
             return self.save(page);
         }
         self.is_deleted = self.id.is_some() && self.load(page).is_none();
@@ -114,18 +136,23 @@ impl Session {
     /// Takes a stored version that is newer, such as one with another name, or tries again to save.
     fn catch_up(&mut self, page: Page) {
         self.check_store(page);
-        let found = self.load(page);
-        if self.failure.is_none() && found.is_some() && found != self.stored {
-            found.iter().filter_map(|it| Editor::reopen(it, in_language)).for_each(|it| self.editor.adopt(it));
-            self.stored = found;
+
+        let Some(found) = self.load(page) else { return };
+        if self.save_error.is_some() || self.stored.as_ref() == Some(&found) {
+            return;
         }
+
+        if let Some(editor) = Editor::reopen(&found, in_language) {
+            self.editor.adopt(editor);
+        }
+        self.stored = Some(found);
     }
 
     fn id_in_url(&self) -> Option<String> {
         let mut id = self.id.clone()?;
         if self.is_deleted {
             id += DELETED;
-        } else if self.failure.is_some() {
+        } else if self.save_error.is_some() {
             id += UNSAVED;
         }
         Some(id)
@@ -142,11 +169,18 @@ impl Session {
 
 /// Returns the title, or else the last caption, so that two stories without titles differ in a list.
 fn name_of(editor: &Editor) -> String {
-    let captions = editor.strip().stops.iter().rev().map(|stop| &stop.caption);
+    let has_words = |name: &str| name.contains(char::is_alphanumeric);
+
     // Every new sandbox has the same title.
-    let title = Some(&editor.story().scenario.title).filter(|title| !scenarios::is_default_title(title));
-    let mut names = title.into_iter().chain(captions);
-    names.find(|name| name.contains(char::is_alphanumeric)).cloned().unwrap_or_else(|| t(texts::UNTITLED))
+    let title = &editor.story().scenario.title;
+    if !scenarios::is_default_title(title) && has_words(title) {
+        return title.clone();
+    }
+
+    match editor.strip().stops.iter().rfind(|stop| has_words(&stop.caption)) {
+        Some(stop) => stop.caption.clone(),
+        None => t(texts::UNTITLED),
+    }
 }
 
 /// Returns false in an embed, in an exercise, for a recording, and for a run that needs a program.
@@ -176,6 +210,10 @@ pub fn ask(page: Page, question: fn(&Editor) -> bool) -> bool {
     read(page, |session| question(&session.editor))
 }
 
+fn ask_untracked(page: Page, question: fn(&Editor) -> bool) -> bool {
+    untrack(|| ask(page, question))
+}
+
 /// Returns the present moment of the run.
 pub(super) fn cursor(page: Page) -> Cursor {
     page.read(|playback| Cursor::of(playback.run()))
@@ -187,21 +225,29 @@ pub(super) fn is_current(page: Page) -> bool {
     sessions(page).visit.get() == Some(page.visit.get_untracked()) && is_editable
 }
 
-/// Opens the session for a new visit: one that this tab has left, a saved one, or a new one with a link's start.
+/// Opens the session for a new visit: a parked one, a saved one, or a new one with a link's start.
 pub(super) fn begin(page: Page, store: StoryStore, start: Option<Setup>) {
-    let Sessions { open, left, visit, .. } = sessions(page);
+    let Sessions { open, parked, visit, .. } = sessions(page);
     sessions(page).store.set(Some(store));
     visit.set(Some(page.visit.get_untracked()));
-    left.borrow_mut().extend(open.try_update(Option::take).flatten().filter(|session| session.id.is_some()));
+    if let Some(previous) = open.try_update(Option::take).flatten()
+        && previous.id.is_some()
+    {
+        parked.borrow_mut().push(previous);
+    }
+
     let mut session = match page.saved_story() {
         Some(id) if can_save(page) => resume(page, store, &id),
-        _ => of_run(page),
+        _ => session_of_run(page),
     };
-    start.into_iter().for_each(|start| session.editor.assume_start(start));
+    if let Some(start) = start {
+        session.editor.assume_start(start);
+    }
     session.catch_up(page);
     if is_shown(page, session.editor.story()) {
         session.editor.look_at(cursor(page));
     }
+
     let was_edited = page.is_edited();
     show(page, session);
     // Opening a version that is newer than the link is no edit.
@@ -210,40 +256,43 @@ pub(super) fn begin(page: Page, store: StoryStore, start: Option<Setup>) {
     }
 }
 
-fn of_run(page: Page) -> Session {
+fn session_of_run(page: Page) -> Session {
     Session::of(Editor::new(page.labelled(), cursor(page), in_language))
 }
 
-/// Takes a session out of those that this tab has left.
-fn take_left(page: Page, is_wanted: &dyn Fn(&Session) -> bool) -> Option<Session> {
-    let mut left = sessions(page).left.borrow_mut();
-    let position = left.iter().rposition(is_wanted)?;
-    Some(left.remove(position))
+/// Takes the latest parked session that is wanted.
+fn take_parked(page: Page, is_wanted: &dyn Fn(&Session) -> bool) -> Option<Session> {
+    let mut parked = sessions(page).parked.borrow_mut();
+    let position = parked.iter().rposition(is_wanted)?;
+    Some(parked.remove(position))
 }
 
 /// Returns the session for the id in a URL. An unknown id, such as one of another browser, opens the URL's run.
 fn resume(page: Page, store: StoryStore, id_in_url: &str) -> Session {
     let id = id_in_url.trim_end_matches(UNSAVED).trim_end_matches(DELETED);
-    if let Some(session) = take_left(page, &|left| left.id.as_deref() == Some(id)) {
+    if let Some(session) = take_parked(page, &|parked| parked.id.as_deref() == Some(id)) {
         return session;
     }
+
     if id_in_url.ends_with(UNSAVED) {
         // Only the URL has this version. Another attempt saves it, or brings the warning back.
-        let mut session = of_run(page);
+        let mut session = session_of_run(page);
         session.save(page);
         return session;
     }
+
     if let Some(stored) = (store.load)(page, id)
         && let Some(editor) = Editor::reopen(&stored, in_language)
     {
         return Session { stored: Some(stored), id: Some(id.into()), ..Session::of(editor) };
     }
+
     // The id of a URL can be any text, which must not get into the store.
-    Session { id: id_in_url.ends_with(DELETED).then(new_id), ..of_run(page) }
+    Session { id: id_in_url.ends_with(DELETED).then(new_id), ..session_of_run(page) }
 }
 
 fn new_id() -> String {
-    format!("{:x}", (js_sys::Math::random() * 1e14) as u64)
+    format!("{:x}", (js_sys::Math::random() * ID_RANGE) as u64)
 }
 
 /// Returns true if the run is this story.
@@ -251,18 +300,18 @@ fn is_shown(page: Page, story: &Labelled) -> bool {
     story.labels == page.labels() && has_scenario_of(page, story)
 }
 
-/// The answers of a program are no change.
+/// Returns true if the run has the scenario of this story, apart from the answers of a program.
 fn has_scenario_of(page: Page, story: &Labelled) -> bool {
     let shown = page.scenario();
-    let written = || Scenario { programs: shown.programs.clone(), ..Scenario::clone(&story.scenario) };
-    Arc::ptr_eq(&story.scenario, &shown) || written() == *shown
+    let with_shown_programs = || Scenario { programs: shown.programs.clone(), ..Scenario::clone(&story.scenario) };
+    Arc::ptr_eq(&story.scenario, &shown) || with_shown_programs() == *shown
 }
 
 /// Makes a session the open one, and lets the run and the URL follow it.
 fn show(page: Page, mut session: Session) {
     let story = session.editor.story().clone();
-    if !is_shown(page, &story) || cursor(page) != session.editor.cursor() {
-        let target = session.editor.cursor();
+    let target = session.editor.cursor();
+    if !is_shown(page, &story) || cursor(page) != target {
         if is_on_whiteboard(page) {
             page.change(|playback| playback.show_cursor(&story.scenario, target));
         } else if !has_scenario_of(page, &story) || cursor(page) != target {
@@ -271,6 +320,7 @@ fn show(page: Page, mut session: Session) {
         page.edit_labels(story.labels);
         session.editor.look_at(cursor(page));
     }
+
     if untrack(|| page.saved_story()) != session.id_in_url() {
         page.change_sandbox(|sandbox| sandbox.saved_story = session.id_in_url());
     }
@@ -285,18 +335,21 @@ fn update(page: Page, change: &mut dyn FnMut(&mut Session)) {
 
 /// Returns true if the run comes from the library, or from a story to which it leads back.
 fn is_experiment(page: Page) -> bool {
-    untrack(|| page.activity()).sandbox().is_some_and(|it| {
-        it.library_scenario.is_some() || it.back.as_ref().is_some_and(|back| matches!(back.place, Place::Scenario(_)))
-    })
+    let activity = untrack(|| page.activity());
+    let Some(sandbox) = activity.sandbox() else { return false };
+    let leads_back_to_story = sandbox.back.as_ref().is_some_and(|back| matches!(back.place, Place::Scenario(_)));
+    sandbox.library_scenario.is_some() || leads_back_to_story
 }
 
 /// Makes an edit, and saves it if the run is a story. Any run becomes one with the first caption of its own.
-fn apply(page: Page, is_caption: bool, change: &mut dyn FnMut(&mut Editor)) {
+fn apply(page: Page, kind: EditKind, change: &mut dyn FnMut(&mut Editor)) {
     update(page, &mut |session| {
         let before = session.editor.drawing().clone();
         change(&mut session.editor);
-        let is_drawn = is_on_whiteboard(page) && session.editor.story().is_drawn() && !is_experiment(page);
-        if *session.editor.drawing() != before && (is_caption || is_drawn || session.id.is_some()) {
+
+        let is_own_drawing = is_on_whiteboard(page) && session.editor.story().is_drawn() && !is_experiment(page);
+        let is_worth_saving = matches!(kind, EditKind::Caption) || is_own_drawing || session.id.is_some();
+        if *session.editor.drawing() != before && is_worth_saving {
             page.state::<ByHand>().reached.set_if_new(None);
             page.mark_edited();
             session.save(page);
@@ -309,10 +362,16 @@ pub(super) fn follow_run(page: Page) {
     if !is_current(page) {
         return;
     }
-    if untrack(|| read(page, |session| is_shown(page, session.editor.story()))) {
-        sessions(page).open.update_untracked(|open| open.iter_mut().for_each(|it| it.editor.look_at(cursor(page))));
+
+    let is_story_unchanged = untrack(|| read(page, |session| is_shown(page, session.editor.story())));
+    if is_story_unchanged {
+        sessions(page).open.update_untracked(|open| {
+            if let Some(session) = open {
+                session.editor.look_at(cursor(page));
+            }
+        });
     } else if is_on_whiteboard(page) {
-        apply(page, false, &mut |editor| editor.record(page.labelled(), cursor(page)));
+        apply(page, EditKind::Other, &mut |editor| editor.record(page.labelled(), cursor(page)));
     } else {
         follow_sandbox(page);
     }
@@ -321,52 +380,66 @@ pub(super) fn follow_run(page: Page) {
 /// Takes a change of the sandbox. An action in the past replaces all later steps, and the saved story must not lose
 /// their captions, so it stays as it is while the run goes on without it.
 fn follow_sandbox(page: Page) {
-    let loses_captions = untrack(|| read(page, |it| it.id.is_some() && sandbox::loses_captions(page, &it.editor)));
+    let loses_captions =
+        untrack(|| read(page, |session| session.id.is_some() && sandbox::loses_captions(page, &session.editor)));
     // The author can return to the branch of such a story. Branches share their labels, so the story brings its own.
-    let returns = take_left(page, &|left| left.is_branch && has_scenario_of(page, left.editor.story()));
-    if !loses_captions && returns.is_none() {
-        return apply(page, false, &mut |editor| editor.record_run(page.labelled(), cursor(page), None));
+    let resumed = take_parked(page, &|parked| parked.is_branch && has_scenario_of(page, parked.editor.story()));
+    if !loses_captions && resumed.is_none() {
+        return apply(page, EditKind::Other, &mut |editor| editor.record_run(page.labelled(), cursor(page), None));
     }
+
+    // The run continues in another session.
     let Some(old) = sessions(page).open.try_update_untracked(Option::take).flatten() else { return };
-    let mut new = returns.unwrap_or_else(|| {
-        let mut new = of_run(page);
-        new.editor.type_caption(None, old.editor.drawing().typed(None).map(String::from));
-        // A change in the Text tab can drop some captions and bring others, which need a saved story too.
-        let is_new = |caption: &str| old.editor.drawing().captions().all(|known| known != caption);
-        let has_new_caption = new.editor.drawing().captions().any(is_new);
-        if has_new_caption {
-            new.save(page);
-        }
-        new
-    });
+    let mut new = resumed.unwrap_or_else(|| branch_off(page, &old));
     new.editor.look_at(cursor(page));
     new.catch_up(page);
+
     page.change_sandbox(|sandbox| sandbox.back = loses_captions.then(|| Box::new(old.route_to_sandbox())));
     if loses_captions {
         page.inform(text!("This run continues without some captions."), texts::way_to_captions(old.is_saved()));
     } else {
         page.notice.set(None);
     }
+
     if old.id.is_some() {
-        sessions(page).left.borrow_mut().push(Session { is_branch: true, ..old });
+        sessions(page).parked.borrow_mut().push(Session { is_branch: true, ..old });
     }
     show(page, new);
 }
 
+/// Returns a session for the run, which has left the story of `old`. The half-typed new caption comes along.
+fn branch_off(page: Page, old: &Session) -> Session {
+    let mut new = session_of_run(page);
+    new.editor.type_caption(None, old.editor.drawing().typed(None).map(String::from));
+
+    // A change in the Text tab can drop some captions and bring others, which need a saved story too.
+    let is_new = |caption: &str| old.editor.drawing().captions().all(|known| known != caption);
+    let has_new_caption = new.editor.drawing().captions().any(is_new);
+    if has_new_caption {
+        new.save(page);
+    }
+    new
+}
+
 /// Keeps the session in step with the run and with the store, while the current owner exists.
 pub(super) fn follow(page: Page) {
-    page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |it| it.editor.caption_warning())));
+    page.state::<ByHand>().caption_warning.set(Some(|page| read(page, |session| session.editor.caption_warning())));
+
     react(move || {
         page.version.track();
         page.moment.track();
         untrack(|| follow_run(page));
     });
+
+    // The dialog *Saved work* can rename or delete the story.
     let mut last_dialog = None;
     react(move || {
-        if std::mem::replace(&mut last_dialog, page.dialog.get()) == Some(Dialog::SavedWork) {
+        let closed_dialog = std::mem::replace(&mut last_dialog, page.dialog.get());
+        if closed_dialog == Some(Dialog::SavedWork) {
             untrack(|| sync_with_store(page, Session::catch_up));
         }
     });
+
     // Another tab's edits must not change the story under its author's hands. The next save keeps both versions.
     storage::watch(move || sync_with_store(page, Session::check_store));
 }
@@ -386,13 +459,13 @@ pub(super) fn save_again(page: Page) {
 /// Edits the story.
 pub fn edit(page: Page, mut change: impl FnMut(&mut Editor)) {
     follow_run(page);
-    apply(page, false, &mut change);
+    apply(page, EditKind::Other, &mut change);
 }
 
 /// Edits a caption.
 pub(super) fn edit_caption(page: Page, mut change: impl FnMut(&mut Editor)) {
     follow_run(page);
-    apply(page, true, &mut change);
+    apply(page, EditKind::Caption, &mut change);
 }
 
 /// Makes a move at the present moment. The later steps of a story replay, and those of an experiment are replaced.
@@ -400,25 +473,37 @@ pub(super) fn make_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     if !is_current(page) {
         return page.change(change);
     }
+
     follow_run(page);
-    let ask = |question: fn(&Editor) -> bool| untrack(|| ask(page, question));
-    if ask(|editor| editor.drawing().refusal.is_some()) {
+    if ask_untracked(page, |editor| editor.drawing().refusal.is_some()) {
         return Err(text!("correct the start first"));
     }
-    let inserts = !page.is_embed && ask(|editor| editor.can_insert() && !editor.later_steps().is_empty());
-    if !inserts {
-        page.keep_way_to_later_steps();
-    }
+
+    let keeps_later_steps =
+        !page.is_embed && ask_untracked(page, |editor| editor.can_insert() && !editor.later_steps().is_empty());
+    if keeps_later_steps { insert_move(page, change) } else { replace_later_steps(page, change) }
+}
+
+fn insert_move(page: Page, change: Move<'_>) -> Result<(), Text> {
     page.change(change)?;
+
     let mut result = Ok(());
-    if inserts {
-        apply(page, false, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));
-    } else if ask(|editor| editor.later_steps().iter().any(|step| caption_of(step).is_some())) {
-        // The saved version keeps the stops that this move replaces.
-        sessions(page).open.update(|open| *open = open.take().map(|it| Session::of(it.editor)));
-    }
+    apply(page, EditKind::Other, &mut |editor| result = editor.insert_move(&page.scenario(), cursor(page)));
     follow_run(page);
     result
+}
+
+fn replace_later_steps(page: Page, change: Move<'_>) -> Result<(), Text> {
+    page.keep_way_to_later_steps();
+    page.change(change)?;
+
+    let loses_stops = ask_untracked(page, |editor| editor.later_steps().iter().any(|step| caption_of(step).is_some()));
+    if loses_stops {
+        // The session goes on without its id, so the saved version keeps these stops.
+        sessions(page).open.update(|open| *open = open.take().map(|session| Session::of(session.editor)));
+    }
+    follow_run(page);
+    Ok(())
 }
 
 /// Saves the story, and continues in a copy that ends at the present moment.
@@ -427,14 +512,17 @@ pub(super) fn begin_other_ending(page: Page) {
     let mut saved_story = None;
     update(page, &mut |session| {
         session.save(page);
+
         let title = t(text!("{name} (another ending)", name = common::original_name(&name_of(&session.editor))));
         let mut copy = Session::of(session.editor.with_other_ending(clean_text(&title, MAX_TITLE)));
         copy.save(page);
         saved_story = copy.id_in_url();
-        if session.failure.is_none() {
+
+        if session.save_error.is_none() {
             page.inform(text!("This is a copy that ends here."), text!("Both versions are under “Saved work”."));
         }
-        sessions(page).left.borrow_mut().push(copy);
+        sessions(page).parked.borrow_mut().push(copy);
     });
+
     page.enter(Sandbox::editing(saved_story).into());
 }

@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 use leptos::web_sys::{Event, HtmlInputElement};
-use raft_core::Term;
+use raft_core::{ServerId, Term};
 use raft_sim_classroom::possible_logs::{MOST_TERMS, PastedQuestion};
 use raft_sim_classroom::whiteboard::{MAX_FIRST_INDEX, Setup, SetupRole, TEMPLATES};
 use raft_sim_picture::marks::hue_of_eight;
 use raft_sim_scenario::text;
 use raft_sim_scenario::text::Text;
 
-use super::draft::{self, draft, edit, number, with_row};
+use super::draft::{self, draft, edit, parse_number, with_row};
 use super::entry_view::{EntryField, EntryTools, SelectedEntry};
 use super::moves_view::ServerButtons;
 use super::verdict_view::{LogsVerdict, UncheckedLogs};
@@ -45,16 +45,22 @@ fn on_edit(
 #[component]
 pub(super) fn SetupPanel(stories: ViewFn) -> impl IntoView {
     let page = use_page();
+
+    // The first template is the empty whiteboard.
+    let paper_templates = &TEMPLATES[1..];
     let template = move |&(name, title, _): &(&'static str, &'static str, &str)| {
         view! { <button on:click=move |_| session::edit(page, |editor| editor.use_template(name))>{t(title)}</button> }
     };
+
     let lists_stories = move || !page.is_embed && !draft::has_moves(page) && !draft(page).shows_answers.get();
     let can_be_checked = move || draft(page).setup.with(Setup::can_be_checked);
+
     let advice = move || {
         let is_drawing = draft(page).problem.with(Option::is_none) && !draft(page).shows_answers.get();
-        let words = draft(page).setup.with(Setup::advice).filter(|_| is_drawing)?;
-        Some(view! { <p class="board-note">{t(words)}</p> })
+        let words = draft(page).setup.with(Setup::advice)?;
+        is_drawing.then(|| view! { <p class="board-note">{t(words)}</p> })
     };
+
     view! {
         <div class="message-panel setup-panel">
             <div class="board-advice">
@@ -63,7 +69,7 @@ pub(super) fn SetupPanel(stories: ViewFn) -> impl IntoView {
                 <TablePaste />
                 <p class="templates" hidden=page.is_embed>
                     {t("From the paper:")}
-                    {TEMPLATES[1..].iter().map(template).collect_view()}
+                    {paper_templates.iter().map(template).collect_view()}
                 </p>
             </div>
             <Anew view=advice />
@@ -78,7 +84,9 @@ pub(super) fn SetupPanel(stories: ViewFn) -> impl IntoView {
 /// The field for a printed table or a whole question. It lists the lines that it has not read.
 #[component]
 fn TablePaste() -> impl IntoView {
-    let (page, pasted) = (use_page(), RwSignal::new(None));
+    let page = use_page();
+    let pasted = RwSignal::new(None);
+
     let take = move |text: String| {
         pasted.set(None);
         edit(page, |setup| {
@@ -89,16 +97,21 @@ fn TablePaste() -> impl IntoView {
             Ok(())
         });
     };
+
+    // Another part of the page can ask for this field.
     let wants_paste = page.state::<WantsPaste>().0;
     react(move || {
         if wants_paste.get() {
             scheduler::soon(move || {
                 wants_paste.set(false);
-                browser::find("details:has(#logs-paste)").iter().for_each(|part| browser::set(part, "open", ""));
+                if let Some(details) = browser::find("details:has(#logs-paste)") {
+                    browser::set(&details, "open", "");
+                }
                 browser::focus("logs-paste");
             });
         }
     });
+
     let unread = move || {
         let question = pasted.get()?;
         let warning = question.warning()?;
@@ -110,6 +123,7 @@ fn TablePaste() -> impl IntoView {
             </div>
         })
     };
+
     view! {
         <PasteField
             id="logs-paste"
@@ -125,14 +139,16 @@ fn TablePaste() -> impl IntoView {
 /// The table, and the controls under it.
 #[component]
 pub(super) fn SetupTable() -> impl IntoView {
-    let (page, selected) = (use_page(), RwSignal::new(None::<SelectedEntry>));
-    let first = Memo::new(move |_| draft(page).setup.with(|setup| setup.labels.first_index() as usize));
+    let page = use_page();
+    let selected = RwSignal::new(None::<SelectedEntry>);
+    let first_index = Memo::new(move |_| draft(page).setup.with(|setup| setup.labels.first_index() as usize));
     let columns = Memo::new(move |_| {
         let longest = draft(page).setup.with(|setup| setup.rows.iter().map(|row| row.log.len()).max().unwrap_or(0));
-        (longest + 2).saturating_sub(first.get()).max(1)
+        field_count(longest, first_index.get())
     });
     let rows = move || draft(page).setup.with(|setup| setup.rows.len());
-    let wrong = move || t(draft(page).refusal.get().or_else(|| draft(page).problem.get()).unwrap_or_default());
+    let error = move || t(draft(page).refusal.get().or_else(|| draft(page).problem.get()).unwrap_or_default());
+
     view! {
         <div
             class="stage setup"
@@ -144,16 +160,16 @@ pub(super) fn SetupTable() -> impl IntoView {
                     <span>{t("index")}</span>
                     <div class="setup-log">
                         <Repeat count=move || columns.get() let:column>
-                            <span>{move || first.get() + column}</span>
+                            <span>{move || first_index.get() + column}</span>
                         </Repeat>
                     </div>
                 </div>
                 <Repeat count=rows let:row>
-                    <ServerRow row first selected />
+                    <ServerRow row first_index selected />
                 </Repeat>
             </div>
             <p class="setup-problem" role="alert">
-                {wrong}
+                {error}
             </p>
             <EntryTools selected />
         </div>
@@ -161,23 +177,66 @@ pub(super) fn SetupTable() -> impl IntoView {
     }
 }
 
+/// Returns the number of fields for a log: its entries from `first_index` on, and an empty field that adds one.
+fn field_count(log_length: usize, first_index: usize) -> usize {
+    let visible_entries = (log_length + 1).saturating_sub(first_index);
+    visible_entries + 1
+}
+
+/// The server in a row; `None` after the row was removed.
+type RowServer = Memo<Option<ServerId>>;
+
+/// Returns the label of a control with the name of its server.
+fn label(page: Page, id: RowServer, words: &'static str) -> impl Fn() -> Option<String> + Copy {
+    move || page.watch(|_| id.get().map(|id| t(of_server(words, id))))
+}
+
+fn term(page: Page, row: usize) -> Term {
+    with_row(page, row, Setup::term_of)
+}
+
+fn role(page: Page, row: usize) -> Option<SetupRole> {
+    with_row(page, row, |_, row| Some(row.role))
+}
+
 #[component]
-fn ServerRow(row: usize, first: Memo<usize>, selected: RwSignal<Option<SelectedEntry>>) -> impl IntoView {
+fn ServerRow(row: usize, first_index: Memo<usize>, selected: RwSignal<Option<SelectedEntry>>) -> impl IntoView {
     let page = use_page();
     let id = Memo::new(move |_| with_row(page, row, |_, row| Some(row.id)));
-    let label = move |words: &'static str| move || page.watch(|_| id.get().map(|id| t(of_server(words, id))));
+
     let name = move || with_row(page, row, |setup, row| setup.labels.name(row.id));
     let rename = on_edit(page, name, move |setup, typed| setup.labels.set_name(setup.rows[row].id, typed));
-    let term = move || with_row(page, row, Setup::term_of);
-    let set_term = on_edit(
-        page,
-        move || term().to_string(),
-        move |setup, typed| {
-            setup.set_term(row, number(typed, 0, MOST_TERMS)?.map(Term));
-            Ok(())
-        },
-    );
-    let role = move || with_row(page, row, |_, row| Some(row.role));
+    let vote = move || with_row(page, row, |_, row| row.vote.map(|vote| t(text!("voted for {vote}", vote))));
+    let fields = move || field_count(with_row(page, row, |_, row| row.log.len()), first_index.get());
+
+    view! {
+        <div
+            class=move || format!("setup-row hue{}", hue_of_eight(term(page, row)))
+            data-leader=move || role(page, row) == Some(SetupRole::Leader)
+            role="group"
+            tabindex="-1"
+            aria-label=name
+        >
+            <input
+                class="setup-name"
+                aria-label=label(page, id, "Name")
+                spellcheck="false"
+                prop:value=name
+                on:change=rename
+                on:focus=select_all
+            />
+            <div class="setup-facts">{role_field(page, row, id)} {term_field(page, row, id)} <small>{vote}</small></div>
+            <div class="setup-log">
+                <Repeat count=fields let:column>
+                    <EntryField row index=Signal::derive(move || first_index.get() + column) selected />
+                </Repeat>
+            </div>
+            {row_buttons(page, row, id)}
+        </div>
+    }
+}
+
+fn role_field(page: Page, row: usize, id: RowServer) -> impl IntoView {
     let set_role = move |event| {
         if let Some((role, _)) = ROLES.into_iter().find(|(_, name)| *name == event_target_value(&event)) {
             edit(page, |setup| {
@@ -186,64 +245,61 @@ fn ServerRow(row: usize, first: Memo<usize>, selected: RwSignal<Option<SelectedE
             });
         }
     };
-    let option = |(own, name): (SetupRole, &'static str)| {
+    let option = |(choice, name): (SetupRole, &'static str)| {
         view! {
-            <option value=name prop:selected=move || role() == Some(own)>
+            <option value=name prop:selected=move || role(page, row) == Some(choice)>
                 {t(name)}
             </option>
         }
     };
-    let vote = move || with_row(page, row, |_, row| row.vote.map(|vote| t(text!("voted for {vote}", vote))));
-    let fields = move || (with_row(page, row, |_, row| row.log.len()) + 2).saturating_sub(first.get()).max(1);
-    let can_move = Memo::new(move |_| draft(page).problem.with(Option::is_none));
-    let buttons = move || id.get().filter(|_| can_move.get()).map(|id| view! { <ServerButtons id has_menu=false /> });
-    let remove = move || {
-        id.get().map(|id| {
-        page.version.track();
-        view! { <CloseButton name=of_server("Remove", id) close=move || _ = edit(page, |setup| setup.remove_server(row)) /> }
-    })
-    };
+
     view! {
-        <div
-            class=move || format!("setup-row hue{}", hue_of_eight(term()))
-            data-leader=move || role() == Some(SetupRole::Leader)
-            role="group"
-            tabindex="-1"
-            aria-label=name
-        >
+        <select aria-label=label(page, id, "Role") on:change=set_role>
+            {ROLES.map(option).collect_view()}
+        </select>
+    }
+}
+
+fn term_field(page: Page, row: usize, id: RowServer) -> impl IntoView {
+    let shown = move || term(page, row).to_string();
+    let set_term = on_edit(page, shown, move |setup, typed| {
+        setup.set_term(row, parse_number(typed, 0, MOST_TERMS)?.map(Term));
+        Ok(())
+    });
+
+    view! {
+        <label>
+            {t("term")}
             <input
-                class="setup-name"
-                aria-label=label("Name")
-                spellcheck="false"
-                prop:value=name
-                on:change=rename
+                aria-label=label(page, id, "Term")
+                inputmode="numeric"
+                prop:value=shown
+                on:change=set_term
                 on:focus=select_all
             />
-            <div class="setup-facts">
-                <select aria-label=label("Role") on:change=set_role>
-                    {ROLES.map(option).collect_view()}
-                </select>
-                <label>
-                    {t("term")}
-                    <input
-                        aria-label=label("Term")
-                        inputmode="numeric"
-                        prop:value=move || term().to_string()
-                        on:change=set_term
-                        on:focus=select_all
-                    />
-                </label>
-                <small>{vote}</small>
-            </div>
-            <div class="setup-log">
-                <Repeat count=fields let:column>
-                    <EntryField row index=Signal::derive(move || first.get() + column) selected />
-                </Repeat>
-            </div>
-            <div class="setup-moves">
-                <Anew view=buttons />
-                <Anew view=remove />
-            </div>
+        </label>
+    }
+}
+
+/// Returns the buttons that make a first move with the server, and the one that removes it.
+fn row_buttons(page: Page, row: usize, id: RowServer) -> impl IntoView {
+    let can_move = Memo::new(move |_| draft(page).problem.with(Option::is_none));
+    let move_buttons = move || {
+        let id = id.get()?;
+        can_move.get().then(|| view! { <ServerButtons id has_menu=false /> })
+    };
+
+    let remove = move || _ = edit(page, |setup| setup.remove_server(row));
+    let remove_button = move || {
+        let id = id.get()?;
+        page.version.track();
+        Some(view! { <CloseButton name=of_server("Remove", id) close=remove /> })
+    };
+
+    view! {
+        <div class="setup-moves">
+            <Anew view=move_buttons />
+            <Anew view=remove_button />
         </div>
     }
 }
@@ -252,27 +308,32 @@ fn ServerRow(row: usize, first: Memo<usize>, selected: RwSignal<Option<SelectedE
 #[component]
 fn SetupControls() -> impl IntoView {
     let page = use_page();
-    let first = move || draft(page).setup.with(|setup| setup.labels.first_index().to_string());
-    let set_first = on_edit(page, first, |setup, typed| {
-        number(typed, 1, MAX_FIRST_INDEX).map(|index| setup.renumber(index.unwrap_or(1)))
+
+    let first_index = move || draft(page).setup.with(|setup| setup.labels.first_index().to_string());
+    let set_first_index = on_edit(page, first_index, |setup, typed| {
+        setup.renumber(parse_number(typed, 1, MAX_FIRST_INDEX)?.unwrap_or(1));
+        Ok(())
     });
+
     let set_no_op = move |event| {
         edit(page, |setup| {
             setup.has_no_op = event_target_checked(&event);
             Ok(())
         });
     };
+
     let is_blocked = move || draft(page).problem.with(Option::is_some);
     let finish = move |_| {
         if !untrack(is_blocked) {
             story::show_end(page);
         }
     };
+
     view! {
         <div class="board-moves">
             <button on:click=move |_| _ = edit(page, Setup::add_server)>{t("Add server")}</button>
             <Labelled name="First index">
-                <input inputmode="numeric" prop:value=first on:change=set_first on:focus=select_all />
+                <input inputmode="numeric" prop:value=first_index on:change=set_first_index on:focus=select_all />
             </Labelled>
             <label>
                 <input

@@ -1,4 +1,7 @@
 //! The stops that the strip lists, and the one whose caption is in the field.
+//!
+//! Each caption is listed with the moment after its step. The session's editor knows that moment for a `stop`. For a
+//! note, this module replays the story itself.
 
 use leptos::prelude::*;
 use raft_core::Time;
@@ -28,8 +31,28 @@ pub(super) struct ListedStop {
 #[derive(Clone, Copy, PartialEq)]
 struct Choice {
     line: Line,
-    /// The choice holds while the run has this time, and these numbers of events and captions.
-    made_at: (Time, u64, usize),
+    /// The choice holds while the run stays at this position.
+    made_at: Position,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct Position {
+    now: Time,
+    events: u64,
+    captions: usize,
+}
+
+impl Position {
+    fn of(playback: &Playback) -> Position {
+        Position { now: playback.now(), events: playback.world().events(), captions: Caption::all(playback).len() }
+    }
+}
+
+/// The moment after a step.
+#[derive(Clone, PartialEq)]
+struct StepEnd {
+    event: u64,
+    thumbnail: Thumbnail,
 }
 
 #[derive(Default)]
@@ -50,53 +73,61 @@ pub(super) fn follow(page: Page) {
         page.version.track();
         page.read(Caption::all)
     });
+
     // The editor replays only up to its last `stop`. An action after the last note must not replay the notes again.
     let up_to_notes = Memo::new(move |_| {
         page.version.track();
-        let notes = captions.get().into_iter().filter(|caption| caption.stop().is_none());
-        let last = notes.filter_map(|note| note.line()).next_back()?;
+        let last_note = captions.get().iter().rfind(|caption| matches!(caption, Caption::Note(..)))?.line()?;
         let mut scenario = Scenario::clone(&page.scenario());
-        scenario.steps.truncate(last.step + 1);
+        scenario.steps.truncate(last_note.step + 1);
         Some(page.labelled().with_scenario(scenario))
     });
-    let ends_of_steps = Memo::new(move |_| up_to_notes.get().as_ref().map(ends_of_steps).unwrap_or_default());
-    let list = move |caption: Caption| {
-        let line = caption.line()?;
-        let end = match caption {
-            Caption::Note(..) => ends_of_steps.with(|ends| ends.get(line.step).cloned()),
-            _ => session::read(page, |session| {
-                let stop = session.editor.strip().stops.iter().find(|stop| stop.step == line.step)?;
-                Some((stop.event?, stop.thumbnail.clone()))
-            }),
-        };
-        let (event, thumbnail) = end.unzip();
-        Some(ListedStop { caption, line, event, thumbnail: thumbnail.unwrap_or_default() })
-    };
-    react(move || page.state::<Stops>().listed.set_if_new(captions.get().into_iter().filter_map(list).collect()));
+    let step_ends = Memo::new(move |_| up_to_notes.get().as_ref().map(replay_steps).unwrap_or_default());
+
+    react(move || {
+        let stops = captions.get().into_iter().filter_map(|caption| locate(page, caption, step_ends)).collect();
+        page.state::<Stops>().listed.set_if_new(stops);
+    });
 }
 
-/// Returns the number of events and the picture after each step that a story reaches.
-fn ends_of_steps(story: &Labelled) -> Vec<(u64, Thumbnail)> {
+/// Finds the moment of a caption, and subscribes to it.
+fn locate(page: Page, caption: Caption, step_ends: Memo<Vec<StepEnd>>) -> Option<ListedStop> {
+    let line = caption.line()?;
+    let end = match caption {
+        Caption::Note(..) => step_ends.with(|ends| ends.get(line.step).cloned()),
+        _ => session::read(page, |session| {
+            let stop = session.editor.strip().stops.iter().find(|stop| stop.step == line.step)?;
+            Some(StepEnd { event: stop.event?, thumbnail: stop.thumbnail.clone() })
+        }),
+    };
+
+    Some(match end {
+        Some(StepEnd { event, thumbnail }) => ListedStop { caption, line, event: Some(event), thumbnail },
+        None => ListedStop { caption, line, event: None, thumbnail: Thumbnail::default() },
+    })
+}
+
+/// Returns the end of each step that a story reaches.
+fn replay_steps(story: &Labelled) -> Vec<StepEnd> {
     let mut walk = Walk::from_start(story);
     let mut ends = Vec::new();
     while ends.len() < story.scenario.steps.len() && walk.next().is_some() {
         if walk.steps_done() > ends.len() {
-            ends.push((walk.world().events(), Thumbnail::of(walk.world(), story.labels.first_index())));
+            let thumbnail = Thumbnail::of(walk.world(), story.labels.first_index());
+            ends.push(StepEnd { event: walk.world().events(), thumbnail });
         }
     }
     ends
 }
 
-fn place(playback: &Playback) -> (Time, u64, usize) {
-    (playback.now(), playback.world().events(), Caption::all(playback).len())
-}
-
 /// Returns the caption of the present moment, and subscribes to it.
 pub(super) fn current(page: Page) -> Caption {
     let choice = page.state::<Stops>().choice.get();
-    let found = page.watch(|playback| match choice.filter(|choice| choice.made_at == place(playback)) {
-        Some(choice) => Caption::all(playback).into_iter().find(|caption| caption.line() == Some(choice.line)),
-        None => {
+    let found = page.watch(|playback| match choice {
+        Some(choice) if choice.made_at == Position::of(playback) => {
+            Caption::all(playback).into_iter().find(|caption| caption.line() == Some(choice.line))
+        }
+        _ => {
             let step = playback.step_with_text_here()?;
             Caption::all(playback).into_iter().find(|caption| caption.line().is_some_and(|line| line.step == step))
         }
@@ -128,8 +159,9 @@ pub(super) fn show(page: Page, stop: &ListedStop) {
             }
         });
     }
+
     if !page.read(Playback::is_by_hand) {
         page.pause();
-        page.state::<Stops>().choice.set(Some(Choice { line: stop.line, made_at: page.read(place) }));
+        page.state::<Stops>().choice.set(Some(Choice { line: stop.line, made_at: page.read(Position::of) }));
     }
 }

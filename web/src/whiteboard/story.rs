@@ -14,6 +14,10 @@ use crate::state::app_state::{Dialog, Page};
 use crate::state::keymap::Command;
 use crate::state::mode::ByHand;
 
+/// The directions for [`stops::neighbour`].
+const FORWARD: bool = true;
+const BACKWARD: bool = false;
+
 /// The message whose card is open.
 #[derive(Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum OpenCard {
@@ -43,7 +47,10 @@ pub(super) fn close_card(page: Page) {
         let flight = world.flights().into_iter().find(|flight| open == OpenCard::Waiting(flight.id))?;
         Some(pile_id(flight.from, flight.to))
     });
-    pile.inspect(|pile| browser::focus(pile));
+    if let Some(pile) = pile {
+        browser::focus(&pile);
+    }
+
     story(page).card.set(OpenCard::Closed);
 }
 
@@ -70,24 +77,29 @@ pub(super) fn remove_move(page: Page, step: usize) {
     session::edit(page, |editor| editor.remove_move(step).unwrap_or_else(|why| page.refuse(why)));
 }
 
-/// Returns a memo that changes with the moment and with the run.
+/// Returns a memo with the version of the run and its number of events, so it changes with the run and the moment.
 pub(super) fn position(page: Page) -> Memo<(u64, u64)> {
     Memo::new(move |_| page.watch(|playback| (playback.version(), playback.world().events())))
 }
 
-/// Executes the command of a key. Returns `None` if it has its usual effect.
+/// Executes the command of a key, and returns true if it was used. Returns `None` if the key has its usual effect.
 pub fn command(page: Page, command: Command) -> Option<bool> {
     let open = story(page).card.get_untracked();
-    let turn =
-        |is_forward| untrack(|| stops::neighbour(page, is_forward)).map(|stop| stops::show(page, &stop)).is_some();
+    let show_neighbour = |is_forward| {
+        let Some(stop) = untrack(|| stops::neighbour(page, is_forward)) else { return false };
+        stops::show(page, &stop);
+        true
+    };
+
     match (command, open) {
         (Command::Play | Command::StepForward | Command::NextSection | Command::NextListedEvent, _) => {
-            return Some(turn(true));
+            return Some(show_neighbour(FORWARD));
         }
-        (Command::StepBack | Command::PreviousSection, _) => return Some(turn(false)),
+        (Command::StepBack | Command::PreviousSection, _) => return Some(show_neighbour(BACKWARD)),
         (Command::End, _) => show_end(page),
         (Command::Deliver | Command::Drop | Command::Duplicate, OpenCard::Waiting(id)) => {
-            page.act_on_message(id, message_action(command, false));
+            let is_held = false;
+            page.act_on_message(id, message_action(command, is_held));
         }
         (Command::Close, OpenCard::Waiting(_)) if !page.is_menu_open.get_untracked() => close_card(page),
         (Command::Close | Command::FullScreen | Command::Help | Command::Scenarios | Command::Share, _) => return None,
@@ -104,6 +116,7 @@ pub fn follow(page: Page, store: StoryStore) {
     draft::follow(page, store);
     page.state::<ByHand>().make_move.set(Some(session::make_move));
     session::follow(page);
+
     // The number of a message means something else at another moment.
     let position = position(page);
     react(move || {
@@ -111,13 +124,16 @@ pub fn follow(page: Page, store: StoryStore) {
         let pointed = page.read(|playback| playback.pointed().and_then(Pointed::message));
         card.set_if_new(pointed.map_or(OpenCard::Delivered, OpenCard::Waiting));
     });
+
     react(move || {
-        let dialog = page.dialog.get();
-        if let Some(why) = draft::draft(page).problem.get_untracked().filter(|_| dialog == Some(Dialog::Share)) {
+        if page.dialog.get() == Some(Dialog::Share)
+            && let Some(why) = draft::draft(page).problem.get_untracked()
+        {
             page.dialog.set(None);
             page.inform(text!("Correct the start before you share it."), why);
         }
     });
+
     // An embed has nothing to play here.
     react(move || {
         if page.poster.get() {

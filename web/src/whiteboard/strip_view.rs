@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use raft_sim_classroom::whiteboard::{Thumbnail, ThumbnailRow};
 use raft_sim_picture::marks::hue_of_eight;
-use raft_sim_scenario::{Action, Step, Trigger};
+use raft_sim_scenario::{Action, Trigger};
 
 use super::caption::Caption;
 use super::caption_view::StopCaption;
@@ -17,6 +17,7 @@ use crate::components::title_field::TitleField;
 use crate::dom::flow::{Each, When};
 use crate::dom::icons::BackIcon;
 use crate::state::app_state::{Dialog, Page, use_page};
+use crate::state::playback::Playback;
 use crate::state::share_form::Form;
 use crate::text::language::{authored, t};
 
@@ -89,11 +90,19 @@ fn CaptionRow() -> impl IntoView {
     }
 }
 
+/// The button that goes to the next or the previous stop.
 #[component]
 fn TurnButton(is_forward: bool) -> impl IntoView {
     let page = use_page();
     let stop = Memo::new(move |_| stops::neighbour(page, is_forward));
     let is_at_stop = move || page.is_embed || stops::current(page) != Caption::New;
+
+    let show_stop = move |_| {
+        if let Some(stop) = stop.get_untracked() {
+            stops::show(page, &stop);
+        }
+    };
+
     view! {
         <button
             class="turn"
@@ -101,7 +110,7 @@ fn TurnButton(is_forward: bool) -> impl IntoView {
             class:primary=move || is_forward && stop.with(Option::is_some) && is_at_stop()
             aria-label=t(if is_forward { "Next stop" } else { "Previous stop" })
             aria-disabled=move || stop.with(Option::is_none).to_string()
-            on:click=move |_| stop.get_untracked().iter().for_each(|stop| stops::show(page, stop))
+            on:click=show_stop
         >
             {if is_forward { t("Next").into_any() } else { view! { <BackIcon /> }.into_any() }}
         </button>
@@ -123,26 +132,34 @@ fn tiles(page: Page) -> Vec<Tile> {
     let done = steps_done(page);
     let is_at_stop = stops::current(page) != Caption::New;
     let stops = stops::listed(page);
-    let position = stops.partition_point(|stop| stop.line.step < done);
-    let last = stops.last().map_or(0, |stop| stop.line.step + 1);
+    let now_index = stops.partition_point(|stop| stop.line.step < done);
+    let after_last_stop = stops.last().map_or(0, |stop| stop.line.step + 1);
+
     let mut tiles: Vec<Tile> = (1..).zip(stops).map(|(number, stop)| Tile::Stop(number, stop)).collect();
     page.read(|playback| {
         if !is_at_stop {
-            tiles.insert(position, Tile::Now(Thumbnail::of(playback.world(), playback.labels().first_index())));
+            tiles.insert(now_index, Tile::Now(Thumbnail::of(playback.world(), playback.labels().first_index())));
         }
-        let is_drawn_move =
-            |step: &Step| step.trigger == Trigger::At(playback.now()) && !step.actions.iter().all(Action::is_remark);
-        let later = playback.scenario().steps.get(last.max(done)..).unwrap_or_default();
-        tiles.extend((playback.is_by_hand() && later.last().is_some_and(is_drawn_move)).then_some(Tile::End));
+        if ends_with_move_by_hand(playback, after_last_stop.max(done)) {
+            tiles.push(Tile::End);
+        }
     });
     tiles
+}
+
+/// Returns true if the story has steps from `first_step` on, and the last one is a move by hand at the present time.
+fn ends_with_move_by_hand(playback: &Playback, first_step: usize) -> bool {
+    let Some([.., last]) = playback.scenario().steps.get(first_step..) else { return false };
+    let is_move = !last.actions.iter().all(Action::is_remark);
+    playback.is_by_hand() && last.trigger == Trigger::At(playback.now()) && is_move
 }
 
 #[component]
 fn Stops(is_sandbox: bool) -> impl IntoView {
     let page = use_page();
-    let here = Memo::new(move |_| stops::current(page).line());
+    let current_line = Memo::new(move |_| stops::current(page).line());
     centre_current(page, ".stops");
+
     let tile = move |tile: Tile| match tile {
         Tile::Stop(number, stop) => {
             let line = stop.line;
@@ -153,7 +170,7 @@ fn Stops(is_sandbox: bool) -> impl IntoView {
                 <button
                     aria-description=flag
                     aria-label=t(texts::stop(number, &caption))
-                    aria-current=move || (here.get() == Some(line)).then_some("step")
+                    aria-current=move || (current_line.get() == Some(line)).then_some("step")
                     aria-disabled=(stop.event.is_none() && !is_sandbox).to_string()
                     on:click=move |_| stops::show(page, &stop)
                 >
@@ -180,6 +197,7 @@ fn Stops(is_sandbox: bool) -> impl IntoView {
         }
         .into_any(),
     };
+
     view! {
         <div class="stops" role="group" aria-label=t("Stops")>
             <Each items=move || tiles(page) children=tile />
@@ -198,6 +216,7 @@ fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
             </span>
         }
     };
+
     let columns = thumbnail.rows.iter().map(|row| row.terms.len()).max().unwrap_or(0).max(1);
     view! {
         <span class="thumbnail" aria-hidden="true" style=("--columns", columns.to_string())>
@@ -211,14 +230,19 @@ fn ThumbnailPicture(thumbnail: Thumbnail) -> impl IntoView {
 fn UsesOfStops(present: fn(Page)) -> impl IntoView {
     let page = use_page();
     let count = Memo::new(move |_| stops::listed(page).len());
+
     let button = move |words: &'static str, form: Option<Form>| {
-        let open = move |_| form.map_or_else(|| page.dialog.set(Some(Dialog::Share)), |form| page.share_as(form));
+        let open = move |_| match form {
+            Some(form) => page.share_as(form),
+            None => page.dialog.set(Some(Dialog::Share)),
+        };
         view! {
             <button aria-haspopup="dialog" on:click=open>
                 {t(words)}
             </button>
         }
     };
+
     view! {
         <When holds=move || count.get() != 0 fallback=|| view! { <p class="no-stops">{t(texts::NO_STOPS)}</p> }>
             <div class="uses-of-stops" role="group" aria-labelledby="uses-of-stops">

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use raft_core::Index;
 use raft_sim_classroom::possible_logs::exam::{MOST_OWN_QUESTIONS, OwnQuestion, QuestionKind};
 use raft_sim_classroom::possible_logs::{
-    Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, MOST_ENTRIES, QUESTION,
+    Candidate, Cell, Contradiction, EntryRisk, Fate, LogAnswer, LogTable, MOST_ENTRIES, QUESTION,
 };
 use raft_sim_engine::share_link::View;
 use raft_sim_scenario::text::Text;
@@ -24,7 +24,6 @@ use crate::state::link_base;
 use crate::state::tasks::Task;
 use crate::text::language::t;
 
-/// The entries that contradict each other.
 #[derive(Default)]
 struct Clashes(RwSignal<Vec<Cell>>);
 
@@ -33,45 +32,58 @@ pub(super) fn clashes(page: Page) -> RwSignal<Vec<Cell>> {
     page.state::<Clashes>().0
 }
 
+struct Verdict {
+    headline: String,
+    reason: String,
+}
+
 /// The verdict on the drawn logs, with its details.
 #[component]
 pub(super) fn LogsVerdict() -> impl IntoView {
     let page = use_page();
-    let is_asked = draft(page).is_asked;
-    // This view can run once more before longer logs replace it.
-    let table = Memo::new(move |before: Option<&LogTable>| {
-        draft(page).setup.with(|it| before.filter(|_| !it.can_be_checked()).cloned().unwrap_or_else(|| it.table()))
-    });
+    let is_hidden = draft(page).is_asked;
+    let table = checkable_table(page);
     let answer: Memo<Result<LogAnswer, Contradiction>> = Memo::new(move |_| table.with(LogTable::answer));
+
     react(move || {
-        let cells = answer.with(|answer| answer.as_ref().err().map(|reason| reason.cells.to_vec()));
-        clashes(page).set_if_new(cells.filter(|_| !is_asked.get()).unwrap_or_default());
+        let cells = answer.with(|answer| match answer {
+            Err(contradiction) if !is_hidden.get() => contradiction.cells.to_vec(),
+            _ => Vec::new(),
+        });
+        clashes(page).set_if_new(cells);
     });
+
     let verdict = move || {
         page.version.track();
         answer.with(|answer| match answer {
-            _ if is_asked.get() => (t(texts::TASK), String::new()),
-            Ok(_) => (t(texts::POSSIBLE), String::new()),
-            Err(reason) => (t(texts::IMPOSSIBLE), t(&reason.text)),
+            _ if is_hidden.get() => Verdict { headline: t(texts::TASK), reason: String::new() },
+            Ok(_) => Verdict { headline: t(texts::POSSIBLE), reason: String::new() },
+            Err(contradiction) => Verdict { headline: t(texts::IMPOSSIBLE), reason: t(&contradiction.text) },
         })
     };
+
     let details = move || {
         page.version.track();
-        let answer = answer.get().ok().filter(|answer| !is_asked.get() && !answer.outlook.entries.is_empty())?;
+        let answer = answer.get().ok()?;
+        if is_hidden.get() || answer.outlook.entries.is_empty() {
+            return None;
+        }
         Some(view! { <LogsFuture table=table.get() answer /> })
     };
+
     let show = move |_| {
-        is_asked.set(false);
+        is_hidden.set(false);
         browser::focus("logs-answer");
     };
+
     view! {
-        <div class="logs-verdict" data-impossible=move || !is_asked.get() && answer.with(Result::is_err)>
+        <div class="logs-verdict" data-impossible=move || !is_hidden.get() && answer.with(Result::is_err)>
             <p class="logs-answer" id="logs-answer" role="status" tabindex="-1">
-                <b>{move || verdict().0}</b>
+                <b>{move || verdict().headline}</b>
                 " "
-                <span>{move || verdict().1}</span>
+                <span>{move || verdict().reason}</span>
             </p>
-            <When holds=move || is_asked.get()>
+            <When holds=move || is_hidden.get()>
                 <button on:click=show>{t(texts::SHOW)}</button>
             </When>
             <Anew view=details />
@@ -80,6 +92,17 @@ pub(super) fn LogsVerdict() -> impl IntoView {
             </When>
         </div>
     }
+}
+
+/// Returns the latest drawn logs that are short enough for the check. [`LogsVerdict`] can run once more with longer
+/// logs, before [`UncheckedLogs`] replaces it.
+fn checkable_table(page: Page) -> Memo<LogTable> {
+    Memo::new(move |previous: Option<&LogTable>| {
+        draft(page).setup.with(|setup| match previous {
+            Some(previous) if !setup.can_be_checked() => previous.clone(),
+            _ => setup.table(),
+        })
+    })
 }
 
 /// The words in place of the verdict on logs that are too long for it.
@@ -108,7 +131,8 @@ fn Fold(title: &'static str, children: Children) -> impl IntoView {
 #[component]
 fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let page = use_page();
-    let candidate = |(candidate, text): (&raft_sim_classroom::possible_logs::Candidate, &Text)| {
+
+    let candidate = |(candidate, text): (&Candidate, &Text)| {
         view! {
             <li>
                 <span aria-hidden="true">{if candidate.can_win { "✓ " } else { "✕ " }}</span>
@@ -119,19 +143,21 @@ fn LogsFuture(table: LogTable, answer: LogAnswer) -> impl IntoView {
     let candidates = answer.outlook.candidates.iter().zip(&answer.candidates).map(candidate).collect_view();
     let history =
         answer.history.iter().chain(&table.assumptions()).map(|text| view! { <li>{t(text)}</li> }).collect_view();
+
     let run = answer.origin.scenario.clone();
     let play = move |_| {
         let run = raft_sim_scenario::parse(&run).expect("the run to some logs is a scenario");
         page.dispatch(Task::OpenText(page.labels_without_look().format(&run.scenario), View::default()));
     };
-    let first = table.first();
+
+    let first_index = table.first();
     view! {
         <div class="logs-future">
             <Fold title=texts::ELECTION>
                 <ul>{candidates}</ul>
             </Fold>
             <Fold title=texts::ENTRIES>
-                <EntryFates first answer />
+                <EntryFates first_index answer />
             </Fold>
             <Fold title=texts::HISTORY>
                 <ul>{history}</ul>
@@ -147,6 +173,7 @@ fn QuestionForms(table: Memo<LogTable>) -> impl IntoView {
     let page = use_page();
     let as_question = RwSignal::new(false);
     let link = move || link_base::get() + &table.with(LogTable::link) + if as_question.get() { QUESTION } else { "" };
+
     view! {
         <Fold title=texts::AS_TASK>
             <CopyField id="logs-link" name=texts::LINK rows=2 text=link />
@@ -167,15 +194,21 @@ fn QuestionForms(table: Memo<LogTable>) -> impl IntoView {
 /// The button that adds the logs to the instructor's exam, and opens it.
 #[component]
 fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
-    let (page, is_full) = (use_page(), RwSignal::new(false));
+    let page = use_page();
+    let is_full = RwSignal::new(false);
+
     let add = move |_| {
-        let table = table.get_untracked();
-        let (chosen, question) = (page.state::<ChosenExam>(), OwnQuestion::new(QuestionKind::Possible, &table));
+        let chosen = page.state::<ChosenExam>();
         let mut exam = untrack(|| chosen.get());
-        exam.own.extend(question.ok().filter(|question| !exam.own.contains(question)));
+        if let Ok(question) = OwnQuestion::new(QuestionKind::Possible, &table.get_untracked())
+            && !exam.own.contains(&question)
+        {
+            exam.own.push(question);
+        }
         if exam.own.len() > MOST_OWN_QUESTIONS {
             return is_full.set(true);
         }
+
         // Own logs need edition 2, so an exam of edition 1 stays among the stored ones.
         let fitted = exam.clone().fitted();
         if fitted.edition == exam.edition {
@@ -185,6 +218,7 @@ fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
         }
         scheduler::soon(move || page.dialog.set(Some(Dialog::Exam)));
     };
+
     view! {
         <button aria-haspopup="dialog" on:click=add>
             {t(texts::ON_SHEET)}
@@ -199,7 +233,7 @@ fn SheetButton(table: Memo<LogTable>) -> impl IntoView {
 
 /// The table that says which entries are safe.
 #[component]
-fn EntryFates(first: Index, answer: LogAnswer) -> impl IntoView {
+fn EntryFates(first_index: Index, answer: LogAnswer) -> impl IntoView {
     let labels = use_page().labels();
     let head = |name| view! { <th scope="col">{t(name)}</th> };
     let row = |(fate, risk): (&Fate, &EntryRisk)| {
@@ -214,9 +248,11 @@ fn EntryFates(first: Index, answer: LogAnswer) -> impl IntoView {
             </tr>
         }
     };
+
     let entries = answer.outlook.entries.iter().zip(&answer.risks);
-    let rows = entries.filter(|(fate, _)| fate.at.index >= first).map(row).collect_view();
+    let rows = entries.filter(|(fate, _)| fate.at.index >= first_index).map(row).collect_view();
     let missing_fact = answer.missing_fact.clone().map(|fact| view! { <p class="missing-fact">{t(fact)}</p> });
+
     view! {
         <div class="scroll">
             <table class="grid-table" aria-label=t(texts::ENTRIES)>

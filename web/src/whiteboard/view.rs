@@ -27,7 +27,7 @@ const PILES: PileActions = PileActions {
         story(page).card.set(latest.unwrap_or_default());
         browser::enter(".message-panel");
     },
-    is_open: |page, pile| pile.messages.iter().any(|it| story(page).card.get() == OpenCard::Waiting(it.id)),
+    is_open: |page, pile| pile.messages.iter().any(|message| story(page).card.get() == OpenCard::Waiting(message.id)),
     is_suggested: |_, _| false,
 };
 
@@ -43,14 +43,16 @@ pub fn Whiteboard(
     // A name or a title that is being typed counts when its field is left.
     on_window("pagehide", |_| _ = leave_field());
     keep_focus(page);
-    let is_drawn = draft::draft(page).is_open;
+
+    let shows_table = draft::draft(page).is_open;
     // The start decides, so that no move resizes the card.
-    let is_long = move || {
+    let has_long_log = move || {
         page.version.track();
         let end = page.labels().first_index() as usize + LONG_LOG;
         page.scenario().starts.iter().any(|start| start.log.len() >= end)
     };
-    let run = move || {
+
+    let run_view = move || {
         let tools = tools.clone();
         view! {
             <MessagePanel />
@@ -63,10 +65,11 @@ pub fn Whiteboard(
             <LineToEntry />
         }
     };
+
     view! {
-        <main class="whiteboard" aria-label=t(texts::NAME) data-start=move || is_drawn.get() data-long=is_long>
+        <main class="whiteboard" aria-label=t(texts::NAME) data-start=move || shows_table.get() data-long=has_long_log>
             <h2 class="unseen">{t(texts::NAME)}</h2>
-            <When holds=move || is_drawn.get() fallback=run>
+            <When holds=move || shows_table.get() fallback=run_view>
                 <SetupPanel stories=stories.clone() />
                 <SetupTable />
             </When>
@@ -79,7 +82,8 @@ fn keep_focus(page: Page) {
     let mut is_first = true;
     react(move || {
         page.version.track();
-        if !std::mem::take(&mut is_first) {
+        let is_first_run = std::mem::take(&mut is_first);
+        if !is_first_run {
             focus::suggest(|| {
                 browser::find(".message-panel .first").or_else(|| browser::find(".board-row, .setup-row"))
             });
@@ -96,6 +100,7 @@ pub fn StoryTitle() -> impl IntoView {
             page.refuse(why);
         }
     };
+
     view! {
         <input
             class="story-title"
