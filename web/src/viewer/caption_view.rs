@@ -22,20 +22,28 @@ use crate::text::language::{authored, t};
 pub fn StoryCaption(#[prop(into)] question: ViewFn) -> impl IntoView {
     let page = use_page();
     // `None` between two stops. Position 0 is the introduction, and a position after the last stop is the end.
-    let shown = Memo::new(move |_| page.bookmark.with_some(|it| it.has_arrived.then_some((it.position, it.stop))));
-    // Another story can open at the same position, so the view also subscribes to `visit`.
-    let content = move || match page.visit.with(|_| shown.get()) {
-        None => view! { <LatestEvents captions=move || page.bookmark.with_some(|it| it.news.clone()) /> }.into_any(),
-        Some((0, _)) => view! { <Introduction /> }.into_any(),
-        Some((position, stop)) => view! {
-            <Outcome />
-            <OpenGuess />
-            <Caption stop is_past=position != stop />
-            {question.run()}
-            <Warnings />
+    let shown = Memo::new(move |_| {
+        page.bookmark.with_some(|bookmark| bookmark.has_arrived.then_some((bookmark.position, bookmark.stop)))
+    });
+
+    let news = move || page.bookmark.with_some(|bookmark| bookmark.news.clone());
+    let content = move || {
+        // Another story can open at the same position.
+        page.visit.track();
+        match shown.get() {
+            None => view! { <LatestEvents captions=news /> }.into_any(),
+            Some((0, _)) => view! { <Introduction /> }.into_any(),
+            Some((position, stop)) => view! {
+                <Outcome />
+                <OpenGuess />
+                <Caption stop is_past=position != stop />
+                {question.run()}
+                <Warnings />
+            }
+            .into_any(),
         }
-        .into_any(),
     };
+
     view! {
         <section class="talk-text" tabindex="0" aria-label=t("What happens")>
             <div id="story-says" role="status">
@@ -56,6 +64,7 @@ fn Introduction() -> impl IntoView {
         }
         paragraphs.into_iter().map(|words| view! { <p>{directed(words)}</p> }).collect_view()
     };
+
     view! {
         <div class="introduction">
             <p class="stop-heading">{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</p>
@@ -78,6 +87,7 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
         t(caption.unwrap_or_default())
     });
     let epilogue = if is_past { read_story(page, texts::epilogue).map(t) } else { None };
+
     view! {
         <div class="story-caption" hidden=move || said.with(String::is_empty)>
             <StopWords said />
@@ -91,6 +101,7 @@ fn Caption(stop: usize, is_past: bool) -> impl IntoView {
 fn Outcome() -> impl IntoView {
     let asked = read_story(use_page(), Reader::outcome)?;
     let reason = asked.reason().unwrap_or_default();
+
     Some(view! {
         <p class="story-outcome">
             {directed(authored(&asked.quiz.question))} " " <b>{t(asked.verdict().unwrap_or_default())}</b> " "
@@ -106,28 +117,35 @@ fn OpenGuess() -> impl IntoView {
     Some(view! { <p class="story-outcome">{t(texts::open_guess(answer))}</p> })
 }
 
-/// A violation, and the reason for an early end. While the picture names the violation, only screen readers get it here.
+/// A violation, and the reason for an early end.
 #[component]
 fn Warnings() -> impl IntoView {
     let page = use_page();
-    let warning = move |find: fn(Page) -> Option<Text>, is_unseen: fn(Page) -> bool| {
-        let found = Memo::new(move |_| {
-            page.bookmark.track();
-            page.halt.track();
-            find(page)
-        });
-        view! {
-            <When holds=move || found.with(Option::is_some)>
-                <p class="story-warning" class:unseen=move || found.with(|_| is_unseen(page))>
-                    "✕ "
-                    {move || t(found.get().unwrap_or_default())}
-                </p>
-            </When>
-        }
-    };
+    let picture_shows_violation = |page| read_story(page, |reader| reader.walk().moment().shows_violation());
+
     view! {
-        {warning(violation, |page| read_story(page, |reader| reader.walk().moment().shows_violation()))}
-        {warning(early_end, |_| false)}
+        {warning(page, violation, picture_shows_violation)}
+        {warning(page, early_end, |_| false)}
+    }
+}
+
+/// Shows the text that `find` returns, if any. While the picture says the same, only screen readers get it.
+fn warning(page: Page, find: fn(Page) -> Option<Text>, is_in_picture: fn(Page) -> bool) -> impl IntoView {
+    let text = Memo::new(move |_| {
+        page.bookmark.track();
+        page.halt.track();
+        find(page)
+    });
+    // Reading the memo repeats the check whenever the text changes.
+    let is_unseen = move || text.with(|_| is_in_picture(page));
+
+    view! {
+        <When holds=move || text.with(Option::is_some)>
+            <p class="story-warning" class:unseen=is_unseen>
+                "✕ "
+                {move || t(text.get().unwrap_or_default())}
+            </p>
+        </When>
     }
 }
 

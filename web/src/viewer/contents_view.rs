@@ -40,6 +40,7 @@ pub fn StoryHead() -> impl IntoView {
             _ => broken_rule(page).unwrap_or_default(),
         })
     };
+
     view! {
         <div class="story-head">
             <h2>{move || directed(authored(page.title_or(common::UNTITLED_STORY)))}</h2>
@@ -57,12 +58,14 @@ pub fn StoryHead() -> impl IntoView {
 #[component]
 pub fn StopList() -> impl IntoView {
     let page = use_page();
-    let current = Memo::new(move |_| page.bookmark.with_some(|it| it.stop));
-    let revealed = Memo::new(move |_| page.bookmark.with_some(|it| it.revealed));
+    let current = Memo::new(move |_| page.bookmark.with_some(|bookmark| bookmark.stop));
+    let revealed = Memo::new(move |_| page.bookmark.with_some(|bookmark| bookmark.revealed));
+
     react(move || {
         current.get();
         scheduler::soon(reveal_current);
     });
+
     let item = move |(heading, number): (String, usize)| {
         let is_hidden = move || revealed.get() < number;
         view! {
@@ -82,11 +85,13 @@ pub fn StopList() -> impl IntoView {
             </li>
         }
     };
+
     let items = move || {
         page.version.track();
         let headings: Vec<String> = read_story(page, |reader| reader.walk().stops().iter().map(heading).collect());
         headings.into_iter().zip(1..).map(item).collect_view()
     };
+
     view! {
         <nav class="stop-list" aria-label=t("Stops")>
             <ol>
@@ -115,27 +120,28 @@ fn reveal_current() {
 #[component]
 pub fn EndChoices(children: ChildrenFn) -> impl IntoView {
     let page = use_page();
-    let words = |name: String, about: String| {
+    let label = |name: String, about: String| {
         view! {
             <b>{name}</b>
             " "
             <span>{about}</span>
         }
     };
+
     let buttons = move || {
         page.version.track();
         let is_editable = page.can_edit_story();
+        let run_on = move |_| keep_running(page);
         view! {
-            <button on:click=move |_| {
-                keep_running(page)
-            }>{words(t("Keep running"), t("See what happens next"))}</button>
+            <button on:click=run_on>{label(t("Keep running"), t("See what happens next"))}</button>
             <button hidden=!is_editable on:click=move |_| page.edit_story()>
-                {words(t(page.edit_label()), t("Change its captions and moves"))}
+                {label(t(page.edit_label()), t("Change its captions and moves"))}
             </button>
         }
     };
+
     view! {
-        <When holds=move || page.bookmark.with_some(|it| it.ending.is_some())>
+        <When holds=move || page.bookmark.with_some(|bookmark| bookmark.ending.is_some())>
             <nav class="ways-onward" aria-labelledby="story-end">
                 <h2 id="story-end">{t("The end")}</h2>
                 {children()}
@@ -148,6 +154,7 @@ pub fn EndChoices(children: ChildrenFn) -> impl IntoView {
 /// Lets time run on after the end of the story.
 fn keep_running(page: Page) {
     page.unfold_story();
+
     if !page.embed_options.readonly && page.world(|world| world.settings().network() == Network::Manual) {
         let was_edited = page.is_edited();
         page.change(Playback::let_flow);
@@ -156,5 +163,6 @@ fn keep_running(page: Page) {
             page.mark_unedited();
         }
     }
+
     page.play();
 }

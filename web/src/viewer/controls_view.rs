@@ -24,9 +24,12 @@ pub fn StoryControls() -> impl IntoView {
     let page = use_page();
     let progress = Memo::new(move |_| {
         page.version.track();
-        (page.bookmark.with_some(|it| it.stop), read_story(page, |reader| reader.walk().stops().len()))
+        let stop = page.bookmark.with_some(|bookmark| bookmark.stop);
+        let stop_count = read_story(page, |reader| reader.walk().stops().len());
+        (stop, stop_count)
     });
-    let count = move || {
+
+    let progress_label = move || {
         let (stop, stop_count) = progress.get();
         if is_at_end(page) {
             t("The end")
@@ -36,7 +39,8 @@ pub fn StoryControls() -> impl IntoView {
             t(text!("{n} of {all}", n = stop, all = stop_count))
         }
     };
-    let is_first = move || page.bookmark.with_some(|it| it.is_first).to_string();
+    let is_first = move || page.bookmark.with_some(|bookmark| bookmark.is_first).to_string();
+
     view! {
         <button class="story-back" aria-disabled=is_first on:click=move |_| _ = page.turn(StoryCommand::Back)>
             {t("← Back")}
@@ -46,7 +50,7 @@ pub fn StoryControls() -> impl IntoView {
         <div class="story-progress">
             <Dashes progress />
             <span id="story-count" aria-live="polite">
-                {count}
+                {progress_label}
             </span>
             <When holds=move || !page.is_embed && page.layout.get() == Layout::Viewer>
                 <button class="quiet story-present" on:click=move |_| _ = page.command(Command::Present)>
@@ -58,32 +62,14 @@ pub fn StoryControls() -> impl IntoView {
 }
 
 fn is_at_end(page: Page) -> bool {
-    page.bookmark.with_some(|it| it.ending.is_some())
+    page.bookmark.with_some(|bookmark| bookmark.ending.is_some())
 }
 
 /// The main button, whose label changes with the position. It stays the same element, so that it keeps the focus.
 #[component]
 fn NextButton() -> impl IntoView {
     let page = use_page();
-    let is_moving = move || page.playing.get() && page.bookmark.with_some(|it| !it.has_arrived);
-    let is_asking = move || page.halt.with(Option::is_some) && read_story(page, Reader::has_open_question);
-    // At the last stop the progress bar is full, so the label must say that the run continues.
-    let is_last_stop = move || {
-        page.bookmark.with_some(|it| it.stop) == read_story(page, |it| it.walk().stops().len()) && !is_at_end(page)
-    };
-    let words = move || {
-        if is_at_end(page) && !page.embed_options.readonly {
-            t("Experiment")
-        } else if is_moving() {
-            t("Skip the motion")
-        } else if is_asking() && page.read(Playback::reveals_answer) {
-            t("Show the answer")
-        } else if is_last_stop() {
-            t("To the end →")
-        } else {
-            t("Next →")
-        }
-    };
+
     let press = move |event: leptos::web_sys::MouseEvent| {
         let has_moved = page.turn(StoryCommand::Next);
         // A double click that skips the last motion must not leave the story.
@@ -92,21 +78,52 @@ fn NextButton() -> impl IntoView {
             experiment(page);
         }
     };
+
     // Answering a question removes the focused button, so this one takes the focus.
     react(move || {
         page.halt.track();
         focus::suggest(|| browser::by_id(NEXT).map(Into::into));
     });
+
     view! {
         <button
             id=NEXT
-            class:primary=move || !is_moving() && !is_asking()
+            class:primary=move || !is_moving(page) && !is_asking(page)
             aria-disabled=move || (is_at_end(page) && page.embed_options.readonly).to_string()
             on:click=press
         >
-            {words}
+            {move || next_label(page)}
         </button>
     }
+}
+
+fn next_label(page: Page) -> String {
+    if is_at_end(page) && !page.embed_options.readonly {
+        t("Experiment")
+    } else if is_moving(page) {
+        t("Skip the motion")
+    } else if is_asking(page) && page.read(Playback::reveals_answer) {
+        t("Show the answer")
+    } else if is_at_last_stop(page) {
+        // The progress bar is full here, so the label must say that the run continues.
+        t("To the end →")
+    } else {
+        t("Next →")
+    }
+}
+
+/// Returns true while the run plays between two stops.
+fn is_moving(page: Page) -> bool {
+    page.playing.get() && page.bookmark.with_some(|bookmark| !bookmark.has_arrived)
+}
+
+fn is_asking(page: Page) -> bool {
+    page.halt.with(Option::is_some) && read_story(page, Reader::has_open_question)
+}
+
+fn is_at_last_stop(page: Page) -> bool {
+    let stop = page.bookmark.with_some(|bookmark| bookmark.stop);
+    stop == read_story(page, |reader| reader.walk().stops().len()) && !is_at_end(page)
 }
 
 /// Starts an experiment. An embed has no buttons for faults, so it opens the menu of a server, which has them.
@@ -114,7 +131,8 @@ fn experiment(page: Page) {
     page.experiment();
     if page.is_embed {
         // The leader, or else the first server.
-        let server = page.world(|world| world.servers().iter().min_by_key(|it| !it.leads()).map(|it| it.id));
+        let server =
+            page.world(|world| world.servers().iter().min_by_key(|server| !server.leads()).map(|server| server.id));
         // The menu needs the server's position in the new picture.
         scheduler::soon(move || {
             if let Some(id) = server {
@@ -140,6 +158,7 @@ fn PlayAllButton() -> impl IntoView {
     let press = move |_| {
         if read_story(page, Reader::is_at_end) { _ = page.turn(StoryCommand::To(0)) } else { toggle_autoplay(page) }
     };
+
     view! {
         <button class="story-play" aria-label=words title=words on:click=press>
             <When holds=move || is_at_end(page)>

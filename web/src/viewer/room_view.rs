@@ -6,6 +6,7 @@
 use leptos::prelude::*;
 use raft_core::compact;
 use raft_sim_classroom::lesson::heading_and_rest;
+use raft_sim_explain::storyboard::{StopText, Walk};
 use raft_sim_picture::mentions::{Mention, mentions};
 use raft_sim_scenario::text::Text;
 
@@ -51,6 +52,18 @@ impl Paragraph {
         Paragraph::note(["✕ ", &t(words)].concat())
     }
 
+    fn caption(words: &str) -> Paragraph {
+        let (heading, rest) = heading_and_rest(words);
+        Paragraph { class: "room-caption", bold: heading.into(), rest: vec![rest.into()] }
+    }
+
+    /// Returns the result of an earlier question, together with that question.
+    fn outcome(asked: &Asked) -> Paragraph {
+        let mut outcome = Paragraph::verdict("room-note", asked);
+        outcome.rest.push(authored(&asked.quiz.question));
+        outcome
+    }
+
     /// Returns the verdict on a wrong answer, which is the longest.
     fn verdict(class: &'static str, asked: &Asked) -> Paragraph {
         let verdict = Text::sentences([quiz_text::WRONG.into(), asked.verdict().unwrap_or_default()]);
@@ -67,7 +80,8 @@ impl Paragraph {
 pub fn TextRoom() -> impl IntoView {
     let page = use_page();
     // The positions of a long story are computed over several frames. This turns true when all are known.
-    let is_outlined = Memo::new(move |_| page.bookmark.with_some(|it| it.is_outlined));
+    let is_outlined = Memo::new(move |_| page.bookmark.with_some(|bookmark| bookmark.is_outlined));
+
     let paragraph = |Paragraph { class, bold, rest }| {
         view! {
             <p class=class>
@@ -83,16 +97,19 @@ pub fn TextRoom() -> impl IntoView {
             </div>
         }
     };
+
     let copies = move || {
         page.version.track();
         page.visit.track();
         is_outlined.track();
+
         let mut texts = read_story(page, |reader| position_texts(reader, !page.is_embed));
         // The end always gets a copy, because its buttons take space that its length does not show.
         let end = texts.pop();
         compact::sort_by_key(&mut texts, |text| text.iter().map(Paragraph::byte_count).sum::<usize>());
         texts.into_iter().rev().take(MAX_COPIES).chain(end).map(copy).collect_view()
     };
+
     view! {
         <Anew view=move || copy(introduction(page)) />
         <Anew view=copies />
@@ -116,6 +133,7 @@ fn introduction(page: Page) -> Vec<Paragraph> {
 fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
     let stops = reader.walk().stops();
     let reached_stops = reader.ending().map_or(stops.len(), |(_, reached)| reached);
+
     let mut all = Vec::new();
     // True between a question about the future and the position at which the run decides it.
     let mut has_open_guess = false;
@@ -123,26 +141,17 @@ fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
         // The end comes after the last stop, and repeats its caption.
         let is_past = position > reached_stops;
         let stop = position.min(reached_stops).checked_sub(1).map(|index| &stops[index]);
+        let caption = caption_with_button(stop, walk, is_past);
+        let violation = violation_warning(walk);
+
         let mut text = Vec::new();
         if let Some(asked) = reader.outcome_at(position) {
-            let mut outcome = Paragraph::verdict("room-note", &asked);
-            outcome.rest.push(authored(&asked.quiz.question));
-            text.push(outcome);
+            text.push(Paragraph::outcome(&asked));
             has_open_guess = false;
-        }
-        if has_open_guess {
+        } else if has_open_guess {
             text.push(Paragraph::note(t(texts::open_guess(t(quiz_text::YES)))));
         }
-        let mut caption = padded(stop.map(|stop| texts::caption(stop, is_past)).unwrap_or_default());
-        let others = if is_past { walk.world().network().held.len() } else { walk.moment().other_messages };
-        if others > 0 && !caption.is_empty() {
-            // The button wraps as a whole.
-            caption.extend([" ", &t(other_messages_label(others, false)).replace(' ', "\u{a0}")]);
-        }
-        let violation = match texts::violation(walk) {
-            Some(violation) if !walk.moment().shows_violation() => Some(Paragraph::warning(violation)),
-            _ => None,
-        };
+
         if !is_past
             && let Some(stop) = stop
             && let Some(quiz) = &stop.question
@@ -152,27 +161,44 @@ fn position_texts(reader: &Reader, has_offers: bool) -> Vec<Vec<Paragraph>> {
             text.extend(open_question(caption, question.clone(), &asked));
             has_open_guess = stop.condition().is_some();
 
-            let has_offer = has_offers && quiz.answers.listed().iter().any(|answer| answer.so.is_some());
-            let mut answered = answered_question(question, asked, if has_offer { "room-offer" } else { "" });
+            let mut answered = answered_question(question, asked, has_offers);
             answered.extend(violation.clone());
             all.push(answered);
         } else {
-            let (heading, rest) = heading_and_rest(&caption);
-            text.push(Paragraph { class: "room-caption", bold: heading.into(), rest: vec![rest.into()] });
+            text.push(Paragraph::caption(&caption));
             if is_past && let Some(epilogue) = texts::epilogue(reader) {
                 text.push(Paragraph::note(t(epilogue)));
             }
         }
+
         text.extend(violation);
         all.push(text);
     }
+
     if let Some(end) = all.last_mut() {
-        if let Some(reason) = texts::early_end(reader) {
-            end.push(Paragraph::warning(reason));
-        }
+        end.extend(texts::early_end(reader).map(Paragraph::warning));
+        // The buttons of `EndChoices`.
         end.push(Paragraph::plain("room-ways", String::new()));
     }
     all
+}
+
+/// Returns the caption of a stop, followed by the label of the button that shows the other messages.
+fn caption_with_button(stop: Option<&StopText>, walk: &Walk, is_past: bool) -> String {
+    let mut caption = padded(stop.map(|stop| texts::caption(stop, is_past)).unwrap_or_default());
+
+    let other_messages = if is_past { walk.world().network().held.len() } else { walk.moment().other_messages };
+    if other_messages > 0 && !caption.is_empty() {
+        // The button wraps as a whole, so its spaces must not break.
+        caption.extend([" ", &t(other_messages_label(other_messages, false)).replace(' ', "\u{a0}")]);
+    }
+    caption
+}
+
+/// Returns the warning about a violation, unless the picture shows it.
+fn violation_warning(walk: &Walk) -> Option<Paragraph> {
+    let violation = texts::violation(walk)?;
+    (!walk.moment().shows_violation()).then(|| Paragraph::warning(violation))
 }
 
 /// Returns a question with its caption, and the buttons or the field for the answer.
@@ -183,18 +209,23 @@ fn open_question(caption: String, question: String, asked: &Asked) -> Vec<Paragr
             text.push(Paragraph::plain("", words));
         }
     }
+
     let mut buttons: Vec<String> = asked.answers().into_iter().map(authored).collect();
     if asked.wants_all() {
         buttons.push(t(quiz_text::GIVE));
     }
     text.push(Paragraph { class: "room-question", bold: question, rest: buttons });
+
     if asked.written().is_some() {
         text.push(Paragraph::plain("room-field", String::new()));
     }
     text
 }
 
-fn answered_question(question: String, mut asked: Asked, verdict_class: &'static str) -> Vec<Paragraph> {
+fn answered_question(question: String, mut asked: Asked, has_offers: bool) -> Vec<Paragraph> {
+    let has_offer = has_offers && asked.quiz.answers.listed().iter().any(|answer| answer.so.is_some());
+    let verdict_class = if has_offer { "room-offer" } else { "" };
+
     asked.given = true;
     vec![Paragraph::heading("room-caption", question), Paragraph::verdict(verdict_class, &asked)]
 }

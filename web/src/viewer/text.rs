@@ -36,7 +36,8 @@ pub fn violation(walk: &Walk) -> Option<Text> {
 
 /// Explains why the story ends before its last step, if it does.
 pub fn early_end(reader: &Reader) -> Option<Text> {
-    match (reader.ending()?.0, reader.failure()) {
+    let (ending, _) = reader.ending()?;
+    match (ending, reader.failure()) {
         (Ending::Complete, _) => None,
         (Ending::Halted, Some(failure)) => Some(text!("The story ends early: {reason}.", reason = &failure.text)),
         _ => Some(text!(
